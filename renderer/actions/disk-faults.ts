@@ -1,7 +1,8 @@
 /** Faults of a running node's disk: the ones that one click causes, their descriptions, and which are active. */
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
-import { isRecord, number, text } from "../../shared/trace/detail.ts";
-import type { Detail, RecordedEvent } from "../../shared/trace/event.ts";
+import { isRecord, text } from "../../shared/trace/detail.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { failWords, faultsTold, slowWords } from "../../shared/trace/disk-words.ts";
 
 export interface DiskGesture {
   /** The last part of the command's id. */
@@ -52,24 +53,6 @@ export const powerQuestion = (node: string) => ({
   confirm: "Cut the power",
 });
 
-const operationWords: Readonly<Record<string, string>> = {
-  write: "write",
-  sync: "flush",
-  rename: "rename",
-};
-
-const ordinal = (nth: number) => {
-  const ending = nth % 100 > 10 && nth % 100 < 14 ? "th" : (["th", "st", "nd", "rd"][nth % 10] ?? "th");
-  return `${nth}${ending}`;
-};
-
-function failWords({ operation, nth, lasts }: { operation: string; nth: number; lasts: string }): string {
-  const what = operationWords[operation] ?? operation;
-  if (lasts === "always")
-    return nth === 1 ? `every ${what} fails` : `every ${what} from the ${ordinal(nth)} on fails`;
-  return nth === 1 ? `the next ${what} fails` : `the ${ordinal(nth)} ${what} fails`;
-}
-
 /** Describes a fault for the middle of a sentence: "the next flush fails". */
 export function faultWords(fault: LiveDiskFault): string {
   switch (fault.kind) {
@@ -78,7 +61,7 @@ export function faultWords(fault: LiveDiskFault): string {
     case "full":
       return "the disk is full";
     case "slow":
-      return `each write and flush takes ${fault.ms} ms longer`;
+      return slowWords(fault.ms);
     case "heal":
       return "the disk is sound";
     case "power-cut":
@@ -86,28 +69,6 @@ export function faultWords(fault: LiveDiskFault): string {
     default:
       return fault satisfies never;
   }
-}
-
-/** Describes the faults in an event "disk" of the lab, one text for each. */
-export function faultsTold(detail: Detail | undefined): string[] {
-  if (detail === undefined) return [];
-  const told: string[] = [];
-  const slow = number(detail["slow"]);
-  if (slow !== null && slow > 0) told.push(faultWords({ kind: "slow", ms: slow }));
-  if (detail["full"] === true) told.push(faultWords({ kind: "full" }));
-  const failing = detail["fail"];
-  if (isRecord(failing))
-    told.push(
-      failWords({
-        operation: text(failing["operation"]) ?? "write",
-        nth: number(failing["nth"]) ?? 1,
-        lasts: text(failing["lasts"]) ?? "once",
-      }),
-    );
-  if (detail["tear"] === true) told.push("the next crash loses what was not flushed");
-  const rot = number(detail["rot"]);
-  if (rot !== null && rot > 0) told.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
-  return told;
 }
 
 const endings = new Set(["exited", "node-removed", "node-started"]);

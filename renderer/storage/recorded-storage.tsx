@@ -8,7 +8,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Select } from "../base/ui/field.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { shownNodes } from "../base/nodes.ts";
-import { sentenceOf } from "../timeline/describe.ts";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { elapsed } from "../base/words.ts";
 import { faultsInForce } from "../actions/disk-faults.ts";
 import styles from "./storage.module.css";

@@ -5,7 +5,7 @@ import type { Density } from "../../shared/trace/density.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { evenScale, type Scale } from "../../shared/trace/waits.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { sentenceOf } from "./describe.ts";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Engine, type EngineInput } from "./engine.ts";
 import { attachGestures, type Hands } from "./gestures.ts";
 import { Signs } from "./legend.tsx";

@@ -3,7 +3,7 @@ import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { ClockLabel } from "./clock-label.tsx";
-import { reasonOf, sentenceOf } from "./describe.ts";
+import { reasonOf, sentenceOf } from "../../shared/trace/sentences.ts";
 import styles from "./event-inspector.module.css";
 import { Fact, Link } from "../base/ui/event-parts.tsx";
 import { shortName } from "./paint-labels.ts";

@@ -4,7 +4,7 @@ import type { Band } from "../../shared/trace/bands.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { stepText } from "../base/words.ts";
-import { diskFlag } from "./event-words.ts";
+import { diskFlag } from "../../shared/trace/disk-words.ts";
 import type { SceneInput } from "./scene.ts";
 import { pxOf } from "./view.ts";
 

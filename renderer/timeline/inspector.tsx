@@ -10,7 +10,7 @@ import { showStorage } from "../actions/disk-commands.ts";
 import { EventInspector } from "./event-inspector.tsx";
 import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
 import styles from "./event-inspector.module.css";
-import { sentenceOf } from "./describe.ts";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { duration, elapsed } from "../base/words.ts";
 

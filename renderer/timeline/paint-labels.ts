@@ -5,7 +5,7 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { numbers, text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { valuesFound } from "./describe.ts";
+import { valuesFound } from "../../shared/trace/sentences.ts";
 import { notchText } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
 import type { Row } from "./layout.ts";

@@ -5,7 +5,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { ClockLabel } from "./clock-label.tsx";
 import { mixOf } from "./clusters.ts";
-import { sentenceOf } from "./describe.ts";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { eventOf, type Hit } from "./hit.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { elapsed } from "../base/words.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sentenceOf } from "../../../renderer/timeline/describe.ts";
+import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { BeliefIndex } from "../../../renderer/timeline/belief-index.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { History } from "../../../shared/trace/history.ts";

@@ -1,7 +1,7 @@
 /** Explains a conflict in sentences: what was written, what each write had seen, and why both versions stay. */
-import type { ConflictProof, Reason, Side } from "../../shared/trace/conflict.ts";
-import type { Write } from "../../shared/trace/copies.ts";
-import { duration, elapsed } from "../base/words.ts";
+import type { ConflictProof, Reason, Side } from "../trace/conflict.ts";
+import type { Write } from "../trace/copies.ts";
+import { duration, elapsed } from "../text/time.ts";
 
 export interface Sentence {
   readonly words: string;

@@ -1,10 +1,10 @@
 /** Describes each event in one sentence, for reading and for screen readers. */
-import { number, text, texts } from "../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { listed } from "../../shared/text/listed.ts";
-import type { History } from "../../shared/trace/history.ts";
-import { diskSentence } from "./event-words.ts";
-import { duration, stepText } from "../base/words.ts";
+import { number, text, texts } from "./detail.ts";
+import type { Detail, RecordedEvent } from "./event.ts";
+import { listed } from "../text/listed.ts";
+import type { History } from "./history.ts";
+import { diskSentence } from "./disk-words.ts";
+import { duration } from "../text/time.ts";
 
 export function sentenceOf(event: RecordedEvent, history: History): string {
   if (event.op === "lab") return labSentence(event);
@@ -224,3 +224,7 @@ function sidesOf(event: RecordedEvent): string {
   if (!Array.isArray(groups) || groups.length === 0) return `${texts(event.detail?.["cut"]).length} links`;
   return groups.map((group) => texts(group).join(", ")).join(" | ");
 }
+
+/** The actions of a scenario's step. Where a note is followed by other actions, its full stop is left out. */
+export const stepText = (detail: Detail | undefined): string =>
+  (text(detail?.["words"]) ?? "step").replaceAll(".,", ",");

@@ -1,7 +1,6 @@
 /** Describes the lab's actions on a node's disk, for the timeline, the inspector and recordings. */
-import { isRecord, number, text } from "../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { faultsTold } from "../actions/disk-faults.ts";
+import { isRecord, number, text } from "./detail.ts";
+import type { Detail, RecordedEvent } from "./event.ts";
 
 /** A sentence for such an event; null for any other. */
 export function diskSentence({ name, detail }: RecordedEvent): string | null {
@@ -72,4 +71,54 @@ function damageWords(detail: RecordedEvent["detail"]): string {
     default:
       return "some of its bytes were changed";
   }
+}
+
+const operationWords: Readonly<Record<string, string>> = {
+  write: "write",
+  sync: "flush",
+  rename: "rename",
+};
+
+const ordinal = (nth: number) => {
+  const ending = nth % 100 > 10 && nth % 100 < 14 ? "th" : (["th", "st", "nd", "rd"][nth % 10] ?? "th");
+  return `${nth}${ending}`;
+};
+
+export function failWords({
+  operation,
+  nth,
+  lasts,
+}: {
+  operation: string;
+  nth: number;
+  lasts: string;
+}): string {
+  const what = operationWords[operation] ?? operation;
+  if (lasts === "always")
+    return nth === 1 ? `every ${what} fails` : `every ${what} from the ${ordinal(nth)} on fails`;
+  return nth === 1 ? `the next ${what} fails` : `the ${ordinal(nth)} ${what} fails`;
+}
+
+export const slowWords = (ms: number): string => `each write and flush takes ${ms} ms longer`;
+
+/** Describes the faults in an event "disk" of the lab, one text for each. */
+export function faultsTold(detail: Detail | undefined): string[] {
+  if (detail === undefined) return [];
+  const told: string[] = [];
+  const slow = number(detail["slow"]);
+  if (slow !== null && slow > 0) told.push(slowWords(slow));
+  if (detail["full"] === true) told.push("the disk is full");
+  const failing = detail["fail"];
+  if (isRecord(failing))
+    told.push(
+      failWords({
+        operation: text(failing["operation"]) ?? "write",
+        nth: number(failing["nth"]) ?? 1,
+        lasts: text(failing["lasts"]) ?? "once",
+      }),
+    );
+  if (detail["tear"] === true) told.push("the next crash loses what was not flushed");
+  const rot = number(detail["rot"]);
+  if (rot !== null && rot > 0) told.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
+  return told;
 }

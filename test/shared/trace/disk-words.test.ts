@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { diskFlag, diskSentence } from "../../../renderer/timeline/event-words.ts";
+import { diskFlag, diskSentence } from "../../../shared/trace/disk-words.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
-import { eventOf } from "../fake-lab.ts";
+import { eventOf } from "../../renderer/fake-lab.ts";
 
 const lab = (name: string, detail: NonNullable<TraceEvent["detail"]>) =>
   eventOf(1, { op: "lab", name, detail: { node: "node-1", ...detail } });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { proofWords } from "../../../renderer/key/proof-words.ts";
+import { proofWords } from "../../../shared/causes/conflict-words.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import type { Blindness, ConflictProof, Reason } from "../../../shared/trace/conflict.ts";
 import type { Write } from "../../../shared/trace/copies.ts";
