@@ -49,6 +49,8 @@ export interface Lab {
 }
 
 export type CommandName =
+  | "annotations.change"
+  | "annotations.get"
   | "cluster.delete"
   | "cluster.list"
   | "cluster.new"
@@ -105,6 +107,22 @@ export type Params<Name extends CommandName> =
 
 /** The parameters of each command. */
 export type CommandParams = {
+  "annotations.change": {
+    note?: { id: string; at: number; event?: number | undefined; text: string } | undefined;
+    remove?: string | undefined;
+    lanes?:
+      | {
+          order: string[];
+          hidden: string[];
+          pinned: string[];
+          groups: { name: string; nodes: string[]; collapsed: boolean }[];
+          fitted: boolean;
+        }
+      | undefined;
+    folds?: { idle: boolean | null; chains: boolean } | undefined;
+    session: string;
+  };
+  "annotations.get": { session: string };
   /** Deletes the data of a cluster that does not run. Its recordings stay. This cannot be undone. */
   "cluster.delete": { cluster: string };
   /** Lists the clusters whose data is kept, newest first, including the running one. */
@@ -357,7 +375,8 @@ export type CommandParams = {
   undo: Record<string, never>;
 };
 
-export interface CommandResults extends Record<NodeCommand, Record<string, never>>, StudioResults {
+export interface CommandResults
+  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, StudioResults {
   "lab.state": LabState;
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
@@ -415,6 +434,10 @@ export type NodeCommand =
   | "disk.fault"
   | "disk.damage"
   | "disk.putBack";
+
+export type AnnotationResults = { "annotations.change": Annotations; "annotations.get": Annotations };
+
+export type Annotations = Annotations;
 
 export interface StudioResults {
   "scenario.list": { scenarios: ScenarioInfo[] };

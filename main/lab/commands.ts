@@ -285,6 +285,8 @@ function sessionHandlers({ clusters, sessions }: CommandContext) {
     "session.export": async ({ session, path, force }) => ({
       path: await sessions.export(session, userPath(path), force),
     }),
+    "annotations.get": ({ session }) => sessions.annotations(session),
+    "annotations.change": ({ session, ...change }) => sessions.annotate(session, change),
     "events.page": ({ session, after, limit }) => sessions.page(session, after, limit),
     "events.ofKey": async ({ session, key, before }) => ({
       events: await sessions.ofKey(session, asKey(key), before),

@@ -9,9 +9,10 @@
  *
  * Guarantee: `id` runs 1, 2, 3 … without gaps, in the order of recording.
  */
-import { closeSync, openSync, rmSync, truncateSync } from "node:fs";
+import { closeSync, existsSync, openSync, rmSync, truncateSync } from "node:fs";
 import { randomBytes } from "node:crypto";
 import Database from "better-sqlite3";
+import { type Annotations, noAnnotations, parseAnnotations } from "../../shared/contract/annotations.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { type RecordedEvent, type TraceEvent, traceVersion } from "../../shared/trace/event.ts";
@@ -86,6 +87,8 @@ export class SessionFile {
   #place: SessionPlace | null = null;
   #end: SessionEnd = "closed";
   #isSealSound = true;
+  /** True when the checksum was removed for a change. It is written again when the file is closed. */
+  #isUnsealed = false;
   #last: number;
   #unfolded = 0;
 
@@ -197,6 +200,28 @@ export class SessionFile {
       recording,
       ...(note !== null && { note }),
     };
+  }
+
+  get annotations(): Annotations {
+    const stored = this.#db.prepare("SELECT value FROM meta WHERE key = 'annotations'").pluck().get();
+    return typeof stored === "string" ? parseAnnotations(stored) : noAnnotations;
+  }
+
+  /** Replaces the annotations. Throws LabError when the file cannot be written. */
+  annotate(annotations: Annotations): void {
+    try {
+      this.#db.transaction(() => {
+        writeMeta(this.#db, { annotations: JSON.stringify(annotations) });
+        // A wrong checksum stays, so that a note does not hide damage.
+        if (this.#isSealSound) this.#db.pragma("user_version = 0");
+      })();
+      this.#isUnsealed = this.#isSealSound;
+    } catch (error) {
+      throw new LabError(
+        "refused",
+        `The change cannot be saved in ${this.path} (${(error as Error).message}): check the file's permissions and the room on its disk.`,
+      );
+    }
   }
 
   /** Writes all events in one transaction, or none of them. Returns them with their ids. */
@@ -319,7 +344,7 @@ export class SessionFile {
     } finally {
       this.#db.close();
     }
-    if (isRecorded && isWhole) seal(this.path);
+    if (isWhole && (isRecorded || (this.#isUnsealed && existsSync(this.path)))) seal(this.path);
   }
 
   /**

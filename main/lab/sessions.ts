@@ -7,6 +7,7 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, copyFileSync, existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { basename, isAbsolute, join } from "node:path";
+import { type AnnotationChange, type Annotations, withChange } from "../../shared/contract/annotations.ts";
 import type { CommandResults } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
@@ -191,6 +192,17 @@ export class Sessions {
 
   find(id: string, search: SessionSearch): Promise<{ id: number; at: number } | null> {
     return findIn(() => this.#file(id), search);
+  }
+
+  annotations(id: string): Annotations {
+    return this.#file(id).annotations;
+  }
+
+  annotate(id: string, change: AnnotationChange): Annotations {
+    const file = this.#file(id);
+    const annotations = withChange(file.annotations, change);
+    file.annotate(annotations);
+    return annotations;
   }
 
   /** Keeps everything recorded so far as a separate session. */

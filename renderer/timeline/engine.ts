@@ -222,8 +222,12 @@ export class Engine {
     }
     if (history.size > 0) this.camera.advance(time);
     if (Math.abs(this.#nowX - this.#paintedNowX) >= 0.5) this.#isOverlayStale = true;
-    if (this.#isStale) this.#paint(time);
-    if (this.#isOverlayStale) this.#paintOverlay();
+    if (this.#isStale) this.#paint(this.#pen(this.#sheets.base), time);
+    if (this.#isOverlayStale) {
+      const ctx = this.#pen(this.#sheets.overlay);
+      ctx.clearRect(0, 0, this.layout.width, this.layout.height);
+      this.#paintOverlay(ctx);
+    }
     const isIdle = !this.camera.isMoving && !this.#isStale && history.version === this.#seenVersion;
     if (isIdle) this.#sayView();
     this.#say("idle", String(isIdle));
@@ -254,7 +258,15 @@ export class Engine {
     if (dataset[name] !== text) dataset[name] = text;
   }
 
-  #paint(time: number): void {
+  /** Paints both canvases on another surface, without what follows the pointer. */
+  paintOn(ctx: CanvasRenderingContext2D): void {
+    this.#hover = null;
+    this.#paint(ctx, performance.now());
+    this.#paintOverlay(ctx);
+    this.stale();
+  }
+
+  #paint(ctx: CanvasRenderingContext2D, time: number): void {
     const { axis, cones, hoveredKey, history, matches, selection, tokens } = this.#input;
     this.#isStale = false;
     const { base } = this.#sheets;
@@ -281,7 +293,6 @@ export class Engine {
       matches,
       isWarned: (event) => this.#isWarned(event),
     });
-    const ctx = this.#pen(base);
     const count = Math.max(2, this.plot / (tokens.size * 9));
     const ticks = ticksOf(this.camera.view, axis, history.first, count, this.#input.scale);
     paintScene({
@@ -406,7 +417,7 @@ export class Engine {
     return (live && !follow) || (selected !== undefined && selected.node !== labLane);
   }
 
-  #paintOverlay(): void {
+  #paintOverlay(ctx: CanvasRenderingContext2D): void {
     this.#isOverlayStale = false;
     const { cursor, history, selection, tokens } = this.#input;
     this.#paintedNowX = this.#nowX;
@@ -415,7 +426,7 @@ export class Engine {
     const cursorX = cursor === null || lane === undefined ? null : this.tracks.xOfTime(lane, cursor);
     const span = this.#span;
     paintOverlay({
-      ctx: this.#pen(this.#sheets.overlay),
+      ctx,
       tokens,
       layout: this.layout,
       scene: this.scene,

@@ -34,7 +34,6 @@ export interface OverlayPicture {
 
 export function paintOverlay(picture: OverlayPicture): void {
   const { ctx, layout } = picture;
-  ctx.clearRect(0, 0, layout.width, layout.height);
   ctx.save();
   ctx.beginPath();
   ctx.rect(layout.gutter, 0, layout.width - layout.gutter, layout.height);

@@ -11,8 +11,9 @@ import { timelineCommands } from "./commands.ts";
 import { ConeKey } from "./cone-key.tsx";
 import { Diagram } from "./diagram.tsx";
 import { Legend } from "./legend.tsx";
+import { shownTimeline as handle } from "./shown.ts";
 import styles from "./timeline.module.css";
-import type { TimelineHandle, TimelineTarget } from "./types.ts";
+import type { TimelineTarget } from "./types.ts";
 import { useDensity } from "./use-density.ts";
 import { useMatches } from "./use-matches.ts";
 import { useTokens } from "./use-tokens.ts";
@@ -78,7 +79,6 @@ export function Timeline() {
   // While a recording is being read, the lengths of its waits are not known yet.
   const isWhole = useLab((state) => !isGoingOn(state) && state.loading === null && !state.history.isPart);
   const isHappening = useLab(isGoingOn);
-  const handle = useRef<TimelineHandle>(null);
   const [target, setTarget] = useState<TimelineTarget | null>(null);
   const tokens = useTokens();
   const found = useMatches(history, search);

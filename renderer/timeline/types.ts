@@ -55,4 +55,10 @@ export interface TimelineHandle {
   /** Selects another event: along the lane (previous, next) or along causes (cause, effect). */
   step(direction: "previous" | "next" | "cause" | "effect"): void;
   focus(): void;
+  /** The span that was chosen with Shift and drag; null when there is none. */
+  chosenSpan(): { readonly from: TimeMs; readonly to: TimeMs } | null;
+  /** The size of the view in px. */
+  size(): { readonly width: number; readonly height: number };
+  /** Paints the view with its selection on another surface, for a picture. */
+  paintOn(ctx: CanvasRenderingContext2D): void;
 }

@@ -9,6 +9,7 @@ import { presets } from "../membership/types.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
 import { settingsSchema } from "../replication/settings.ts";
 import type { RecordedEvent } from "../trace/event.ts";
+import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
 import { type StudioResults, studioSchemas } from "./studio.ts";
 import {
   diskLabelSchema,
@@ -202,6 +203,7 @@ export const commandSchemas = {
   }),
   /** Returns the number of events over time. */
   "events.density": z.object({ session: z.string() }),
+  ...annotationSchemas,
   ...studioSchemas,
 } as const;
 
@@ -247,7 +249,8 @@ type NodeCommand =
   | "disk.damage"
   | "disk.putBack";
 
-export interface CommandResults extends Record<NodeCommand, Record<string, never>>, StudioResults {
+export interface CommandResults
+  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, StudioResults {
   "lab.state": LabState;
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };

@@ -6,6 +6,7 @@ import type {
   LabEventName,
   LabEvents,
 } from "../../shared/contract/contract.ts";
+import { noAnnotations } from "../../shared/contract/annotations.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LabState, restingLink, type SessionInfo } from "../../shared/contract/state.ts";
 import { storageDefaults } from "../../shared/contract/storage.ts";
@@ -99,6 +100,7 @@ export function createFakeLab(nodeCount = 3) {
       const answer = answers[name] as ((params: unknown) => CommandResults[Name]) | undefined;
       if (answer !== undefined) return answer(params);
       if (name === "lab.state") return state as CommandResults[Name];
+      if (name === "annotations.get") return noAnnotations as CommandResults[Name];
       if (name === "events.page") {
         const { session, after, limit } = params as { session: string; after: number; limit: number };
         const all = events.get(session) ?? [];
