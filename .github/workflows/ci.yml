@@ -57,7 +57,7 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: 24 }
       - run: npm ci
-      # A secret that there is not arrives as an empty text, which electron-builder would take for a certificate.
+      # A missing secret arrives as an empty text, which electron-builder would take for a certificate.
       - run: |
           for name in CSC_LINK CSC_KEY_PASSWORD ${!APPLE_*} ${!WIN_CSC_*}; do [ -n "${!name}" ] || unset "$name"; done
           npm run package

@@ -1,5 +1,5 @@
-/** docs/configuration.md lists the flags and settings that there are, with their usual values, and its examples work. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** The pages on configuration and conflicts list all flags and settings with their defaults, and their examples work. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -10,9 +10,9 @@ import { conflictStrategies } from "../../shared/clock/strategies.ts";
 import { membershipSchema } from "../../shared/membership/settings.ts";
 import { replicationDefaults, settingsSchema } from "../../shared/replication/settings.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
-import { codeBlocks, shellLines } from "../guides/guide.ts";
+import { codeBlocks, shellLines, textOfFile } from "../guides/guide.ts";
 
-const page = readFileSync(join(import.meta.dirname, "..", "..", "docs", "configuration.md"), "utf8");
+const page = textOfFile("docs/configuration.md") + textOfFile("docs/conflicts.md");
 
 const section = (heading: string) => page.split(/^(?=#+ )/m).find((part) => part.startsWith(heading))!;
 
@@ -56,7 +56,7 @@ describe("the settings", () => {
   });
 
   it("of conflicts", () => {
-    expect(column("### When replicas disagree", 0)).toEqual(expect.arrayContaining([...conflictStrategies]));
+    expect(column("## Strategies", 0)).toEqual(expect.arrayContaining([...conflictStrategies]));
   });
 });
 
@@ -90,7 +90,7 @@ describe("the cluster files", () => {
 });
 
 it("shows a command whose settings are understood", () => {
-  const [line] = shellLines(page);
+  const line = shellLines(page).find((each) => each.includes("--replication="));
   const [, replication] = /--replication='(.+)'/.exec(line!)!;
   expect(parseNodeOptions({ nodeId: "a", dataDir: "b", port: 0, replication }).replication).toEqual({
     conflicts: { "cart:": "set", "views:": "counter", "": "siblings" },

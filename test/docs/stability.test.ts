@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import { logFormat } from "../../main/storage/log/segment-head.ts";
+import { nodeFormatVersion } from "../../main/storage/node-database.ts";
+import { snapshotFormatVersion } from "../../main/storage/snapshots/frames.ts";
+import { protocolVersion } from "../../shared/replica/types.ts";
+import { traceVersion } from "../../shared/trace/event.ts";
+import { textOfFile } from "../guides/guide.ts";
+
+it("docs/stability.md has the present number of each format", () => {
+  const rows = textOfFile("docs/stability.md").matchAll(/^\| ([^|]+) \| (\d+) \|/gm);
+  expect(Object.fromEntries(rows.map(([, name, number]) => [name, Number(number)]))).toEqual({
+    "`node.db`": nodeFormatVersion,
+    "log segments": logFormat,
+    snapshots: snapshotFormatVersion,
+    "events of a [session](sessions.md)": traceVersion,
+    "protocol between nodes": protocolVersion,
+  });
+});
