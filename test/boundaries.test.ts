@@ -9,10 +9,11 @@ const root = resolve(import.meta.dirname, "..");
 const allowed: Record<string, readonly string[]> = {
   "shared/ids.ts": [],
   "shared/fields.ts": [],
+  "shared/memoise.ts": [],
   "shared/text": [],
   "shared/clock": ["shared/ids.ts"],
-  "shared/ring": ["shared/ids.ts"],
-  "shared/merkle": ["shared/ids.ts", "shared/text", "shared/clock"],
+  "shared/ring": ["shared/ids.ts", "shared/text"],
+  "shared/merkle": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
   "shared/trace": ["shared/ids.ts", "shared/text", "shared/clock"],
   "shared/causes": ["shared/ids.ts", "shared/text", "shared/trace", "shared/checks"],
   "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
@@ -25,6 +26,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/buggify.ts": [],
   "shared/replication": [
+    "shared/memoise.ts",
     "shared/ids.ts",
     "shared/text",
     "shared/buggify.ts",
@@ -46,9 +48,10 @@ const allowed: Record<string, readonly string[]> = {
     "shared/runtime",
     "shared/buggify.ts",
   ],
-  "shared/checks": ["shared/ids.ts", "shared/text", "shared/clock", "shared/trace"],
+  "shared/checks": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock", "shared/trace"],
   "shared/export": ["shared/text", "shared/trace", "shared/checks", "shared/ids.ts"],
   "shared/scenario": [
+    "shared/memoise.ts",
     "shared/ids.ts",
     "shared/fields.ts",
     "shared/text",

@@ -8,7 +8,6 @@ import { expand } from "../../shared/scenario/plan.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { scenarioToYaml } from "../../shared/scenario/write.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import type { Hasher } from "../../shared/simulation/canonical.ts";
 import { minimise, type Sizes, sizesOf } from "../../shared/simulation/minimise.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
@@ -64,10 +63,10 @@ function keep(folder: string, source: string, result: SimulationResult, rarePath
 }
 
 /**
- * Runs one seed. Rare paths are always on, because a hunt looks for rare events. Only runs that are kept are hashed.
+ * Runs one seed for its verdict. Rare paths are always on, because a hunt looks for rare events.
  */
-const run = (candidate: Scenario, seed: number, hasher: Hasher | null = null): SimulationResult =>
-  simulate({ scenario: candidate, seed, version, buggify: true, hasher });
+const run = (candidate: Scenario, seed: number): SimulationResult =>
+  simulate({ scenario: candidate, seed, version, buggify: true, hasher: null, keepEvents: "judged" });
 
 function runAll(seeds: readonly number[]): void {
   const reached: Record<string, number> = {};

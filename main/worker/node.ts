@@ -3,7 +3,7 @@
  * node that serves, or throws with everything undone. It listens first, and answers that it is replaying until its data
  * is loaded.
  */
-import { hash, randomInt } from "node:crypto";
+import { randomInt } from "node:crypto";
 import type { Server } from "node:http";
 import { type NodeId, asNodeId } from "../../shared/ids.ts";
 import { lostEvent } from "../../shared/replica/lost-event.ts";
@@ -133,7 +133,6 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
       clockStore: options.clockStore,
       modules: [...schema.modules.values()],
       seed: randomInt(2 ** 47),
-      hashOf: (text) => hash("sha256", text),
       isSeen: (name, op) => isTraceKept || isTraceHeard() || isCounted(name, op),
     },
     store.restore(clock),

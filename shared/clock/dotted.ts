@@ -195,8 +195,12 @@ export function joinMarks(
 ): readonly Mark[] | undefined {
   if (b === undefined || a === b) return a;
   if (a === undefined) return b;
-  const known = new Set(a.map(({ dot }) => formatDot(dot)));
-  const added = b.filter(({ dot }) => !known.has(formatDot(dot)));
+  // Two replicas nearly always have the same marks, except for the newest.
+  let common = 0;
+  while (common < a.length && common < b.length && sameDot(a[common]!.dot, b[common]!.dot)) common += 1;
+  if (common === b.length) return a;
+  const known = new Set(a.slice(common).map(({ dot }) => formatDot(dot)));
+  const added = b.slice(common).filter(({ dot }) => !known.has(formatDot(dot)));
   if (added.length === 0) return a;
   const newest = remembered([...a, ...added].sort(byAge));
   return newest.length === a.length && newest.every((mark, index) => mark === a[index]) ? a : newest;

@@ -9,12 +9,14 @@
  * The hash is SHA-256, of which the first 16 bytes are kept: two different states have the same digest by accident only
  * once in about 2^64 keys.
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { utf8ToBytes } from "@noble/hashes/utils.js";
+import { hexToBytes } from "@noble/hashes/utils.js";
 import type { KeyState, Mark, Version } from "../clock/dotted.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key } from "../ids.ts";
+import { memoise } from "../memoise.ts";
 import { canonicalText } from "../text/canonical.ts";
+import { sha256Hex } from "../text/sha256.ts";
+import { utf8Length } from "../text/utf8.ts";
 
 export const digestBytes = 16;
 
@@ -25,9 +27,18 @@ export interface Digest {
   readonly size: number;
 }
 
+/** Trees, their verification and housekeeping all ask for the digest of the same state. Keys may share a state. */
+const lastOf = memoise<KeyState, { key: Key | null; digest: Digest | null }>(() => ({
+  key: null,
+  digest: null,
+}));
+
 export function digestOf(key: Key, state: KeyState): Digest {
-  const bytes = utf8ToBytes(encode(key, state));
-  return { hash: sha256(bytes), size: bytes.length };
+  const last = lastOf(state);
+  if (last.digest !== null && last.key === key) return last.digest;
+  const text = encode(key, state);
+  last.key = key;
+  return (last.digest = { hash: hexToBytes(sha256Hex(text)), size: utf8Length(text) });
 }
 
 /**
@@ -40,11 +51,15 @@ function encode(key: Key, { context, versions, marks = [] }: KeyState): string {
   return `[${JSON.stringify(key)},${encodeClock(context)},[${kept}],[${done}]]`;
 }
 
-function encodeVersion({ dot, value, at, tick = 0, facts, after }: Version): string {
+function encodeVersion(version: Version): string {
+  const { dot, value, at, tick = 0, facts, after } = version;
   const written = `${encodeDot(dot)},${JSON.stringify(value)},${at},${tick}`;
   if (facts === undefined && after === undefined) return `[${written}]`;
-  return `[${written},${encodeAny(facts)},${encodeAny(after)}]`;
+  return `[${written},${encodeParts(version)}]`;
 }
+
+/** A sibling is part of many states, and its parts can be far longer than its value. */
+const encodeParts = memoise(({ facts, after }: Version) => `${encodeAny(facts)},${encodeAny(after)}`);
 
 const encodeMark = ({ token, dot, at, tick }: Mark) =>
   `[${JSON.stringify(token)},${encodeDot(dot)},${at}${tick === undefined ? "" : `,${tick}`}]`;

@@ -14,9 +14,8 @@
  * Source: Merkle 1988, "A Digital Signature Based on a Conventional Encryption Function"; DeCandia et al. 2007,
  * "Dynamo", §4.7; leaves and inner nodes are told apart in the hash as in RFC 6962, §2.1.
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Key } from "../ids.ts";
+import { sha256Hex } from "../text/sha256.ts";
 import { type Digest, digestBytes } from "./digest.ts";
 import { type Entries, type Entry, entryBytes } from "./entries.ts";
 
@@ -246,9 +245,9 @@ export class MerkleTree {
 }
 
 /** Also over the roots of several trees. */
-export const hashOfHashes = (hashes: readonly string[]) => shortHash(utf8ToBytes(`\u0001${hashes.join()}`));
+export const hashOfHashes = (hashes: readonly string[]) => shortHash(`\u0001${hashes.join()}`);
 
-const shortHash = (bytes: Uint8Array) => bytesToHex(sha256(bytes).subarray(0, digestBytes));
+const shortHash = (data: string | Uint8Array) => sha256Hex(data).slice(0, 2 * digestBytes);
 
 function entriesUnder(node: Node): Entry[] {
   if (isLeaf(node)) return node.entries;

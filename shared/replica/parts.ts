@@ -57,7 +57,7 @@ export class Parts {
       wall: now,
       ...(restored.forgotten && { forgotten: restored.forgotten }),
     });
-    this.operations = new OperationLog(node, restored.operations, config.hashOf);
+    this.operations = new OperationLog(node, restored.operations);
     const members = config.gossip ? restored.members : [];
     this.membership = new Membership({
       config: config.membership,

@@ -31,7 +31,6 @@ import type {
 } from "../replication/types.ts";
 import type { ForgottenKey } from "../replication/forgotten.ts";
 import type { MissedState } from "../replication/moves/missed.ts";
-import type { TextHash } from "../replication/operation-log.ts";
 import type { TopologyRecord } from "../replication/moves/records.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
@@ -161,8 +160,6 @@ export interface ReplicaConfig {
   readonly modules?: readonly Module[];
   /** When absent, `noRarePaths`. A real node never sets it. */
   readonly rare?: RarePaths;
-  /** A faster hash function than JavaScript's, if the host has one. */
-  readonly hashOf?: TextHash;
   /**
    * Whether anybody will read such an event. When absent, always true. An event that nobody reads only counts in the
    * clock.

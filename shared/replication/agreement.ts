@@ -5,10 +5,9 @@
  * not hold the key, and keep copies where nobody looks for them: some keys would time out, others show old values. So
  * such a node is refused, with a sentence that says why, before it can join.
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { z } from "zod";
 import { canonicalText } from "../text/canonical.ts";
+import { sha256Hex } from "../text/sha256.ts";
 import type { ReplicationSettings } from "./settings.ts";
 
 interface Alike {
@@ -31,7 +30,7 @@ export function agreementOf({ virtualNodes, n, replication }: Alike): Agreement 
   return {
     "--virtual-nodes": String(virtualNodes),
     "--n": String(n),
-    [strategies]: bytesToHex(sha256(utf8ToBytes(conflicts))).slice(0, 16),
+    [strategies]: sha256Hex(conflicts).slice(0, 16),
   };
 }
 

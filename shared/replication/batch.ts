@@ -11,8 +11,10 @@
  * would make a key larger than {@link stateBytesMax}. Siblings that a few coordinators have made at the same time still
  * fit into one frame.
  */
-import type { KeyState } from "../clock/dotted.ts";
+import type { KeyState, Version } from "../clock/dotted.ts";
 import type { Key } from "../ids.ts";
+import { memoise } from "../memoise.ts";
+import { utf8Length } from "../text/utf8.ts";
 import type { KeyStore } from "./key-store.ts";
 
 /** Largest state of one key after a write: a quarter of a frame. */
@@ -45,22 +47,16 @@ export function takeBatch(keys: Iterable<Key>, store: KeyStore, keysMax: number)
 /** The approximate number of bytes of a state in a message. It is rather too high than too low. */
 export function sizeOf({ context, versions, marks = [] }: KeyState): number {
   let bytes = Object.keys(context).length * entryBytes;
-  for (const { value, facts, after } of versions) {
+  for (const version of versions) {
+    const { value, facts, after } = version;
     bytes += versionBytes + (value === null ? 0 : utf8Length(value));
-    if (facts !== undefined) bytes += utf8Length(JSON.stringify(facts));
-    if (after !== undefined) bytes += utf8Length(JSON.stringify(after));
+    if (facts !== undefined || after !== undefined) bytes += partsBytes(version);
   }
   for (const { token } of marks) bytes += markBytes + token.length;
   return bytes;
 }
 
-function utf8Length(text: string): number {
-  let bytes = text.length;
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    if (code < 0x80) continue;
-    // Each half of a surrogate pair counts as two bytes, because the pair has four.
-    bytes += code < 0x800 || (code >= 0xd800 && code <= 0xdfff) ? 1 : 2;
-  }
-  return bytes;
-}
+/** A sibling is measured again at every write of its key. */
+const partsBytes = memoise(({ facts, after }: Version) => jsonBytes(facts) + jsonBytes(after));
+
+const jsonBytes = (value: unknown) => (value === undefined ? 0 : utf8Length(JSON.stringify(value)));

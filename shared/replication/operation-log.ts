@@ -4,10 +4,9 @@
  * The hash covers the operation, its clock and the previous hash. So the newest hash protects the whole chain: no line
  * can be changed, removed or moved without changing all later hashes.
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
+import { sha256Hex } from "../text/sha256.ts";
 import type { DataOperation, OperationLogItem } from "./types.ts";
 
 /** Number of lines that are kept in memory. The host stores older ones. */
@@ -15,16 +14,8 @@ export const operationsMax = 1_000;
 /** Most characters of a value in a line. The hash covers the whole value. */
 const valueShownMax = 4_096;
 
-/** Longer texts are converted by the encoder. */
-const plainCharsMax = 1_024;
-
 /** The previous hash of a node's first operation. */
 export const firstParent = "0".repeat(64);
-
-/** Calculates the SHA-256 of a text in UTF-8, as hex. */
-export type TextHash = (text: string) => string;
-
-const portableHash: TextHash = (text) => bytesToHex(sha256(toBytes(text)));
 
 /** The hash of the canonical text: JSON without spaces, with the clock as pairs sorted by node. */
 export function causalHash(
@@ -33,23 +24,10 @@ export function causalHash(
   key: Key,
   value: string | null,
   clock: VectorClock,
-  hashOf: TextHash = portableHash,
 ): string {
   const nodes = Object.keys(clock).sort();
   const pairs = nodes.map((node) => [node, clock[node]]);
-  return hashOf(JSON.stringify([parent, op, key, value, pairs]));
-}
-
-/** Converts a text to UTF-8. Most texts are short ASCII, and copying these is faster than the encoder. */
-function toBytes(text: string): Uint8Array {
-  if (text.length > plainCharsMax) return utf8ToBytes(text);
-  const bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    if (code > 0x7f) return utf8ToBytes(text);
-    bytes[i] = code;
-  }
-  return bytes;
+  return sha256Hex(JSON.stringify([parent, op, key, value, pairs]));
 }
 
 /** The value in the line of a read. */
@@ -62,12 +40,10 @@ export class OperationLog {
   /** Between one and two times `operationsMax` lines, so that removing old ones costs little. */
   #items: OperationLogItem[];
   #count: number;
-  readonly #hashOf: TextHash | undefined;
   #parent: string;
 
-  constructor(node: NodeId, restored: readonly OperationLogItem[], hashOf?: TextHash) {
+  constructor(node: NodeId, restored: readonly OperationLogItem[]) {
     this.#node = node;
-    this.#hashOf = hashOf;
     this.#items = restored.slice(-operationsMax);
     this.#count = restored.length;
     this.#parent = restored.at(-1)?.hash ?? firstParent;
@@ -91,7 +67,7 @@ export class OperationLog {
     clock: VectorClock,
     at: TimeMs,
   ): OperationLogItem {
-    const hash = causalHash(this.#parent, op, key, value, clock, this.#hashOf);
+    const hash = causalHash(this.#parent, op, key, value, clock);
     const shown =
       value !== null && value.length > valueShownMax ? `${value.slice(0, valueShownMax)}…` : value;
     const item = { id, op, key, value: shown, clock, hash, at, node: this.#node };

@@ -2,8 +2,7 @@
  * Values in events. A short value is included completely. A long one is replaced by its beginning and a digest, which
  * still show whether two values are equal. So a recorded session can be checked.
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import { sha256Hex } from "../text/sha256.ts";
 
 /** Longest value that is included completely in the events of its request and reply. */
 const tracedValueMax = 200;
@@ -18,6 +17,6 @@ export const isTracedWhole = (value: string) => value.length <= tracedValueMax;
  */
 export function tracedValue(value: string): string {
   if (isTracedWhole(value)) return value;
-  const digest = bytesToHex(sha256(utf8ToBytes(value)));
+  const digest = sha256Hex(value);
   return `${value.slice(0, shownChars).toWellFormed()}… (${value.length} characters, SHA-256 ${digest})`;
 }

@@ -11,9 +11,8 @@
  *
  * Source: Karger et al. 1997, "Consistent Hashing and Random Trees", §4; DeCandia et al. 2007, "Dynamo", §4.2 and 4.3.
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Key, NodeId } from "../ids.ts";
+import { sha256Hex } from "../text/sha256.ts";
 
 /** Positions on the ring: 0 to ringSize - 1. */
 export const ringSize = 2 ** 32;
@@ -26,8 +25,7 @@ export interface RingPoint {
 
 /** The first four bytes of the SHA-256 of `text`, big endian. */
 function ringPosition(text: string): number {
-  const digest = sha256(utf8ToBytes(text));
-  return ((digest[0]! << 24) | (digest[1]! << 16) | (digest[2]! << 8) | digest[3]!) >>> 0;
+  return Number.parseInt(sha256Hex(text).slice(0, 8), 16);
 }
 
 /** A cache of up to `max` results. Results never change, so the whole process shares them. */
@@ -71,6 +69,8 @@ export class Ring {
   #points: readonly RingPoint[] | null = null;
   /** Lists of owners found so far: by number of owners, then by the point at which the walk begins. */
   readonly #walks = new Map<number, (readonly NodeId[] | undefined)[]>();
+  /** Each of these lists once, by its nodes: hundreds of walks give the same few lists. */
+  readonly #lists = new Map<string, readonly NodeId[]>();
 
   private constructor(nodes: readonly NodeId[], virtualNodes: number) {
     this.nodes = nodes;
@@ -110,7 +110,7 @@ export class Ring {
 
   /**
    * The preference list of a key: the first `n` distinct nodes met walking clockwise from its position; fewer when the
-   * ring has fewer. The same array for the same walk: two lookups and a binary search.
+   * ring has fewer. The same array for the same list: two lookups and a binary search.
    */
   owners(key: Key, n: number): readonly NodeId[] {
     return this.ownersAt(this.position(key), n);
@@ -175,6 +175,8 @@ export class Ring {
       const { node } = points[(start + step) % points.length]!;
       if (!found.includes(node)) found.push(node);
     }
-    return Object.freeze(found);
+    const name = found.join(" ");
+    if (!this.#lists.has(name)) this.#lists.set(name, Object.freeze(found));
+    return this.#lists.get(name)!;
   }
 }

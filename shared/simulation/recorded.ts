@@ -19,7 +19,7 @@ export const recordedOf = ({ id, node, life, seq, events }: Batch): RecordedEven
  * The same fields in the same order as `{ id, node, life, seq, ...event }`. The most frequent kinds of events have
  * their own object literals, because JavaScript engines need half the memory and a fraction of the time for these.
  */
-function recorded(id: number, node: NodeId, life: number, seq: number, event: Emitted): RecordedEvent {
+export function recorded(id: number, node: NodeId, life: number, seq: number, event: Emitted): RecordedEvent {
   const { at, type, op, name, clock, key, request, message, peer, detail } = event;
   if (type === "local" && detail !== undefined && message === undefined && peer === undefined) {
     if (key !== undefined && request !== undefined)

@@ -7,12 +7,12 @@
 import { createRarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import type { Emitted } from "../replica/types.ts";
-import { judge, judgeEndedEarly } from "../scenario/expectations/judge.ts";
+import { judge, judgeEndedEarly, readsMessages } from "../scenario/expectations/judge.ts";
 import { ScenarioRun } from "../scenario/run.ts";
 import type { RunInput, RunOutput } from "../scenario/run.types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { portableHasher, TraceHash } from "./canonical.ts";
-import { type Batch, recordedOf } from "./recorded.ts";
+import { type Batch, recorded, recordedOf } from "./recorded.ts";
 import { Streams } from "./streams.ts";
 import type { SimulationOptions, SimulationResult } from "./types.ts";
 import { World } from "./world.ts";
@@ -35,6 +35,7 @@ export class Simulation {
   readonly #hash: TraceHash | null;
   readonly #reached: Record<string, number> = {};
   readonly #events: RecordedEvent[] = [];
+  readonly #keepsMessages: boolean;
   /** Events that were recorded but not yet passed to the interpreter. */
   #fresh: Batch[] = [];
   /** True when the interpreter needs at least one of them. */
@@ -54,6 +55,7 @@ export class Simulation {
   constructor(options: SimulationOptions) {
     const { scenario, seed, buggify, hasher = portableHasher() } = options;
     this.#options = options;
+    this.#keepsMessages = options.keepEvents !== "judged" || scenario.expect.some(readsMessages);
     this.#hash = hasher === null ? null : new TraceHash(hasher);
     const streams = new Streams(seed);
     const reached = (path: string) => {
@@ -218,14 +220,17 @@ export class Simulation {
     this.#isHeeded ||= this.#run !== null && events.some((event) => this.#run!.heeds(event, node));
     const { keepEvents = true } = this.#options;
     const isWatched = this.#options.onEvents !== undefined;
-    if (keepEvents || isWatched) {
-      for (const recorded of recordedOf(batch)) {
-        if (keepEvents) this.#events.push(recorded);
-        if (isWatched) this.#untold.push(recorded);
-      }
+    for (let index = 0; index < events.length; index++) {
+      const event = events[index]!;
+      const isKept =
+        keepEvents !== false && (this.#keepsMessages || (event.type !== "send" && event.type !== "receive"));
+      if (!isKept && !isWatched) continue;
+      const whole = recorded(batch.id + index, node, life, seq + index, event);
+      if (isKept) this.#events.push(whole);
+      if (isWatched) this.#untold.push(whole);
     }
     if (this.#untold.length >= tellMax) this.#tell();
-    if (this.#events.length > keptEventsMax) {
+    if (keepEvents !== false && this.#count > keptEventsMax) {
       this.#broken ??= `The run has more than ${keptEventsMax} events and was ended: make it shorter.`;
     }
   }

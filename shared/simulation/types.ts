@@ -16,8 +16,11 @@ export interface SimulationOptions {
   readonly buggify: boolean;
   /** Called with the events as they happen, in the order of their ids. When absent, they are only in the record. */
   onEvents?(events: readonly RecordedEvent[]): void;
-  /** False to leave events out of the record, for hunts with long runs whose expectations do not need them. */
-  readonly keepEvents?: boolean;
+  /**
+   * False to leave events out of the record, for long runs whose expectations do not need them. "judged" leaves out
+   * sends and receives, which are most of a run's memory, unless an expectation reads them. The verdict is the same.
+   */
+  readonly keepEvents?: boolean | "judged";
   /**
    * Calculates SHA-256 for the trace. When absent, a portable one is used, which takes longer than the simulation. Null
    * for runs that only need the verdict: then the trace is not hashed.

@@ -5,7 +5,7 @@
  * the encoding must be unambiguous: no spaces, properties sorted by name, absent ones left out.
  */
 export function canonicalText(value: unknown): string {
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  if (typeof value !== "object" || value === null || hasNoProperties(value)) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
   const fields = value as Readonly<Record<string, unknown>>;
   const names = Object.keys(fields).filter((name) => fields[name] !== undefined);
@@ -13,4 +13,10 @@ export function canonicalText(value: unknown): string {
     .sort()
     .map((name) => `${JSON.stringify(name)}:${canonicalText(fields[name])}`)
     .join()}}`;
+}
+
+/** True for JSON without an object at any depth. It has nothing to sort, and JSON.stringify is much faster. */
+function hasNoProperties(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return value !== undefined;
+  return Array.isArray(value) && value.every(hasNoProperties);
 }

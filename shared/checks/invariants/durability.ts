@@ -168,7 +168,7 @@ const isDelete = ({ f }: Operation) => f === "delete";
 
 /** True when the client that sent `write` had seen the version. */
 const covers = ({ overwrote, dot: own }: WrittenVersion, dot: Dot) =>
-  formatDot(dot) !== own && overwrote !== null && isSeen(dot, overwrote);
+  overwrote !== null && isSeen(dot, overwrote) && formatDot(dot) !== own;
 
 const isSeen = (dot: Dot, context: VectorClock) => dot.counter <= (context[dot.node] ?? 0);
 
@@ -203,6 +203,7 @@ function keptDots(
       ? covers(write, dot)
       : believe &&
         heldAs(write).some(({ contexts }) => contexts.some((context) => !context || isSeen(dot, context)));
+  const unexplained = new Map(dots);
   const counted = new Set<WrittenVersion>();
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
@@ -210,7 +211,11 @@ function keptDots(
       if (write.operation.outcome === "fail" || counted.has(write) || !isThere(write)) continue;
       counted.add(write);
       hasGrown = true;
-      for (const [name, dot] of dots) if (hasOverwritten(write, dot)) kept.add(name);
+      for (const [name, dot] of unexplained) {
+        if (!hasOverwritten(write, dot)) continue;
+        kept.add(name);
+        unexplained.delete(name);
+      }
     }
   }
   return kept;

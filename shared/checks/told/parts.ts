@@ -6,6 +6,7 @@
  * deleted by a client that had seen it. Any other part may be included or not. So a set is checked element by element.
  * For a counter, the check asks whether some choice of the open parts gives the value that was read.
  */
+import { memoise } from "../../memoise.ts";
 import type { Operation } from "../types.ts";
 import { canonical, isList, parseJson, type Value } from "../value.ts";
 import { did, sentence } from "../words.ts";
@@ -109,8 +110,9 @@ const elementsOf = (text: string | undefined): string[] => {
   return isList(value) ? value.map(canonical) : [];
 };
 
-const elementsIn = ({ operation }: Told) =>
-  operation.f === "put" ? elementsOf(operation.input as string) : [];
+const elementsIn = memoise(({ operation }: Told) =>
+  operation.f === "put" ? elementsOf(operation.input as string) : [],
+);
 
 /** The elements that the write added: those that its client had not read before. */
 function addedBy(write: Told): Part<string>[] {
@@ -139,7 +141,7 @@ function fateOf(
   if (!isInTime(read, write)) return "gone";
   let isOpen = !history.isOwed(read, write);
   for (const other of history.writes) {
-    if (!mayRemove(other) || !isInTime(read, other) || !mayReplace(other, write)) continue;
+    if (!isInTime(read, other) || !mayReplace(other, write) || !mayRemove(other)) continue;
     const { basis } = other;
     const hasSeen =
       basis !== null && basis !== write && basis.operation.f === "get" && history.isOwed(basis, write);

@@ -24,9 +24,16 @@ import {
 export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Unexplained | null {
   const puts = Map.groupBy(history.writes.filter(isPut), ({ operation }) => operation.input as string);
   const mayEnd = (other: Told, write: Told) => (isLastOnly ? other !== write : mayReplace(other, write));
-  /** The writes that may explain why `read` does not show `write`. */
-  const endersOf = (read: Told, write: Told) =>
-    history.writes.filter((other) => isInTime(read, other) && mayEnd(other, write));
+  /** True when `other` may explain why `read` does not show `write`. */
+  const isEnder = (other: Told, read: Told, write: Told) => isInTime(read, other) && mayEnd(other, write);
+  /** The writes are in the order of invocation: if any ender is in time for a read, the first one is. */
+  const firstEnders = new Map(
+    history.writes.map((write) => [write, history.writes.find((other) => mayEnd(other, write))]),
+  );
+  const hasEnder = (read: Told, write: Told) => {
+    const first = firstEnders.get(write);
+    return first !== undefined && isInTime(read, first);
+  };
 
   for (const read of history.reads) {
     const sources: Told[] = [];
@@ -43,7 +50,7 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
 
   function missing(read: Told, sources: readonly Told[]): Unexplained | null {
     const owed = history.writes.filter((write) => isPut(write) && history.isOwed(read, write));
-    const lost = owed.find((write) => !sources.includes(write) && endersOf(read, write).length === 0);
+    const lost = owed.find((write) => !sources.includes(write) && !hasEnder(read, write));
     if (lost !== undefined)
       return isLost(read, lost, "Nobody wrote or deleted the key with knowledge of it.");
     if (isLastOnly) {
@@ -74,8 +81,8 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
       if (replacer !== undefined)
         return isBack(read, source, replacer, "with the context of an answer that showed it");
       const earlier = history.reads.find((other) => {
-        if (other.shown.includes(value) || !history.isOwed(other, source)) return false;
-        return endersOf(other, source).every((ender) => history.isOwed(read, ender));
+        if (!history.isOwed(other, source) || other.shown.includes(value)) return false;
+        return history.writes.every((ender) => !isEnder(ender, other, source) || history.isOwed(read, ender));
       });
       if (earlier !== undefined) return isBack(read, source, earlier, "and did not find it any more");
     }

@@ -39,12 +39,15 @@ export function ownersBefore(
 ): readonly (readonly NodeId[])[] {
   if (isReturning(record)) return [before.nodes];
   const { node, phase } = record;
-  const lists = new Map<string, readonly NodeId[]>();
+  const moved = new Set<readonly NodeId[]>();
   const larger = before.nodes.length > after.nodes.length ? before : after;
   for (const { position } of larger.points) {
     const owners = before.ownersAt(position, n);
-    const isMoved = owners.includes(node) || after.ownersAt(position, n).includes(node);
-    if (!isMoved) continue;
+    if (moved.has(owners)) continue;
+    if (owners.includes(node) || after.ownersAt(position, n).includes(node)) moved.add(owners);
+  }
+  const lists = new Map<string, readonly NodeId[]>();
+  for (const owners of moved) {
     const list = phase === "rebuilding" ? owners.filter((owner) => owner !== node) : owners;
     if (list.length > 0) lists.set(nameOf(list), list);
   }

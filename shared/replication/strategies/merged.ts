@@ -10,8 +10,9 @@
  * To understand a write, the coordinator must know everything that the client had seen. Otherwise it cannot distinguish
  * a new item from an old one, and it refuses the write instead of guessing.
  */
-import { madeAgain, standingVersions, sync, type Version, write } from "../../clock/dotted.ts";
+import { type KeyState, madeAgain, standingVersions, sync, type Version, write } from "../../clock/dotted.ts";
 import { descends, type VectorClock } from "../../clock/vector-clock.ts";
+import { memoise } from "../../memoise.ts";
 import type { Behaviour, Refusal } from "./behaviour.ts";
 
 /** One kind of value. `Known` is the content of a version. */
@@ -51,7 +52,8 @@ export function merged<Known>(kind: Kind<Known>): Behaviour {
 
     merge: sync,
 
-    values(state) {
+    // One state is shown for its conflicts, its reply and its line in the log of operations.
+    values: memoise((state: KeyState) => {
       const readable: Version[] = [];
       const parts: Known[] = [];
       const others: Version[] = [];
@@ -69,7 +71,7 @@ export function merged<Known>(kind: Kind<Known>): Behaviour {
       const isDeleted = readable.some(({ value }) => value === null);
       const value = kind.read(parts, isDeleted, madeAgain(state.marks));
       return value === null ? asTheyAre : [value, ...asTheyAre];
-    },
+    }),
   };
 }
 

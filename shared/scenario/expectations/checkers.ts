@@ -69,8 +69,9 @@ export const judgeUniqueIds: Judge<"unique-ids"> = (areUnique, subject) => {
   const verdict = checkUniqueIds(historyOf({ ...subject.record, calls }));
   const judged = asResult(words, verdict, subject, areUnique ? "valid" : "invalid");
   const twice = verdict.counterExample?.operations[0]?.output;
+  if (twice === undefined) return { ...judged, proof: [] };
   const minted = subject.inTime.filter(
-    (event) => event.name === "minted" && twice !== undefined && text(event.detail?.["id"]) === twice,
+    (event) => event.name === "minted" && text(event.detail?.["id"]) === twice,
   );
   return { ...judged, proof: minted.map((event) => event.id) };
 };

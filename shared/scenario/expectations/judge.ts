@@ -79,6 +79,12 @@ const withoutEvents: ReadonlySet<ExpectationName> = new Set([
   "unique-ids",
 ]);
 
+/** False when the expectation has the same result without the events of sends and receives. */
+export function readsMessages(expectation: Expectation): boolean {
+  if ("event" in expectation) return expectation.event.type !== "local";
+  return !withoutEvents.has(Object.keys(expectation)[0] as ExpectationName);
+}
+
 /**
  * Judges every expectation. `limits` bounds searches and comparisons, and results beyond them are unknown. The verdict
  * is "violated" if any expectation is violated, otherwise "unknown" if any is unknown, and otherwise "holds".

@@ -10,6 +10,7 @@ import { checkTold, type KeyKind, type ToldKey } from "../../checks/told/check.t
 import type { Told } from "../../checks/told/key-history.ts";
 import type { Operation } from "../../checks/types.ts";
 import type { Key } from "../../ids.ts";
+import { memoise } from "../../memoise.ts";
 import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
 import { historyOf } from "../history.ts";
 import type { CallRecord, NodeView } from "../run.types.ts";
@@ -110,10 +111,10 @@ function meetsIn({ scenario, record }: Subject, callOf: ReadonlyMap<number, Call
   const added = ofLab.filter(({ name }) => name === "node-added").length;
   const isStill =
     ofLab.length > 0 && added <= cluster.nodes.length && !ofLab.some(({ name }) => ringActs.has(name));
-  const askedOf = ({ id }: Operation) => {
+  const askedOf = memoise(({ id }: Operation) => {
     const request = callOf.get(id)!.call.request as Extract<CallRecord["call"]["request"], { kind: "data" }>;
     return { ...usual, isSloppy: request.sloppy ?? cluster.replication?.sloppy ?? false, ...request.quorum };
-  };
+  });
   return (read: Operation, write: Operation): boolean => {
     if (!callOf.has(read.id)) return true;
     const [reading, writing] = [askedOf(read), askedOf(write)];

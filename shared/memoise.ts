@@ -1,0 +1,19 @@
+/** Most results that one function keeps. Without a limit, a store of a million keys would keep one for each. */
+const resultsMax = 2_000;
+
+/** Caches the recent results of a pure function of one immutable object. The cache does not keep the objects alive. */
+export function memoise<From extends object, Result extends object | string | number>(
+  compute: (from: From) => Result,
+): (from: From) => Result {
+  let results = new WeakMap<From, Result>();
+  let count = 0;
+  return (from) => {
+    const known = results.get(from);
+    if (known !== undefined) return known;
+    count = (count + 1) % resultsMax;
+    if (count === 0) results = new WeakMap();
+    const result = compute(from);
+    results.set(from, result);
+    return result;
+  };
+}
