@@ -135,11 +135,11 @@ export class Network {
 
   /** Unblocks every link. With `all`, removes every fault of links and ends every message rule and clog. */
   heal(all: boolean): void {
-    this.#recorder.lab("heal", { id: this.#links.partition?.id ?? null });
+    const hadRules = all && !this.#rules.isEmpty;
+    this.#recorder.lab("heal", { id: this.#links.partition?.id ?? null, ...(hadRules && { rules: true }) });
     const ended = this.#links.partition;
     const before = this.#links.list();
     this.#links.heal(all);
-    const hadRules = all && !this.#rules.isEmpty;
     const clogged = hadRules ? before.filter(({ from, to }) => this.#rules.isClogged(from, to)) : [];
     if (hadRules) this.#rules.clear();
     this.#recordChanged(before, ended, null);

@@ -23,6 +23,7 @@ export class Faults {
   readonly #world: World;
   #partition: Partition | null = null;
   #partitions = 0;
+  #hadRules = false;
   #comparisons = 0;
 
   constructor(world: World) {
@@ -93,6 +94,7 @@ export class Faults {
       case "rule":
         this.#world.lab("rule", { ...action.value } as Detail);
         this.#world.addRule(action.value);
+        this.#hadRules = true;
         break;
       case "end-rule":
         this.#world.lab("end-rule", { name: action.value });
@@ -243,7 +245,10 @@ export class Faults {
   #heal(all: boolean): void {
     const { network } = this.#world;
     const cut = new Set((this.#partition?.cut ?? []).map(([from, to]) => `${from}>${to}`));
-    this.#world.lab("heal", { id: this.#partition?.id ?? null });
+    this.#world.lab("heal", {
+      id: this.#partition?.id ?? null,
+      ...(all && this.#hadRules && { rules: true }),
+    });
     this.#partition = null;
     for (const [from, to] of this.#pairs()) {
       const before = network.settings(from, to);

@@ -7,9 +7,9 @@
  * all events from the keyframe's id on.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import { isTurn } from "./bands.ts";
 import { text } from "./detail.ts";
 import { labLane, type Operation, type RecordedEvent } from "./event.ts";
+import { changesFaults } from "./faults.ts";
 import { copyOf, emptyState, fold, type State } from "./fold.ts";
 import { insertSorted, lowerBound, type Opening, timeOrder } from "./history.ts";
 import { isCut } from "./mismatch.ts";
@@ -178,7 +178,7 @@ class Told {
     const counts = this.#lanes.get(node) ?? {};
     this.#lanes.set(node, counts);
     if (type !== "lost") counts[op] = (counts[op] ?? 0) + 1;
-    if (isTurn(event) || isCut(event)) this.#lasting.push(event);
+    if (changesFaults(event) || isCut(event)) this.#lasting.push(event);
     else if (name === "member") this.#beliefs.set(`${node} ${text(detail?.["about"]) ?? ""}`, event);
     const turn = turnOf(event, () => undefined);
     // The beliefs of a process end with it, and the next process begins with none.

@@ -246,7 +246,7 @@ export interface LabEventDetails {
   link: { from: string; to: string; settings: Record<string, unknown> };
   /** `groups` lists the sides; `cut` every ordered pair "a>b" that is blocked. `id` is repeated by its heal. */
   partition: { id: number; kind: string; groups: string[][]; cut: string[] };
-  heal: { id: number | null };
+  heal: { id: number | null; /** Present when message rules ended too. */ rules?: true };
   /** Proof that faults work, recorded at most once a second: totals since each fault began, by ordered pair "a>b". */
   effect: { blocked: Record<string, number>; lost: Record<string, number>; delayed: Record<string, number> };
   /**

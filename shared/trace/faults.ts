@@ -1,0 +1,173 @@
+/**
+ * The faults that were in force at an event, in words: the partition, faulty links, nodes that are down or paused,
+ * message rules, wrong wall clocks and faulty disks.
+ *
+ * Few events change them. These are folded once into periods, and an event finds its period by binary search. Single
+ * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
+ */
+import type { NodeId } from "../ids.ts";
+import { duration } from "../text/time.ts";
+import { isTurn } from "./bands.ts";
+import { isRecord, number, text } from "./detail.ts";
+import { type Detail, type Json, labLane, type RecordedEvent } from "./event.ts";
+import { Following, type History, lowerBound, timeOrder } from "./history.ts";
+import type { ModelNodeStatus } from "./model.ts";
+import { foldNetwork, type NetworkState } from "./network.ts";
+import { isDown, turnOf } from "./processes.ts";
+
+type Moment = Pick<RecordedEvent, "at" | "id">;
+interface Period {
+  readonly from: Moment;
+  readonly faults: readonly string[];
+}
+
+const none: readonly string[] = [];
+const acts: ReadonlySet<string> = new Set(["rule", "end-rule", "clock", "disk", "step"]);
+/** More links than this with the same fault are counted instead of named. */
+const linksNamedMax = 4;
+
+/** Whether `faultsAt` needs this event. */
+export const changesFaults = (event: RecordedEvent): boolean =>
+  isTurn(event) || (event.node === labLane && acts.has(event.name));
+
+const known = new WeakMap<History, () => readonly Period[]>();
+
+/** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
+export function faultsAt(history: History, moment: Moment): readonly string[] {
+  if (!known.has(history)) known.set(history, follow(history));
+  const periods = known.get(history)!();
+  return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1]?.faults ?? none;
+}
+
+function follow(history: History): () => readonly Period[] {
+  const changes = new Map(history.told.filter(changesFaults).map((event) => [event.id, event]));
+  let periods: readonly Period[] | null = null;
+  const later = (event: RecordedEvent) => {
+    if (!changesFaults(event)) return;
+    changes.set(event.id, event);
+    periods = null;
+  };
+  const following = new Following(history, {
+    again: () => undefined,
+    earlier: (events) => events.forEach(later),
+    later,
+  });
+  return () => {
+    following.catchUp();
+    return (periods ??= periodsOf([...changes.values()].sort(timeOrder)));
+  };
+}
+
+function periodsOf(changes: readonly RecordedEvent[]): Period[] {
+  const state = new FaultState();
+  const periods: Period[] = [];
+  for (const event of changes) {
+    state.take(event);
+    const faults = state.words();
+    if (faults.join() !== (periods.at(-1)?.faults ?? none).join()) periods.push({ from: event, faults });
+  }
+  return periods;
+}
+
+class FaultState {
+  readonly #network: NetworkState = { partition: null, links: new Map() };
+  readonly #statuses = new Map<NodeId, ModelNodeStatus>();
+  readonly #clocks = new Map<string, Detail>();
+  readonly #disks = new Map<string, Detail>();
+  readonly #linkWords = new WeakMap<object, string>();
+  #rules: Detail[] = [];
+  /** In a scenario, a disk stays slow or full over a restart. In the lab, its faults end with the process. */
+  #isScenario = false;
+
+  take(event: RecordedEvent): void {
+    const turn = turnOf(event, (node) => this.#statuses.get(node));
+    if (turn !== null && turn.status !== "starting") this.#turn(turn.node, turn.status);
+    if (event.node !== labLane) return;
+    foldNetwork(this.#network, event);
+    const { name, detail = {} } = event;
+    const node = text(detail["node"]) ?? "";
+    if (name === "step") this.#isScenario = true;
+    else if (name === "rule") this.#rules.push(detail);
+    else if (name === "end-rule") this.#rules = this.#rules.filter((rule) => rule["name"] !== detail["name"]);
+    else if (name === "heal" && detail["rules"] === true) this.#rules = [];
+    else if (name === "clock") this.#clocks.set(node, detail);
+    else if (name === "disk") this.#disks.set(node, changedDisk(this.#disks.get(node) ?? {}, detail));
+  }
+
+  #turn(node: NodeId, status: ModelNodeStatus): void {
+    this.#statuses.set(node, status);
+    if (status === "removed") this.#clocks.delete(node);
+    if (!isDown(status)) return;
+    if (!this.#isScenario || status === "removed") this.#disks.delete(node);
+    else this.#disks.set(node, { ...this.#disks.get(node), fail: null });
+  }
+
+  words(): string[] {
+    const { partition, links } = this.#network;
+    const sides = partition?.groups.map((group) => group.join(", ")).join(" | ");
+    const alike = Map.groupBy(links, ([, settings]) => {
+      if (!this.#linkWords.has(settings)) this.#linkWords.set(settings, linkWords(settings as Detail));
+      return this.#linkWords.get(settings)!;
+    });
+    return [
+      ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
+      ...[...alike].map(([words, same]) => `${linkNames(same.map(([link]) => link))}: ${words}`),
+      ...[...this.#statuses]
+        .filter(([, status]) => status !== "running" && status !== "removed")
+        .map(([node, status]) => `${node} ${status}`),
+      ...this.#rules.map(ruleWords),
+      ...[...this.#clocks].flatMap(([node, clock]) => about(`clock of ${node}`, clockWords(clock))),
+      ...[...this.#disks].flatMap(([node, disk]) => about(`disk of ${node}`, diskWords(disk))),
+    ];
+  }
+}
+
+function changedDisk(before: Detail, change: Detail): Detail {
+  if (change["heal"] !== true) return { ...before, ...change };
+  const { only } = change;
+  return Object.fromEntries(Object.entries(before).filter(([name]) => isRecord(only) && !(name in only)));
+}
+
+const joined = (parts: readonly (string | false)[]) => parts.filter(Boolean).join(", ");
+const about = (subject: string, words: string) => (words === "" ? [] : [`${subject}: ${words}`]);
+const amount = (value: Json | undefined) => number(value) ?? 0;
+
+function linkNames(links: readonly string[]): string {
+  if (links.length > linksNamedMax) return `${links.length} links`;
+  return `${links.length === 1 ? "link" : "links"} ${links.join(", ").replaceAll(">", " to ")}`;
+}
+
+function linkWords(settings: Detail): string {
+  const { blocked, clogged, latency } = settings;
+  const share = (name: string) =>
+    amount(settings[name]) > 0 && `${name} ${Number((100 * amount(settings[name])).toPrecision(3))} %`;
+  const delays = isRecord(latency) ? Object.values(latency).filter((ms) => typeof ms === "number") : [];
+  return joined([
+    blocked === true && "cut",
+    clogged === true && "clogged",
+    delays.length > 0 && `delay ${delays.map(duration).join(" to ")}`,
+    ...["loss", "duplicate", "reorder"].map(share),
+  ]);
+}
+
+function ruleWords(rule: Detail): string {
+  const terms = ["from", "to", "key", "nth", "times"].flatMap((name) => {
+    const value = text(rule[name]) ?? number(rule[name]);
+    return value === null ? [] : [` ${name} ${value}`];
+  });
+  return `rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}`;
+}
+
+const clockWords = ({ offset, drift }: Detail) =>
+  joined([
+    amount(offset) !== 0 &&
+      `${duration(Math.abs(amount(offset)))} ${amount(offset) < 0 ? "behind" : "ahead"}`,
+    amount(drift) !== 0 && `drifts by ${amount(drift)} ppm`,
+  ]);
+
+const diskWords = ({ slow, full, fail }: Detail) =>
+  joined([
+    amount(slow) > 0 && `slow by ${duration(amount(slow))}`,
+    full === true && "full",
+    isRecord(fail) && `a ${text(fail["operation"]) ?? "write"} is set to fail`,
+  ]);
