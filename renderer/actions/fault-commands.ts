@@ -1,4 +1,5 @@
 /** The actions of actions.ts as commands: by key for the selected target, and by name in the palette. */
+import { editToUndo, undoEdit } from "../base/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -28,6 +29,12 @@ const find = (target: Target, lab: Lab, id: string) =>
 
 /** The lab tells what undoing would do: "Restart node-4" must not read as if a restart were taken back. */
 export const undoTitle = (does: string) => `Undo and ${does.slice(0, 1).toLowerCase()}${does.slice(1)}`;
+
+/** Takes back the newest action on the cluster. */
+export async function undoInLab(): Promise<void> {
+  const answer = await labStore.getState().run("undo", {});
+  if (answer?.now != null) showToast({ level: "info", text: `Undone: ${answer.now}.` });
+}
 
 type Chosen = Extract<Target["kind"], "node" | "link">;
 
@@ -91,15 +98,15 @@ export const faultCommands: readonly WindowCommand[] = [
   ...actionsFor({ kind: "network" }, noLab).map(onNetwork),
   {
     id: "undo",
-    title: (state) => (state.lab?.undo == null ? "Undo" : undoTitle(state.lab.undo)),
-    group: "Faults",
-    keys: ["Ctrl+Z"],
-    live: true,
-    enabled: (state) => state.lab?.undo != null,
-    async run(state) {
-      const answer = await state.run("undo", {});
-      if (answer?.now != null) showToast({ level: "info", text: `Undone: ${answer.now}.` });
+    title(state) {
+      const edit = editToUndo(state);
+      if (edit !== null) return `Undo: ${edit}`;
+      return state.mode.kind !== "live" || state.lab?.undo == null ? "Undo" : undoTitle(state.lab.undo);
     },
+    group: "Session",
+    keys: ["Ctrl+Z"],
+    enabled: (state) => editToUndo(state) !== null || (state.mode.kind === "live" && state.lab?.undo != null),
+    run: (state) => (editToUndo(state) === null ? undoInLab() : undoEdit()),
   },
 ];
 

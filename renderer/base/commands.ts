@@ -1,11 +1,14 @@
+import type { LucideIcon } from "lucide-react";
 import { createStore } from "zustand/vanilla";
 import { isMac, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts";
 import { type LabStore, labStore } from "./store.ts";
+import type { MenuItem } from "./ui/menu.tsx";
 
 export const commandGroups = [
   "Cluster",
   "Faults",
   "Timeline",
+  "Lanes and notes",
   "Data",
   "Scenarios",
   "Session",
@@ -88,6 +91,18 @@ export function runCommand(id: string): boolean {
   if (command === undefined || !isEnabled(command, state)) return false;
   void command.run(state);
   return true;
+}
+
+/** A command as a menu item with its title and key. It is disabled when the command is not available. */
+export function commandItem(id: string, state: LabStore, icon?: LucideIcon, label?: string): MenuItem {
+  const command = findCommand(id);
+  return {
+    label: label ?? (command === undefined ? id : titleOf(command, state)),
+    icon,
+    keys: command?.keys?.[0],
+    disabled: command === undefined || !isEnabled(command, state),
+    run: () => void runCommand(id),
+  };
 }
 
 /** The window's one key handler. */

@@ -28,6 +28,8 @@ export function keyCaps(text: KeyText, isMac: boolean): readonly string[] {
 const named: Record<string, string> = {
   ArrowLeft: "←",
   ArrowRight: "→",
+  ArrowUp: "↑",
+  ArrowDown: "↓",
   PageDown: "Page Down",
   PageUp: "Page Up",
 };

@@ -2,6 +2,7 @@ import type { LabConnection } from "../../shared/contract/contract.ts";
 import type { LabState } from "../../shared/contract/state.ts";
 import { Feed, type FeedSink, type FeedSource, type PageMemory, type SessionFeed } from "./feed.ts";
 import { createMeter } from "./meter.ts";
+import { beforeNextFrame } from "./next-frame.ts";
 import { Reading } from "./reading.ts";
 import { type Files, labStore, type LabStore, sentenceOf } from "./store.ts";
 import { Stretches } from "./stretches.ts";
@@ -11,24 +12,6 @@ const measureEveryMs = 1_000;
 const retryMs = 1_000;
 /** Half an hour to an hour at the usual load. */
 const usualMemory: PageMemory = { kept: 250_000, reach: 60_000 };
-
-/**
- * Runs a function before the next frame. An invisible window has no frames, not even one that was requested before. So
- * a timer runs it there.
- */
-function beforeNextFrame(run: () => void): void {
-  let isDue = true;
-  const once = () => {
-    if (isDue) run();
-    isDue = false;
-  };
-  const late = setTimeout(once, 200);
-  if (document.visibilityState !== "visible") return;
-  requestAnimationFrame(() => {
-    clearTimeout(late);
-    once();
-  });
-}
 
 /**
  * Keeps the store up to date: the lab's state, the events of the open session, and the state of the connection. The
@@ -95,6 +78,7 @@ export function startSessionLoop(
       unfolding: false,
       following: true,
       selection: null,
+      anchor: null,
       marked: new Set(),
       frame: null,
       loading: reading.loading,

@@ -34,6 +34,7 @@ export type Overlay =
   | "palette"
   | "keys"
   | "note"
+  | "group"
   | "new-cluster"
   | "save"
   | "restart"
@@ -87,6 +88,8 @@ export interface LabStore extends Prefs {
   /** The moment from which the timeline counts clocks; null for the first request of a client. */
   readonly clocksFrom: TimeMs | null;
   readonly selection: Selection | null;
+  /** A second chosen event, from which the distance to the selected one is measured. */
+  readonly anchor: number | null;
   /** The text of the search field. The timeline marks the events that match. */
   readonly search: string;
   /**
@@ -182,6 +185,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   unfolding: false,
   following: true,
   selection: null,
+  anchor: null,
   search: "",
   marked: new Set(),
   frame: null,
@@ -194,7 +198,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   lookAt: () => undefined,
   openRecorded: (session) => set({ mode: { kind: "recorded", session } }),
   backToLive: () => set({ mode: { kind: "live" } }),
-  select: (selection) => set({ selection }),
+  select: (selection) => set({ selection, ...(selection === null && { anchor: null }) }),
   setCursor(wanted) {
     const { history, lookAt } = get();
     if (wanted !== null && !history.holds(wanted)) lookAt(wanted, wanted);

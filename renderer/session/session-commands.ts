@@ -45,15 +45,6 @@ export const sessionCommands: readonly WindowCommand[] = [
     run: (state) => state.backToLive(),
   },
   {
-    id: "note",
-    title: "Note something on the timeline…",
-    group: "Session",
-    keys: ["M"],
-    words: "flag comment",
-    live: true,
-    run: (state) => state.openOverlay("note"),
-  },
-  {
     id: "replay.toggle",
     title: () => (useReplay.getState().playing ? "Pause the replay" : "Play"),
     group: "Session",

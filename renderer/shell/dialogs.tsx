@@ -3,9 +3,10 @@ import { labStore, type Overlay, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Input, TextArea } from "../base/ui/field.tsx";
+import { Field, Input } from "../base/ui/field.tsx";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
+import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
 import styles from "./dialogs.module.css";
 import { KeysSheet } from "./keys-sheet.tsx";
 import { NewCluster } from "./new-cluster.tsx";
@@ -14,43 +15,6 @@ import { Tidy } from "./tidy.tsx";
 import { dateText } from "../base/words.ts";
 
 const close = () => labStore.getState().openOverlay(null);
-
-function Note() {
-  const [text, setText] = useState("");
-  const submit = async () => {
-    const answer = await labStore.getState().run("note", { text: text.trim() });
-    if (answer !== undefined) close();
-  };
-  return (
-    <Dialog title="Note" onClose={close}>
-      <form
-        className={styles["form"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (text.trim() !== "") void submit();
-        }}
-      >
-        <Field label="A flag with these words stands on the timeline at this moment.">
-          {(control) => (
-            <TextArea
-              {...control}
-              data-focus
-              maxLength={1000}
-              value={text}
-              onChange={(e) => setText(e.target.value)}
-            />
-          )}
-        </Field>
-        <div className={styles["actions"]}>
-          <Button onClick={close}>Cancel</Button>
-          <Button variant="primary" type="submit" disabled={text.trim() === ""}>
-            Add the note
-          </Button>
-        </div>
-      </form>
-    </Dialog>
-  );
-}
 
 function Save() {
   const session = useLab((state) => state.lab?.session ?? null);
@@ -99,7 +63,8 @@ function Save() {
 const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
   palette: Palette,
   keys: KeysSheet,
-  note: Note,
+  note: NoteDialog,
+  group: GroupDialog,
   "new-cluster": NewCluster,
   save: Save,
   restart: RestartDialog,

@@ -1,4 +1,5 @@
 import { useEffect } from "react";
+import { watchAnnotations } from "../base/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";
@@ -43,6 +44,7 @@ export function Shell() {
   const isLecture = useLab((state) => state.lecture !== "off");
   useNodeCommands();
   useEffect(watchRuns, []);
+  useEffect(watchAnnotations, []);
   return (
     <TooltipProvider delayDuration={450} skipDelayDuration={150}>
       <div className={styles["shell"]}>

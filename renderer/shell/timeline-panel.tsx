@@ -8,6 +8,7 @@ import { Choice } from "../base/ui/toggle.tsx";
 import { Asked } from "../scenarios/asked.tsx";
 import { Opening } from "../scenarios/opening.tsx";
 import { StepStrip } from "../scenarios/step-strip.tsx";
+import { AnnotationMenus } from "../timeline/menus.tsx";
 import { Timeline } from "../timeline/timeline.tsx";
 import { axisTitles } from "./view-commands.ts";
 import styles from "./timeline-panel.module.css";
@@ -42,6 +43,7 @@ function Tools() {
       >
         <span className={styles["word"]}>Membership</span>
       </Button>
+      <AnnotationMenus />
       <Choice
         label="Axis"
         options={axes.map((name) => ({

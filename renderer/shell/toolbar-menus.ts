@@ -25,25 +25,13 @@ import {
 } from "lucide-react";
 import type { LucideIcon } from "lucide-react";
 import { paces } from "../../shared/contract/state.ts";
-import { findCommand, isEnabled, runCommand, titleOf } from "../base/commands.ts";
+import { commandItem as item } from "../base/commands.ts";
 import type { Theme } from "../base/prefs.ts";
 import type { LabStore } from "../base/store.ts";
 import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { loadRates } from "./cluster-commands.ts";
 import { themeTitles } from "./view-commands.ts";
-
-/** A command as a menu item with its title and key. Absent when the command is not available. */
-function item(id: string, state: LabStore, icon?: LucideIcon, label?: string): MenuItem {
-  const command = findCommand(id);
-  return {
-    label: label ?? (command === undefined ? id : titleOf(command, state)),
-    icon,
-    keys: command?.keys?.[0],
-    disabled: command === undefined || !isEnabled(command, state),
-    run: () => void runCommand(id),
-  };
-}
 
 export function clusterMenu(state: LabStore): readonly MenuEntry[] {
   return [

@@ -26,6 +26,7 @@ import { useMatches } from "../timeline/use-matches.ts";
 import { clusterMenu, faultMenu, loadMenu, viewMenu } from "./toolbar-menus.ts";
 import styles from "./toolbar.module.css";
 import { groupedCount, plural } from "../base/words.ts";
+import { editToUndo, useAnnotations } from "../base/annotations.ts";
 
 function Load() {
   const load = useLab((state) => state.lab?.load ?? null);
@@ -147,7 +148,8 @@ function ClusterWords({ nodes, cluster, pace }: LabState) {
 /** Controls that would change the past. They are hidden, not disabled, while a recording is shown. */
 function LiveControls() {
   const state = useMenuState();
-  const undo = state.lab?.undo ?? null;
+  useAnnotations((annotations) => annotations.done);
+  const undo = editToUndo(state) ?? state.lab?.undo ?? null;
   return (
     <span className={styles["live"]}>
       <Menu entries={clusterMenu(state)}>

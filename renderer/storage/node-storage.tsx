@@ -3,7 +3,6 @@ import { useCallback, useState } from "react";
 import type { NodeState } from "../../shared/contract/state.ts";
 import type { FileDamage, NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { confirm } from "../base/ask.ts";
-import { runCommand } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -14,7 +13,7 @@ import { plural } from "../base/words.ts";
 import { questionOf } from "./breaking.ts";
 import { copyDisk, openForm, putBack } from "../actions/disk-commands.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
-import { undoTitle } from "../actions/fault-commands.ts";
+import { undoInLab, undoTitle } from "../actions/fault-commands.ts";
 import { Legend, LogDrawing } from "./log-drawing.tsx";
 import { RecordDetails } from "./record-details.tsx";
 import { RecordList } from "./record-list.tsx";
@@ -165,7 +164,7 @@ function UndoButton({ onUndone }: { readonly onUndone: () => void }) {
   const undo = useLab((state) => state.lab?.undo ?? null);
   if (undo === null) return null;
   return (
-    <Button icon={Undo2} onClick={() => void (runCommand("undo") && onUndone())}>
+    <Button icon={Undo2} onClick={() => void undoInLab().then(onUndone)}>
       {undoTitle(undo)}
     </Button>
   );

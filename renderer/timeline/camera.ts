@@ -6,6 +6,7 @@
  */
 import type { TimeMs } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { Scale } from "../../shared/trace/waits.ts";
 import type { EngineInput } from "./engine.ts";
 import { viewAround } from "./navigate.ts";
 import type { Tracks } from "./tracks.ts";
@@ -101,6 +102,21 @@ export class Camera {
     return selection?.kind === "event" ? history.event(selection.id) : undefined;
   }
 
+  /** Keeps the same moments in view when idle time is folded or unfolded. */
+  rescale(before: Scale, after: Scale): void {
+    const convert = ({ from, to }: View) => ({
+      from: after.placeOf(before.timeAt(from)),
+      to: after.placeOf(before.timeAt(to)),
+    });
+    const { axis, follow, live } = this.#stage.input;
+    this.#views.delete(1);
+    // A view that follows the present would become narrower with each new wait.
+    const isGrowing = live && follow && before.waits.length > 0 && after.waits.length > 0;
+    if (axis !== 1 || isGrowing) return;
+    this.view = convert(this.view);
+    this.#move &&= { ...this.#move, from: convert(this.#move.from), to: convert(this.#move.to) };
+  }
+
   /** Moves the view by one frame. */
   advance(time: number): void {
     if (!this.#isLaid) this.#firstView();
@@ -133,7 +149,7 @@ export class Camera {
     if (live && follow) this.view = { from: limits.to - usual, to: limits.to };
     else if (this.#kept !== null) {
       const { moment, hasMoved } = this.#kept;
-      const x = selected?.at === moment ? this.#stage.tracks.xOf(selected) : this.#placeOf(moment);
+      const x = selected?.at === moment ? this.#stage.tracks.xOf(selected) : this.placeOf(moment);
       const isSame = !hasMoved && before !== undefined && x >= before.from && x <= before.to;
       this.view = isSame ? before : around(x, before === undefined ? usual : spanOf(before));
       this.#kept = { moment, view: this.view, hasMoved: false };
@@ -144,7 +160,7 @@ export class Camera {
   }
 
   /** The position of a moment. On axes 2 and 3 it is different in each lane, so this is the median. */
-  #placeOf(moment: TimeMs): number {
+  placeOf(moment: TimeMs): number {
     const { history } = this.#stage.input;
     return medianOf(history.lanes.map((lane) => this.#stage.tracks.xOfTime(lane, moment))) ?? 0;
   }
@@ -165,11 +181,11 @@ export class Camera {
     const { axis, follow } = this.#stage.input;
     if (!follow) {
       // Lanes grow with time even when the view does not follow.
-      if (axis === 1 && this.now < this.view.to) this.#stage.stale();
+      if (axis === 1 && this.limits.to < this.view.to) this.#stage.stale();
       return;
     }
     const span = spanOf(this.view);
-    const end = axis === 1 ? this.now : this.#stage.tracks.extent(this.now).to;
+    const end = this.limits.to;
     const step = this.#still.matches ? (axis === 1 ? stillStepMs : 1) : 0;
     const to = (step > 0 ? Math.ceil(end / step) * step : end) + span * 0.03;
     if (to === this.view.to) return;
@@ -310,8 +326,10 @@ export class Camera {
   /** Brings an event into view without zooming. */
   reveal(id: number): void {
     const event = this.#stage.input.history.event(id);
-    if (event === undefined) return;
-    const x = this.#stage.tracks.xOf(event);
+    if (event !== undefined) this.revealPlace(this.#stage.tracks.xOf(event));
+  }
+
+  revealPlace(x: number): void {
     const view = this.#move?.to ?? this.view;
     const margin = spanOf(view) * 0.08;
     if (x >= view.from + margin && x <= view.to - margin) return;
@@ -330,7 +348,10 @@ export class Camera {
     if (x >= from && x <= to) return;
     const span = to - from;
     const start = x > to ? x - span * 0.05 : Math.max(x - span * 0.95, this.limits.from - span * 0.05);
-    this.#moveTo(clampView({ from: start, to: start + span }, this.limits));
+    const next = clampView({ from: start, to: start + span }, this.limits);
+    // The eye cannot follow a long way, and scrubbing would only lag.
+    if (Math.abs(start - from) > 3 * span) this.#setView(next);
+    else this.#moveTo(next);
   }
 
   /** Follows a drag on the minimap. `share` is the position of the view's middle on the whole axis. */

@@ -13,6 +13,8 @@ export interface Cluster {
   readonly end: number;
   readonly x1: number;
   readonly x2: number;
+  /** True for a folded chain of like events. */
+  readonly isChain?: boolean;
 }
 
 /** One column of a lane that has too many events for marks. */
@@ -37,14 +39,22 @@ const lookBack = 400;
 /**
  * The marks or columns for the visible part of a track. Two events belong to the same mark when they are closer than
  * `gap` px. Chains are followed from their beginning, so that marks do not change when the view moves.
+ * `isCrowded`: all lanes together have too many events for marks.
  */
-export function lodOf(track: Track, view: View, width: number, gap: number): Lod {
+export function lodOf(
+  track: Track,
+  view: View,
+  width: number,
+  gap: number,
+  columnWidth = columnPx,
+  isCrowded = false,
+): Lod {
   const margin = valueAt(view, width, gap * 2) - view.from;
   const first = track.indexAt(view.from - margin);
   const end = track.indexAt(view.to + margin);
   // With more than three events for each mark that would fit, single events cannot be told apart.
-  if (end - first > (3 * width) / gap)
-    return { clusters: [], columns: columnsOf(track, view, width, first, end) };
+  if (isCrowded || end - first > (3 * width) / gap)
+    return { clusters: [], columns: columnsOf(track, view, width, columnWidth, first, end) };
   return { clusters: clustersOf(track, view, width, gap, first, end), columns: [] };
 }
 
@@ -78,8 +88,15 @@ function clustersOf(
 }
 
 /** The columns have fixed places on the axis, not on the screen, so that they do not flicker when the view moves. */
-function columnsOf(track: Track, view: View, width: number, first: number, end: number): Column[] {
-  const step = ((view.to - view.from) / width) * columnPx;
+function columnsOf(
+  track: Track,
+  view: View,
+  width: number,
+  columnWidth: number,
+  first: number,
+  end: number,
+): Column[] {
+  const step = ((view.to - view.from) / width) * columnWidth;
   const columns: Column[] = [];
   let column = Math.floor(view.from / step);
   for (let start = first; start < end;) {

@@ -1,4 +1,5 @@
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from "react";
+import { type Annotations, noAnnotations } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { Density } from "../../shared/trace/density.ts";
@@ -7,8 +8,9 @@ import { evenScale, type Scale } from "../../shared/trace/waits.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Engine, type EngineInput } from "./engine.ts";
-import { attachGestures, type Hands } from "./gestures.ts";
+import { attachGestures, type Edits, type Hands } from "./gestures.ts";
 import { Signs } from "./legend.tsx";
+import { measureOf } from "./measure.ts";
 import { besideOf, nearestIn, stepFrom } from "./navigate.ts";
 import styles from "./timeline.module.css";
 import type { TimelineTokens } from "./tokens.ts";
@@ -44,6 +46,11 @@ export interface DiagramProps {
   readonly filter: TimelineFilter;
   readonly selection: TimelineSelection | null;
   readonly onSelect: (selection: TimelineSelection | null) => void;
+  /** The event from which the ruler measures to the selected one. */
+  readonly anchor?: number | null;
+  readonly annotations?: Annotations;
+  /** When absent, lanes and notes cannot be changed with the pointer. */
+  readonly edits?: Edits;
   readonly hoveredKey?: string | null;
   /** The moment that the panels show; null for the present. */
   readonly cursor: TimeMs | null;
@@ -93,7 +100,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
       () => hands,
     );
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.ctrlKey || event.metaKey || event.altKey) return;
+      if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
       if (onKey(event.key, made, latest.current)) event.preventDefault();
     };
     sheets.overlay.addEventListener("keydown", onKeyDown);
@@ -141,6 +148,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
       </div>
       <div className={styles["told"]} aria-live="polite">
         <Aloud>{selected === undefined ? "" : sentenceOf(selected, history)}</Aloud>
+        <Aloud>{measureOf(inputOf(props)) ?? ""}</Aloud>
       </div>
     </div>
   );
@@ -168,6 +176,8 @@ function inputOf(props: Given): EngineInput {
     cursor,
     unfolding: props.unfolding === true,
     matches,
+    anchor: props.anchor ?? null,
+    annotations: props.annotations ?? noAnnotations,
     hoveredKey: props.hoveredKey ?? null,
   };
 }
@@ -178,6 +188,7 @@ interface Holder<Value> {
 
 function handsOf(latest: Holder<Given>, hover: Holder<ShowHover | null>): Hands {
   return {
+    edits: () => latest.current.edits,
     onSelect: (selection) => latest.current.onSelect(selection),
     onCursor: (at) => latest.current.onCursor(at),
     onContextMenu: (target, point) => latest.current.onContextMenu(target, point),
@@ -210,6 +221,9 @@ function handleOf(
       const ends = engine.current?.chosen?.map((place) => engine.current!.tracks.timeAt(place));
       return ends === undefined ? null : { from: Math.min(...ends), to: Math.max(...ends) };
     },
+    revealMoment: (at) => engine.current?.camera.revealPlace(engine.current.camera.placeOf(at)),
+    middle: () => engine.current?.tracks.timeAt(engine.current.valueAtPx(engine.current.layout.width / 2)),
+    laneOrder: () => engine.current?.stack.order ?? [],
     focus: () => overlay.current?.focus(),
   };
 }
@@ -254,7 +268,7 @@ function onKey(key: string, engine: Engine, props: Given): boolean {
     case "ArrowDown": {
       if (id === null) step(engine, props, "next");
       else {
-        const lanes = engine.layout.rows.map((row) => row.node);
+        const lanes = [...engine.layout.byNode.values()].map((row) => row.node);
         const paths = { history, causality, tracks: engine.tracks };
         const beside = besideOf(paths, lanes, id, key === "ArrowUp" ? -1 : 1);
         if (beside !== null) props.onSelect({ kind: "event", id: beside });

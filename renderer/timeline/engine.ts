@@ -4,6 +4,8 @@
  * There are two canvases. The lower one is painted again when events, view, theme or selection change. The upper one
  * follows the pointer. The history grows in place, so the engine checks its version in every frame.
  */
+import { shallow } from "zustand/shallow";
+import type { Annotations, Note } from "../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { type Band, bands, bandsUntil } from "../../shared/trace/bands.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
@@ -16,10 +18,15 @@ import { Camera } from "./camera.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { countedClock } from "./counted-clock.ts";
 import { hitAt, type Hit } from "./hit.ts";
-import { type Layout, layoutLanes, orderLanes, partitionIn } from "./layout.ts";
-import { paintMinimap } from "./minimap.ts";
+import { type Layout, layoutLanes, partitionIn } from "./layout.ts";
+import { runDueWork } from "../base/next-frame.ts";
+import { LaneStack } from "./lane-stack.ts";
+import { measureOf } from "./measure.ts";
+import { Minimap } from "./minimap.ts";
+import { type NoteBox, paintNotes } from "./paint-notes.ts";
+import { Thinning } from "./thinning.ts";
 import { paintOverlay } from "./paint-overlay.ts";
-import { type LaneEnd, paintScene } from "./paint.ts";
+import { type LaneEnd, type Picture, paintScene } from "./paint.ts";
 import { type Scene, sceneOf } from "./scene.ts";
 import { duration, elapsed } from "../base/words.ts";
 import { ticksOf } from "./ticks.ts";
@@ -47,6 +54,9 @@ export interface EngineInput {
   readonly scale: Scale;
   readonly filter: TimelineFilter;
   readonly selection: TimelineSelection | null;
+  /** The event from which the ruler measures to the selected one. */
+  readonly anchor: number | null;
+  readonly annotations: Annotations;
   readonly hoveredKey: string | null;
   readonly cursor: TimeMs | null;
   /** True when events after the cursor are not drawn. */
@@ -68,33 +78,46 @@ export interface Watcher {
   onLook(from: TimeMs, to: TimeMs): void;
 }
 
-const emptyScene: Scene = { marks: [], columns: [], arrows: [], flags: [], isDense: false, cone: null };
+const emptyScene: Scene = {
+  marks: [],
+  columns: [],
+  columnPx: 1,
+  hasWords: true,
+  arrows: [],
+  flags: [],
+  isDense: false,
+  cone: null,
+};
 
-/** Probes and their answers. Where they are drawn, they are marks, and the tracks report them. */
-const isTalkOfMembers = ({ op, name }: RecordedEvent) => op === "membership" && name !== "member";
+/** A picture that has not changed for this long is at rest, and is painted with all detail. */
+const restMs = 120;
 
 export class Engine {
   readonly #sheets: Sheets;
   readonly #watcher: Watcher;
-  readonly #still = window.matchMedia("(prefers-reduced-motion: reduce)");
   #input: EngineInput;
   tracks: Tracks;
   #beliefs: BeliefIndex;
   #warned = new Map<RecordedEvent, boolean>();
   readonly camera: Camera;
-  #tops = new Map<NodeId, number>();
-  #scroll = 0;
+  readonly stack = new LaneStack();
+  readonly #minimap = new Minimap();
+  readonly #thinning = new Thinning();
+  #notes: readonly NoteBox[] = [];
+  #dropY: number | null = null;
   layout: Layout = layoutLanes([], { width: 1, height: 1, em: 13, scroll: 0 });
   scene: Scene = emptyScene;
   #hover: Hit = null;
   #span: readonly [number, number] | null = null;
-  #seenVersion = -1;
   #seenEarlier = 0;
-  #seenSize = 0;
   #isStale = true;
   #isOverlayStale = true;
   #paintedNowX = 0;
-  #paintedMinimapAt = 0;
+  #tickedAt = 0;
+  #paintedAt = Number.NEGATIVE_INFINITY;
+  /** True when the last picture left something out because it was moving. */
+  #isRough = false;
+  #moved: { readonly stand: readonly unknown[]; readonly time: number } = { stand: [], time: 0 };
   #dpr = 1;
   #frame = 0;
 
@@ -109,6 +132,7 @@ export class Engine {
     this.resize();
     const loop = (time: number) => {
       this.#frame = requestAnimationFrame(loop);
+      runDueWork();
       this.#tick(time);
     };
     this.#frame = requestAnimationFrame(loop);
@@ -120,6 +144,8 @@ export class Engine {
 
   set(input: EngineInput): void {
     const before = this.#input;
+    if (shallow(input, before)) return;
+    this.#minimap.isStale = true;
     this.#input = input;
     if (input.history !== before.history || input.causality !== before.causality) {
       const isSameSession = input.session !== null && input.session === before.session;
@@ -128,7 +154,6 @@ export class Engine {
       this.tracks = new Tracks(input.history, input.causality);
       this.#beliefs = new BeliefIndex(input.history);
       this.#warned.clear();
-      [this.#seenVersion, this.#seenSize] = [-1, 0];
       if (!isSameSession) this.camera.forget();
       this.#span = null;
     } else if (input.axis !== before.axis) {
@@ -136,6 +161,16 @@ export class Engine {
       this.#span = null;
     }
     this.tracks.scale = input.scale;
+    if (input.scale !== before.scale) {
+      this.camera.rescale(before.scale, input.scale);
+      this.#span = null;
+    }
+    if (
+      input.selection !== before.selection ||
+      !shallow(input.annotations.lanes.order, before.annotations.lanes.order)
+    )
+      this.stack.wanted =
+        input.selection?.kind === "node" ? input.selection.node : (this.#selected?.node ?? null);
     if (input.follow && !before.follow) this.camera.widen();
     if (input.cursor !== before.cursor && input.cursor !== null) this.camera.keepInSight(input.cursor);
     this.stale();
@@ -148,8 +183,7 @@ export class Engine {
       canvas.width = Math.max(1, Math.round(box.width * this.#dpr));
       canvas.height = Math.max(1, Math.round(box.height * this.#dpr));
     }
-    // Changing the size of a canvas clears it, so the minimap must be painted again.
-    this.#paintedMinimapAt = 0;
+    this.#minimap.isStale = true;
     this.stale();
   }
 
@@ -168,7 +202,7 @@ export class Engine {
   }
 
   get radius(): number {
-    return this.#input.tokens.size * 0.44;
+    return Math.min(this.#input.tokens.size * 0.44, Math.max(2, this.layout.lane * 0.28));
   }
 
   valueAtPx(x: number): number {
@@ -176,6 +210,9 @@ export class Engine {
   }
 
   hitAt(x: number, y: number): Hit {
+    const isInNotes = y >= this.layout.flagsBottom && y < this.layout.top;
+    const box = isInNotes ? this.#notes.find(({ left, right }) => x >= left && x <= right) : undefined;
+    if (box !== undefined) return { kind: "note", note: box.note };
     const isHidden = this.#ends()?.some((end) => x > end.x && y >= end.row.top && y < end.row.bottom);
     if (isHidden === true) return null;
     return hitAt(this.scene, this.layout, x, y, this.radius * 2.2);
@@ -192,6 +229,12 @@ export class Engine {
     this.#isOverlayStale = true;
   }
 
+  /** Shows the height at which a dragged lane would be dropped. Null removes the line. */
+  showDrop(y: number | null): void {
+    this.#dropY = y;
+    this.#isOverlayStale = true;
+  }
+
   get chosen(): readonly [number, number] | null {
     return this.#span;
   }
@@ -202,35 +245,46 @@ export class Engine {
 
   /** Drags the picture by so many px. */
   panPx(dx: number, dy: number): void {
-    this.#scroll += dy;
+    this.stack.scroll += dy;
     if (dx !== 0) this.camera.panPx(dx);
     this.stale();
   }
 
   #tick(time: number): void {
-    const { history, filter, axis } = this.#input;
+    const { history, filter, axis, live } = this.#input;
     if (window.devicePixelRatio !== this.#dpr) this.resize();
-    if (this.tracks.sync(filter, axis)) this.stale();
-    if (history.version !== this.#seenVersion) {
-      const news = history.earlier === this.#seenEarlier ? history.all.slice(this.#seenSize) : null;
-      this.#seenVersion = history.version;
-      this.#seenSize = history.size;
-      // Earlier events may change whether a clock counts as wrong.
-      if (history.earlier !== this.#seenEarlier) this.#warned.clear();
-      this.#seenEarlier = history.earlier;
-      if (news === null || !news.every(isTalkOfMembers)) this.stale();
-    }
+    if (this.tracks.sync(filter, axis)) this.#isStale = this.#minimap.isStale = true;
+    // Earlier events may change whether a clock counts as wrong.
+    if (history.earlier !== this.#seenEarlier) this.#warned.clear();
+    this.#seenEarlier = history.earlier;
     if (history.size > 0) this.camera.advance(time);
     if (Math.abs(this.#nowX - this.#paintedNowX) >= 0.5) this.#isOverlayStale = true;
-    if (this.#isStale) this.#paint(this.#pen(this.#sheets.base), time);
+    const wasPainted = this.#paintedAt === this.#tickedAt;
+    if (wasPainted) this.#thinning.take(time - this.#tickedAt);
+    this.#tickedAt = time;
+    const isMoving = wasPainted || time - this.#paintedAt < restMs;
+    if (this.#isStale || (this.#isRough && !isMoving)) {
+      // Under a live view that stands still, events arrive now and then. Its detail must not come and go with them.
+      const thinning = isMoving && this.#isPanning(time) ? this.#thinning.factor : 1;
+      this.#paint(this.#pen(this.#sheets.base), thinning);
+      this.#paintMinimap(time, isMoving);
+      [this.#paintedAt, this.#isRough] = [time, thinning > 1 || this.#minimap.isStale];
+    }
     if (this.#isOverlayStale) {
       const ctx = this.#pen(this.#sheets.overlay);
       ctx.clearRect(0, 0, this.layout.width, this.layout.height);
       this.#paintOverlay(ctx);
     }
-    const isIdle = !this.camera.isMoving && !this.#isStale && history.version === this.#seenVersion;
-    if (isIdle) this.#sayView();
-    this.#say("idle", String(isIdle));
+    const isStill = !this.camera.isMoving && !this.#isStale;
+    if (isStill) this.#sayView();
+    this.#say("idle", String(isStill && (live || !this.#isRough)));
+  }
+
+  /** Whether the view or the cursor has moved a moment ago. */
+  #isPanning(time: number): boolean {
+    const stand = [this.camera.view, this.#input.cursor, this.stack.scroll];
+    if (!shallow(stand, this.#moved.stand)) this.#moved = { stand, time };
+    return time - this.#moved.time < restMs;
   }
 
   #sayView(): void {
@@ -246,7 +300,7 @@ export class Engine {
   get #nowX(): number {
     const { axis, history, live } = this.#input;
     if (!live || axis !== 1 || history.size === 0) return 0;
-    return this.layout.gutter + pxOf(this.camera.view, this.plot, this.camera.now);
+    return this.#px(this.camera.limits.to);
   }
 
   /**
@@ -261,20 +315,20 @@ export class Engine {
   /** Paints both canvases on another surface, without what follows the pointer. */
   paintOn(ctx: CanvasRenderingContext2D): void {
     this.#hover = null;
-    this.#paint(ctx, performance.now());
+    this.#paint(ctx, 1);
     this.#paintOverlay(ctx);
     this.stale();
   }
 
-  #paint(ctx: CanvasRenderingContext2D, time: number): void {
-    const { axis, cones, hoveredKey, history, matches, selection, tokens } = this.#input;
+  #paint(ctx: CanvasRenderingContext2D, thinning: number): void {
+    const { annotations, axis, cones, hoveredKey, history, matches, selection, tokens } = this.#input;
     this.#isStale = false;
     const { base } = this.#sheets;
     const [width, height] = [base.width / this.#dpr, base.height / this.#dpr];
     const end = this.#end;
     this.tracks.endAt(this.#isUnfolding ? end : null);
-    const lasting = this.#isUnfolding ? bandsUntil(bands(history), end) : bands(history);
-    this.layout = this.#layOut(width, height, lasting, time);
+    const lasting = this.#bands;
+    this.layout = this.#layOut(width, height, lasting);
     const shared = {
       tracks: this.tracks,
       bands: lasting,
@@ -291,11 +345,13 @@ export class Engine {
       causality: cones,
       hoveredKey,
       matches,
+      thinning,
+      foldsChains: annotations.folds.chains,
       isWarned: (event) => this.#isWarned(event),
     });
     const count = Math.max(2, this.plot / (tokens.size * 9));
     const ticks = ticksOf(this.camera.view, axis, history.first, count, this.#input.scale);
-    paintScene({
+    const picture: Picture = {
       ...shared,
       ctx,
       tokens,
@@ -306,9 +362,42 @@ export class Engine {
       lanes: this.#lanes,
       clocksFrom: this.#input.clocksFrom,
       countedOf: (event) => this.countedClock(event),
-    });
-    this.#paintMinimap(time, lasting);
+    };
+    paintScene(picture);
+    const notes = annotations.notes.filter(({ at }) => !this.#isUnfolding || at <= end);
+    this.#notes = paintNotes(
+      picture,
+      notes.map((note) => ({ note, ...this.#pointOf(note) })),
+    );
     this.#isOverlayStale = true;
+  }
+
+  get #bands(): readonly Band[] {
+    const all = bands(this.#input.history);
+    return this.#isUnfolding ? bandsUntil(all, this.#end) : all;
+  }
+
+  get #selected(): RecordedEvent | undefined {
+    const { history, selection } = this.#input;
+    return selection?.kind === "event" ? history.event(selection.id) : undefined;
+  }
+
+  #px(place: number): number {
+    return this.layout.gutter + pxOf(this.camera.view, this.plot, place);
+  }
+
+  #placeOf({ at, event: id = 0 }: Pick<Note, "at" | "event">): number {
+    const event = this.#input.history.event(id);
+    return event === undefined || event.node === labLane ? this.camera.placeOf(at) : this.tracks.xOf(event);
+  }
+
+  /** Where a moment or an event is drawn. `y` is null unless it is on a lane in sight. */
+  #pointOf(what: Pick<Note, "at" | "event">): { x: number; y: number | null } {
+    const event = this.#input.history.event(what.event ?? 0);
+    const row = this.layout.byNode.get(event?.node ?? "");
+    // The sign of an event may stand beside its true place.
+    const mark = event && this.scene.marks.find(({ track, start }) => track.events[start] === event);
+    return { x: mark?.x1 ?? this.#px(this.#placeOf(what)), y: row?.isInSight === true ? row.y : null };
   }
 
   /** The last moment that is drawn. */
@@ -336,7 +425,7 @@ export class Engine {
     const { cursor } = this.#input;
     if (!this.#isUnfolding || cursor === null) return null;
     const ends = this.layout.rows.map((row) => {
-      const x = this.layout.gutter + pxOf(this.camera.view, this.plot, this.tracks.xOfTime(row.node, cursor));
+      const x = this.#px(this.tracks.xOfTime(row.node, cursor));
       const last = this.scene.marks.findLast((mark) => mark.row.node === row.node);
       return { row, x: last === undefined ? x : Math.max(x, last.x2 + this.radius * 2) };
     });
@@ -353,11 +442,8 @@ export class Engine {
     return { parts: this.tracks.unread(this.camera.limits), density: isKnown ? density : null, filter };
   }
 
-  /** Paints the minimap. While the picture moves in every frame, that is done only now and then. */
-  #paintMinimap(time: number, lasting: readonly Band[]): void {
-    const { follow, history, live, matches, tokens } = this.#input;
-    if (live && follow && !this.camera.isMoving && time - this.#paintedMinimapAt < 150) return;
-    this.#paintedMinimapAt = time;
+  #paintMinimap(time: number, isMoving: boolean): void {
+    const { annotations, history, matches, tokens } = this.#input;
     const { minimap } = this.#sheets;
     const ctx = this.#pen(minimap);
     const [width, height] = [minimap.width / this.#dpr, minimap.height / this.#dpr];
@@ -366,62 +452,38 @@ export class Engine {
     const { tracks } = this;
     const { view } = this.camera;
     const shared = { ctx, width, height, tokens, history, tracks, matches, whole, view };
-    paintMinimap({ ...shared, bands: lasting, now: this.#end, unread: this.#unread() });
+    const notes = annotations.notes.map((note) => this.#placeOf(note));
+    this.#minimap.paint(
+      { ...shared, notes, bands: this.#bands, now: this.#end, unread: this.#unread() },
+      time,
+      isMoving,
+    );
   }
 
-  /** Lays out the lanes. When lanes change places, they move gradually, so that the eye can follow. */
-  #layOut(width: number, height: number, lasting: readonly Band[], time: number): Layout {
-    const { tokens } = this.#input;
-    const { timeAt } = { timeAt: (x: number) => this.tracks.timeAt(x) };
-    const cut = partitionIn(
-      lasting,
-      timeAt(this.camera.view.from),
-      Math.min(this.#end, timeAt(this.camera.view.to)),
-    );
-    const nodes = orderLanes(this.#lanes, cut?.groups ?? null);
-    const layout = layoutLanes(nodes, {
+  #layOut(width: number, height: number, lasting: readonly Band[]): Layout {
+    const { annotations, follow, live, tokens } = this.#input;
+    const { from, to } = this.camera.view;
+    const cut = partitionIn(lasting, this.tracks.timeAt(from), Math.min(this.#end, this.tracks.timeAt(to)));
+    // Under the lanes stands the explanation of the light cone, or the way back to the present.
+    const hasFoot = (live && !follow) || (this.#selected?.node ?? labLane) !== labLane;
+    const layout = this.stack.layOut(this.#lanes, cut, annotations.lanes, {
       width,
       height,
       em: tokens.size,
-      scroll: this.#scroll,
-      foot: tokens.size * (this.#hasFoot ? 2.4 : 0.4),
+      foot: tokens.size * (hasFoot ? 2.4 : 0.4),
+      hasNotes: annotations.notes.length > 0,
     });
-    const hidden = Math.max(0, layout.content - (height - layout.top));
-    if (this.#scroll < 0 || this.#scroll > hidden) {
-      this.#scroll = Math.min(Math.max(0, this.#scroll), hidden);
-      return this.#layOut(width, height, lasting, time);
-    }
-    const rows = layout.rows.map((row, index) => {
-      const place = index / nodes.length;
-      const shown = this.#tops.get(row.node) ?? place;
-      const next =
-        this.#still.matches || Math.abs(place - shown) < 0.002 ? place : shown + (place - shown) * 0.3;
-      this.#tops.set(row.node, next);
-      if (next !== place) this.stale();
-      const by = (next - place) * layout.content;
-      return {
-        ...row,
-        top: row.top + by,
-        bottom: row.bottom + by,
-        y: row.y + by,
-        stripeTop: row.stripeTop + by,
-      };
-    });
-    return { ...layout, rows };
-  }
-
-  /** Whether there is text under the lanes: the explanation of the light cone, or the way back to the present. */
-  get #hasFoot(): boolean {
-    const { follow, history, live, selection } = this.#input;
-    const selected = selection?.kind === "event" ? history.event(selection.id) : undefined;
-    return (live && !follow) || (selected !== undefined && selected.node !== labLane);
+    if (this.stack.isMoving) this.stale();
+    return layout;
   }
 
   #paintOverlay(ctx: CanvasRenderingContext2D): void {
     this.#isOverlayStale = false;
     const { cursor, history, selection, tokens } = this.#input;
     this.#paintedNowX = this.#nowX;
-    const px = (value: number) => this.layout.gutter + pxOf(this.camera.view, this.plot, value);
+    const px = (place: number) => this.#px(place);
+    const anchor = history.event(this.#input.anchor ?? 0);
+    const measured = anchor === undefined ? [] : [anchor, this.#selected ?? anchor];
     const [lane] = history.lanes;
     const cursorX = cursor === null || lane === undefined ? null : this.tracks.xOfTime(lane, cursor);
     const span = this.#span;
@@ -440,17 +502,21 @@ export class Engine {
           ? null
           : { x: px(cursorX), text: elapsed(cursor - history.first, 1), isEnd: this.#isUnfolding },
       span: span === null ? null : { x1: px(span[0]), x2: px(span[1]), text: this.#spanText(span) },
+      ruler: {
+        ends: measured.map(({ at, id }) => this.#pointOf({ at, event: id })),
+        text: measureOf(this.#input),
+      },
+      dropY: this.#dropY,
       now: this.#paintedNowX === 0 ? null : this.#paintedNowX,
     });
   }
 
   /** The place of the selected event. Null for actions of the lab and lost messages, which are not on a lane. */
   #placeOfSelected(): { x: number; y: number; op: RecordedEvent["op"] } | null {
-    const { history, selection } = this.#input;
-    const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
+    const event = this.#selected;
     const row = this.layout.rows.find(({ node }) => node === event?.node);
     if (event === undefined || row === undefined || event.type === "lost") return null;
-    const x = this.layout.gutter + pxOf(this.camera.view, this.plot, this.tracks.xOf(event));
+    const x = this.#px(this.tracks.xOf(event));
     return { x, y: row.y, op: event.op };
   }
 

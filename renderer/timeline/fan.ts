@@ -35,7 +35,8 @@ export function fanOut(
   const step = radius * 2.6;
   const fanned: Fanned[] = [];
   clusters.forEach((cluster, position) => {
-    const events = reach < step ? [] : track.events.slice(cluster.start, cluster.end);
+    const events =
+      reach < step || cluster.isChain === true ? [] : track.events.slice(cluster.start, cluster.end);
     const places = events.map((_event, index) => cluster.x1 + index * step);
     const next = clusters[position + 1]?.x1 ?? Number.POSITIVE_INFINITY;
     const end = places.at(-1) ?? cluster.x1;

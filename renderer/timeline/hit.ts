@@ -1,6 +1,7 @@
 /** Finds the thing under the pointer. */
+import type { Note } from "../../shared/contract/annotations.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { type Layout, rowAt } from "./layout.ts";
+import { type Layout, rowAt, scrollBarPx } from "./layout.ts";
 import type { Flag } from "./flags.ts";
 import type { Arrow, Mark, Scene } from "./scene.ts";
 
@@ -10,6 +11,8 @@ export type Hit =
   | { readonly kind: "flag"; readonly flag: Flag }
   | { readonly kind: "name"; readonly node: string }
   | { readonly kind: "axis" }
+  | { readonly kind: "note"; readonly note: Note }
+  | { readonly kind: "scroll-bar" }
   | null;
 
 /** The nearest sign within `reach` comes first, then a lost message, then the nearest arrow. */
@@ -19,14 +22,37 @@ export function hitAt(scene: Scene, layout: Layout, x: number, y: number, reach:
     const row = rowAt(layout, y);
     return row === null || y < layout.top ? null : { kind: "name", node: row.node };
   }
-  if (y < layout.top) {
+  if (y < layout.flagsBottom) {
     const flag = scene.flags.findLast((candidate) => x > candidate.x - reach && x < candidate.x + reach * 2);
     return flag === undefined ? null : { kind: "flag", flag };
   }
+  if (layout.scrollMax > 0 && x > layout.width - scrollBarPx) return { kind: "scroll-bar" };
   const mark = nearestMark(scene.marks, x, y, reach);
   if (mark !== null) return { kind: "mark", mark };
   const arrow = nearestArrow(scene.arrows, x, y, reach);
-  return arrow === null ? null : { kind: "arrow", arrow };
+  return arrow === null ? columnAt(scene, x, y) : { kind: "arrow", arrow };
+}
+
+/** A column can be pointed at and clicked like a mark of its events. */
+function columnAt({ columns, columnPx }: Scene, x: number, y: number): Hit {
+  for (const { row, track, columns: own } of columns) {
+    if (Math.abs(y - row.y) > (row.stripeTop - row.top) * 0.4) continue;
+    const column = own.find((each) => x >= each.x && x < each.x + columnPx);
+    if (column === undefined) continue;
+    const { op } = track.events[column.start]!;
+    const plain = {
+      standing: "none",
+      isWarned: false,
+      isConflict: false,
+      isMatch: false,
+      isKey: false,
+    } as const;
+    return {
+      kind: "mark",
+      mark: { ...column, ...plain, row, track, op, x1: column.x, x2: column.x + columnPx },
+    };
+  }
+  return null;
 }
 
 function nearestMark(marks: readonly Mark[], x: number, y: number, reach: number): Mark | null {

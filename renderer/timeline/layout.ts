@@ -1,11 +1,20 @@
 /** The places and the order of the lanes. */
+import { type Lanes, noAnnotations } from "../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
+import { type Group, groupOf } from "./lanes.ts";
 
 export type PartitionBand = Extract<Band, { kind: "partition" }>;
 
 export interface Row {
   readonly node: NodeId;
+  /** The place among all rows. The lanes of a collapsed group have the same. */
+  readonly index: number;
+  readonly group: Group | null;
+  readonly isPinned: boolean;
+  readonly isInSight: boolean;
+  /** The scroll position at which the row is in the middle. */
+  readonly scrollTo: number;
   readonly top: number;
   readonly bottom: number;
   /** Height of the lane itself. */
@@ -20,12 +29,20 @@ export interface Layout {
   readonly height: number;
   /** Width of the part on the left with the names of the nodes. */
   readonly gutter: number;
-  /** Bottom of the axis. The lab's flags stand between it and `top`. */
+  /** The part of the gutter that is left of the names of groups. */
+  readonly names: number;
+  /** From the top: the axis, the lab's flags, the notes if there are any, and from `top` on the lanes. */
   readonly axisBottom: number;
+  readonly flagsBottom: number;
   readonly top: number;
+  /** The rows in sight. */
   readonly rows: readonly Row[];
-  /** Height of all lanes together. With many lanes, it is more than the visible height. */
-  readonly content: number;
+  /** Also the rows that are scrolled out of sight, because arrows lead there. */
+  readonly byNode: ReadonlyMap<string, Row>;
+  /** Height of a row. */
+  readonly lane: number;
+  readonly scroll: number;
+  readonly scrollMax: number;
   /** True when each observer has its own stripe under a lane. Otherwise one stripe shows the worst belief. */
   readonly hasAllStripes: boolean;
 }
@@ -61,7 +78,7 @@ export function partitionIn(bands: readonly Band[], from: TimeMs, to: TimeMs): P
   return null;
 }
 
-interface Size {
+export interface Size {
   readonly width: number;
   readonly height: number;
   /** Base font size in px. Everything is measured in it. */
@@ -69,38 +86,93 @@ interface Size {
   readonly scroll: number;
   /** Free height under the last lane. */
   readonly foot?: number;
+  readonly hasNotes?: boolean;
 }
 
 /** Most observers for which stripes are drawn. */
 const stripesMax = 8;
 
-export function layoutLanes(nodes: readonly NodeId[], size: Size): Layout {
-  const { width, height, em, scroll, foot = em * 0.4 } = size;
+export const scrollBarPx = 10;
+
+export function shifted(row: Row, by: number): Row {
+  const { top, bottom, y, stripeTop } = row;
+  return { ...row, top: top + by, bottom: bottom + by, y: y + by, stripeTop: stripeTop + by };
+}
+
+function frameOf(nodes: readonly NodeId[], { width, height, em, hasNotes = false }: Size, { groups }: Lanes) {
   const axisBottom = Math.round(em * 1.75);
-  const top = axisBottom + Math.round(em * 1.65);
+  const flagsBottom = axisBottom + Math.round(em * 1.65);
   const longest = Math.max(6, ...nodes.map((node) => node.length));
-  const gutter = Math.round(Math.min(em * 12, em * 2.2 + longest * em * 0.62));
+  const names = Math.round(Math.min(em * 12, em * 2.2 + longest * em * 0.62));
+  const gutter =
+    names + Math.round(Math.min(12, Math.max(0, ...groups.map(({ name }) => name.length + 1))) * em * 0.52);
+  return {
+    width,
+    height,
+    axisBottom,
+    flagsBottom,
+    top: flagsBottom + (hasNotes ? Math.round(em * 1.7) : 0),
+    names,
+    gutter,
+  };
+}
+
+/** `nodes`: the lanes that are not hidden, from top to bottom. They scroll by whole rows, below the pinned ones. */
+export function layoutLanes(
+  nodes: readonly NodeId[],
+  size: Size,
+  lanes: Lanes = noAnnotations.lanes,
+): Layout {
+  const { height, em, foot = em * 0.4 } = size;
+  const frame = frameOf(nodes, size, lanes);
+  const seats: Pick<Row, "node" | "index" | "group" | "isPinned">[] = [];
+  for (const node of nodes) {
+    const [above, group, isPinned] = [seats.at(-1), groupOf(lanes, node), lanes.pinned.includes(node)];
+    const isShared = group?.collapsed === true && above?.group === group && above.isPinned === isPinned;
+    seats.push({ node, group, isPinned, index: (above?.index ?? -1) + Number(!isShared) });
+  }
+  const count = (seats.at(-1)?.index ?? 0) + 1;
   const stripeStep = Math.max(2, Math.round(em * 0.23));
-  const free = height - top - foot;
+  const free = height - frame.top - foot;
   const observers = nodes.length - 1;
-  const laneWith = (stripes: number) => em * 2.4 + stripes * stripeStep;
-  const hasAllStripes = observers <= stripesMax && laneWith(observers) * nodes.length <= free;
-  const stripes = hasAllStripes ? observers : 1;
-  const laneMin = laneWith(stripes);
-  const lane = nodes.length === 0 ? 0 : Math.min(Math.max(laneMin, free / nodes.length), em * 18);
-  const rows = nodes.map((node, index) => {
-    const rowTop = top + index * lane - scroll;
-    const stripeTop = rowTop + lane - stripes * stripeStep - em * 0.35;
+  const hasAllStripes =
+    count === nodes.length && observers <= stripesMax && (em * 2.4 + observers * stripeStep) * count <= free;
+  const lane = Math.min(Math.max(lanes.fitted ? 3 : em * 1.2, free / count), em * 18);
+  const fitting = Math.max(1, Math.floor(free / lane + 0.001));
+  const pinned = (seats.findLast(({ isPinned }) => isPinned)?.index ?? -1) + 1;
+  // If the pinned lanes left no room, the others could never be seen.
+  const fixed = Math.min(pinned, fitting - 1);
+  const scrollMax = Math.max(0, count - fitting) * lane;
+  const scroll = Math.min(Math.max(0, size.scroll), scrollMax);
+  const skipped = Math.round(scroll / lane);
+  const above = hasAllStripes
+    ? lane - observers * stripeStep - em * 0.35
+    : Math.max(lane - stripeStep - em * 0.35, lane * 0.8);
+  const all = seats.map((seat): Row => {
+    const place = seat.index < fixed ? seat.index : seat.index - skipped;
+    const isAbove = seat.index >= fixed && place < fixed;
+    const top = frame.top + (isAbove && fixed > 0 ? fixed - 0.45 : place) * lane;
     return {
-      node,
-      top: rowTop,
-      bottom: rowTop + lane,
-      y: Math.round(rowTop + (stripeTop - rowTop) * 0.52),
-      stripeTop,
-      stripeStep,
+      ...seat,
+      isInSight: !isAbove && top + lane * 0.8 < height,
+      scrollTo: (seat.index - (fixed + fitting - 1) / 2) * lane,
+      top,
+      bottom: top + lane,
+      y: Math.round(top + above * 0.52),
+      stripeTop: top + above,
+      stripeStep: Math.min(stripeStep, lane * 0.2),
     };
   });
-  return { width, height, gutter, axisBottom, top, rows, content: nodes.length * lane, hasAllStripes };
+  const byNode = new Map(all.map((row) => [row.node, row]));
+  return {
+    ...frame,
+    rows: all.filter((row) => row.isInSight),
+    byNode,
+    lane,
+    scroll,
+    scrollMax,
+    hasAllStripes,
+  };
 }
 
 export function rowAt(layout: Layout, y: number): Row | null {

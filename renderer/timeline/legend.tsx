@@ -35,8 +35,8 @@ export function Legend() {
         <dl>
           <dt>⟨2,0,1⟩</dt>
           <dd>
-            how many steps of each node, from the top, an event could have known; a right click on the
-            timeline sets from when they are counted
+            how many steps of each node, in the order of their names, an event could have known; a right click
+            on the timeline sets from when they are counted
           </dd>
           <dt>⋯ 0.5 s ⋯</dt>
           <dd>nothing happened for so long, and it is drawn shorter than it was</dd>

@@ -1,6 +1,6 @@
 /** The whole session in one strip: the number of events over time, faults, search results and the part in view. */
 import { columnPx, mixOf } from "./clusters.ts";
-import { spanOf } from "./view.ts";
+import { pxOf, spanOf } from "./view.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import type { Operation } from "../../shared/trace/event.ts";
 import type { TimeMs } from "../../shared/ids.ts";
@@ -9,6 +9,7 @@ import { paintUnread, type Unread, unreadColumns } from "./paint-unread.ts";
 import type { TimelineTokens } from "./tokens.ts";
 import type { Tracks } from "./tracks.ts";
 import type { View } from "./types.ts";
+import { paintBookmark } from "./paint-notes.ts";
 
 export interface MinimapPicture {
   readonly ctx: CanvasRenderingContext2D;
@@ -20,6 +21,8 @@ export interface MinimapPicture {
   readonly bands: readonly Band[];
   readonly matches: ReadonlySet<number>;
   readonly unread: Unread;
+  /** The places of notes and bookmarks on the axis. */
+  readonly notes: readonly number[];
   /** The present. Nothing after it is drawn. */
   readonly now: TimeMs;
   /** The whole axis, and the part in view. */
@@ -54,7 +57,34 @@ export function densityOf(tracks: Tracks, whole: View, width: number): readonly 
   return columns;
 }
 
-export function paintMinimap(picture: MinimapPicture): void {
+/** While events arrive or the cursor moves, the backdrop is painted again only this often. */
+const backdropMs = 250;
+
+/** Keeps the backdrop of the strip on a canvas of its own, so that moving the view costs next to nothing. */
+export class Minimap {
+  readonly #backdrop = document.createElement("canvas");
+  #paintedAt = Number.NEGATIVE_INFINITY;
+  /** True when something besides the view has changed since the backdrop was painted. */
+  isStale = true;
+
+  paint(picture: MinimapPicture, time: number, isMoving: boolean): void {
+    const { ctx, width, height } = picture;
+    if (!isMoving || (this.isStale && time - this.#paintedAt >= backdropMs)) {
+      [this.#backdrop.width, this.#backdrop.height] = [ctx.canvas.width, ctx.canvas.height];
+      const own = this.#backdrop.getContext("2d")!;
+      own.setTransform(ctx.getTransform());
+      paintBackdrop({ ...picture, ctx: own });
+      [this.isStale, this.#paintedAt] = [false, time];
+    }
+    ctx.drawImage(this.#backdrop, 0, 0, width, height);
+    paintViewport(picture);
+    const { notes, tokens, whole } = picture;
+    ctx.fillStyle = tokens.warning;
+    for (const place of notes) paintBookmark(ctx, pxOf(whole, width, place), 0, tokens.size * 0.85);
+  }
+}
+
+function paintBackdrop(picture: MinimapPicture): void {
   const { ctx, width, height, tokens, tracks, unread, whole } = picture;
   ctx.fillStyle = tokens.surface2;
   ctx.fillRect(0, 0, width, height);
@@ -80,7 +110,6 @@ export function paintMinimap(picture: MinimapPicture): void {
   }
   ctx.globalAlpha = 1;
   paintMatches(picture);
-  paintViewport(picture);
 }
 
 /** Paints partitions over the full height, and faults of single nodes as marks at the bottom. */
@@ -113,18 +142,17 @@ function paintFaults(
   }
 }
 
-const matchesMax = 2_000;
-
 function paintMatches(picture: MinimapPicture): void {
   const { ctx, history, matches, now, tokens, tracks, whole, width } = picture;
   ctx.fillStyle = tokens.accent;
-  let painted = 0;
+  const painted = new Set<number>();
   for (const id of matches) {
-    if ((painted += 1) > matchesMax) return;
     const event = history.event(id);
     if (event === undefined || event.at > now) continue;
-    const x = ((tracks.xOf(event) - whole.from) / spanOf(whole)) * width;
-    ctx.fillRect(x - 0.75, 0, 1.5, 6);
+    const x = Math.round(
+      pxOf(whole, width, tracks.axis === 1 ? tracks.scale.placeOf(event.at) : tracks.xOf(event)),
+    );
+    if (painted.size < painted.add(x).size) ctx.fillRect(x - 1, 0, 2, 6);
   }
 }
 

@@ -94,7 +94,7 @@ export function paintConeWords(picture: Picture): void {
   ctx.textBaseline = "middle";
   ctx.textAlign = "left";
   // Below them, there may be the name of the selected event.
-  const bottom = layout.top - tokens.size * 0.5;
+  const bottom = layout.flagsBottom - tokens.size * 0.5;
   for (const { word, left, right } of words) {
     ctx.fillStyle = tokens.surface;
     ctx.fillRect(left - 2, layout.axisBottom + 1, right - left + 4, bottom - layout.axisBottom - 1);

@@ -1,6 +1,5 @@
-/** Paints the frame around the lanes: the axis above, the lab's flags below it, and the names on the left. */
+/** Paints the frame around the lanes: the axis above, and the lab's flags below it. */
 import { traceGlyph } from "../base/ui/glyphs.ts";
-import { partitionIn, type Row, sideOf } from "./layout.ts";
 import { coneWords } from "./paint-cone.ts";
 import type { Picture } from "./paint.ts";
 import { pxOf } from "./view.ts";
@@ -54,7 +53,7 @@ export function paintGrid({ ctx, layout, ticks, tokens, view }: Picture): void {
 export function paintFlags(picture: Picture): void {
   const { ctx, layout, scene, tokens, selection } = picture;
   const taken = coneWords(picture);
-  const y = (layout.axisBottom + layout.top) / 2;
+  const y = (layout.axisBottom + layout.flagsBottom) / 2;
   const r = tokens.size * 0.46;
   ctx.save();
   ctx.beginPath();
@@ -100,94 +99,7 @@ export function paintClocksFrom({ clocksFrom, ctx, lanes, layout, tokens, tracks
   ctx.textAlign = "left";
   ctx.textBaseline = "middle";
   ctx.fillStyle = tokens.text2;
-  ctx.fillText("clocks count from here", x + 5, (layout.axisBottom + layout.top) / 2);
-}
-
-export function paintGutter(picture: Picture): void {
-  const { bands, ctx, layout, now, selection, tokens, tracks, view } = picture;
-  ctx.fillStyle = tokens.surface;
-  ctx.fillRect(0, layout.axisBottom, layout.gutter, layout.height);
-  ctx.fillStyle = tokens.surface2;
-  ctx.fillRect(0, 0, layout.gutter, layout.axisBottom - 1);
-  ctx.fillStyle = tokens.line;
-  ctx.fillRect(layout.gutter - 1, 0, 1, layout.height);
-  const partition = partitionIn(bands, tracks.timeAt(view.from), Math.min(now, tracks.timeAt(view.to)));
-  const em = tokens.size;
-  for (const [index, row] of layout.rows.entries()) {
-    if (row.bottom < layout.top || row.top > layout.height) continue;
-    ctx.save();
-    ctx.beginPath();
-    ctx.rect(0, layout.top, layout.gutter, layout.height);
-    ctx.clip();
-    if (index > 0) {
-      ctx.fillStyle = tokens.line;
-      ctx.fillRect(0, Math.round(row.top), layout.gutter, 1);
-    }
-    const side = partition === null ? -1 : sideOf(partition.groups, row.node);
-    if (side >= 0) {
-      ctx.fillStyle = tokens.cut;
-      ctx.globalAlpha = side % 2 === 0 ? 1 : 0.45;
-      ctx.fillRect(0, row.top, tokens.stroke * 2, row.bottom - row.top);
-      ctx.globalAlpha = 1;
-    }
-    const isSelected = selection?.kind === "node" && selection.node === row.node;
-    ctx.fillStyle = isSelected ? tokens.accent : tokens.text;
-    ctx.font = `600 ${em}px ${tokens.font}`;
-    ctx.textAlign = "left";
-    ctx.textBaseline = "middle";
-    ctx.fillText(row.node, em * 0.9, row.y, layout.gutter - em * 1.5);
-    paintStatus(picture, row.node, row.y + em * 1.25, row.stripeTop);
-    paintOpinion(picture, row);
-    ctx.restore();
-  }
-}
-
-/** Writes the worst belief at the right end of the view beside the thin lines under a lane. */
-function paintOpinion({ beliefs, ctx, lanes, layout, now, tokens, tracks, view }: Picture, row: Row): void {
-  const at = Math.min(now, tracks.timeAt(view.to));
-  const counts = { alive: 0, suspect: 0, dead: 0, left: 0 };
-  for (const observer of lanes) {
-    if (observer === row.node) continue;
-    const status = beliefs.of(row.node, observer).findLast((change) => change.at <= at)?.status ?? null;
-    if (status !== null) counts[status] += 1;
-  }
-  const words =
-    counts.dead > 0
-      ? `${counts.dead} think it dead`
-      : counts.suspect > 0
-        ? `${counts.suspect} suspect it`
-        : counts.alive > 0
-          ? "seen alive"
-          : "";
-  const isBad = counts.dead + counts.suspect > 0;
-  ctx.font = `500 ${tokens.size * 0.72}px ${tokens.font}`;
-  ctx.fillStyle = counts.dead > 0 ? tokens.dead : isBad ? tokens.suspect : tokens.text3;
-  const y = Math.min((row.stripeTop + row.bottom) / 2, row.bottom - tokens.size * 0.5);
-  if (row.bottom - row.top > tokens.size * 2.7)
-    ctx.fillText(words, tokens.size * 0.9, y, layout.gutter - tokens.size * 1.2);
-}
-
-/** Writes the state of a node below its name, at the right end of the view, unless it is simply running. */
-function paintStatus(
-  { bands, ctx, now, tokens, tracks, view }: Picture,
-  node: string,
-  y: number,
-  limit: number,
-): void {
-  if (y + tokens.size * 0.4 > limit) return;
-  const at = Math.min(now, tracks.timeAt(view.to));
-  const state = bands.findLast(
-    (band) =>
-      (band.kind === "down" || band.kind === "paused") &&
-      band.node === node &&
-      band.from <= at &&
-      (band.to === null || band.to > at),
-  );
-  if (state === undefined) return;
-  const word = state.kind === "down" ? state.how : "paused";
-  ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
-  ctx.fillStyle = word === "paused" ? tokens.suspect : word === "stopped" ? tokens.left : tokens.dead;
-  ctx.fillText(word, tokens.size * 0.9, y);
+  ctx.fillText("clocks count from here", x + 5, (layout.axisBottom + layout.flagsBottom) / 2);
 }
 
 /** Paints two dashed poles where a wait is drawn shorter than it was. */

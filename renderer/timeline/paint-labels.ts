@@ -36,6 +36,9 @@ export function clockParts(
   return parts;
 }
 
+/** A clock with more counters would cover its neighbours. The inspector shows it. */
+const countersMax = 16;
+
 /** How many events back the previous clock is searched for. */
 const nearMax = 200;
 
@@ -73,9 +76,6 @@ export function stampOf({ clock, detail, op }: RecordedEvent): VectorClock | nul
   return text(detail["text"]) === null ? clock : null;
 }
 
-/** If there are more marks in view than this, they get no text. */
-const wordsMax = 160;
-
 /** The text of a mark: above it the name, or below it the clock or the number of events. */
 interface Label {
   readonly mark: Mark;
@@ -86,10 +86,11 @@ interface Label {
 
 export function paintLabels(picture: Picture): void {
   const { scene, layout } = picture;
-  const sparse = scene.marks.length <= wordsMax;
-  for (const row of layout.rows) {
+  const sparse = scene.hasWords;
+  for (const [index, row] of layout.rows.entries()) {
+    if (layout.rows[index - 1]?.index === row.index) continue;
     const claims = scene.marks
-      .filter((mark) => mark.row === row)
+      .filter((mark) => mark.row.index === row.index)
       .map((mark) => ({ mark, claim: claimOf(mark) }))
       .sort((a, b) => b.claim - a.claim);
     const marks = claims.map(({ mark }) => mark);
@@ -99,8 +100,8 @@ export function paintLabels(picture: Picture): void {
     const below = new Shelves(picture, row.stripeTop - row.y, clear, 1);
     const label = (mark: Mark) => {
       const isShown = sparse || mark.standing === "self";
-      const isAlone = isOneStep(mark);
-      const named = isAlone ? mark.track.events[mark.start] : toldIn(mark);
+      const isAlone = isOneStep(mark) && mark.isChain !== true;
+      const named = isAlone || mark.isChain === true ? mark.track.events[mark.start] : toldIn(mark);
       if (isShown && named !== undefined) above.put(nameLabel(picture, mark, named), true);
       const clock = isAlone && isShown ? clockLabel(picture, mark) : null;
       if (!isAlone) below.put(countLabel(picture, mark), false);
@@ -186,7 +187,7 @@ class Shelves {
 
   putNotch({ text: words, left: start, isGood }: Notch, row: Row): void {
     const { ctx, layout, tokens } = this.#picture;
-    if (start > layout.width) return;
+    if (start > layout.width || start < 0) return;
     ctx.font = `600 ${smallOf(this.#picture)}px ${tokens.font}`;
     const { width } = ctx.measureText(words);
     const left = Math.min(start, layout.width - width - 4);
@@ -229,7 +230,7 @@ function countLabel(picture: Picture, mark: Mark): Label {
 function nameLabel(picture: Picture, mark: Mark, event: RecordedEvent): Label {
   const { ctx, tokens } = picture;
   // The events of unique numbers stand close together, and the number alone is clear enough.
-  const name = shortName(event).replace(/^minted /, "");
+  const name = mark.isChain === true ? event.name : shortName(event).replace(/^minted /, "");
   ctx.font = `550 ${smallOf(picture)}px ${tokens.font}`;
   return {
     mark,
@@ -253,6 +254,7 @@ const monoLabel = (picture: Picture, mark: Mark, parts: readonly ClockPart[]): L
  */
 function clockLabel(picture: Picture, mark: Mark): Label | null {
   const { countedOf, lanes } = picture;
+  if (lanes.length > countersMax) return null;
   const { events } = mark.track;
   const last = mark.end - 1;
   const event = events[last]!;

@@ -40,6 +40,7 @@ function paintPartition(picture: Picture, band: PartitionBand): void {
   const { ctx, layout, tokens } = picture;
   let previous: { row: Row; side: number; span: readonly [number, number] } | null = null;
   for (const row of layout.rows) {
+    if (previous?.row.index === row.index) continue;
     const span = stretch(picture, band, row.node);
     const side = sideOf(band.groups, row.node);
     if (span !== null) {
@@ -90,8 +91,9 @@ const severity: Record<MemberStatus, number> = { alive: 0, left: 1, suspect: 2, 
  */
 export function paintStripes(picture: Picture): void {
   const { layout, lanes } = picture;
+  const shown = lanes.filter((node) => layout.byNode.has(node));
   for (const row of layout.rows) {
-    const observers = lanes.filter((node) => node !== row.node);
+    const observers = shown.filter((node) => node !== row.node);
     if (!layout.hasAllStripes) paintWorst(picture, row, observers);
     else
       observers.forEach((observer, index) =>
@@ -184,8 +186,12 @@ function paintState(picture: Picture, row: Row, band: Band): void {
   else if (band.kind === "restart") paintNotch(picture, row, span[0], band);
 }
 
-function paintPause({ ctx, tokens }: Picture, row: Row, [left, right]: readonly [number, number]): void {
-  const half = tokens.size * 0.42;
+function paintPause(
+  { ctx, radius, tokens }: Picture,
+  row: Row,
+  [left, right]: readonly [number, number],
+): void {
+  const half = radius * 0.95;
   ctx.save();
   ctx.beginPath();
   ctx.rect(left, row.y - half, right - left, half * 2);
@@ -204,7 +210,8 @@ function paintPause({ ctx, tokens }: Picture, row: Row, [left, right]: readonly 
   ctx.strokeStyle = tokens.suspect;
   ctx.lineWidth = tokens.stroke;
   ctx.strokeRect(left, row.y - half, right - left, half * 2);
-  caption(ctx, tokens, "paused", left + half, right, row.y + tokens.size * 0.3, tokens.suspect);
+  if (row.bottom - row.top >= tokens.size)
+    caption(ctx, tokens, "paused", left + half, right, row.y + tokens.size * 0.3, tokens.suspect);
 }
 
 /** The first place from `x` on that no mark of the lane covers. */
@@ -225,7 +232,7 @@ function paintDown(
 ): void {
   const { ctx, tokens } = picture;
   const isViolent = band.how === "killed" || band.how === "failed";
-  const r = tokens.size * 0.62;
+  const r = picture.radius * 1.41;
   ctx.fillStyle = tokens.dead;
   ctx.globalAlpha = isViolent ? 0.08 : 0.04;
   ctx.fillRect(left, row.top, right - left, row.bottom - row.top);
@@ -237,12 +244,20 @@ function paintDown(
   ctx.lineTo(left, row.y + r);
   ctx.stroke();
   const start = freeFrom(picture, row, left);
-  if (right - start < r * 2.6) return;
+  if (right - start < r * 2.6 || picture.layout.lane < tokens.size) return;
   if (isViolent) paintSkull(ctx, start + r * 1.45, row.y, r, tokens.dead, tokens.surface);
   const x = isViolent ? start + r * 2.8 : start + r * 0.6;
   // The next event stands at the end.
   const end = right - picture.radius;
-  caption(ctx, tokens, band.how, x, end, row.y + tokens.size * 0.3, isViolent ? tokens.dead : tokens.left);
+  caption(
+    ctx,
+    tokens,
+    row.group?.collapsed === true ? `${row.node} ${band.how}` : band.how,
+    x,
+    end,
+    row.y + tokens.size * 0.3,
+    isViolent ? tokens.dead : tokens.left,
+  );
 }
 
 const clockWords = {
@@ -257,9 +272,9 @@ export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">):
   return `${clockWords[clock]}, ${data}`;
 }
 
-function paintNotch({ ctx, tokens }: Picture, row: Row, x: number, band: RestartBand): void {
+function paintNotch({ ctx, radius, tokens }: Picture, row: Row, x: number, band: RestartBand): void {
   const isGood = band.clock === "restored";
-  const r = tokens.size * 0.55;
+  const r = radius * 1.25;
   const colour = isGood ? tokens.ok : tokens.warning;
   ctx.strokeStyle = colour;
   ctx.fillStyle = colour;

@@ -28,6 +28,13 @@ export interface OverlayPicture {
   } | null;
   /** The range chosen with Shift and drag, in px. */
   readonly span: { readonly x1: number; readonly x2: number; readonly text: string } | null;
+  /** The ruler between two events. `y` is null for an event whose lane is not in sight. */
+  readonly ruler: {
+    readonly ends: readonly { readonly x: number; readonly y: number | null }[];
+    readonly text: string | null;
+  };
+  /** The height at which a lane that is being dragged would be dropped. */
+  readonly dropY: number | null;
   /** Position of the present in px while the session is live. */
   readonly now: number | null;
 }
@@ -42,8 +49,35 @@ export function paintOverlay(picture: OverlayPicture): void {
   paintHovered(picture);
   paintSelected(picture);
   paintSpan(picture);
+  paintRuler(picture);
   paintCursor(picture);
   ctx.restore();
+  ctx.fillStyle = picture.tokens.accent;
+  if (picture.dropY !== null) ctx.fillRect(0, picture.dropY - 1.5, layout.width, 3);
+}
+
+function paintRuler({ ctx, layout, radius, ruler: { ends, text }, tokens }: OverlayPicture): void {
+  const [anchor, other] = ends;
+  ctx.strokeStyle = tokens.text;
+  ctx.lineWidth = tokens.stroke;
+  if (anchor?.y != null) circle(ctx, anchor.x, anchor.y, radius * 2.2);
+  if (anchor === undefined || other === undefined || text === null) return;
+  const y = (layout.axisBottom + layout.flagsBottom) / 2;
+  const left = Math.max(layout.gutter, Math.min(anchor.x, other.x));
+  const right = Math.min(layout.width, Math.max(anchor.x, other.x));
+  if (left > right) return;
+  ctx.fillStyle = tokens.surface;
+  ctx.fillRect(
+    layout.gutter,
+    layout.axisBottom,
+    layout.width,
+    layout.flagsBottom - layout.axisBottom - tokens.size * 0.25,
+  );
+  ctx.fillStyle = tokens.text;
+  ctx.fillRect(left, y - tokens.stroke / 2, right - left, tokens.stroke);
+  for (const end of ends)
+    ctx.fillRect(end.x - 0.5, y - 5, 1, (end.y ?? layout.height) - radius * 2.2 - y + 5);
+  tag(ctx, tokens, text, (left + right) / 2, y, layout);
 }
 
 function paintNow({ ctx, layout, now, tokens }: OverlayPicture): void {
@@ -83,7 +117,7 @@ function paintSelected({ ctx, layout, place, radius, scene, selected, tokens }: 
   const lost = scene.arrows.find((arrow) => arrow.kind === "lost" && arrow.event.id === selected);
   if (lost !== undefined) circle(ctx, lost.x2, lost.y2, radius * 1.7);
   const flag = scene.flags.find((candidate) => candidate.event.id === selected);
-  if (flag !== undefined) circle(ctx, flag.x + 2, (layout.axisBottom + layout.top) / 2, radius * 1.7);
+  if (flag !== undefined) circle(ctx, flag.x + 2, (layout.axisBottom + layout.flagsBottom) / 2, radius * 1.7);
 }
 
 function holds(events: readonly { readonly id: number }[], start: number, end: number, id: number): boolean {

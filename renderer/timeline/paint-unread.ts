@@ -1,5 +1,6 @@
 /** Paints the parts of a session whose events are not in the page: hatched, with the number of events over time. */
 import { countBetween, type Density } from "../../shared/trace/density.ts";
+import { operations } from "../../shared/trace/event.ts";
 import { columnPx } from "./clusters.ts";
 import type { DensityColumn } from "./minimap.ts";
 import type { TimelineTokens } from "./tokens.ts";
@@ -51,15 +52,18 @@ export function unreadColumns(
   nodes: readonly string[],
   view: View,
   width: number,
+  columnWidth = columnPx,
 ): readonly DensityColumn[] {
   if (density === null) return [];
+  const lanes = nodes.flatMap((node) => density.lanes[node] ?? []);
+  const ops = operations.filter((op) => passes({ op }, filter) && lanes.some((lane) => op in lane));
   const columns: DensityColumn[] = [];
-  const step = (spanOf(view) / width) * columnPx;
+  const step = (spanOf(view) / width) * columnWidth;
   for (const part of parts) {
     const end = Math.min(part.to, view.to);
     for (let place = Math.ceil(Math.max(part.from, view.from) / step) * step; place < end; place += step) {
       const [from, to] = [tracks.timeAt(place), tracks.timeAt(Math.min(place + step, end))];
-      const mix = countBetween(density, nodes, from, to).filter(([op]) => passes({ op }, filter));
+      const mix = countBetween(density, nodes, from, to, ops);
       const total = mix.reduce((sum, [, count]) => sum + count, 0);
       if (total > 0) columns.push({ x: pxOf(view, width, place), total, mix });
     }

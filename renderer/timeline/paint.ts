@@ -1,30 +1,23 @@
 /** Paints a scene: first the lanes and everything that lasts, then messages, then events, and the frame last. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
-import { mixOf, columnPx } from "./clusters.ts";
+import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
+import { paintGutter } from "./paint-gutter.ts";
 import { traceArrowHead, traceCross, traceGlyph } from "../base/ui/glyphs.ts";
 import type { Layout, Row } from "./layout.ts";
-import {
-  paintAxis,
-  paintBreaks,
-  paintClocksFrom,
-  paintFlags,
-  paintGrid,
-  paintGutter,
-} from "./paint-frame.ts";
+import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid } from "./paint-frame.ts";
 import { isOneStep, paintLabels } from "./paint-labels.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { paintCone, paintConeLanes, paintConeWords } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
-import { paintUnread, type Unread, unreadColumns } from "./paint-unread.ts";
-import type { Arrow, ConeBounds, Mark, Scene, Standing } from "./scene.ts";
+import type { Unread } from "./paint-unread.ts";
+import type { Arrow, Mark, Scene, Standing } from "./scene.ts";
 import type { BeliefIndex } from "./belief-index.ts";
 import type { Tick } from "./ticks.ts";
 import type { TimelineTokens } from "./tokens.ts";
 import type { Tracks } from "./tracks.ts";
 import type { TimelineSelection, View } from "./types.ts";
-import { pxOf } from "./view.ts";
 
 export interface LaneEnd {
   readonly row: Row;
@@ -74,7 +67,7 @@ export function paintScene(picture: Picture): void {
   paintLanes(picture);
   paintConeLanes(picture);
   paintStates(picture);
-  paintColumns(picture);
+  paintColumns(picture, dimmed);
   paintArrows(picture);
   paintBreaks(picture);
   paintEnds(picture);
@@ -99,70 +92,6 @@ function paintEnds({ ctx, ends, layout, tokens }: Picture): void {
   }
 }
 
-function paintUnreadParts({ ctx, layout, radius, tokens, tracks, unread, view }: Picture): void {
-  const width = layout.width - layout.gutter;
-  const px = (place: number) => layout.gutter + pxOf(view, width, place);
-  for (const { from, to } of unread.parts) {
-    const [left, right] = [Math.max(layout.gutter, px(from)), Math.min(layout.width, px(to))];
-    paintUnread(ctx, tokens, { left, right, top: layout.top, bottom: layout.height });
-  }
-  const lanes = layout.rows.map((row) => ({
-    row,
-    columns: unreadColumns(unread, tracks, [row.node], view, width),
-  }));
-  const most = Math.max(1, ...lanes.flatMap(({ columns }) => columns.map(({ total }) => total)));
-  ctx.globalAlpha = 0.5;
-  for (const { row, columns } of lanes)
-    for (const { x, total, mix } of columns)
-      paintColumn({ ctx, tokens, radius }, row, layout.gutter + x, total / most, mix);
-  ctx.globalAlpha = 1;
-}
-
-/**
- * Paints one column around the middle of a lane. `share`: its number of events, compared with the highest column. The
- * height grows with the square root: a column with four times as many events is twice as high. So single events stay
- * visible beside bursts.
- */
-function paintColumn(
-  { ctx, radius, tokens }: Pick<Picture, "ctx" | "radius" | "tokens">,
-  row: Row,
-  x: number,
-  share: number,
-  mix: readonly (readonly [Operation, number])[],
-): void {
-  const half = Math.max(radius * 0.35, Math.sqrt(share) * (row.stripeTop - row.top) * 0.38);
-  const total = mix.reduce((sum, [, count]) => sum + count, 0);
-  let y = row.y - half;
-  for (const [op, count] of mix) {
-    const height = (count / total) * half * 2;
-    ctx.fillStyle = tokens[op];
-    ctx.fillRect(x, y, columnPx - 0.6, height);
-    y += height;
-  }
-}
-
-function paintColumns({ ctx, scene, tokens, radius }: Picture): void {
-  for (const { row, track, columns } of scene.columns) {
-    const most = Math.max(1, ...columns.map((column) => column.end - column.start));
-    for (const column of columns) {
-      const count = column.end - column.start;
-      ctx.globalAlpha = isBetween(scene.cone?.get(row.node), column.x) ? dimmed : 1;
-      paintColumn(
-        { ctx, radius, tokens },
-        row,
-        column.x,
-        count / most,
-        mixOf(track, column.start, column.end),
-      );
-    }
-  }
-  ctx.globalAlpha = 1;
-}
-
-/** Whether the position is neither in the past nor in the future of the selected event. */
-const isBetween = (bounds: ConeBounds | undefined, x: number) =>
-  bounds !== undefined && x > (bounds.past ?? -Infinity) && x < (bounds.future ?? Infinity);
-
 function strengthOf(standing: Standing): number {
   return standing === "concurrent" ? dimmed : 1;
 }
@@ -170,7 +99,8 @@ function strengthOf(standing: Standing): number {
 function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
   const crowd = Math.max(0.32, 0.8 - scene.arrows.length / 900);
   for (const arrow of scene.arrows) {
-    const isTouched = arrow.isSelected || (selection?.kind === "event" && arrow.event.id === selection.id);
+    const isTouched =
+      arrow.isSelected || arrow.isMarked || (selection?.kind === "event" && arrow.event.id === selection.id);
     const isCone = arrow.standing === "past" || arrow.standing === "future";
     ctx.globalAlpha = isTouched ? 1 : (isCone ? Math.max(crowd, 0.75) : crowd) * strengthOf(arrow.standing);
     ctx.lineWidth = tokens.stroke * (isTouched ? 1.9 : isCone ? 1.15 : 0.85);
@@ -191,8 +121,7 @@ function paintArrow(
   const length = Math.hypot(x2 - x1, y2 - y1);
   const tip = kind === "lost" || kind === "open" ? 0 : radius * 1.05;
   if (length < 2 && y1 === y2) return;
-  ctx.strokeStyle = tokens[arrow.op];
-  ctx.fillStyle = tokens[arrow.op];
+  ctx.strokeStyle = ctx.fillStyle = arrow.isMarked ? tokens.accent : tokens[arrow.op];
   ctx.setLineDash(kind === "again" ? [radius, radius * 0.7] : kind === "open" ? [2, 3] : []);
   ctx.beginPath();
   if (y1 === y2) {

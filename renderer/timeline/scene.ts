@@ -5,7 +5,8 @@ import type { Causality } from "../../shared/trace/causality.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type Operation, type RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, programOrder } from "../../shared/trace/history.ts";
-import { type Cluster, type Column, leadingOp, lodOf } from "./clusters.ts";
+import { foldChains } from "./chains.ts";
+import { type Cluster, type Column, columnPx, leadingOp, lodOf } from "./clusters.ts";
 import { fanMaxMs, fanOut } from "./fan.ts";
 import { type Flag, flagsOf } from "./flags.ts";
 import { cutBetween, type Layout, type PartitionBand, type Row } from "./layout.ts";
@@ -39,6 +40,8 @@ export interface Arrow {
   /** The event at the arrow's end: the receive, the loss, or the send when the end of the message is not known. */
   readonly event: RecordedEvent;
   readonly isSelected: boolean;
+  /** True when both ends are marked, as on a causal path. */
+  readonly isMarked: boolean;
 }
 
 interface LaneColumns {
@@ -50,6 +53,10 @@ interface LaneColumns {
 export interface Scene {
   readonly marks: readonly Mark[];
   readonly columns: readonly LaneColumns[];
+  /** Width of a column. */
+  readonly columnPx: number;
+  /** True when the marks are few enough to get texts. */
+  readonly hasWords: boolean;
   readonly arrows: readonly Arrow[];
   readonly flags: readonly Flag[];
   /** True when there are too many messages to draw them all. */
@@ -81,15 +88,24 @@ export interface SceneInput {
   readonly hoveredKey: string | null;
   readonly matches: ReadonlySet<number>;
   readonly isWarned: (event: RecordedEvent) => boolean;
+  readonly foldsChains?: boolean;
+  /** The factor by which the picture is thinned out (thinning.ts). */
+  readonly thinning?: number;
 }
 
-/** If there are more messages in sight than this, only those of the selected event are drawn. */
-const arrowsMax = 900;
+/** With more events in sight than this, all lanes are drawn as columns, with the arrows of the selected event only. */
+const eventsMax = 1_800;
+/** With more marks in sight than this, they get no text. */
+const wordsMax = 160;
+/** Columns become wider when there would be more than this. */
+const columnsMax = 6_000;
+/** The arrows between more marked events than this are not stressed. */
+const markedMax = 500;
 /** Marks with more events than this are not searched for special events. */
 const searchedMax = 32;
 
 export function sceneOf(input: SceneInput): Scene {
-  const { layout, tracks, view } = input;
+  const { layout, matches, selection, thinning = 1, tracks, view } = input;
   const plot = layout.width - layout.gutter;
   const cone = coneOf(input, plot);
   const marks: Mark[] = [];
@@ -97,31 +113,51 @@ export function sceneOf(input: SceneInput): Scene {
   const arrows: Arrow[] = [];
   const fanned = new Map<number, number>();
   const reach = tracks.axis === 1 ? (fanMaxMs / spanOf(view)) * plot : 0;
-  let messages = 0;
+  const inSight = layout.rows.reduce((sum, { node }) => {
+    const track = tracks.of(node);
+    return track === undefined ? sum : sum + track.indexAt(view.to) - track.indexAt(view.from);
+  }, 0);
+  const isCrowded = inSight > eventsMax / thinning;
+  const columnWidth =
+    Math.max(columnPx, Math.ceil((Math.min(layout.rows.length, 32) * plot) / columnsMax)) * thinning;
+  const standsOut = (event: RecordedEvent) =>
+    matches.has(event.id) ||
+    (selection?.kind === "event" && selection.id === event.id) ||
+    input.isWarned(event);
   for (const row of layout.rows) {
     const track = tracks.of(row.node);
     if (track === undefined) continue;
-    const lod = lodOf(track, view, plot, input.radius * 1.9);
+    const lod = lodOf(track, view, plot, input.radius * 1.9, columnWidth, isCrowded);
     if (lod.columns.length > 0) {
       columns.push({
         row,
         track,
         columns: lod.columns.map((column) => ({ ...column, x: column.x + layout.gutter })),
       });
-      messages += arrowsMax + 1;
     }
     const pxOfEvent = (event: RecordedEvent) => pxOf(view, plot, tracks.xOf(event));
-    for (const cluster of fanOut(lod.clusters, track, { ...input, reach }, pxOfEvent)) {
+    const clusters = input.foldsChains === true ? foldChains(lod.clusters, track, standsOut) : lod.clusters;
+    for (const cluster of fanOut(clusters, track, { ...input, reach }, pxOfEvent)) {
       if (cluster.isFanned) fanned.set(track.events[cluster.start]!.id, cluster.x1);
       marks.push(markOf(input, row, track, cluster, cone));
-      messages += cluster.end - cluster.start;
     }
   }
-  const isDense = messages > arrowsMax * 2;
+  const isDense = isCrowded || columns.length > 1;
   const context = { ...input, plot, cone, fanned };
   if (!isDense) gatherArrows(context, arrows);
+  else if (matches.size <= markedMax) gatherMarked(context, arrows);
   gatherSelected(context, arrows);
-  return { marks, columns, arrows, flags: flagsOf(input, plot), isDense, cone };
+  const hasWords = marks.length <= wordsMax / Math.min(2, thinning);
+  return {
+    marks,
+    columns,
+    columnPx: columnWidth,
+    hasWords,
+    arrows,
+    flags: flagsOf(input, plot),
+    isDense,
+    cone,
+  };
 }
 
 function markOf(input: SceneInput, row: Row, track: Track, cluster: Cluster, cone: Scene["cone"]): Mark {
@@ -223,6 +259,15 @@ function gatherArrows(context: ArrowContext, arrows: Arrow[]): void {
   }
 }
 
+function gatherMarked(context: ArrowContext, arrows: Arrow[]): void {
+  const { history, matches } = context;
+  for (const id of matches) {
+    const event = history.event(id);
+    if (event?.type !== "receive" || event.message === undefined) continue;
+    if (matches.has(history.send(event.message)?.id ?? 0)) pushArrival(context, arrows, event, false);
+  }
+}
+
 /** Adds the messages of the selected event, even if there are too many to draw all. */
 function gatherSelected(context: ArrowContext, arrows: Arrow[]): void {
   const { selection, history } = context;
@@ -254,8 +299,13 @@ function pushSend(context: ArrowContext, arrows: Arrow[], send: RecordedEvent, i
   if (lost !== undefined) push(context, arrows, send, lost, "lost", isSelected);
   if (isSelected) return;
   for (const receive of receives)
-    if (tracks.xOf(receive) >= view.to || receive.at > now) pushArrival(context, arrows, receive, false);
-  const isKnown = send.peer !== undefined && layout.rows.some((row) => row.node === send.peer);
+    if (
+      tracks.xOf(receive) >= view.to ||
+      receive.at > now ||
+      layout.byNode.get(receive.node)?.isInSight === false
+    )
+      pushArrival(context, arrows, receive, false);
+  const isKnown = send.peer !== undefined && layout.byNode.has(send.peer);
   if (receives.length === 0 && lost === undefined && isKnown && now - send.at > openMs)
     push(context, arrows, send, send, "open", isSelected);
 }
@@ -275,17 +325,20 @@ function push(
   isSelected: boolean,
 ): void {
   const { layout, view, plot, tracks, cone, selection, radius, fanned } = context;
-  const row = layout.rows.find((candidate) => candidate.node === send.node);
+  const row = layout.byNode.get(send.node);
   const target = kind === "lost" || kind === "open" ? send.peer : event.node;
-  const peer = layout.rows.find((candidate) => candidate.node === target);
-  if (row === undefined) return;
+  const peer = layout.byNode.get(target ?? "");
+  // Messages within a collapsed group are left out.
+  if (row === undefined || (peer !== row && peer?.index === row.index && !isSelected)) return;
   const px = (of: RecordedEvent) => layout.gutter + (fanned.get(of.id) ?? pxOf(view, plot, tracks.xOf(of)));
   const x1 = px(send);
   const standing =
     kind === "arrived" || kind === "again"
       ? arrowStanding(standingOf(send, cone, selection), standingOf(event, cone, selection))
       : standingOf(send, cone, selection);
-  const shared = { kind, op: send.op, x1, y1: row.y, standing, event, isSelected };
+  const { matches } = context;
+  const isMarked = matches.size <= markedMax && matches.has(send.id) && matches.has(event.id);
+  const shared = { kind, isMarked, op: send.op, x1, y1: row.y, standing, event, isSelected };
   if (kind === "lost" || kind === "open") {
     const y2 =
       peer === undefined ? row.top + (row.y - row.top) * 0.4 : deathOf(context, send, event, row, peer);

@@ -20,7 +20,8 @@ export function ticksOf(
   scale: Scale = evenScale,
 ): readonly Tick[] {
   const waits = axis === 1 ? scale.waits.filter(({ place, end }) => end > view.from && place < view.to) : [];
-  if (waits.length === 0) return marksOf(view, axis, origin, count, scale);
+  // Too many breaks would hide the lanes. The uneven marks still show that time is folded.
+  if (waits.length === 0 || waits.length > count * 5) return marksOf(view, axis, origin, count, scale);
   const edges = [view.from, ...waits.flatMap(({ place, end }) => [place, end]), view.to];
   const perPlace = count / (view.to - view.from);
   const ticks: Tick[] = waits.map(({ from, to, place, end }) => ({

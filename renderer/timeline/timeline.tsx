@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { labLane } from "../../shared/trace/event.ts";
-import { evenScale, scaleOf } from "../../shared/trace/waits.ts";
+import { useAnnotations } from "../base/annotations.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import { behindText, usePast } from "../base/past.ts";
@@ -10,15 +11,36 @@ import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
 import { ConeKey } from "./cone-key.tsx";
 import { Diagram } from "./diagram.tsx";
+import type { Edits } from "./gestures.ts";
+import { laneCommands, moveLane, toggleGroup } from "./lane-commands.ts";
 import { Legend } from "./legend.tsx";
+import { laneEntries } from "./menus.tsx";
+import { commandOfNote, noteCommands, openNote, toggleBookmark, writeNote } from "./notes.ts";
 import { shownTimeline as handle } from "./shown.ts";
 import styles from "./timeline.module.css";
 import type { TimelineTarget } from "./types.ts";
 import { useDensity } from "./use-density.ts";
 import { useMatches } from "./use-matches.ts";
+import { useScale } from "./use-scale.ts";
 import { useTokens } from "./use-tokens.ts";
 
 const run = (id: string) => () => void runCommand(id);
+
+const edits: Edits = {
+  moveLane,
+  toggleGroup,
+  openNote,
+  measureTo: (id) =>
+    labStore.setState(({ anchor, selection }) => ({
+      anchor: anchor ?? (selection?.kind === "event" ? selection.id : id),
+      selection: { kind: "event", id },
+    })),
+};
+
+/** The store without what changes in every frame. The engine watches the events by itself. */
+function steadyPart({ historyVersion: _version, lab: _lab, ...state }: LabStore) {
+  return { ...state, lanes: state.history.lanes };
+}
 
 function waitsForOf({ connected, loading }: LabStore): string | null {
   if (connected === "connecting") return "Connecting to the lab…";
@@ -72,12 +94,12 @@ export function Timeline() {
     clocksFrom,
     countClocksFrom,
     showBeside,
-  } = useLab();
+    anchor,
+  } = useLab(useShallow(steadyPart));
+  const annotations = useAnnotations();
   const membershipShown = useLab((state) => state.membershipShown);
   const frame = useLab((state) => state.frame);
   const unfolding = useLab((state) => state.unfolding);
-  // While a recording is being read, the lengths of its waits are not known yet.
-  const isWhole = useLab((state) => !isGoingOn(state) && state.loading === null && !state.history.isPart);
   const isHappening = useLab(isGoingOn);
   const [target, setTarget] = useState<TimelineTarget | null>(null);
   const tokens = useTokens();
@@ -86,6 +108,7 @@ export function Timeline() {
   const key = usePointed((state) => state.only);
   const filter = useMemo(() => ({ membership: membershipShown, key }), [membershipShown, key]);
 
+  const scale = useScale(filter);
   const cones = useLab(conesOf);
   const past = usePast();
   const { isUnread, onLook } = useUnread();
@@ -95,7 +118,12 @@ export function Timeline() {
   const selected = selection?.kind === "event" ? selection.id : null;
   // A selected event must be visible, whether it was selected here or in another panel.
   useEffect(() => {
-    if (selected !== null) handle.current?.showSelected(selected);
+    if (selected === null) return;
+    const { anchor: from, history: events } = labStore.getState();
+    const at = events.event(selected)?.at;
+    // While measuring, the zoom stays, so that both ends of the ruler stay in view.
+    if (from === null || at === undefined) handle.current?.showSelected(selected);
+    else handle.current?.revealMoment(at);
   }, [selected]);
 
   // This effect must come last, so that the range that a lesson shows wins over all others.
@@ -105,7 +133,11 @@ export function Timeline() {
     else handle.current?.showSpan(frame.span.from, frame.span.to);
   }, [frame]);
 
-  useEffect(() => registerCommands(timelineCommands(() => handle.current)), []);
+  useEffect(
+    () => registerCommands([...timelineCommands(() => handle.current), ...laneCommands, ...noteCommands]),
+    [],
+  );
+  useEffect(() => registerCommands(annotations.notes.map(commandOfNote)), [annotations.notes]);
 
   return (
     <ContextMenu entries={entriesFor(target)}>
@@ -125,7 +157,10 @@ export function Timeline() {
           onFollowChange={follow}
           onLook={onLook}
           axis={axis}
-          scale={isWhole ? scaleOf(history) : evenScale}
+          scale={scale}
+          anchor={anchor}
+          annotations={annotations}
+          edits={edits}
           filter={filter}
           selection={selection}
           onSelect={(next) => {
@@ -148,6 +183,10 @@ export function Timeline() {
             strip above.
           </p>
         )}
+        {history.lanes.length > 0 &&
+          history.lanes.every((node) => annotations.lanes.hidden.includes(node)) && (
+            <p className={styles["unread"]}>All lanes are hidden. Shift+V shows them again.</p>
+          )}
         {behind !== null && (
           <button type="button" className={styles["behind"]} onClick={() => labStore.getState().skipToNow()}>
             This window is {behind} behind. Skip to now
@@ -174,10 +213,21 @@ export function Timeline() {
       );
       if (key !== undefined) moment.push({ label: `Select ${key}`, run: () => select({ kind: "key", key }) });
     }
-    if (at?.kind === "node" && mode.kind === "live") moment.push(...nodeMenu(at.node));
+    if (at?.kind === "node")
+      moment.push(
+        ...(mode.kind === "live"
+          ? [...nodeMenu(at.node), { label: "Lane", entries: laneEntries() }]
+          : laneEntries()),
+      );
     const from = at?.kind === "time" ? at.at : at?.kind === "event" ? history.event(at.id)?.at : undefined;
-    if (from !== undefined)
-      moment.push({ label: "Count clocks from here", run: () => countClocksFrom(from) });
+    if (from !== undefined) {
+      const place = { at: from, ...(at?.kind === "event" && { event: at.id }) };
+      moment.push(
+        { label: "Write a note here…", keys: "M", run: () => writeNote(place) },
+        { label: "Set or remove a bookmark", keys: "Shift+M", run: () => toggleBookmark(place) },
+        { label: "Count clocks from here", run: () => countClocksFrom(from) },
+      );
+    }
     if (clocksFrom !== null)
       moment.push({ label: "Count clocks from the beginning", run: () => countClocksFrom(null) });
     return [

@@ -135,7 +135,7 @@ export class Track {
 
   #grow(): void {
     if (this.xs.length >= this.events.length) return;
-    const room = this.events.length * 2;
+    const room = Math.ceil(this.events.length * 1.25);
     const xs = new Float64Array(room);
     xs.set(this.xs);
     this.xs = xs;
@@ -216,9 +216,14 @@ export class Tracks {
 
   set scale(scale: Scale) {
     if (scale === this.#scale) return;
+    const until = scale.sameUntil(this.#scale);
     this.#scale = scale;
     if (this.#axis !== 1) return;
-    for (const track of this.#byNode.values()) track.placed = 0;
+    for (const track of this.#byNode.values())
+      track.placed = Math.min(
+        track.placed,
+        lowerBound(track.events, ({ at }) => at < until),
+      );
     this.#place();
   }
 

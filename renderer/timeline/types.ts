@@ -54,6 +54,12 @@ export interface TimelineHandle {
   showAll(ids: Iterable<number>): void;
   /** Selects another event: along the lane (previous, next) or along causes (cause, effect). */
   step(direction: "previous" | "next" | "cause" | "effect"): void;
+  /** Brings a moment into view without zooming. */
+  revealMoment(at: TimeMs): void;
+  /** The moment in the middle of the view. */
+  middle(): TimeMs | undefined;
+  /** All lanes from top to bottom, hidden ones included. */
+  laneOrder(): readonly string[];
   focus(): void;
   /** The span that was chosen with Shift and drag; null when there is none. */
   chosenSpan(): { readonly from: TimeMs; readonly to: TimeMs } | null;

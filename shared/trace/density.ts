@@ -64,10 +64,12 @@ export function countBetween(
   nodes: readonly string[],
   from: TimeMs,
   to: TimeMs,
+  ops: readonly Operation[] = operations,
 ): readonly (readonly [Operation, number])[] {
   const first = Math.max(0, Math.floor((from - density.from) / density.width));
   const last = Math.floor((to - density.from) / density.width);
-  return operations.flatMap((op) => {
+  const mix: [Operation, number][] = [];
+  for (const op of ops) {
     let total = 0;
     for (const node of nodes) {
       const counts = density.lanes[node]?.[op] ?? [];
@@ -77,6 +79,7 @@ export function countBetween(
         total += counts[bucket]! * Math.max(0, share);
       }
     }
-    return total > 0 ? [[op, total] as const] : [];
-  });
+    if (total > 0) mix.push([op, total]);
+  }
+  return mix;
 }

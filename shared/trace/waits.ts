@@ -3,12 +3,12 @@
  *
  * A message of a simulated run takes a millisecond, but between two steps half a second may pass until a node is taken
  * for dead. On an even axis all messages would be a single stroke. So a stretch without events is drawn no longer than
- * a few messages, and everything else keeps its length. Live sessions, storms and recordings without steps are not
- * shortened.
+ * a few messages, and everything else keeps its length. Live sessions, storms and recordings without steps are
+ * shortened only on request.
  */
 import type { TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import { type History, lowerBound } from "./history.ts";
+import { Following, type History, lowerBound } from "./history.ts";
 
 export interface Wait {
   readonly from: TimeMs;
@@ -43,6 +43,15 @@ export class Scale {
     if (wait === undefined) return at;
     const { from, to, place, end } = wait;
     return at < to ? place + ((at - from) / (to - from)) * (end - place) : end + at - to;
+  }
+
+  /** Up to this moment, both scales give the same places. */
+  sameUntil({ waits }: Scale): TimeMs {
+    const found = this.waits.findIndex(
+      ({ to, end }, index) => waits[index]?.to !== to || waits[index].end !== end,
+    );
+    const index = found === -1 ? this.waits.length : found;
+    return Math.min(this.waits[index]?.from ?? Infinity, waits[index]?.from ?? Infinity);
   }
 
   timeAt(place: number): TimeMs {
@@ -109,11 +118,62 @@ function happenings(history: History): readonly RecordedEvent[] {
 }
 
 /** The usual travel time of a message. Only few messages of a scenario are slow on purpose. */
-function messageMs(history: History): number {
-  const times = history.all.flatMap(({ type, message, at }) => {
+function messageMs(history: History, events = history.all): number {
+  const times = events.flatMap(({ type, message, at }) => {
     const send = type === "receive" && message !== undefined ? history.send(message) : undefined;
     return send === undefined ? [] : [at - send.at];
   });
   times.sort((a, b) => a - b);
   return Math.max(0.05, times[times.length >> 1] ?? 1);
+}
+
+/** The travel time of messages is taken from this many of the newest events. */
+const sampled = 5_000;
+
+/** Finds the idle time of any session while it grows: the stretches in which no event is drawn. */
+export class IdleTime {
+  readonly #history: History;
+  readonly #following: Following;
+  #stretches: (readonly [from: TimeMs, to: TimeMs])[] = [];
+  #fresh: TimeMs[] = [];
+  #span: { from: TimeMs; to: TimeMs } | null = null;
+  #messageMs: number | null = null;
+  #scale = evenScale;
+
+  constructor(history: History, isDrawn: (event: RecordedEvent) => boolean) {
+    this.#history = history;
+    const later = (event: RecordedEvent) => {
+      if (event.node === labLane ? event.name !== "effect" : isDrawn(event)) this.#fresh.push(event.at);
+    };
+    // A moment that is taken twice changes nothing.
+    this.#following = new Following(history, {
+      again() {},
+      earlier: (events) => events.forEach(later),
+      later,
+    });
+  }
+
+  /** The same object until the idle time changes. */
+  get scale(): Scale {
+    this.#following.catchUp();
+    if (this.#fresh.length === 0) return this.#scale;
+    const message = (this.#messageMs ??= messageMs(this.#history, this.#history.all.slice(-sampled)));
+    let isChanged = false;
+    for (const at of this.#fresh.splice(0)) isChanged = this.#take(at, messagesMin * message) || isChanged;
+    if (isChanged) this.#scale = new Scale(this.#stretches, messagesShown * message);
+    return this.#scale;
+  }
+
+  /** A moment at either end may add a stretch, and a late one splits the stretch in which it lies. */
+  #take(at: TimeMs, shortestMs: number): boolean {
+    const span = (this.#span ??= { from: at, to: at });
+    const index = lowerBound(this.#stretches, ([, to]) => to <= at);
+    const around = this.#stretches[index];
+    const isInside = around !== undefined && around[0] < at;
+    const [from, to] = isInside ? around : [span.to, span.from];
+    const parts = [[from, at] as const, [at, to] as const].filter(([start, end]) => end - start > shortestMs);
+    [span.from, span.to] = [Math.min(span.from, at), Math.max(span.to, at)];
+    this.#stretches.splice(index, Number(isInside), ...parts);
+    return isInside || parts.length > 0;
+  }
 }

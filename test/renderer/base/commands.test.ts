@@ -13,8 +13,17 @@ import { faultCommands, faultsOfNode } from "../../../renderer/actions/fault-com
 import { sessionCommands } from "../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../renderer/shell/view-commands.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
+import { laneCommands } from "../../../renderer/timeline/lane-commands.ts";
+import { noteCommands } from "../../../renderer/timeline/notes.ts";
 
-const all = [...clusterCommands, ...faultCommands, ...sessionCommands, ...viewCommands];
+const all = [
+  ...clusterCommands,
+  ...faultCommands,
+  ...sessionCommands,
+  ...laneCommands,
+  ...noteCommands,
+  ...viewCommands,
+];
 const first = labStore.getInitialState();
 
 afterEach(() => labStore.setState(first, true));
@@ -88,7 +97,7 @@ describe("the registry of commands", () => {
       expect(command.group, command.id).not.toBe("Cluster");
     }
     expect(present.map((command) => command.id)).toContain("session.back-to-live");
-    expect(present.map((command) => command.id)).not.toContain("note");
+    expect(present.map((command) => command.id)).not.toContain("session.save");
   });
 
   it("titles say what will happen", () => {

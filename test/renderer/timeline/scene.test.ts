@@ -209,8 +209,8 @@ describe("lanes", () => {
     }
     const many = Array.from({ length: 32 }, (_, index) => asNodeId(`n${index}`));
     const full = layoutLanes(many, { width: 800, height: 300, em: 13, scroll: 40 });
-    expect(full.content).toBeGreaterThan(300);
-    expect(full.rows[0]!.top).toBe(full.top - 40);
+    expect(full.scrollMax).toBeGreaterThan(40);
+    expect(full.rows[0]).toMatchObject({ node: "n3", top: full.top });
     expect(rowAt(layout, layout.rows[2]!.y)?.node).toBe(nodes[2]);
     expect(rowAt(layout, 5)).toBeNull();
   });

@@ -1,0 +1,158 @@
+import { type ReactNode, useState } from "react";
+import {
+  type AnnotationChange,
+  groupNameLengthMax,
+  noteLengthMax,
+} from "../../shared/contract/annotations.ts";
+import { elapsed } from "../../shared/text/time.ts";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { annotate, useAnnotations } from "../base/annotations.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Dialog } from "../base/ui/dialog.tsx";
+import { Field, Input, TextArea } from "../base/ui/field.tsx";
+import { selectedLane } from "../timeline/lane-commands.ts";
+import { grouped, groupOf } from "../timeline/lanes.ts";
+import { useDraft } from "../timeline/notes.ts";
+import styles from "./dialogs.module.css";
+
+const close = () => labStore.getState().openOverlay(null);
+
+/** The dialog stays open if the change cannot be saved, so that the text is not lost. */
+function finish(words: string, change: AnnotationChange): void {
+  void annotate(words, change).then((isSaved) => isSaved && close());
+}
+
+function Editor(props: {
+  readonly title: string;
+  /** Null while the form is not complete. */
+  readonly onSave: (() => void) | null;
+  readonly remove: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <Dialog title={props.title} onClose={close}>
+      <form
+        className={styles["form"]}
+        onSubmit={(event) => {
+          event.preventDefault();
+          props.onSave?.();
+        }}
+      >
+        {props.children}
+        <div className={styles["actions"]}>
+          {props.remove}
+          <Button onClick={close}>Cancel</Button>
+          <Button variant="primary" type="submit" disabled={props.onSave === null}>
+            Save
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+export function NoteDialog() {
+  const note = useDraft();
+  const history = useLab((state) => state.history);
+  const [isKnown] = useState(() => useAnnotations.getState().notes.some(({ id }) => id === note.id));
+  const event = history.event(note.event ?? 0);
+  const save = () =>
+    finish(isKnown ? "edit a note" : "add a note", { note: { ...note, text: note.text.trim() } });
+  return (
+    <Editor
+      title="Note"
+      onSave={save}
+      remove={
+        isKnown && (
+          <Button variant="danger" onClick={() => finish("delete a note", { remove: note.id })}>
+            Delete
+          </Button>
+        )
+      }
+    >
+      <Field
+        label={event === undefined ? `At ${elapsed(note.at - history.first, 1)}` : sentenceOf(event, history)}
+        hint="The note is saved in the session. Without text, it is a bookmark. Shift+Enter begins a new line."
+      >
+        {(control) => (
+          <TextArea
+            {...control}
+            data-focus
+            maxLength={noteLengthMax}
+            value={note.text}
+            onChange={({ target }) => useDraft.setState({ text: target.value })}
+            onKeyDown={(stroke) => {
+              if (stroke.key !== "Enter" || stroke.shiftKey || stroke.nativeEvent.isComposing) return;
+              stroke.preventDefault();
+              save();
+            }}
+          />
+        )}
+      </Field>
+    </Editor>
+  );
+}
+
+/** Edits the group of the selected lane, or makes a new one. */
+export function GroupDialog() {
+  const all = useLab((state) => state.history.lanes);
+  const [{ lanes }] = useState(useAnnotations.getState);
+  const selected = useLab(selectedLane);
+  const known = selected === null ? null : groupOf(lanes, selected);
+  const [group, setGroup] = useState(
+    known ?? {
+      name: `Group ${lanes.groups.length + 1}`,
+      nodes: selected === null ? [] : [selected],
+      collapsed: false,
+    },
+  );
+  const others = known === null ? lanes : grouped(lanes, { ...known, nodes: [] });
+  const name = group.name.trim();
+  const isTaken = others.groups.some((other) => other.name === name);
+  const save = () => finish(`group lanes as ${name}`, { lanes: grouped(others, { ...group, name }) });
+  const toggle = (node: string) =>
+    setGroup({ ...group, nodes: all.filter((each) => group.nodes.includes(each) !== (each === node)) });
+  return (
+    <Editor
+      title="Group lanes"
+      onSave={name === "" || isTaken || group.nodes.length === 0 ? null : save}
+      remove={
+        known !== null && (
+          <Button onClick={() => finish(`ungroup ${known.name}`, { lanes: others })}>Ungroup</Button>
+        )
+      }
+    >
+      <Field label="Name" error={isTaken ? "Another group has this name." : null}>
+        {(control) => (
+          <Input
+            {...control}
+            data-focus
+            maxLength={groupNameLengthMax}
+            value={group.name}
+            onChange={({ target }) => setGroup({ ...group, name: target.value })}
+          />
+        )}
+      </Field>
+      <fieldset className={styles["strategies"]}>
+        <legend>Lanes</legend>
+        <div className={styles["row"]}>
+          {all.map((node) => (
+            <label key={node}>
+              <input type="checkbox" checked={group.nodes.includes(node)} onChange={() => toggle(node)} />{" "}
+              {node}
+            </label>
+          ))}
+        </div>
+      </fieldset>
+      <label>
+        <input
+          type="checkbox"
+          checked={group.collapsed}
+          onChange={({ target }) => setGroup({ ...group, collapsed: target.checked })}
+        />{" "}
+        Collapse them into one row
+      </label>
+    </Editor>
+  );
+}

@@ -1,0 +1,12 @@
+/** The words of the ruler between two events. */
+import { duration } from "../../shared/text/time.ts";
+import type { EngineInput } from "./engine.ts";
+
+/** "12 ms · concurrent", for the anchor and the selected event. Null unless these are two events. */
+export function measureOf({ anchor, cones, history, selection }: EngineInput): string | null {
+  const from = history.event(anchor ?? 0);
+  const to = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  if (from === undefined || to === undefined || from === to) return null;
+  const order = cones.relation(from.id, to.id) === "concurrent" ? "concurrent" : "causally ordered";
+  return `${duration(Math.abs(to.at - from.at))} · ${order}`;
+}

@@ -1,0 +1,68 @@
+/** Notes and lanes in the whole window, over a real lab. */
+import { expect, it } from "vitest";
+import { useRealWindow } from "../shell/real-window.ts";
+
+const real = useRealWindow();
+const state = () => real.running.call("lab.state", {});
+const saved = async () => real.running.call("annotations.get", { session: (await state()).session.id });
+const lanes = async () => (await saved()).lanes;
+const canvas = () => real.page.getByLabel(/^Timeline of/);
+
+/** A point on the name of one of three lanes. */
+async function nameAt(row: number): Promise<{ x: number; y: number }> {
+  await real.idle();
+  const { height } = (await canvas().boundingBox())!;
+  return { x: 30, y: 50 + ((height - 50) * (row + 0.5)) / 3 };
+}
+
+it("arranges lanes by mouse and keys, and undoes faults and changes in their order", async () => {
+  const { keyboard } = real.page;
+  await canvas().dragTo(canvas(), { sourcePosition: await nameAt(2), targetPosition: await nameAt(0) });
+  await expect.poll(lanes).toMatchObject({ order: ["node-3", "node-1", "node-2"] });
+  await canvas().click({ position: await nameAt(0) });
+  await keyboard.press("Shift+ArrowDown");
+  await expect.poll(lanes).toMatchObject({ order: ["node-1", "node-3", "node-2"] });
+  await keyboard.press("x");
+  await real.button("Undo and heal the partition").waitFor();
+  await keyboard.press("v");
+  await expect.poll(lanes).toMatchObject({ hidden: ["node-3"] });
+  await keyboard.press("Control+z");
+  await expect.poll(lanes).toMatchObject({ hidden: [] });
+  expect((await state()).partition).not.toBeNull();
+  await keyboard.press("Control+z");
+  await real.button("Undo: move the lane of node-3").waitFor();
+  expect((await state()).partition).toBeNull();
+  await keyboard.press("Shift+G");
+  await real.page.getByRole("checkbox", { name: "node-2" }).check();
+  await real.button("Save").click();
+  await real.page.getByRole("dialog").waitFor({ state: "detached" });
+  await canvas().dblclick({ position: await nameAt(1) });
+  await expect.poll(lanes).toMatchObject({ groups: [{ nodes: ["node-2", "node-3"], collapsed: true }] });
+  expect(real.complaints).toEqual([]);
+});
+
+it("keeps a note on an event over a reload, finds it in the palette, and undoes its deletion", async () => {
+  const { page } = real;
+  await canvas().press("ArrowRight");
+  await page.keyboard.press("m");
+  await page.getByRole("dialog").getByRole("textbox").fill("<i>Zebra</i> crossing");
+  await page.keyboard.press("Enter");
+  await expect
+    .poll(saved)
+    .toMatchObject({ notes: [{ text: "<i>Zebra</i> crossing", event: expect.any(Number) }] });
+  const { notes } = await saved();
+  await page.reload();
+  await real.button("Notes and bookmarks, 1").waitFor();
+  await real.idle();
+  await page.keyboard.press("Control+Shift+P");
+  await page.getByRole("dialog").getByRole("combobox").fill("zebra");
+  await page.getByRole("option", { name: "<i>Zebra</i>" }).click();
+  await canvas().press("m");
+  await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  expect((await saved()).notes).toEqual([]);
+  await page.keyboard.press("Control+z");
+  await expect.poll(saved).toMatchObject({ notes });
+  await page.keyboard.press("Control+Shift+Z");
+  await expect.poll(saved).toMatchObject({ notes: [] });
+});
