@@ -101,7 +101,15 @@ export class World {
     const { name, cluster, network } = this.#options;
     const { nodes, preset, virtualNodes } = cluster;
     const quorum = quorumOf(cluster);
-    this.lab("cluster", { name, preset, ...quorum, virtualNodes, nodes });
+    const replication = cluster.replication as Detail | undefined;
+    this.lab("cluster", {
+      name,
+      preset,
+      ...quorum,
+      virtualNodes,
+      nodes,
+      ...(replication && { replication }),
+    });
     for (const node of nodes) {
       this.machines.add(node);
       this.lab("node-added", { node, address: simulatedAddress(node) });
