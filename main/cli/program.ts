@@ -21,6 +21,9 @@ import { snapshotCommand } from "./snapshot.ts";
 import { tidyCommand } from "./tidy.ts";
 import { refuseUnreadable, refuseWhatNpmKept, takeTypedWords } from "./typed-words.ts";
 import { validateCommand } from "./validate.ts";
+import { whyCommand } from "./why.ts";
+import { compareCommand } from "./compare.ts";
+import { sqlCommand } from "./sql.ts";
 
 export function lightconeProgram(): Command {
   const program = new Command("lightcone")
@@ -40,6 +43,9 @@ export function lightconeProgram(): Command {
     .addCommand(restoreCommand())
     .addCommand(sessionsCommand())
     .addCommand(eventsCommand())
+    .addCommand(whyCommand())
+    .addCommand(compareCommand(packageJson.version))
+    .addCommand(sqlCommand())
     .addCommand(exportCommand())
     .addCommand(tidyCommand())
     .hook("preSubcommand", (program, command) => {

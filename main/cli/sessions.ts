@@ -16,6 +16,9 @@ import { Sessions } from "../lab/sessions.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
 import { refuse } from "./refuse.ts";
+import { sessionPath } from "./session-path.ts";
+import { walkSentence } from "../../shared/causes/walk.ts";
+import { queryHelp, queryOf, termsOf } from "../../shared/trace/query.ts";
 
 export function sessionsCommand(): Command {
   return new Command("sessions")
@@ -72,25 +75,36 @@ interface EventFlags {
   op?: string;
   key?: string;
   membership: boolean;
+  filter?: string;
+  sentences?: boolean;
   mismatches?: boolean;
   json?: boolean;
   limit: number;
 }
 
+const queryLines = [
+  "",
+  "A query has plain words and these terms. A minus before one excludes it.",
+  ...queryHelp.map(([example, about]) => `  ${example.padEnd(18)} ${about}`),
+];
+
 export function eventsCommand(): Command {
   return new Command("events")
     .description("Print the events of a recorded session, with the clocks the nodes believed in")
-    .argument("<file>", "a session file (.lightcone)")
+    .argument("<file>", "a session file (.lightcone), or the folder of a run")
+    .option("--filter <query>", "only events that match the query; see below")
     .option("--node <id>", "only this lane (lab for the lab's own acts)")
     .addOption(new Option("--op <kind>", "only this kind of work").choices(operations))
     .option("--key <key>", "only this key")
     .option("--no-membership", "leave out probes and rumours")
     .option("--mismatches", "only events whose clock contradicts what truly happened before")
     .option("--json", "print one JSON object a line")
+    .option("--sentences", "describe each event in sentences, with its causes and effects")
     .option("--limit <count>", "stop after so many", positive, Number.POSITIVE_INFINITY)
+    .addHelpText("after", queryLines.join("\n"))
     .action((file: string, flags: EventFlags) => {
       try {
-        withRecorded(file, (history) => printHistory(history, flags));
+        withRecorded(sessionPath(file), (history) => printHistory(history, flags));
       } catch (error) {
         process.exitCode = refuse(error, flags.json);
       }
@@ -106,11 +120,15 @@ function positive(text: string): number {
 
 function printHistory(history: History, flags: EventFlags): void {
   const causality = new Causality(history);
-  const inWords = wordsFor(history);
+  const { isMatch, problem } = queryOf(termsOf(flags.filter ?? ""), { history, order: causality });
+  if (problem !== null) throw new LabError("bad_input", problem);
+  const inWords = flags.sentences
+    ? (event: RecordedEvent) => walkSentence(event, history, causality)
+    : wordsFor(history);
   let printed = 0;
   for (const event of history.all) {
     if (printed >= flags.limit) return;
-    if (!isWanted(event, flags)) continue;
+    if (!isWanted(event, flags) || !isMatch(event)) continue;
     const mismatch = event.clock === null ? null : causality.mismatch(event.id);
     if (flags.mismatches && mismatch === null) continue;
     if (flags.json) printJson({ ...event, ...(mismatch && { mismatch: mismatch.sentence }) });

@@ -90,6 +90,7 @@ export type CommandName =
   | "partition.make"
   | "scenario.cancel"
   | "scenario.list"
+  | "scenario.record"
   | "scenario.start"
   | "session.delete"
   | "session.export"
@@ -97,6 +98,8 @@ export type CommandName =
   | "session.list"
   | "session.open"
   | "session.save"
+  | "sql.cancel"
+  | "sql.query"
   | "undo";
 
 /** Parameters may be left out if the command needs none. */
@@ -254,7 +257,13 @@ export type CommandParams = {
    * Returns the place of the next event that contains all these words, after the event `from`, or before it with
    * `backward`. At the end of the session, the search goes on from the other end.
    */
-  "events.find": { session: string; text: string; from: number; backward?: boolean | undefined };
+  "events.find": {
+    session: string;
+    text: string;
+    from: number;
+    backward?: boolean | undefined;
+    query?: boolean | undefined;
+  };
   /**
    * Returns events with id < before that tell which versions of a key the nodes hold: at most some thousand, the newest.
    */
@@ -357,6 +366,8 @@ export type CommandParams = {
   };
   "scenario.cancel": Record<string, never>;
   "scenario.list": Record<string, never>;
+  /** Simulates a scenario without showing it, and returns the id of its recording. */
+  "scenario.record": { scenario: string; seed: number };
   /** Runs a scenario beside the running cluster. Its progress is in the state. */
   "scenario.start": { scenario: string; world: "real" | "simulated"; seed?: number | undefined };
   /** Deletes a session. If no other recording of its cluster is kept, the data of the cluster is deleted too. */
@@ -372,11 +383,13 @@ export type CommandParams = {
   "session.open": { session: string };
   /** Saves the recording so far under a name. Recording continues. */
   "session.save": { name: string };
+  "sql.cancel": { id: string };
+  "sql.query": { session: string; sql: string; id?: string | undefined };
   undo: Record<string, never>;
 };
 
 export interface CommandResults
-  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, StudioResults {
+  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, SqlResults, StudioResults {
   "lab.state": LabState;
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
@@ -439,9 +452,24 @@ export type AnnotationResults = { "annotations.change": Annotations; "annotation
 
 export type Annotations = Annotations;
 
+export interface SqlResults {
+  "sql.query": SqlAnswer;
+  "sql.cancel": Record<string, never>;
+}
+
+export interface SqlAnswer {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly SqlValue[])[];
+  /** True when there are more rows than one answer may have. */
+  readonly hasMore: boolean;
+}
+
+export type SqlValue = string | number | null;
+
 export interface StudioResults {
   "scenario.list": { scenarios: ScenarioInfo[] };
   "scenario.start": { run: string };
+  "scenario.record": { session: string };
   "scenario.cancel": Record<string, never>;
   "hunt.start": Record<string, never>;
   "hunt.cancel": Record<string, never>;

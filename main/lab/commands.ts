@@ -12,6 +12,7 @@ import { diskHandlers } from "./disk-commands.ts";
 import { type DataRequest, sendData } from "./data.ts";
 import type { Sessions } from "./sessions.ts";
 import type { Studio } from "./studio.ts";
+import type { SqlQueries } from "./sql/queries.ts";
 
 /** What commands work on. `cluster` is the running one. */
 export interface CommandContext {
@@ -22,6 +23,7 @@ export interface CommandContext {
   readonly newCluster: (params: CommandParams<"cluster.new">) => Promise<void>;
   readonly resumeCluster: (name: string) => Promise<void>;
   readonly studio: Studio;
+  readonly queries: SqlQueries;
 }
 
 export type Handlers = {
@@ -39,6 +41,7 @@ export function createHandlers(context: CommandContext): Handlers {
     ...dataHandlers(context),
     ...diskHandlers(context),
     ...sessionHandlers(context),
+    ...sqlHandlers(context),
     ...context.studio.handlers,
   };
 }
@@ -295,5 +298,15 @@ function sessionHandlers({ clusters, sessions }: CommandContext) {
     "events.density": async ({ session }) => ({ density: await sessions.density(session) }),
     "events.piece": ({ session, before, at }) =>
       at === undefined ? sessions.piece(session, before) : sessions.around(session, at),
+  } satisfies Partial<Handlers>;
+}
+
+function sqlHandlers({ sessions, queries }: CommandContext) {
+  return {
+    "sql.query": ({ session, sql, id }) => queries.run({ path: sessions.open(session).path, sql }, id),
+    "sql.cancel": async ({ id }) => {
+      await queries.cancel(id);
+      return done;
+    },
   } satisfies Partial<Handlers>;
 }

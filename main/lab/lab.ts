@@ -34,6 +34,7 @@ import { DataDir } from "./data-dir.ts";
 import { connectInProcess } from "./in-process.ts";
 import { Sessions } from "./sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
+import { SqlQueries } from "./sql/queries.ts";
 
 export interface LabOptions {
   /** Holds the clusters' data and the recorded sessions, for one lab at a time. It is made if it does not exist. */
@@ -101,6 +102,7 @@ class RunningLab implements Lab {
   readonly #dataDir: DataDir;
   readonly #sessions: Sessions;
   readonly #maker: ClusterMaker;
+  readonly #queries = new SqlQueries();
   readonly #studio: Studio;
   readonly #handlers: Handlers;
   readonly #listeners = new Map<LabEventName, Set<(payload: never) => void>>();
@@ -142,6 +144,7 @@ class RunningLab implements Lab {
       newCluster: (params) => this.#newCluster(params),
       resumeCluster: (name) => this.#resumeCluster(name),
       studio: this.#studio,
+      queries: this.#queries,
     });
   }
 
@@ -193,6 +196,7 @@ class RunningLab implements Lab {
   async #close(): Promise<void> {
     // Whether that change succeeds or fails, the cluster is closed below.
     await this.#changing?.catch(() => undefined);
+    await this.#queries.cancel();
     // A push that is still due would read the state of a closed cluster.
     if (this.#pushTimer !== null) clearTimeout(this.#pushTimer);
     await Promise.all([this.#cluster?.close(), this.#studio.close()]);

@@ -148,7 +148,7 @@ export const childProcessHost = (platform: string = process.platform): ProcessHo
  * The program that runs as Node. Under Electron on macOS it is the application's helper, as for Electron's own `fork`:
  * the system shows an icon in the Dock for each process of the application itself.
  */
-function nodeProgram(platform: string): string {
+export function nodeProgram(platform: string): string {
   const { helperExecPath } = process as { readonly helperExecPath?: string };
   return (platform === "darwin" ? helperExecPath : undefined) ?? process.execPath;
 }

@@ -1,7 +1,8 @@
 /** Finds words in a whole session, also in the part that no window holds. Other work of the lab goes on in between. */
 import { setImmediate } from "node:timers/promises";
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { everything, matcherOf, wordsOf } from "../../shared/trace/matcher.ts";
+import { LabError } from "../../shared/contract/errors.ts";
+import { plainTermsOf, queryOf, requiredWords, termsOf } from "../../shared/trace/query.ts";
 import type { SessionFile } from "./session-file.ts";
 
 export type SessionSearch = Omit<CommandParams<"events.find">, "session">;
@@ -9,15 +10,18 @@ export type SessionSearch = Omit<CommandParams<"events.find">, "session">;
 /** This many events take some 20 ms. */
 const usualChunk = 20_000;
 
-/** The next event after `from`, or before it, that contains all words. The search goes on from the other end. */
+/** The next event after `from`, or before it, that matches. The search goes on from the other end. */
 export async function findIn(
   fileOf: () => SessionFile,
-  { text, from, backward = false }: SessionSearch,
+  { text, from, backward = false, query = false }: SessionSearch,
   chunkSize = usualChunk,
 ): Promise<{ id: number; at: number } | null> {
-  const words = wordsOf(text);
-  if (words.length === 0) return null;
-  const isMatch = matcherOf({ ...everything, text });
+  const terms = query ? termsOf(text) : plainTermsOf(text);
+  if (terms.length === 0) return null;
+  const eventOf = (id: number) => fileOf().events([id])[0];
+  const { isMatch, problem } = queryOf(terms, { history: { first: eventOf(1)?.at ?? 0, event: eventOf } });
+  if (problem !== null) throw new LabError("bad_input", problem);
+  const words = requiredWords(terms);
   for (const [first, last] of chunksOf(from, fileOf().last, backward, chunkSize)) {
     for (const event of fileOf().containing(words, first, last, backward))
       if (isMatch(event)) return { id: event.id, at: event.at };

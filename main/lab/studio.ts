@@ -42,6 +42,7 @@ export const noStudio: StudioMaker = () => ({
   handlers: {
     "scenario.list": () => ({ scenarios: [] }),
     "scenario.start": refuse,
+    "scenario.record": refuse,
     "scenario.cancel": refuse,
     "hunt.start": refuse,
     "hunt.cancel": refuse,

@@ -83,6 +83,15 @@ export class Runs {
     return id;
   }
 
+  /** Simulates a scenario to its end, and returns the id of its recording. Throws LabError. */
+  async record(loaded: LoadedScenario, seed: number): Promise<string> {
+    this.start(loaded, "simulated", seed);
+    await this.#running?.over;
+    const { session, error } = this.#state!;
+    if (session === null) throw new LabError("refused", error ?? "The run was cancelled.");
+    return session;
+  }
+
   /** Resolves when nothing of the run is active any more. */
   async cancel(): Promise<void> {
     this.#running?.ending.abort();

@@ -22,7 +22,9 @@ const usualSeed = 1;
 export function studio(options: StudioOptions): StudioMaker {
   return (tools: StudioTools): Studio => {
     const library = new Library([options.scenarios, join(tools.dataDir, "scenarios")]);
-    const runs = new Runs(tools, { simulated: playSimulated(options), real: playReal(options) });
+    const worlds = { simulated: playSimulated(options), real: playReal(options) };
+    const runs = new Runs(tools, worlds);
+    const unseen = new Runs(tools, worlds);
     const hunts = new Hunts(tools, options.version, options.huntWorkerEntry);
     return {
       get state() {
@@ -32,6 +34,9 @@ export function studio(options: StudioOptions): StudioMaker {
         "scenario.list": () => ({ scenarios: library.list() }),
         "scenario.start": ({ scenario, world, seed }) => ({
           run: runs.start(library.load(scenario), world, seed ?? usualSeed),
+        }),
+        "scenario.record": async ({ scenario, seed }) => ({
+          session: await unseen.record(library.load(scenario), seed),
         }),
         "scenario.cancel": async () => {
           await runs.cancel();
@@ -47,7 +52,7 @@ export function studio(options: StudioOptions): StudioMaker {
         },
       },
       close: async () => {
-        await Promise.all([runs.cancel(), hunts.cancel()]);
+        await Promise.all([runs.cancel(), unseen.cancel(), hunts.cancel()]);
       },
     };
   };

@@ -10,7 +10,8 @@ import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
 import styles from "./key.module.css";
-import { proofWords, type Sentence } from "../../shared/causes/conflict-words.ts";
+import { proofWords } from "../../shared/causes/conflict-words.ts";
+import type { Sentence } from "../../shared/causes/explanation.ts";
 
 /** Answers "Why is there a conflict here?" with the fewest events that prove it. */
 export function WhyConflict({

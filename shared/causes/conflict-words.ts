@@ -2,12 +2,7 @@
 import type { ConflictProof, Reason, Side } from "../trace/conflict.ts";
 import type { Write } from "../trace/copies.ts";
 import { duration, elapsed } from "../text/time.ts";
-
-export interface Sentence {
-  readonly words: string;
-  /** The events that prove the sentence. */
-  readonly events: readonly number[];
-}
+import type { Sentence } from "./explanation.ts";
 
 /** `first`: the time of the session's first event, from which times are counted. */
 export function proofWords(proof: ConflictProof, first: number): readonly Sentence[] {

@@ -29,6 +29,7 @@ import {
   type SessionInfo,
   paces,
 } from "./state.ts";
+import { type SqlResults, sqlSchemas } from "./sql.ts";
 
 const empty = z.object({});
 const node = z.object({ node: nodeIdSchema });
@@ -200,10 +201,13 @@ export const commandSchemas = {
     text: z.string(),
     from: z.number().int().min(0),
     backward: z.boolean().optional(),
+    /** Reads `text` as a query, with terms like `node:n2`. */
+    query: z.boolean().optional(),
   }),
   /** Returns the number of events over time. */
   "events.density": z.object({ session: z.string() }),
   ...annotationSchemas,
+  ...sqlSchemas,
   ...studioSchemas,
 } as const;
 
@@ -250,7 +254,7 @@ type NodeCommand =
   | "disk.putBack";
 
 export interface CommandResults
-  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, StudioResults {
+  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, SqlResults, StudioResults {
   "lab.state": LabState;
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };

@@ -100,6 +100,8 @@ export const studioSchemas = {
   "scenario.list": z.object({}),
   /** Runs a scenario beside the running cluster. Its progress is in the state. */
   "scenario.start": z.object({ scenario, world: z.enum(worlds), seed: seed.optional() }),
+  /** Simulates a scenario without showing it, and returns the id of its recording. */
+  "scenario.record": z.object({ scenario, seed }),
   "scenario.cancel": z.object({}),
   /** Tries every seed of the range on simulated clusters and collects failures, until it is cancelled. */
   "hunt.start": z.object({ scenario, from: seed, to: seed, stopAtFirst: z.boolean().optional() }),
@@ -109,6 +111,7 @@ export const studioSchemas = {
 export interface StudioResults {
   "scenario.list": { scenarios: ScenarioInfo[] };
   "scenario.start": { run: string };
+  "scenario.record": { session: string };
   "scenario.cancel": Record<string, never>;
   "hunt.start": Record<string, never>;
   "hunt.cancel": Record<string, never>;

@@ -83,6 +83,12 @@ interface Held {
   readonly context: Context;
 }
 
+/** The versions that a node has, and the writes that it has seen. */
+export interface Holding {
+  readonly dots: readonly string[];
+  readonly context: Context;
+}
+
 /** A node reports the effect of a message right after receiving it, so only this many later events are examined. */
 const lookedAtMax = 4;
 
@@ -99,6 +105,8 @@ class Folded {
   readonly #held = new Map<NodeId, Held[]>();
   /** For each version: the context of a replica that holds it. */
   readonly #contexts = new Map<string, Context>();
+  /** Events at which a node began or ended to keep a hint, oldest first. */
+  readonly #hinted: RecordedEvent[] = [];
   readonly #history: History;
   readonly #key: Key;
   readonly #known: readonly RecordedEvent[];
@@ -131,6 +139,40 @@ class Folded {
     return [...held].filter((dot) => !this.#replaced.has(dot)).sort(naturalOrder);
   }
 
+  /** What the node of this event had of the key at that moment, as its own copy or as a hint. */
+  holdingAt(event: RecordedEvent): Holding {
+    const held = this.#heldAt(event);
+    const hinted = this.#hintsAt(event).flatMap(({ detail }) => texts(detail?.["dots"]));
+    return {
+      dots: [...(held?.versions.map(({ dot }) => dot) ?? []), ...hinted],
+      context: merged([held?.context ?? none, ...hinted.map((dot) => this.#contextOfVersion(dot))]),
+    };
+  }
+
+  /** Where the node of this event had gained a version that it had at that moment. */
+  gainOf(dot: string, event: RecordedEvent): RecordedEvent | undefined {
+    const version = this.#heldAt(event)?.versions.find((each) => each.dot === dot);
+    if (version !== undefined) return this.#history.event(version.event);
+    return this.#hintsAt(event).find(({ detail }) => texts(detail?.["dots"]).includes(dot));
+  }
+
+  #heldAt(event: RecordedEvent): Held | undefined {
+    const held = this.#held.get(event.node) ?? [];
+    return held[lowerBound(held, (each) => timeOrder(each.event, event) <= 0) - 1];
+  }
+
+  #hintsAt(event: RecordedEvent): RecordedEvent[] {
+    const earlier = this.#hinted.filter((each) => each.node === event.node && timeOrder(each, event) <= 0);
+    const byTarget = Map.groupBy(earlier, ({ detail }) => detail?.["target"]);
+    return [...byTarget.values()].flatMap((all) =>
+      all.slice(all.findLastIndex(({ name }) => name !== "hint-kept") + 1),
+    );
+  }
+
+  #contextOfVersion(dot: string): Context {
+    return this.#contexts.get(dot) ?? new Map([partsOf(dot)]);
+  }
+
   /** A start reports what is on the disk, which may be an old one. */
   #told(event: RecordedEvent): void {
     const dots = heldOf(event, this.#key);
@@ -146,7 +188,7 @@ class Folded {
   #hold(event: RecordedEvent, node: NodeId, versions: readonly Version[], met: Context = none): void {
     if (versions.length === 0) this.copies.delete(node);
     else this.copies.set(node, versions);
-    const contexts = versions.flatMap(({ dot }) => this.#contexts.get(dot) ?? new Map([partsOf(dot)]));
+    const contexts = versions.flatMap(({ dot }) => this.#contextOfVersion(dot));
     const held = this.#held.get(node) ?? [];
     this.#held.set(node, held);
     held.push({ event, versions, context: merged([met, ...contexts]) });
@@ -232,6 +274,8 @@ class Folded {
     const dot = text(event.detail?.["dot"]);
     if (dot === null || event.key === undefined) return;
     this.#replaced.add(dot);
+    const seen = merged([this.#contextOf(event.node), this.#contextOfVersion(dot)]);
+    this.#hold(event, event.node, this.copies.get(event.node) ?? [], seen);
     if (this.losses.has(dot)) return;
     this.losses.set(dot, lossOf(event, dot));
   }
@@ -240,6 +284,7 @@ class Folded {
     const target = text(event.detail?.["target"]);
     if (target === null) return;
     const id = `${event.node}>${target}`;
+    this.#hinted.push(event);
     if (event.name === "hint-kept") {
       const { node: holder, at: since } = event;
       const dots = texts(event.detail?.["dots"]);
@@ -314,12 +359,7 @@ export function copiesAt(
   at: TimeMs | null,
   owners: readonly NodeId[] = [],
 ): KeyCopies {
-  const told = eventsOfKey(history, key);
-  const folded = new Folded(history, key, told);
-  for (const event of inTime(told, holdingsOf(history))) {
-    if (at !== null && event.at > at) break;
-    folded.take(event);
-  }
+  const folded = foldedUntil(history, key, at);
   const newest = folded.newest();
   const nodes = [...new Set([...owners, ...folded.copies.keys()])].sort(naturalOrder);
   const copies = nodes.map((node): Copy => {
@@ -329,4 +369,19 @@ export function copiesAt(
   });
   const { writes, hints, losses } = folded;
   return { writes, copies, newest, hints: [...hints.values()], losses: [...losses.values()] };
+}
+
+export type KeyPast = Pick<Folded, "writes" | "holdingAt" | "gainOf">;
+
+/** The key over the whole history, for questions about many moments. */
+export const keyPast = (history: History, key: Key): KeyPast => foldedUntil(history, key, null);
+
+function foldedUntil(history: History, key: Key, at: TimeMs | null): Folded {
+  const told = eventsOfKey(history, key);
+  const folded = new Folded(history, key, told);
+  for (const event of inTime(told, holdingsOf(history))) {
+    if (at !== null && event.at > at) break;
+    folded.take(event);
+  }
+  return folded;
 }

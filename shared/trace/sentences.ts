@@ -28,6 +28,7 @@ export function reasonOf(event: RecordedEvent): string {
   const reason = text(event.detail?.["reason"]);
   if (reason === "blocked") return "the link was cut";
   if (reason === "loss") return "the link drops a share of its messages";
+  if (reason === "rule") return "a rule of the scenario dropped it";
   if (reason === "unreachable") return "nobody answered at the other end";
   return reason ?? "for a reason nobody recorded";
 }
@@ -206,6 +207,8 @@ function labSentence(event: RecordedEvent): string {
       return "The lab healed the network.";
     case "link":
       return `The lab changed the link from ${text(detail?.["from"]) ?? "?"} to ${text(detail?.["to"]) ?? "?"}.`;
+    case "rule":
+      return ruleSentence(detail ?? {});
     case "step":
       return `Step ${number(detail?.["number"]) ?? "?"} of the scenario: ${stepText(detail).replace(/\.$/, "")}.`;
     case "pace":
@@ -217,6 +220,14 @@ function labSentence(event: RecordedEvent): string {
     default:
       return diskSentence(event) ?? `The lab: ${event.name}.`;
   }
+}
+
+function ruleSentence(rule: Detail): string {
+  const terms = Object.entries({ key: "for key", from: "from", to: "to" }).flatMap(([field, word]) =>
+    text(rule[field]) === null ? [] : ` ${word} ${text(rule[field])}`,
+  );
+  const by = number(rule["by"]);
+  return `The lab set a rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}${by === null ? "" : ` by ${duration(by)}`}.`;
 }
 
 function sidesOf(event: RecordedEvent): string {

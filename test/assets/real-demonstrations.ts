@@ -15,6 +15,8 @@ const slow: readonly string[] = [
   "04-lamport-is-not-enough.yaml",
   "05-fifo-is-not-causal.yaml",
   "07-siblings-and-their-repair.yaml",
+  "07-siblings-or-last-write-wins.yaml",
+  "10-reads-that-race.yaml",
   "08-blind-writes.yaml",
   "09-read-and-write-quorums-meet.yaml",
   "11-read-repair.yaml",

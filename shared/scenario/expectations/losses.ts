@@ -5,7 +5,7 @@ import type { Operation } from "../../checks/types.ts";
 import { did } from "../../checks/words.ts";
 import { accessesOf } from "./checkers.ts";
 import { amountOf, counted, isSingular, rangeOf, verdictOn } from "./ranges.ts";
-import { result, type Judge } from "./subject.ts";
+import { result, type Judge, type Subject } from "./subject.ts";
 import { isWrite, writtenVersions } from "./writes.ts";
 
 const ofKey = (key: string | undefined) => (key === undefined ? "" : ` of key ${key}`);
@@ -17,6 +17,12 @@ const shownMax = 3;
 const inShort = (operations: readonly Operation[]) =>
   operations.length === 0 ? "" : ` ${operations.slice(0, shownMax).map(did).join("; ")}.`;
 
+/** The requests and replies of those first few. */
+const proofOf = (operations: readonly Operation[], subject: Subject): number[] =>
+  operations
+    .slice(0, shownMax)
+    .flatMap(({ events = [] }) => events.flatMap((event) => subject.idOf(event) ?? []));
+
 export const judgeLostWrites: Judge<"lost-writes"> = ({ key, ...numbers }, subject) => {
   const range = rangeOf(numbers);
   const words = `${amountOf(range, "acknowledged write")}${ofKey(key)} ${isSingular(range) ? "is" : "are"} lost`;
@@ -27,7 +33,7 @@ export const judgeLostWrites: Judge<"lost-writes"> = ({ key, ...numbers }, subje
   if (subject.running.length === 0) return result(words, "unknown", "No node was running at the end.");
   const lost = lostWrites(writtenVersions(subject), subject.running).filter(isOf(key));
   const found = `${counted(lost.length, "acknowledged write")} lost.${inShort(lost)}`;
-  return result(words, verdictOn(range, lost.length), found);
+  return result(words, verdictOn(range, lost.length), found, proofOf(lost, subject));
 };
 
 export const judgeStaleReads: Judge<"stale-reads"> = ({ key, ...numbers }, subject) => {
@@ -38,5 +44,5 @@ export const judgeStaleReads: Judge<"stale-reads"> = ({ key, ...numbers }, subje
   if (reads === 0) return result(words, "unknown", `No read${ofKey(key)} was answered.`);
   const stale = [...staleReads(accesses)].map(({ read }) => read.operation);
   const found = `${stale.length} of ${counted(reads, "read")} missed a write acknowledged before.${inShort(stale)}`;
-  return result(words, verdictOn(range, stale.length), found);
+  return result(words, verdictOn(range, stale.length), found, proofOf(stale, subject));
 };

@@ -92,6 +92,14 @@ export const conflicts: readonly Mutant[] = [
     violates: [1, 3, 4, 6],
   },
   {
+    file: "07-siblings-or-last-write-wins.yaml",
+    because: "the key keeps siblings",
+    change(source) {
+      settingsOf(source).conflicts = {};
+    },
+    violates: [1, 2],
+  },
+  {
     file: "08-blind-writes.yaml",
     because: "both keys have dots",
     change(source) {

@@ -65,6 +65,12 @@ export const replication: readonly Mutant[] = [
     violates: [1],
   },
   {
+    file: "10-reads-that-race.yaml",
+    because: "the copy takes seconds",
+    change: (source) => replace(source, '{"min":"5ms","max":"35ms"}', '"5s"'),
+    violates: [1],
+  },
+  {
     file: "12-quorum-not-linearizable.yaml",
     because: "no copy is slow",
     change: (source) => without(source, "rule", "end-rule"),

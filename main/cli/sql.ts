@@ -1,0 +1,32 @@
+/** `lightcone sql`: a read-only SQL query over a session. */
+import { Command } from "commander";
+import { assertSqlite, columns as eventColumns } from "../lab/session-proof.ts";
+import { withRows } from "../lab/sql/read.ts";
+import { print, printJson } from "../terminal/print.ts";
+import { sessionPath } from "./session-path.ts";
+import { refuse } from "./refuse.ts";
+
+export function sqlCommand(): Command {
+  return new Command("sql")
+    .description("Run a read-only SQL query over a recorded session")
+    .argument("<file>", "a session file (.lightcone), or the folder of a run")
+    .argument("<query>", "one SELECT statement of SQLite")
+    .option("--json", "print one JSON object a row")
+    .addHelpText("after", `\nThe table "events" has the columns\n  ${eventColumns.join(", ")}`)
+    .action((file: string, sql: string, { json }: { json?: boolean }) => {
+      try {
+        const path = sessionPath(file);
+        assertSqlite(path);
+        withRows(path, sql, (columns, rows) => {
+          if (!json) print(columns.join(" | "));
+          for (const row of rows) {
+            if (json) printJson(Object.fromEntries(columns.map((name, index) => [name, row[index]])));
+            else print(row.map((value) => value ?? "NULL").join(" | "));
+            if (!process.stdout.writable) return;
+          }
+        });
+      } catch (error) {
+        process.exitCode = refuse(error, json);
+      }
+    });
+}

@@ -1,0 +1,158 @@
+/** `lightcone why`: explains an event, a verdict, or how two events are related. */
+import { basename, dirname, join } from "node:path";
+import { Command, Option } from "commander";
+import { z } from "zod";
+import { type Explanation, Inquiry } from "../../shared/causes/explanation.ts";
+import { explainPath } from "../../shared/causes/path.ts";
+import { findingsOf, questionsAbout } from "../../shared/causes/questions.ts";
+import { explainCheck, explainVerdict } from "../../shared/causes/verdict.ts";
+import { finish } from "../../shared/causes/work.ts";
+import { models } from "../../shared/checks/check-model.ts";
+import { LabError } from "../../shared/contract/errors.ts";
+import { elapsed } from "../../shared/text/time.ts";
+import { Causality } from "../../shared/trace/causality.ts";
+import { carriesData } from "../../shared/trace/data-messages.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { faultsAt } from "../../shared/trace/faults.ts";
+import type { History } from "../../shared/trace/history.ts";
+import { queryOf, termsOf } from "../../shared/trace/query.ts";
+import { readText } from "../files/text.ts";
+import { runFiles } from "../scenario/run-files.ts";
+import { print, printJson, tell } from "../terminal/print.ts";
+import { withRecorded } from "./recorded.ts";
+import { refuse } from "./refuse.ts";
+import { sessionPath } from "./session-path.ts";
+
+interface WhyFlags {
+  readonly dataOnly?: boolean;
+  readonly verdict?: boolean;
+  readonly model?: keyof typeof models;
+  readonly json?: boolean;
+}
+
+const examples = `
+Examples:
+  lightcone why run                        lists what calls for an explanation
+  lightcone why run 212                    explains event 212
+  lightcone why run "kind:reply key:cart"  explains the first event that matches
+  lightcone why run 198 212                the shortest causal path between two events`;
+
+export function whyCommand(): Command {
+  return new Command("why")
+    .description("Explain a conflict, a stale read, a suspicion, a failed request, a value or a verdict")
+    .argument("<file>", "a session file (.lightcone), or the folder of a run")
+    .argument("[event]", "the number of an event, or a query as in events --filter")
+    .argument("[other]", "a second event: find the shortest causal path between the two")
+    .option("--data-only", "a path may use only messages that carry data, not gossip")
+    .option("--verdict", "explain each expectation of the run's scenario")
+    .addOption(
+      new Option("--model <name>", "check what clients saw, and explain the verdict")
+        .choices(Object.keys(models))
+        .conflicts("verdict"),
+    )
+    .option("--json", "print one JSON object a line")
+    .addHelpText("after", examples)
+    .action((file: string, event: string | undefined, other: string | undefined, flags: WhyFlags) => {
+      try {
+        if (event !== undefined && (flags.verdict || flags.model))
+          throw new LabError("bad_input", "A verdict is about the whole run: leave out the event.");
+        const path = sessionPath(file);
+        const named = [event, other].filter((words) => words !== undefined);
+        withRecorded(path, (history) =>
+          answer(new Inquiry(history, new Causality(history)), path, named, flags),
+        );
+      } catch (error) {
+        process.exitCode = refuse(error, flags.json);
+      }
+    });
+}
+
+function answer(inquiry: Inquiry, path: string, named: readonly string[], flags: WhyFlags): void {
+  const { history } = inquiry;
+  const [event, other] = named.map((words) => eventNamed(inquiry, words));
+  const show = (explanations: readonly Explanation[], faults?: readonly string[]) => {
+    if (flags.json) return explanations.forEach((explanation) => printJson({ ...explanation, faults }));
+    print(...explanations.flatMap((explanation) => linesOf(history, explanation)));
+    if (faults !== undefined) print(`Faults in force: ${faults.join("; ") || "none"}`);
+  };
+  if (flags.verdict) show(resultsBeside(path).map((result) => explainVerdict(inquiry, result)));
+  else if (flags.model !== undefined) {
+    const deadline = performance.now() + 30_000;
+    const limits = { states: 2_000_000, isTimeUp: () => performance.now() > deadline };
+    show([explainCheck(inquiry, basename(path), flags.model, limits)]);
+  } else if (event === undefined) list(inquiry, flags);
+  else if (other === undefined) show(explainEvent(inquiry, event), faultsAt(history, event));
+  else
+    show([explainPath(inquiry, event, other, flags.dataOnly ? new Causality(history, carriesData) : null)]);
+}
+
+function eventNamed({ history, causality }: Inquiry, words: string): RecordedEvent {
+  const query = /^\d+$/.test(words) ? `event:${words}` : words;
+  const { isMatch, problem } = queryOf(termsOf(query), { history, order: causality });
+  const event = history.all.find(isMatch);
+  if (event !== undefined) return event;
+  throw new LabError(
+    "bad_input",
+    problem ?? `None of the ${history.size} events matches “${words}”: "lightcone events" lists them.`,
+  );
+}
+
+function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
+  const questions = questionsAbout(inquiry, event);
+  if (questions.length > 0) return questions.map(({ explain }) => explain());
+  const causes = inquiry.causality.causes(event.id).map((id) => inquiry.history.event(id)!);
+  return [
+    {
+      question: `What came directly before event ${event.id}?`,
+      answer: causes.length === 0 ? "No recorded event." : causes.map(({ id }) => `Event ${id}.`).join(" "),
+      sentences: [...causes, event].map((each) => inquiry.tell(each)),
+    },
+  ];
+}
+
+function list(inquiry: Inquiry, { json }: WhyFlags): void {
+  const findings = finish(findingsOf(inquiry));
+  for (const { kind, event } of findings) {
+    const { words } = inquiry.tell(event);
+    if (json) printJson({ kind, event: event.id, words });
+    else print(`${placeWords(inquiry.history, event.id)}  ${kind.padEnd(15)}  ${words}`);
+  }
+  if (findings.length === 0)
+    tell("No conflict, discarded write, stale read, failed request or suspicion was found.");
+  else if (!json) tell("Add the number of an event to have it explained.");
+}
+
+const resultsSchema = z.object({
+  results: z.array(
+    z.object({
+      words: z.string(),
+      verdict: z.enum(["holds", "violated", "unknown"]),
+      found: z.string(),
+      proof: z.array(z.number()),
+    }),
+  ),
+});
+
+function resultsBeside(session: string): z.infer<typeof resultsSchema>["results"] {
+  const path = join(dirname(session), runFiles.verdict);
+  try {
+    return resultsSchema.parse(JSON.parse(readText(path, { bytesMax: 2 ** 26, name: path }))).results;
+  } catch {
+    throw new LabError(
+      "bad_input",
+      `${path} is missing or damaged: name the folder of a run, or check the session with --model.`,
+    );
+  }
+}
+
+function placeWords(history: History, id: number | undefined): string {
+  const at = history.event(id ?? 0)?.at;
+  return `${String(id ?? "").padStart(7)} ${(at === undefined ? "" : elapsed(at - history.first, 1)).padStart(9)}`;
+}
+
+const linesOf = (history: History, explanation: Explanation): string[] => [
+  explanation.question,
+  explanation.answer,
+  ...explanation.sentences.map(({ words, events }) => `${placeWords(history, events.at(-1))}  ${words}`),
+  "",
+];

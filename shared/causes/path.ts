@@ -1,0 +1,130 @@
+/**
+ * The shortest causal path between two events, or the proof that there is none.
+ *
+ * Shortest means: with the fewest messages. Steps along a lane cost nothing, so after k messages it is enough to know
+ * the earliest event reached in each lane. Each round reads only the part of a lane that the round before has added.
+ *
+ * That there is no path from a to b is proved by the edge of b's past in a's lane: it lies before a.
+ */
+import type { NodeId } from "../ids.ts";
+import { plural } from "../checks/words.ts";
+import { duration } from "../text/time.ts";
+import type { Causality } from "../trace/causality.ts";
+import { carriesData } from "../trace/data-messages.ts";
+import { labLane, type RecordedEvent } from "../trace/event.ts";
+import { type History, programOrder } from "../trace/history.ts";
+import { type Explanation, type Inquiry, placeOf, say, type Sentence } from "./explanation.ts";
+
+interface Hop {
+  readonly send: RecordedEvent;
+  readonly receive: RecordedEvent;
+}
+
+interface Reached {
+  readonly event: RecordedEvent;
+  readonly hops: readonly Hop[];
+}
+
+/** The messages of a shortest path; null when there is no path. `order` must count the same messages as `isCause`. */
+export function shortestPath(
+  history: History,
+  order: Causality,
+  [from, to]: readonly [RecordedEvent, RecordedEvent],
+  isCause: (receive: RecordedEvent) => boolean = () => true,
+): readonly Hop[] | null {
+  if (order.relation(from.id, to.id) !== "before") return null;
+  /** In each lane, the end of the part that is in the past of `to` and has not been read. */
+  const ends = new Map<NodeId, number>();
+  for (const [node, { lastPast }] of order.cone(to.id))
+    if (lastPast !== null) ends.set(node, placeOf(history, lastPast) + 1);
+  let front = new Map<NodeId, Reached>([[from.node, { event: from, hops: [] }]]);
+  while (front.size > 0 && !front.has(to.node)) {
+    const next = new Map<NodeId, Reached>();
+    for (const [node, { event, hops }] of front) {
+      const start = placeOf(history, event);
+      const unread = history.lane(node).slice(start, ends.get(node));
+      ends.set(node, Math.min(start, ends.get(node) ?? 0));
+      for (const send of unread) {
+        if (send.type !== "send" || send.message === undefined) continue;
+        for (const receive of history.receives(send.message)) {
+          const best = next.get(receive.node);
+          if (!isCause(receive) || (best !== undefined && programOrder(best.event, receive) < 0)) continue;
+          if (placeOf(history, receive) < (ends.get(receive.node) ?? 0))
+            next.set(receive.node, { event: receive, hops: [...hops, { send, receive }] });
+        }
+      }
+    }
+    front = next;
+  }
+  return front.get(to.node)?.hops ?? null;
+}
+
+/** With `dataOrder`, the order by messages that carry data, only those messages count. */
+export function explainPath(
+  inquiry: Inquiry,
+  one: RecordedEvent,
+  other: RecordedEvent,
+  dataOrder: Causality | null = null,
+): Explanation {
+  const order = dataOrder ?? inquiry.causality;
+  const question = `Is there a causal path between events ${one.id} and ${other.id}?`;
+  if (one.id === other.id)
+    return { question, answer: "They are the same event.", sentences: [inquiry.tell(one)] };
+  const [from, to] = order.relation(one.id, other.id) === "after" ? [other, one] : [one, other];
+  const hops = shortestPath(inquiry.history, order, [from, to], dataOrder === null ? undefined : carriesData);
+  if (hops === null) return { question, ...noPath(inquiry, order, from, to) };
+  const way =
+    hops.length === 0
+      ? `Both are in the lane of ${from.node}, so it takes no message.`
+      : `The shortest path takes ${plural(hops.length, "message")}${dataOrder === null ? "" : " with data"}: ${[from.node, ...hops.map(({ receive }) => receive.node)].join(" → ")}.`;
+  return {
+    question,
+    answer: `Yes: event ${from.id} happened before event ${to.id}. ${way}`,
+    sentences: [
+      ...(hops[0]?.send.id === from.id ? [] : [inquiry.tell(from)]),
+      ...hops.map(hopSentence),
+      ...(hops.at(-1)?.receive.id === to.id ? [] : [inquiry.tell(to)]),
+    ],
+  };
+}
+
+const hopSentence = ({ send, receive }: Hop): Sentence =>
+  say(
+    `${send.node} sent ${send.name}${send.key === undefined ? "" : ` for key ${send.key}`}, and ${receive.node} received it ${duration(receive.at - send.at)} later.`,
+    send,
+    receive,
+  );
+
+function noPath(
+  inquiry: Inquiry,
+  order: Causality,
+  a: RecordedEvent,
+  b: RecordedEvent,
+): Omit<Explanation, "question"> {
+  const both = [inquiry.tell(a), inquiry.tell(b)];
+  if (a.node === labLane || b.node === labLane)
+    return {
+      answer: "No: the lab acts from outside the cluster, so no message connects it with a node.",
+      sentences: both,
+    };
+  const answer =
+    inquiry.causality.relation(a.id, b.id) === "concurrent"
+      ? "No: they are concurrent. Neither could have known of the other."
+      : "Not by messages that carry data. Other messages, such as gossip, do connect them.";
+  const news = order === inquiry.causality ? "news" : "data";
+  const unknownTo = (event: RecordedEvent, observer: RecordedEvent): Sentence => {
+    if (event.type === "lost")
+      return say(`Event ${event.id} is the loss of a message, which no node can see.`);
+    const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
+    const since = inquiry.history.wholeFrom === null ? "" : " from this part of the session";
+    return edge === null
+      ? say(
+          `At event ${observer.id}, ${observer.node} had no ${news} of ${event.node}${since}, not even through others.`,
+        )
+      : say(
+          `At event ${observer.id}, the latest ${news} that ${observer.node} had of ${event.node} was its ${edge.name}, sent ${duration(event.at - edge.at)} before event ${event.id}.`,
+          edge,
+        );
+  };
+  return { answer, sentences: [...both, unknownTo(a, b), unknownTo(b, a)] };
+}

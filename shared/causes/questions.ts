@@ -1,0 +1,128 @@
+/** The questions that can be asked about an event, and the events of a session that call for an explanation. */
+import type { Key } from "../ids.ts";
+import { pairsOf, proofOf } from "../trace/conflict.ts";
+import { text, texts } from "../trace/detail.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { reasonOf } from "../trace/sentences.ts";
+import { eventsOfRequest } from "../trace/subjects.ts";
+import { proofWords } from "./conflict-words.ts";
+import type { Explanation, Inquiry } from "./explanation.ts";
+import { hindranceOf } from "./hindrance.ts";
+import { explainCopy, explainRead } from "./origin.ts";
+import { explainRefusal } from "./refusal.ts";
+import { explainStaleRead } from "./stale-read.ts";
+import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
+
+export const questionTitles = {
+  conflict: "Why is there a conflict?",
+  "discarded write": "Why was this write discarded?",
+  "stale read": "Why is this read stale?",
+  "failed request": "Why did this request fail?",
+  suspicion: "Why does it believe that?",
+  "lost message": "Why was it lost?",
+  origin: "Where did the value come from?",
+} as const;
+
+export interface Question {
+  readonly kind: keyof typeof questionTitles;
+  readonly event: RecordedEvent;
+  readonly explain: () => Explanation;
+}
+
+/** The most pressing question comes first. A request has the questions of its reply. */
+export function questionsAbout(inquiry: Inquiry, event: RecordedEvent): Question[] {
+  const { key, name, type, detail, request } = event;
+  const ask = (kind: Question["kind"], explain: () => Explanation): Question[] => [{ kind, event, explain }];
+  if (type === "lost") return ask("lost message", () => explainLoss(inquiry, event));
+  if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
+  if (type !== "local" || key === undefined) return [];
+  switch (name) {
+    case "conflict":
+      return ask("conflict", () => explainConflict(inquiry, key, event));
+    case "discarded":
+      return ask("discarded write", () => explainConflict(inquiry, key, event));
+    case "stored":
+      return ask("origin", () => explainCopy(inquiry, key, event));
+    case "request": {
+      const reply =
+        request && eventsOfRequest(inquiry.history, request).find((each) => each.name === "reply");
+      return reply ? questionsAbout(inquiry, reply) : [];
+    }
+    case "reply": {
+      if (detail?.["ok"] === false) return ask("failed request", () => explainRefusal(inquiry, event));
+      const read = event.op === "get" ? inquiry.storyOf(key).readOf(event) : null;
+      if (read === null) return [];
+      const missed = inquiry.storyOf(key).missedBy(read);
+      return [
+        ...(missed === undefined ? [] : ask("stale read", () => explainStaleRead(inquiry, read, missed))),
+        ...ask("origin", () => explainRead(inquiry, read)),
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+const dotsOf = ({ name, detail = {} }: RecordedEvent): string[] =>
+  name === "discarded" ? [text(detail["dot"]) ?? "", text(detail["by"]) ?? ""] : texts(detail["dots"]);
+
+function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Explanation {
+  const { history, causality } = inquiry;
+  const dots = dotsOf(event);
+  const isDiscarded = event.name === "discarded";
+  const question = isDiscarded
+    ? `Why was the write ${dots[0]} of ${key} discarded?`
+    : `Why is there a conflict in ${key}?`;
+  for (const pair of pairsOf(dots)) {
+    const proof = proofOf(history, causality, key, pair);
+    if (proof === null) continue;
+    const outcome = isDiscarded
+      ? `Last write wins keeps the one with the higher timestamp, ${dots[1]}, whichever was really written last.`
+      : "So both stay, until somebody who has read both writes again.";
+    return {
+      question,
+      answer: `Neither of the writes ${pair[0]} and ${pair[1]} had seen the other. ${outcome}`,
+      sentences: [...proofWords(proof, history.first).slice(0, -1), inquiry.tell(event)],
+    };
+  }
+  const { writes } = inquiry.storyOf(key).past;
+  const requests = dots.flatMap((dot) => history.event(writes.get(dot)?.request ?? 0) ?? []);
+  const answer =
+    requests.length < dots.length
+      ? "One of the writes is not among these events."
+      : "A write replaces only what its client has read. These events do not say what the clients had read.";
+  return { question, answer, sentences: [...requests, event].map((each) => inquiry.tell(each)) };
+}
+
+function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Explanation {
+  const send = inquiry.sendOf(lost);
+  const sentences = send === undefined ? [] : hindranceOf(inquiry, send, lost);
+  return {
+    question: `Why was ${lost.name} from ${lost.node} lost?`,
+    answer: `It was lost on its way to ${lost.peer ?? "another node"}: ${reasonOf(lost)}.`,
+    sentences: sentences.length === 0 ? [inquiry.tell(lost)] : sentences,
+  };
+}
+
+/**
+ * Conflicts, discarded writes, stale reads, failed requests and suspicions. What several nodes report is listed once.
+ * The generator pauses often, with the share of the work that is done.
+ */
+export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
+  const findings = new Map<string, Question>();
+  const events = inquiry.history.all.filter(
+    (event) => ["reply", "conflict", "discarded"].includes(event.name) || isSuspicion(event),
+  );
+  for (const [index, event] of events.entries()) {
+    yield index / events.length;
+    if (isSuspicion(event) && rumourFor(inquiry, event) !== undefined) continue;
+    const [question] = questionsAbout(inquiry, event);
+    if (question === undefined || question.kind === "origin") continue;
+    const { about, incarnation } = event.detail ?? {};
+    const subject = JSON.stringify(
+      event.name === "reply" ? event.id : [event.key, dotsOf(event).sort(), about, incarnation],
+    );
+    if (!findings.has(subject)) findings.set(subject, question);
+  }
+  return [...findings.values()];
+}

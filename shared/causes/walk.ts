@@ -1,0 +1,22 @@
+/** Describes an event as a place in the causal graph, for people who walk it with keys and hear it read out. */
+import { listed } from "../text/listed.ts";
+import { elapsed } from "../text/time.ts";
+import type { Causality } from "../trace/causality.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import type { History } from "../trace/history.ts";
+import { sentenceOf } from "../trace/sentences.ts";
+
+/** What happened comes first, because a listener who has heard enough presses the next key. */
+export function walkSentence(event: RecordedEvent, history: History, causality: Causality): string {
+  const neighbours = (verb: string, ids: readonly number[]) => {
+    const names = ids
+      .flatMap((id) => history.event(id) ?? [])
+      .map(({ id, node }) => `event ${id} at ${node}`);
+    return names.length === 0 ? "" : ` ${verb} ${listed(names)}.`;
+  };
+  return (
+    `${sentenceOf(event, history)} Event ${event.id}, at ${elapsed(event.at - history.first, 1)}.` +
+    neighbours("It follows", causality.causes(event.id)) +
+    neighbours("It leads to", causality.effects(event.id))
+  );
+}

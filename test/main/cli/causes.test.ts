@@ -1,0 +1,43 @@
+/** `why`, `compare`, `sql` and the filter of `events`, with the examples of the manual. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { cliEntry } from "../../entries.ts";
+import { shellLines, textOfFile, wordsOf } from "../../guides/guide.ts";
+
+const cwd = mkdtempSync(join(tmpdir(), "lightcone-causes-"));
+symlinkSync(join(import.meta.dirname, "../../../assets"), join(cwd, "assets"), "junction");
+afterAll(() => rmSync(cwd, { recursive: true, force: true, maxRetries: 5 }));
+
+function run(line: string): [number | null, string] {
+  const words = [cliEntry, ...wordsOf(line).slice(1)];
+  const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
+  return [status, stdout + stderr];
+}
+const ends = (status: number, output: RegExp) => [status, expect.stringMatching(output)];
+
+it("the examples on causes do what the page says, and mistakes get one sentence", () => {
+  expect(shellLines(textOfFile("docs/causes.md")).map(run)).toEqual([
+    ends(0, /verdict: holds/),
+    ends(0, /^( +\d+ +[\d.]+ s {2}stale read .*\n){3}Add the number/),
+    ends(0, /no replica in common[^]*too late[^]*Faults in force: rule: delay/),
+    ends(0, /Why does this hold: .*stale read.*\n.*\n.*A client asked C to get slow/),
+    ends(0, /The shortest path takes 1 message with data: A → C/),
+    ends(0, /^(C answered the client: there is no slow\. Event \d+, at .* It follows .*\n){2}$/),
+    ends(0, /^node \| replies\nA \| 3\nC \| 5\n$/),
+  ]);
+  expect(run("lightcone why run 99999")).toEqual(ends(2, /^None of the \d+ events matches/));
+  expect(run("lightcone events run --filter after:noon")).toEqual(ends(2, /^“after:” takes a time/));
+});
+
+it("the examples on comparing do what the page says", () => {
+  expect(shellLines(textOfFile("docs/comparing.md")).map(run)).toEqual([
+    ends(1, /clock: restored \| lost/),
+    ends(0, /seed: 1/),
+    ends(0, /seed: 2/),
+    ends(1, /Step 3 .*\n {2}answers, changed.*\n {2}< .*k is “new”\.\n {2}> .*there is no k\.\n$/),
+  ]);
+  expect(run("lightcone compare one one --json")).toEqual(ends(0, /"differences":\[\]/));
+});

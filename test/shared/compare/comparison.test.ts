@@ -1,0 +1,78 @@
+import { describe, expect, it } from "vitest";
+import { finish } from "../../../shared/causes/work.ts";
+import { compareRuns, type Comparison, sides } from "../../../shared/compare/comparison.ts";
+import { pairs } from "../../../shared/compare/pairs.ts";
+import { played } from "../causes/played.ts";
+import { recorded, TraceBuilder } from "../trace/events.ts";
+
+function ofPair(id: string): Comparison {
+  const { left, right } = pairs.find((pair) => pair.id === id)!;
+  return finish(
+    compareRuns({
+      left: played(left.scenario, left.seed).history,
+      right: played(right.scenario, right.seed).history,
+    }),
+  );
+}
+
+describe("the pairs that ship", () => {
+  it.each(pairs.map(({ id }) => id))("%s begins alike, and ends with other answers", (id) => {
+    const { joined, counts } = ofPair(id);
+    expect(joined).toBeGreaterThan(0);
+    expect(new Map(counts).get("answers")).toBeGreaterThan(0);
+  });
+
+  it("clock persistence first differs at the restart, then in three numbers", () => {
+    const { settings, differences, counts } = ofPair("clock-persistence");
+    expect(settings).toEqual([{ field: "clockStore", left: "sqlite", right: "memory" }]);
+    expect(differences[0]!.changes).toEqual([{ field: "clock", left: "restored", right: "lost" }]);
+    expect(Object.fromEntries(counts)).toEqual({ answers: 3, processes: 1 });
+  });
+
+  it("last write wins names its setting, and loses red", () => {
+    const { settings, differences } = ofPair("conflicts");
+    expect(settings).toEqual([{ field: "conflicts", left: '{"k":"last-write-wins"}', right: "not set" }]);
+    expect(differences.flatMap(({ changes }) => changes)).toContainEqual({
+      field: "values",
+      left: '["blue"]',
+      right: '["blue","red"]',
+    });
+  });
+});
+
+/** "Ax" is the event x at A, "Ax1" the same with the value 1, and "|" begins a step. */
+function runOf(story: string) {
+  const trace = new TraceBuilder();
+  for (const [node = "", name = "", value = ""] of story.split(" ")) {
+    if (node === "|") trace.lab("step", {});
+    else trace.local(node, name, { detail: { value } });
+  }
+  return recorded(trace.events).history;
+}
+
+it.each([
+  ["other interleavings of lanes", "Ax By", "By Ax", []],
+  ["an event that slips into the next step", "Ax | By", "| Ax By", []],
+  ["one event that overtakes three", "Aw Ax Ay Az", "Az Aw Ax Ay", ["0 z reordered"]],
+  ["the first of two reads", "Ar0 Ar1", "Ar1 Ar1", ["0 r changed"]],
+  ["an extra event, after which the steps align again", "| Ar1 | Ar2", "| Ar0 Ar1 | Ar2", ["1 r only right"]],
+  ["a run that ends early", "| Ax | Ay", "| Ax", ["2 step only left", "2 y only left"]],
+])("compares %s", (_, left, right, expected) => {
+  const { differences } = finish(compareRuns({ left: runOf(left), right: runOf(right) }));
+  expect(differences.map((row) => `${row.step} ${(row.left ?? row.right)!.name} ${row.how}`)).toEqual(
+    expected,
+  );
+});
+
+it("puts every event into exactly one row, and finds no difference between a run and itself", () => {
+  const runs = {
+    left: played("13-hinted-handoff", 1).history,
+    right: played("13-hinted-handoff", 2).history,
+  };
+  const { rows } = finish(compareRuns(runs, true));
+  for (const side of sides)
+    expect(rows.flatMap((row) => row[side]?.id ?? []).sort((a, b) => a - b)).toEqual(
+      runs[side].all.slice(1).map(({ id }) => id),
+    );
+  expect(finish(compareRuns({ left: runs.left, right: runs.left }, true)).differences).toEqual([]);
+});
