@@ -39,7 +39,7 @@ import type {
   ReplicationPart,
 } from "./types.ts";
 import { WritePath } from "./write-path.ts";
-import { basedOn, isKnownHere, mustBeKnown } from "./writing.ts";
+import { basedOn, contextOutOfReach, isKnownHere, mayLoseToItsContext, mustBeKnown } from "./writing.ts";
 import type { Writer } from "./writer.ts";
 
 export interface CoordinatorOptions {
@@ -264,11 +264,18 @@ export class Coordinator implements ReplicationPart {
     const goOn: Opening["goOn"] = (later, found, isEnough) => {
       const placement = this.#view.placement(key, quorum.n);
       const next = { ...opening, placement, request: basedOn(request, found.state) };
-      if (isEnough || isKnownHere(this.#store, request)) return this.#writes.begin(later, next);
-      later.rare.reached("a named write that nobody could judge");
       const successful = answerers(found);
       const failed = asked.owners.filter((owner) => !successful.includes(owner));
-      const error = refusal("quorum_not_met", unjudged(found), asked.owners, failed);
+      const isJudged = isEnough || isKnownHere(this.#store, request);
+      // If all owners have answered and none knows the context, waiting does not help: its versions are gone.
+      const isEarly = failed.length > 0 && mayLoseToItsContext(this.#store, request);
+      if (isJudged && !isEarly) return this.#writes.begin(later, next);
+      later.rare.reached(
+        isJudged ? "a context that nobody in reach knows" : "a named write that nobody could judge",
+      );
+      const error = isJudged
+        ? refusal("not_yet", contextOutOfReach, asked.owners, failed)
+        : refusal("quorum_not_met", unjudged(found), asked.owners, failed);
       this.#answer(later, opening, { ok: false, error: { ...error, successful } });
     };
     const r = mustBeKnown(opening) ? quorum.r : 0;

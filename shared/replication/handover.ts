@@ -16,7 +16,7 @@ import type { Ring } from "../ring/ring.ts";
 import { takeBatch } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { Placements } from "./moves/placements.ts";
-import { hasData, isCollecting, isReturning, type Records, type TopologyRecord } from "./moves/records.ts";
+import { hasData, isCollecting, isTakenOut, type Records, type TopologyRecord } from "./moves/records.ts";
 import { isInReach } from "./reach.ts";
 import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 import type { ReplicationMessage } from "./messages.ts";
@@ -148,12 +148,13 @@ export class Handover implements ReplicationPart {
         return;
       }
       const owners = before.owners(key, config.n);
-      // When a whole cluster comes back, the newest version of a key may be on a node that is not an owner any more.
-      if (record.phase === "rebuilding" && (isReturning(record) || owners.includes(node))) {
+      // The last copy of a write may be on a node that is not an owner: after a leave that was not completed, or when a
+      // whole cluster comes back.
+      if (record.phase === "rebuilding") {
         if (owners.includes(record.node)) this.#queue(stream, record.node, key);
         continue;
       }
-      if (!owners.includes(node)) continue;
+      if (!owners.includes(node) && !isTakenOut(record)) continue;
       for (const owner of after.owners(key, config.n)) {
         if (!owners.includes(owner)) this.#queue(stream, owner, key);
       }

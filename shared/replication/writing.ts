@@ -104,6 +104,18 @@ export function isKnownHere(store: KeyStore, request: ClientRequest): boolean {
 }
 
 /**
+ * True when the write could lose against a version that its client had read. With last-write-wins only the stamp
+ * decides, and this node cannot choose a stamp above that of a version which it has never seen.
+ */
+export function mayLoseToItsContext(store: KeyStore, request: ClientRequest): boolean {
+  const { key, context = emptyClock } = request;
+  return store.strategyOf(key) === "last-write-wins" && !descends(knownFor(request, store).context, context);
+}
+
+export const contextOutOfReach =
+  "No replica in reach has the version that the context names, so this write might lose against it: try again, or use another node.";
+
+/**
  * True when the first try of a write under this name, if it was acknowledged, is certainly known to any R owners. Then the
  * write must not be carried out before so many have answered.
  */

@@ -139,7 +139,11 @@ export class Driver {
       !this.#options.hasSearched() &&
       !this.#options.records.all.some(canRefill);
     if (isReady && ahead.length === 0 && !isAmongNone && !isLooking) {
-      if (isCollector) this.#sayWhatMayBeLost(fx, lists);
+      if (isCollector) {
+        // The lists of a rebuild name only the other owners, but the node's own copies are lost too.
+        const isLost = phase === "rebuilding" && !isReturning(record);
+        this.#sayWhatMayBeLost(fx, isLost ? lists.map((list) => [...list, about]) : lists);
+      }
       this.#options.raise(fx, phaseAfter(phase), about);
     } else if (isReady) this.#tell(fx, move, "waiting", ahead);
     else this.#tell(fx, move, isCollector ? "receiving" : "switching", missing);

@@ -190,4 +190,24 @@ export const lastingCores: readonly BrokenCore[] = [
     scenario: "lww-context-read-one",
     within: 5,
   },
+  {
+    name: "stamped-blindly",
+    rule: "a last-write-wins write is not stamped before the version in its context is known",
+    edits: [{ file: "shared/replication/coordinator.ts", find: "isJudged && !isEarly", put: "isJudged" }],
+    scenario: "lww-context-out-of-reach",
+    within: 5,
+  },
+  {
+    name: "only-owners-refill",
+    rule: "every node that holds a key sends it to an owner that lost its disk",
+    edits: [
+      {
+        file: "shared/replication/handover.ts",
+        find: 'if (record.phase === "rebuilding") {',
+        put: 'if (record.phase === "rebuilding" && owners.includes(node)) {',
+      },
+    ],
+    scenario: "last-copy-beside-the-owners",
+    within: 5,
+  },
 ];

@@ -139,13 +139,8 @@ describe("handover", () => {
     }
     const refilling = scene(a, before, 3, keys);
     refilling.change(recordOf(b, "rebuilding", 2));
-    const shared = keys
-      .map(([key]) => key)
-      .filter((key) => {
-        const owners = Ring.of(before).owners(key, 3);
-        return owners.includes(a) && owners.includes(b);
-      });
-    expect([...pushed(refilling).get(b)!].sort()).toEqual(shared.sort());
+    const owned = keys.map(([key]) => key).filter((key) => Ring.of(before).owners(key, 3).includes(b));
+    expect([...pushed(refilling).get(b)!].sort()).toEqual(owned.sort());
   });
 
   it("begins again when the ring changes under it, and ends with the move", () => {
