@@ -1,20 +1,24 @@
 /**
  * `npm run -s hunt:broken [-- name…]`: proof that the checks can fail. Each deliberately broken core must be found by a
  * hunt within its number of seeds; ends with 0 only if each was. What is told of each is the median of several hunts, each
- * over fresh seeds.
+ * over fresh seeds. With `--no-minimise`, the first failure is not minimised, which takes most of the time.
  *
  * `npm run -s hunt:broken -- stores [name…]`: the same for stores, each of which must be found by its tests.
  */
+import { parseArgs } from "node:util";
 import { brokenCores } from "./cores.ts";
 import type { BrokenCore } from "./cores/types.ts";
 import { huntCore } from "./hunt-core.ts";
 import { huntStores } from "./hunt-stores.ts";
 
-const minimiseBudget = 2_000;
+const { values: flags, positionals: names } = parseArgs({
+  options: { "no-minimise": { type: "boolean" } },
+  allowPositionals: true,
+});
+const minimiseBudget = flags["no-minimise"] === true ? 0 : 2_000;
 /** An odd number: one of them is the median. */
 const hunts = 5;
 
-const names = process.argv.slice(2);
 if (names[0] === "stores") process.exit(await huntStores(names.slice(1)));
 const unknown = names.find((name) => !brokenCores.some((core) => core.name === name));
 if (unknown !== undefined) {

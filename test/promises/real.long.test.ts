@@ -4,18 +4,36 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runScenario } from "../../main/scenario/real-run.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
+import type { Scenario } from "../../shared/scenario/schema.ts";
 import { workerEntry } from "../entries.ts";
 
-it.each(["taken-out-while-all-are-off.yaml", "all-with-other-settings.yaml"])(
-  "holds on real processes: %s",
-  async (name) => {
-    const text = readFileSync(join(import.meta.dirname, "scenarios", name), "utf8");
-    const { verdict } = await runScenario({
-      scenario: parseScenario(text, name),
-      seed: 1,
-      workerEntry,
-      version: "0.0.0",
-    });
-    expect(verdict.verdict, JSON.stringify(verdict, null, 2)).toBe("holds");
-  },
-);
+/** Simulations wait for minutes. This is longer than a node searches for others, and than these tombstones live. */
+const waitMsMax = 35_000;
+
+const shortened = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  steps: scenario.steps.map((step) => ({
+    ...step,
+    ...(step.at !== undefined && { at: Math.min(step.at, waitMsMax) }),
+    ...(step.after !== undefined && { after: Math.min(step.after, waitMsMax) }),
+  })),
+});
+
+it.concurrent.each([
+  "one-disk-dies-while-all-are-off.yaml",
+  "last-one-stays-away.yaml",
+  "two-wiped.yaml",
+  "wiped-and-alone.yaml",
+  "returns-when-all-is-forgotten.yaml",
+  "taken-out-while-all-are-off.yaml",
+  "all-with-other-settings.yaml",
+])("holds on real processes: %s", async (name) => {
+  const text = readFileSync(join(import.meta.dirname, "scenarios", name), "utf8");
+  const { verdict } = await runScenario({
+    scenario: shortened(parseScenario(text, name)),
+    seed: 1,
+    workerEntry,
+    version: "0.0.0",
+  });
+  expect(verdict.verdict, JSON.stringify(verdict, null, 2)).toBe("holds");
+});

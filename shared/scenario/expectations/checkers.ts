@@ -121,6 +121,15 @@ export const judgeFreshReads: Judge<"fresh-reads"> = (_, subject) => {
   return asResult(words, checkFreshReads(accesses), subject);
 };
 
+/** The number of replicas: that of the scenario, unless a step gave all nodes another one. */
+function replicasAtEnd({ scenario, record }: Subject): number {
+  const change = record.events.findLast(
+    ({ op, name, detail }) =>
+      op === "lab" && name === "settings" && detail?.["n"] !== undefined && detail["node"] === undefined,
+  );
+  return Number(change?.detail?.["n"] ?? quorumOf(scenario.cluster).n);
+}
+
 export const judgeConverged: Judge<"converged"> = (_, subject) => {
   const words = "at the end all running replicas of every key agree";
   const ring = commonRing(subject.running);
@@ -131,7 +140,7 @@ export const judgeConverged: Judge<"converged"> = (_, subject) => {
         : "At the end the running nodes do not agree who is on the ring.";
     return result(words, "unknown", why);
   }
-  const { n } = quorumOf(subject.scenario.cluster);
+  const n = replicasAtEnd(subject);
   return asResult(
     words,
     checkConvergence(subject.running, (key) => ring.owners(key as Key, n)),
