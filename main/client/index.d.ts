@@ -161,6 +161,20 @@ export type CommandParams = {
             | undefined;
           tombstones?: boolean | undefined;
           tombstoneLifetime?: string | number | undefined;
+          consistency?: "eventual" | "strong" | Record<string, "eventual" | "strong"> | undefined;
+          raft?:
+            | {
+                voters?: number | undefined;
+                splits?: string[] | undefined;
+                timers?: "classroom" | "default" | "fast" | undefined;
+                electionTimeout?: string | number | undefined;
+                reads?: "index" | "lease" | "local" | undefined;
+                preVote?: boolean | undefined;
+                checkQuorum?: boolean | undefined;
+                batch?: number | undefined;
+                keptEntries?: number | undefined;
+              }
+            | undefined;
         }
       | undefined;
     clockStore?: "file" | "memory" | "sqlite" | undefined;

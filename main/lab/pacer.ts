@@ -42,7 +42,7 @@ export function travelFrom(node: string, nodes: readonly string[]): Travel {
 }
 
 /** Comparisons are rarer too: otherwise the one write to follow would be hard to find among them. */
-const slow: LabToNode = { kind: "retime", membership: slowMembership, rarity: 4 };
+const slow: LabToNode = { kind: "retime", membership: slowMembership, rarity: 4, roundTrip: 2 * underWayMs };
 
 /** The usual load in operations per second. In slow motion one write can be followed before the next begins. */
 export const usualLoad: Readonly<Record<Pace, number>> = { slow: 0.5, real: 4 };

@@ -8,6 +8,7 @@ import { type ErrorCode, HttpError } from "./http.ts";
 export const notDurable: CallError = {
   code: "not_durable",
   message: "The node could not make the call durable and ends; ask again once it is back.",
+  definite: false,
 };
 
 const kinds: Readonly<Record<string, ErrorCode>> = {
@@ -19,11 +20,18 @@ const kinds: Readonly<Record<string, ErrorCode>> = {
   read_only: "method_not_allowed",
   replaying: "unavailable",
   reducer_failed: "internal",
+  no_such_group: "not_found",
+  several_groups: "bad_input",
+  request_too_large: "too_large",
+  quorum_not_met: "quorum_not_met",
+  timed_out: "timed_out",
+  unavailable: "unavailable",
+  leaving: "leaving",
   [notDurable.code]: "unavailable",
 };
 
 /** A code that a module has defined counts as a refusal. */
-export function callError({ code, message }: CallError): HttpError {
+export function callError({ code, message, definite }: CallError): HttpError {
   const kind = Object.hasOwn(kinds, code) ? kinds[code]! : "refused";
-  return new HttpError(kind, message, [], code);
+  return new HttpError(kind, message, [], code, definite);
 }

@@ -4,36 +4,38 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { RequestId } from "../../shared/ids.ts";
-import type { Call, CallOutcome } from "../../shared/runtime/runtime.ts";
-import { callError, notDurable } from "./call-errors.ts";
+import type { TableCall } from "../../shared/replica/types.ts";
+import type { CallOutcome } from "../../shared/runtime/runtime.ts";
+import { callError } from "./call-errors.ts";
 import { readJson } from "./body.ts";
-import { errorBody, sendJson, statusOf } from "./http.ts";
+import { tokenOf } from "./data-request.ts";
+import { sendError, sendJson } from "./http.ts";
 import { namesIn } from "./table-routes.ts";
 
 export const callPath = "/api/v1/call/";
 
 const bodyBytesMax = 1024 * 1024;
 
-export type RunCall = (call: Call, answer: (outcome: CallOutcome, request: RequestId) => void) => void;
+export type RunCall = (call: TableCall, answer: (outcome: CallOutcome, request: RequestId) => void) => void;
 
 /** Throws HttpError when something is wrong with the request. */
 export async function handleCall(
   run: RunCall,
   path: string,
+  isReplicated: boolean,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const [module = "", reducer = ""] = namesIn(path, callPath);
   const args = await readArguments(request);
-  run({ module, reducer, args }, (outcome, id) => {
+  const token = isReplicated ? tokenOf(request) : undefined;
+  run({ module, reducer, args, isReplicated, token }, (outcome, id) => {
     if (outcome.ok) {
-      const { result, changed } = outcome;
-      sendJson(response, 200, { module, reducer, result, changed, request_id: id });
+      const { result, changed, index, repeated } = outcome;
+      sendJson(response, 200, { module, reducer, result, changed, index, repeated, request_id: id });
       return;
     }
-    const { code, shown, message } = callError(outcome.error);
-    const isDefinite = outcome.error.code !== notDurable.code;
-    sendJson(response, statusOf[code], errorBody(shown, message, isDefinite));
+    sendError(response, callError(outcome.error));
   });
 }
 

@@ -3,7 +3,7 @@
  *
  *     replication:                           # may be left out, as each of its names may
  *       factor: 3                          # n
- *       consistency: majority              # r and w: one, majority, all
+ *       consistency: majority              # r and w: one, majority, all; or strong, for all keys or by prefix
  *       async_replication: false           # true: a write is answered when its coordinator has it (w of 1)
  *       conflict_resolution: vector_clock  # last_write_wins, set, counter …, custom:<name>; or one per key prefix
  *       sloppy: true                       # and any other setting of --replication, by its name there
@@ -27,6 +27,7 @@ import {
   settingsSchema,
   strategySchema,
 } from "../../shared/replication/settings.ts";
+import { consistencyByPrefix } from "../../shared/replication/strong-settings.ts";
 import { parseText } from "../../shared/scenario/parse/document.ts";
 import { ScenarioError } from "../../shared/scenario/parse/problem.ts";
 import { shaped } from "../../shared/scenario/parse/shape.ts";
@@ -43,7 +44,9 @@ export const clusterFileSchema = z.strictObject({
     .omit({ conflicts: true })
     .extend({
       factor: z.int(copies).min(1, copies).max(999, copies).optional(),
-      consistency: z.enum(["one", "majority", "all"]).default("majority"),
+      consistency: z
+        .union([z.enum(["one", "majority", "all", "strong"]), consistencyByPrefix])
+        .default("majority"),
       async_replication: z.boolean().default(false),
       conflict_resolution: z
         .union([
@@ -76,7 +79,8 @@ export function withClusterFile(path: string, flags: Given): Given {
   const { factor, consistency, async_replication, conflict_resolution, ...settings } = replication;
   const { clock_store: clockStore, ...stores } = storage;
   const n = Number(flags["n"] ?? factor ?? 3);
-  const level = levels[consistency](n);
+  const isQuorum = typeof consistency === "string" && consistency !== "strong";
+  const level = levels[isQuorum ? consistency : "majority"](n);
   const conflicts = conflict_resolution === undefined ? {} : { conflicts: conflict_resolution };
   const typed = flags["replication"];
   const problem = problemOfSettings({ ...replicationDefaults, ...withoutAbsent(settings) }, 0);
@@ -92,6 +96,7 @@ export function withClusterFile(path: string, flags: Given): Given {
     replication: {
       ...settings,
       ...conflicts,
+      ...(!isQuorum && { consistency }),
       ...(typeof typed === "string" && withoutAbsent(replicationTyped(typed))),
     },
   };

@@ -32,7 +32,12 @@ export type LabToNode =
   /** Slow motion: how long messages travel, apart from faults. Null switches it off. */
   | { readonly kind: "travel"; readonly travel: Travel | null }
   /** Gives membership other periods, and makes comparisons of replicas rarer by this factor. */
-  | { readonly kind: "retime"; readonly membership: MembershipConfig; readonly rarity: number }
+  | {
+      readonly kind: "retime";
+      readonly membership: MembershipConfig;
+      readonly rarity: number;
+      readonly roundTrip?: number;
+    }
   /**
    * The cooperative pause, for systems without SIGSTOP: once everything is flushed, no input is handled until "thaw".
    * Answered with "frozen".

@@ -26,7 +26,7 @@ export interface Shown {
 export function sendResult(
   response: ServerResponse,
   tokens: Tokens,
-  { value, token }: DataRequest,
+  { value, token, consistency }: DataRequest,
   result: OperationResult,
   shown: Shown,
   request: RequestId,
@@ -44,7 +44,8 @@ export function sendResult(
     ...(session !== undefined && { session }),
   };
   if (op === "get" && values.length === 0) {
-    const absent = errorBody("not_found", `There is no value under the key "${key}".`);
+    const hint = consistency === "strong" ? " Strong reads see only strong writes." : "";
+    const absent = errorBody("not_found", `There is no value under the key "${key}".${hint}`);
     sendJson(response, 404, { ...absent, key, ...common }, headers);
     return;
   }
@@ -79,6 +80,7 @@ function commonFields(result: OperationResult, { values, mergeError }: Shown, re
     /** The session was too large, so the oldest part of what the client had seen was left out. */
     ...(result.isSessionCut && { session_cut: true }),
     ...(mergeError !== undefined && { merge_error: mergeError }),
+    ...(result.raft && { consistency: "strong", ...result.raft }),
     request_id: request,
   };
 }
@@ -87,6 +89,7 @@ export function sendFailure(response: ServerResponse, key: Key, error: Operation
   sendJson(response, statusOf[error.code], {
     ...errorBody(error.code, error.message, error.definite),
     key,
+    ...(error.leader !== undefined && { leader: error.leader }),
     replication_nodes: error.replicas,
     replication_result: {
       successful_nodes: error.successful,

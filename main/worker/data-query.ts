@@ -4,12 +4,12 @@ import { consistencies } from "../../shared/replication/session.ts";
 import type { ClientRequest, Quorum } from "../../shared/replication/types.ts";
 import { HttpError } from "./http.ts";
 
-export type Asked = Pick<ClientRequest, "quorum" | "sloppy" | "consistency" | "waitFor">;
+export type Asked = Pick<ClientRequest, "quorum" | "sloppy" | "consistency" | "waitFor" | "forward">;
 
 const words = ["one", "quorum", "all"] as const;
 const waitMsMax = 60_000;
 
-const names = "n, r, w, ack, sloppy, consistency and wait";
+const names = "n, r, w, ack, sloppy, consistency, wait and forward";
 
 /** `replicas` is the number of replicas when the query does not give one. Throws HttpError. */
 export function parseQuery(query: string, replicas: number): Asked {
@@ -29,6 +29,7 @@ export function parseQuery(query: string, replicas: number): Asked {
   const sloppy = oneOf("sloppy", take("sloppy"), ["true", "false"] as const);
   const consistency = oneOf("consistency", take("consistency"), consistencies);
   const waitFor = wait(take("wait"));
+  const forward = oneOf("forward", take("forward"), ["true", "false"] as const);
   const [strange] = given.keys();
   if (strange !== undefined) {
     throw new HttpError("bad_input", `There is no parameter "${strange}"; a key takes ${names}.`);
@@ -43,6 +44,7 @@ export function parseQuery(query: string, replicas: number): Asked {
     ...(sloppy !== undefined && { sloppy: sloppy === "true" }),
     ...(consistency !== undefined && { consistency }),
     ...(waitFor !== undefined && { waitFor }),
+    ...(forward !== undefined && { forward: forward === "true" }),
   };
 }
 
@@ -76,7 +78,8 @@ function whole(name: string, text: string | undefined, others = ""): number | un
   throw new HttpError("bad_quorum", `${name} must be a whole number from 1 to 999${others}, not "${text}".`);
 }
 
-function oneOf<Word extends string>(
+/** Throws HttpError. */
+export function oneOf<Word extends string>(
   name: string,
   text: string | undefined,
   words: readonly Word[],

@@ -9,7 +9,7 @@
 import type { IncomingMessage } from "node:http";
 import { isVectorClock, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asKey, type Key, keyBytesMax, valueBytesMax } from "../../shared/ids.ts";
-import type { ClientRequest, DataOperation } from "../../shared/replication/types.ts";
+import type { ClientRequest, DataOperation, Expected } from "../../shared/replication/types.ts";
 import { readJson } from "./body.ts";
 import { parseQuery } from "./data-query.ts";
 import { HttpError, notAllowed } from "./http.ts";
@@ -37,14 +37,22 @@ interface Body {
   readonly context?: VectorClock;
   /** The session as the client sent it, sealed. */
   readonly session?: string;
+  readonly expected?: Expected;
 }
 
-/** `replicas` is the number of replicas when the request does not give one. Throws HttpError. */
+/** What a node adds to a request that does not say it. */
+export interface RequestDefaults {
+  readonly tokens: Tokens;
+  /** Number of replicas of a key. */
+  readonly replicas: number;
+  readonly isStrong: (key: Key) => boolean;
+}
+
+/** Throws HttpError. */
 export async function readDataRequest(
   { path, query }: { readonly path: string; readonly query: string },
   request: IncomingMessage,
-  tokens: Tokens,
-  replicas: number,
+  { tokens, replicas, isStrong }: RequestDefaults,
 ): Promise<DataRequest> {
   const key = keyIn(path, dataPath);
   const op = operationOfMethod[request.method!];
@@ -52,10 +60,7 @@ export async function readDataRequest(
     throw notAllowed("A key takes PUT, GET and DELETE.", dataMethods);
   }
   const asked = query === "" ? {} : parseQuery(query, replicas);
-  const token = op === "get" ? undefined : headerOf(request, "idempotency-key");
-  if (token !== undefined && !tokenPattern.test(token)) {
-    throw new HttpError("bad_input", "Idempotency-Key must be 1 to 100 visible ASCII characters.");
-  }
+  const token = op === "get" ? undefined : tokenOf(request);
   const sealedContext = headerOf(request, "x-lightcone-context");
   let context = sealedContext === undefined ? undefined : tokens.readContext(sealedContext);
   let sealed = headerOf(request, "x-lightcone-session");
@@ -68,16 +73,35 @@ export async function readDataRequest(
     const what = session === undefined ? "wait" : "a session";
     throw new HttpError("bad_input", `${what} is for consistency=causal; ask for that, or leave it out.`);
   }
+  if (consistency === undefined ? isStrong(key) : consistency === "strong") {
+    if (asked.quorum !== undefined || asked.sloppy === true) {
+      throw new HttpError(
+        "bad_quorum",
+        "A strong request always uses a majority of voters: leave out n, r, w, ack and sloppy.",
+      );
+    }
+  } else if (body.expected !== undefined || asked.forward !== undefined) {
+    const what = body.expected === undefined ? "forward" : '"if"';
+    throw new HttpError("bad_input", `${what} is for consistency=strong; ask for that, or leave it out.`);
+  }
   return {
     ...asked,
     op,
     key,
     ...(body.value !== undefined && { value: body.value }),
     ...(context !== undefined && { context }),
+    ...(body.expected !== undefined && { expected: body.expected }),
     ...(token !== undefined && { token }),
     ...(consistency !== undefined && { consistency }),
     ...(consistency === "causal" && { session: session ?? {} }),
   };
+}
+
+/** The client's name for a write. Throws HttpError. */
+export function tokenOf(request: IncomingMessage): string | undefined {
+  const token = headerOf(request, "idempotency-key");
+  if (token === undefined || tokenPattern.test(token)) return token;
+  throw new HttpError("bad_input", "Idempotency-Key must be 1 to 100 visible ASCII characters.");
 }
 
 function headerOf(request: IncomingMessage, name: string): string | undefined {
@@ -114,7 +138,7 @@ async function readOwnBody(request: IncomingMessage, op: DataOperation): Promise
 }
 
 function parseBody(body: object, op: "put" | "delete"): Body {
-  const { context, session, ...others } = body as Record<string, unknown>;
+  const { context, session, if: expected, ...others } = body as Record<string, unknown>;
   if (context !== undefined && !isVectorClock(context)) {
     throw new HttpError(
       "bad_input",
@@ -127,14 +151,27 @@ function parseBody(body: object, op: "put" | "delete"): Body {
   const { value, ...strange } = others;
   const names = Object.keys(op === "put" ? strange : others);
   if (names.length > 0) {
-    const known = op === "put" ? `"value", "context" and "session"` : `"context" and "session"`;
+    const known = op === "put" ? `"value", "context", "session" and "if"` : `"context", "session" and "if"`;
     throw new HttpError("bad_input", `The body has "${names[0]}"; it takes ${known}.`);
   }
   return {
     ...(op === "put" && { value: checkValue(value) }),
     ...(context !== undefined && { context }),
     ...(session !== undefined && { session }),
+    ...(expected !== undefined && { expected: checkExpected(expected) }),
   };
+}
+
+function checkExpected(expected: unknown): Expected {
+  const [only, ...others] = Object.entries(expected ?? {});
+  const [name, given] = others.length === 0 && only !== undefined ? only : [];
+  if (name === "value") return { value: given === null ? null : checkValue(given) };
+  if (name === "version" && Number.isSafeInteger(given) && (given as number) >= 0)
+    return { version: given as number };
+  throw new HttpError(
+    "bad_input",
+    `"if" must be like {"value": "text"} or {"version": 7}. A key without a value has the value null and the version 0.`,
+  );
 }
 
 function checkValue(value: unknown): string {

@@ -7,16 +7,13 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { RequestId } from "../../shared/ids.ts";
+import { valuesShown } from "../../shared/replication/shown.ts";
 import type { OperationOutcome, OperationResult } from "../../shared/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
-import { type DataRequest, readDataRequest } from "./data-request.ts";
+import { type DataRequest, readDataRequest, type RequestDefaults } from "./data-request.ts";
 import { sendError } from "./http.ts";
-import type { Tokens } from "./tokens.ts";
 
-export interface DataService {
-  readonly tokens: Tokens;
-  /** Number of replicas of a key when a request does not give one. */
-  readonly replicas: number;
+export interface DataService extends RequestDefaults {
   readonly run: RunOperation;
   /** The value that a client is shown. A custom merge function may take time. */
   readonly show: (result: OperationResult) => Shown | Promise<Shown>;
@@ -29,12 +26,13 @@ type RunOperation = (
 
 /** Answers every request below `dataPath`. Throws HttpError when something is wrong with the request. */
 export async function handleData(
-  { tokens, replicas, run, show }: DataService,
+  service: DataService,
   target: { readonly path: string; readonly query: string },
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const asked = await readDataRequest(target, request, tokens, replicas);
+  const { tokens, run, show } = service;
+  const asked = await readDataRequest(target, request, service);
   run(asked, (outcome, id) => {
     if (!outcome.ok) {
       sendFailure(response, asked.key, outcome.error);
@@ -42,7 +40,7 @@ export async function handleData(
     }
     const { result } = outcome;
     const send = (shown: Shown) => sendResult(response, tokens, asked, result, shown, id);
-    const shown = show(result);
+    const shown = result.raft === undefined ? show(result) : { values: valuesShown(result) };
     if (shown instanceof Promise) shown.then(send).catch((error: unknown) => sendError(response, error));
     else send(shown);
   });

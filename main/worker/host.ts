@@ -21,9 +21,16 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
 import type { Replica } from "../../shared/replica/replica.ts";
 import { mutationsOf } from "../../shared/replica/durable.ts";
-import type { Emitted, Input, OutgoingMessage, Output } from "../../shared/replica/types.ts";
+import type {
+  Emitted,
+  Input,
+  OutgoingMessage,
+  Output,
+  StrongAsk,
+  TableCall,
+} from "../../shared/replica/types.ts";
 import type { ClientRequest, OperationLogItem, OperationOutcome } from "../../shared/replication/types.ts";
-import type { Call, CallOutcome } from "../../shared/runtime/runtime.ts";
+import type { CallOutcome } from "../../shared/runtime/runtime.ts";
 import type { Transaction } from "../../shared/runtime/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import { notDurable } from "./call-errors.ts";
@@ -162,11 +169,19 @@ export class Host {
   /**
    * Calls a reducer. `answer` is called once: when the change is durable, or when nothing can be made durable any more.
    */
-  call(call: Call, answer: Answer<CallOutcome>): void {
+  call(call: TableCall, answer: Answer<CallOutcome>): void {
     const request = this.#nextRequest();
     if (this.#stopped) return answer({ ok: false, error: notDurable }, request);
     this.#calls.add(request, answer);
     this.input({ kind: "call", request, ...call });
+  }
+
+  /** Asks the strong store. `answer` is called like that of a call. */
+  strong(asked: StrongAsk, token: string | undefined, answer: Answer<CallOutcome>): void {
+    const request = this.#nextRequest();
+    if (this.#stopped) return answer({ ok: false, error: notDurable }, request);
+    this.#calls.add(request, answer);
+    this.input({ kind: "strong", request, asked, token });
   }
 
   /**
@@ -283,6 +298,7 @@ export class Host {
     if (this.#scheduled || this.#saving || this.#stopped) return;
     this.#scheduled = true;
     setImmediate(() => {
+      this.#tickIfDue();
       this.#scheduled = false;
       if (this.#stopped || this.#frozen !== null) return;
       this.#arm();
@@ -291,6 +307,13 @@ export class Host {
       if (wait === 0) this.#flush();
       else this.#lingerFor(wait);
     });
+  }
+
+  /** Raft collects the requests of a turn, and asks for a tick to send them together. It must not wait for a timer. */
+  #tickIfDue(): void {
+    const { deadline } = this.#options.replica;
+    if (this.#frozen === null && deadline !== null && deadline <= this.#options.now())
+      this.input({ kind: "tick" });
   }
 
   /** How long the turn may wait for others. */

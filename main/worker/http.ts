@@ -29,7 +29,8 @@ export type ErrorCode =
   | "leaving"
   | "replaying"
   | "timed_out"
-  | "needs_consensus"
+  | "not_leader"
+  | "compare_failed"
   | "not_yet"
   | "session_too_large"
   | "bad_value"
@@ -54,7 +55,8 @@ export const statusOf: Readonly<Record<ErrorCode, number>> = {
   leaving: 503,
   replaying: 503,
   timed_out: 504,
-  needs_consensus: 501,
+  not_leader: 421,
+  compare_failed: 412,
   not_yet: 503,
   session_too_large: 400,
   bad_value: 400,
@@ -66,12 +68,21 @@ export class HttpError extends Error {
   readonly headers: readonly string[];
   /** The code that the client sees; it may be more specific than the one that determines the status. */
   readonly shown: string;
-  constructor(code: ErrorCode, message: string, headers: readonly string[] = [], shown: string = code) {
+  /** False when the request may have had an effect. */
+  readonly definite: boolean;
+  constructor(
+    code: ErrorCode,
+    message: string,
+    headers: readonly string[] = [],
+    shown: string = code,
+    definite = true,
+  ) {
     super(message);
     this.name = "HttpError";
     this.code = code;
     this.headers = headers;
     this.shown = shown;
+    this.definite = definite;
   }
 }
 
@@ -117,7 +128,12 @@ export function send(
 
 export function sendError(response: ServerResponse, error: unknown): void {
   if (error instanceof HttpError) {
-    sendJson(response, statusOf[error.code], errorBody(error.shown, error.message), error.headers);
+    sendJson(
+      response,
+      statusOf[error.code],
+      errorBody(error.shown, error.message, error.definite),
+      error.headers,
+    );
   } else {
     sendJson(
       response,

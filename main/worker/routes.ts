@@ -12,9 +12,18 @@ import { type DataService, handleData } from "./data-routes.ts";
 import { hints, keyPath, keyState } from "./key-views.ts";
 import { type Guard, HttpError, notAllowed, send, sendError, sendJson } from "./http.ts";
 import { compareNow, merkleTree } from "./merkle-routes.ts";
+import { raftRoutes, type RunStrong } from "./raft-routes.ts";
 import { health, type StorageService, takeSnapshot } from "./storage-routes.ts";
 import { subscribePath } from "./subscription-query.ts";
-import { answerQuery, queryPath, type TableService, tableRows, tablesPath } from "./table-routes.ts";
+import {
+  answerQuery,
+  answerStrongQuery,
+  meansReplicated,
+  queryPath,
+  type TableService,
+  tableRows,
+  tablesPath,
+} from "./table-routes.ts";
 import {
   type Subject,
   gossipMembers,
@@ -32,6 +41,7 @@ export interface Service {
   readonly data: DataService;
   readonly act: RunAct;
   readonly call: RunCall;
+  readonly strong: RunStrong;
   readonly tables: TableService;
   readonly storage: StorageService;
   join(address: string): void;
@@ -82,6 +92,7 @@ const table: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   "/api/v1/snapshot": { POST: ({ subject, storage }) => takeSnapshot(subject.node, storage) },
   "/api/v1/health": { GET: ({ subject, storage }) => health(subject.node, storage) },
   "/api/v1/topology": { GET: ({ subject }) => topology(subject) },
+  ...raftRoutes,
   "/gossip/status": { GET: ({ subject }) => gossipStatus(subject) },
   "/gossip/members": { GET: ({ subject }) => gossipMembers(subject) },
   "/gossip/rumors": { GET: ({ subject }) => gossipRumours(subject) },
@@ -103,29 +114,37 @@ type PathHandler = (
   response: ServerResponse,
 ) => unknown;
 
+const isReplicated = (path: string, { tables, subject }: Service, query: URLSearchParams): boolean =>
+  meansReplicated(tables, path, query, subject.replica.areTablesReplicated);
+
 /** Paths that are only known by their beginning. */
 const prefixes: readonly (readonly [string, Readonly<Record<string, PathHandler>>])[] = [
   [keyPath, { GET: (path, { subject }) => keyState(subject, keyIn(path, keyPath)) }],
   [
     callPath,
-    { POST: (path, { call }, _query, request, response) => handleCall(call, path, request, response) },
+    {
+      POST: (path, service, query, request, response) =>
+        handleCall(service.call, path, isReplicated(path, service, query), request, response),
+    },
   ],
   [
     tablesPath,
     {
-      GET: (path, { tables }, query) =>
-        tableRows(tables, path, {
-          from: query.get("from"),
-          to: query.get("to"),
-          limit: readLimit(query.get("limit"), rowsShownMax),
-        }),
+      GET: (path, service, query) => {
+        const limit = readLimit(query.get("limit"), rowsShownMax);
+        const page = { from: query.get("from"), to: query.get("to"), limit };
+        return tableRows(service.tables, path, page, isReplicated(path, service, query));
+      },
     },
   ],
   [
     queryPath,
     {
-      POST: async (path, { tables }, _query, request) =>
-        answerQuery(tables, path, await readArguments(request)),
+      POST: async (path, service, query, request) => {
+        const args = await readArguments(request);
+        if (!isReplicated(path, service, query)) return answerQuery(service.tables, path, args);
+        return answerStrongQuery(service.tables, service.strong, path, args);
+      },
     },
   ],
 ];

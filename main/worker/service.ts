@@ -1,4 +1,5 @@
 /** Everything that the HTTP API needs from a node, bound to the node's parts. */
+import { isStrongKey } from "../../shared/replication/strong-settings.ts";
 import type { OperationOutcome } from "../../shared/replication/types.ts";
 import type { Schema } from "../../shared/runtime/schema.ts";
 import type { Host } from "./host.ts";
@@ -36,6 +37,7 @@ export function serviceOf(parts: ServiceParts): Service {
     data: {
       tokens: new Tokens(options.cluster, options.secret),
       replicas: options.n,
+      isStrong: (key) => isStrongKey(options.replication.consistency ?? "eventual", key),
       run: (request, reply) => {
         const start = performance.now();
         host.request(request, (outcome, id) => {
@@ -47,6 +49,7 @@ export function serviceOf(parts: ServiceParts): Service {
     },
     act: (act, answer) => host.act(act, answer),
     call: (call, answer) => host.call(call, answer),
+    strong: (asked, token, answer) => host.strong(asked, token, answer),
     tables: {
       tables: store.tables,
       get position() {

@@ -1,14 +1,19 @@
 /**
  * `GET /api/v1/tables/{module}/{table}` returns committed rows in the order of their keys, one page at a time. `POST
  * /api/v1/query/{module}/{query}` runs a query of a module. Neither changes anything.
+ *
+ * A query of replicated tables is linearizable. A list of their rows shows what this node has applied.
  */
 import { isInRange } from "../../shared/runtime/key-range.ts";
 import type { Module } from "../../shared/runtime/module.ts";
+import { replicatedName } from "../../shared/runtime/modules/strong.ts";
 import { ask } from "../../shared/runtime/query.ts";
 import type { Tables } from "../../shared/runtime/tables.ts";
-import type { Mutation, Position } from "../../shared/runtime/types.ts";
+import type { Mutation, Position, Row } from "../../shared/runtime/types.ts";
 import { callError } from "./call-errors.ts";
+import { oneOf } from "./data-query.ts";
 import { HttpError } from "./http.ts";
+import { askStrong, type RunStrong } from "./raft-routes.ts";
 
 export const tablesPath = "/api/v1/tables/";
 export const queryPath = "/api/v1/query/";
@@ -32,9 +37,31 @@ export interface TablePage {
   readonly limit: number;
 }
 
+/**
+ * Whether a request to this path means the replicated tables of its module. Modules without such tables have only one
+ * meaning. Throws HttpError.
+ */
+export function meansReplicated(
+  { modules }: TableService,
+  path: string,
+  query: URLSearchParams,
+  byDefault: boolean,
+): boolean {
+  const module = path.split("/").at(-2)!;
+  if (modules.get(module)?.closed !== undefined || !modules.has(replicatedName(module))) return false;
+  const asked = oneOf("consistency", query.get("consistency") ?? undefined, ["eventual", "strong"] as const);
+  return asked === undefined ? byDefault : asked === "strong";
+}
+
 /** Throws HttpError "not_found". */
-export function tableRows({ tables, position, modules }: TableService, path: string, page: TablePage) {
-  const [module = "", table = ""] = namesIn(path, tablesPath);
+export function tableRows(
+  { tables, position, modules }: TableService,
+  path: string,
+  page: TablePage,
+  isReplicated = false,
+) {
+  const [named = "", table = ""] = namesIn(path, tablesPath);
+  const module = isReplicated ? replicatedName(named) : named;
   if (!modules.get(module)?.tables.includes(table)) {
     const known = [...modules.values()].flatMap(({ name, tables: list }) =>
       list.map((one) => `${name}/${one}`),
@@ -73,6 +100,13 @@ export function answerQuery({ tables, position, modules }: TableService, path: s
   const outcome = ask(tables, modules, { module, query, args });
   if (!outcome.ok) throw callError(outcome.error);
   return { module, query, position, result: outcome.result };
+}
+
+/** Rejects with HttpError. */
+export async function answerStrongQuery(service: TableService, run: RunStrong, path: string, args: unknown) {
+  const [module = "", query = ""] = namesIn(path, queryPath);
+  const { result, index } = await askStrong(run, { kind: "query", module, query, args: args as Row });
+  return { module, query, position: service.position, index, result };
 }
 
 /** The two names after a prefix. Throws HttpError. */

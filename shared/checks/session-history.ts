@@ -25,6 +25,8 @@ const definiteErrors = new Set([
   "too_large",
   "session_too_large",
   "needs_consensus",
+  "not_leader",
+  "compare_failed",
   "leaving",
 ]);
 
@@ -44,6 +46,8 @@ export class SessionHistory {
   readonly #calls = new Map<string, Call>();
   /** Dots of versions that were requested more than once with the same token. */
   readonly #repeated = new Set<string>();
+  /** Keys in transactions, whose values the events do not contain. */
+  readonly #inTransactions = new Set<string>();
   #leftOut: readonly string[] = [];
 
   constructor(file: string) {
@@ -51,6 +55,8 @@ export class SessionHistory {
   }
 
   add(event: TraceEvent): void {
+    if (event.name === "raft-request")
+      for (const key of texts(event.detail?.["keys"])) this.#inTransactions.add(key);
     if (event.type !== "local" || event.request === undefined || !isClientOperation(event)) return;
     if (event.name === "request") this.#calls.set(event.request, { request: event, reply: null, dot: null });
     const call = this.#calls.get(event.request);
@@ -83,7 +89,10 @@ export class SessionHistory {
       );
     }
     const silent = calls.find((call) => !saysValues(call));
-    const silentKeys = new Set(calls.filter((call) => !saysValues(call)).map(keyOf));
+    const silentKeys = new Set([
+      ...calls.filter((call) => !saysValues(call)).map(keyOf),
+      ...this.#inTransactions,
+    ]);
     const told = calls.filter((call) => !silentKeys.has(keyOf(call)));
     if (silent !== undefined && told.length === 0) {
       const { op, key } = silent.request;
@@ -146,6 +155,7 @@ function operationOf(
   repeated: ReadonlySet<string>,
 ): Operation {
   const outcome = outcomeOf(reply);
+  const token = dot !== null && repeated.has(dot) ? dot : text(request.detail?.["token"]);
   const values = (reply && valuesIn(reply)) ?? [];
   return {
     id,
@@ -161,7 +171,7 @@ function operationOf(
     returned: outcome === "unknown" ? Number.POSITIVE_INFINITY : returned,
     invokedNs: nanoseconds(request.at - start),
     returnedNs: reply === null ? null : nanoseconds(reply.at - start),
-    ...(dot !== null && repeated.has(dot) && { token: dot }),
+    ...(token !== null && { token }),
     node: request.node,
     events: [refOf(request), ...(reply ? [refOf(reply)] : [])],
   };

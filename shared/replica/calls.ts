@@ -3,15 +3,17 @@
  * record of that step. So the answer leaves only when they are durable, and a client that got an answer finds its
  * change after any crash.
  *
- * Rows of a module belong to the node that was called. They are not replicated.
+ * These rows belong to the node that was called. Calls on the replicated tables go through ./strong-front.
  */
 import type { NodeId } from "../ids.ts";
 import type { Call } from "../runtime/runtime.ts";
 import { Runtime } from "../runtime/runtime.ts";
+import type { Mutation } from "../runtime/types.ts";
+import { deletionOf } from "../strong/rows.ts";
 import { internal } from "./describe.ts";
 import type { Outbox } from "./outbox.ts";
 import { createRandom } from "./random.ts";
-import type { Input, ReplicaConfig, Restored } from "./types.ts";
+import type { Input, ReplicaConfig } from "./types.ts";
 
 export class Calls {
   readonly #node: NodeId;
@@ -20,13 +22,24 @@ export class Calls {
   readonly #out: Outbox;
 
   /** Throws a RangeError when the modules are not valid. */
-  constructor({ node, modules, seed }: ReplicaConfig, { tables = [] }: Restored, out: Outbox) {
+  constructor({ node, modules, seed }: ReplicaConfig, rows: Iterable<Mutation>, out: Outbox) {
     this.#node = node;
     this.#out = out;
     this.#runtime = new Runtime(modules);
-    this.#runtime.replay(tables);
+    this.#runtime.replay(rows);
     // Reducers have their own random sequence, so that calls do not change the random numbers of other parts.
     this.#random = createRandom(seed + 2);
+  }
+
+  rows(): Mutation[] {
+    return [...this.#runtime.tables.rowsBeside([])];
+  }
+
+  /** Deletes all rows, because the replicated tables have them now. */
+  clear(): void {
+    const mutations = this.rows().map(deletionOf);
+    this.#runtime.tables.applyAll({ mutations });
+    if (mutations.length > 0) this.#out.record({ kind: "mutations", mutations });
   }
 
   call({ request, module, reducer, args }: Call & Extract<Input, { kind: "call" }>): void {

@@ -8,6 +8,8 @@ import type { About, OperationOutcome } from "../replication/types.ts";
 import type { TopologyRecord } from "../replication/moves/records.ts";
 import type { Detail } from "../trace/event.ts";
 import { valuesShown } from "../replication/shown.ts";
+import { aboutStrongMessage, strongMessageDetail } from "../strong/describe.ts";
+import { isStrongMessage } from "../strong/types.ts";
 import { exchangeDetail } from "./describe-exchange.ts";
 import type { MessageBody, ReplicaConfig, Restored } from "./types.ts";
 
@@ -54,7 +56,7 @@ export function aboutMessage(body: MessageBody): About {
     case "ORDER":
       return internal;
     default:
-      return aboutMembership;
+      return isStrongMessage(body) ? aboutStrongMessage(body) : aboutMembership;
   }
 }
 
@@ -113,7 +115,7 @@ function messageDetail(body: MessageBody): Detail | undefined {
     case "READ_REPLY":
       return body.insteadOf === undefined ? undefined : { insteadOf: body.insteadOf };
     default:
-      return undefined;
+      return isStrongMessage(body) ? strongMessageDetail(body) : undefined;
   }
 }
 
@@ -122,12 +124,19 @@ const inWords = ({ node, status, incarnation }: Claim) => `${node} ${status} ${i
 
 export function replyDetail(outcome: OperationOutcome): Detail {
   if (!outcome.ok) return { ok: false, error: outcome.error.code, answered: outcome.error.successful };
-  const { op, hash, successful: answered } = outcome.result;
+  const { op, hash, successful: answered, raft } = outcome.result;
   const values = valuesShown(outcome.result);
   const siblings = values.length;
-  if (op !== "get") return { ok: true, siblings, hash, answered };
+  if (op !== "get") return { ok: true, siblings, hash, answered, ...raft };
   const told = values.map(tracedValue);
-  return { ok: true, siblings, hash, answered, [values.every(isTracedWhole) ? "values" : "digests"]: told };
+  return {
+    ok: true,
+    siblings,
+    hash,
+    answered,
+    [values.every(isTracedWhole) ? "values" : "digests"]: told,
+    ...raft,
+  };
 }
 
 /** The detail of a "start" event. A clock is "lost" when there was an earlier life but its clock is missing. */

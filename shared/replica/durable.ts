@@ -6,7 +6,7 @@
  * Rows are the core's own objects, never copies.
  *
  * Tables: `kv.keys`: key to KeyState, with its provenance; `kv.hints`: "target key" to Hint; `node.self`: incarnation,
- * members, topology, broadcast, and the two marks `aside` and `rebuild`. Changes by reducers are mutations already.
+ * members, topology, broadcast, and the two marks `aside` and `rebuild`. Reducers and Raft make mutations themselves.
  */
 import type { BroadcastState } from "../broadcast/types.ts";
 import type { KeyState } from "../clock/dotted.ts";
@@ -16,8 +16,10 @@ import type { ForgottenKey } from "../replication/forgotten.ts";
 import type { MissedState } from "../replication/moves/missed.ts";
 import type { TopologyRecord } from "../replication/moves/records.ts";
 import type { Hint } from "../replication/types.ts";
+import { belongsToRaft } from "../runtime/modules/strong.ts";
 import type { Tables } from "../runtime/tables.ts";
 import type { Mutation, Row } from "../runtime/types.ts";
+import { isMemberName } from "../strong/rows.ts";
 import type { DurableRecord, Restored } from "./types.ts";
 
 /** The mutations in the order of the records. If a row has several, the last one counts. */
@@ -110,9 +112,13 @@ const rebuildMark: Mutation = { module: "node", table: "self", key: "rebuild", r
 /**
  * The data with which a node continues when its keys are damaged but other nodes have them: everything about itself,
  * and a mark that stays until its core has told the others. It must be the first transaction of the new log, so that a
- * crash after it changes nothing.
+ * crash after it changes nothing. Strong keys stay until a leader replaces them, but the node is a new member of Raft.
  */
-export const keptOnRebuild = (tables: Tables): Mutation[] => [...tables.rows("node", "self"), rebuildMark];
+export const keptOnRebuild = (tables: Tables): Mutation[] => [
+  ...tables.rows("node", "self"),
+  ...tables.rowsBeside(["kv"]).filter((row) => belongsToRaft(row.module) && !isMemberName(row)),
+  rebuildMark,
+];
 
 /** A generator, because the keys are read only once, when the core starts. */
 function* keysOf(tables: Tables, counts: (index: number) => boolean): Generator<readonly [Key, KeyState]> {

@@ -6,10 +6,16 @@ import type { BroadcastEffects } from "../broadcast/broadcast.ts";
 import type { RarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import type { Destination, MembershipEffects } from "../membership/types.ts";
+import { isCounted } from "../replication/moves/records.ts";
 import type { ReplicationEffects } from "../replication/types.ts";
+import { aboutConsensus, aboutStrongMessage } from "../strong/describe.ts";
+import type { StrongEffects } from "../strong/types.ts";
 import { aboutMembership, internal } from "./describe.ts";
 import type { Outbox } from "./outbox.ts";
+import type { Parts } from "./parts.ts";
+import { createRandom } from "./random.ts";
 import type { Topology } from "./topology.ts";
+import type { ReplicaConfig } from "./types.ts";
 
 /** `gone` is called for each node that was found dead or has left. */
 export function membershipEffects(out: Outbox, gone: (node: NodeId) => void): MembershipEffects {
@@ -70,5 +76,43 @@ export function applicationEffects(
     send: (to, message) => out.send(destination(to), message, internal),
     keep: (state) => out.record({ kind: "broadcast", state }),
     reached: (path) => rare.reached(path),
+  };
+}
+
+export function strongEffects(
+  { node, life, seed }: ReplicaConfig,
+  out: Outbox,
+  rare: RarePaths,
+  { placements, records }: Parts,
+  destination: (node: NodeId) => Destination | undefined,
+): StrongEffects {
+  return {
+    node,
+    life,
+    rare,
+    get now() {
+      return out.now;
+    },
+    get wall() {
+      return out.wall;
+    },
+    get ring() {
+      return placements.everybody;
+    },
+    get isServing() {
+      const own = records.get(node);
+      return own !== undefined && isCounted(own);
+    },
+    // Its own sequence, and another one in each life, because names of members are drawn from it.
+    random: createRandom(seed + 3 * life),
+    send: (to, message) => {
+      // A node does not write to itself. The member that it was before it lost its disk can never answer.
+      const found = to === node ? undefined : destination(to);
+      if (found !== undefined) out.send(found, message, aboutStrongMessage(message));
+    },
+    save: (mutations) => {
+      if (mutations.length > 0) out.record({ kind: "mutations", mutations });
+    },
+    note: (name, detail) => out.local(name, aboutConsensus, detail),
   };
 }

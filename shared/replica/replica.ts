@@ -1,5 +1,5 @@
 /**
- * One node: combines membership, ring, coordinator and handover behind one step.
+ * One node: combines membership, ring, coordinator, handover and Raft behind one step.
  *
  * `step(input, now)` is the whole interface. It reads no clock, does no I/O and takes random numbers only from its
  * seed. So the same inputs give the same outputs byte for byte, in a process or in a simulator. The duties of the host
@@ -31,12 +31,17 @@ import type { ReplicationMessage } from "../replication/messages.ts";
 import type { TopologyView } from "../replication/moves/progress.ts";
 import type { Hint, OperationLogItem, ReplicationEffects } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
+import { belongsToRaft } from "../runtime/modules/strong.ts";
+import type { Mutation } from "../runtime/types.ts";
+import type { StrongStore } from "../strong/store.ts";
+import { isStrongMessage } from "../strong/types.ts";
 import type { Detail } from "../trace/event.ts";
 import { aboutMessage, internal, receivedDetail, startDetail } from "./describe.ts";
-import { applicationEffects, membershipEffects, replicationEffects } from "./effects.ts";
+import { applicationEffects, membershipEffects, replicationEffects, strongEffects } from "./effects.ts";
 import { Calls } from "./calls.ts";
 import { Outbox } from "./outbox.ts";
 import { Parts } from "./parts.ts";
+import { StrongFront } from "./strong-front.ts";
 import type { Envelope, Input, Output, ReplicaConfig, Restored } from "./types.ts";
 
 /** How long a leaving node waits for its last work. Each sign of progress starts the time again. */
@@ -49,7 +54,9 @@ export class Replica {
   readonly #out: Outbox;
   readonly #parts: Parts;
   readonly #application: Broadcast;
-  readonly #calls: Calls;
+  readonly #front: StrongFront;
+  /** The saved rows of Raft, until the first step has used them. */
+  readonly #raftRows: Mutation[];
   readonly #rare: RarePaths;
   readonly #membershipEffects: MembershipEffects;
   readonly #replicationEffects: ReplicationEffects;
@@ -77,7 +84,11 @@ export class Replica {
     this.#out = new Outbox(config, restored.clock ?? emptyClock, restored.logIndex, now);
     this.#parts = new Parts(config, restored, this.#out, now);
     this.#application = new Broadcast(node, restored.broadcast);
-    this.#calls = new Calls(config, restored, this.#out);
+    const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
+    const calls = new Calls(config, rows.get(false) ?? [], this.#out);
+    const strong = strongEffects(config, this.#out, rare, this.#parts, (to) => this.#findDestination(to));
+    this.#front = new StrongFront(config, this.#out, this.#parts, calls, strong);
+    this.#raftRows = rows.get(true) ?? [];
     const { coordinator, store, topology } = this.#parts;
     const destination = (to: NodeId) => this.#destination(to);
     this.#replicationEffects = replicationEffects(this.#out, rare, destination);
@@ -98,8 +109,10 @@ export class Replica {
       this.#handle(input);
       // A node refutes a claim about an incarnation it has had by raising its own by one. If others know a higher
       // incarnation, it is from a life after this disk was last written, so the node has an old disk.
-      if (this.#parts.membership.incarnation > incarnation + 1)
+      if (this.#parts.membership.incarnation > incarnation + 1) {
         this.#parts.moves.forgot(this.#replicationEffects);
+        this.#front.store.forgot();
+      }
       if (this.#parts.membership.version !== this.#membershipVersion) this.#membersChanged();
       while (this.#parts.records.revision !== this.#revision) this.#ringChanged();
       if (this.#leaveBy !== null) this.#tryToFinish();
@@ -161,6 +174,16 @@ export class Replica {
     return this.#parts.store.all;
   }
 
+  /** The Raft groups as this node sees them. */
+  get strong(): Pick<StrongStore, "charter" | "groups" | "rival"> {
+    return this.#front.store;
+  }
+
+  /** True when requests that name no consistency mean the replicated tables of a module, not the node's own. */
+  get areTablesReplicated(): boolean {
+    return this.#front.areTablesReplicated;
+  }
+
   /** All known members, including this node, by node id. */
   members(): readonly Member[] {
     return this.#parts.membership.members();
@@ -206,7 +229,7 @@ export class Replica {
     if (this.#start) return this.#out.now;
     const { membership, deadline } = this.#parts;
     const gossip = this.#config.gossip ? membership.deadline : Infinity;
-    const earliest = Math.min(gossip, this.#leaveBy ?? Infinity, deadline);
+    const earliest = Math.min(gossip, this.#leaveBy ?? Infinity, deadline, this.#front.store.deadline);
     return earliest === Infinity ? null : earliest;
   }
 
@@ -216,6 +239,7 @@ export class Replica {
     if (this.#config.gossip) this.#parts.membership.start(this.#out.now, this.#membershipEffects);
     this.#parts.moves.begin(this.#replicationEffects);
     this.#membersChanged();
+    this.#front.begin(this.#raftRows.splice(0));
   }
 
   #handle(input: Input): void {
@@ -225,6 +249,7 @@ export class Replica {
       case "tick":
         if (gossip) this.#parts.membership.tick(now, this.#membershipEffects);
         this.#parts.tick(this.#replicationEffects);
+        this.#front.store.tick();
         break;
       case "message":
         this.#receive(input.envelope);
@@ -236,13 +261,17 @@ export class Replica {
         }
         break;
       case "request":
-        this.#parts.coordinator.request(this.#replicationEffects, input.request);
+        if (this.#front.isStrong(input.request)) this.#front.request(input.request);
+        else this.#parts.coordinator.request(this.#replicationEffects, input.request);
         break;
       case "act":
         this.#out.answer(input.request, this.#application.act(this.#applicationEffects, input.act));
         break;
       case "call":
-        this.#calls.call(input);
+        this.#front.call(input);
+        break;
+      case "strong":
+        this.#front.ask(input);
         break;
       case "compare":
         this.#parts.antiEntropy.compare(this.#replicationEffects, input.exchange, input.peer);
@@ -253,6 +282,7 @@ export class Replica {
       case "retime":
         this.#parts.membership.retime(input.membership);
         this.#parts.antiEntropy.rarity = input.rarity;
+        this.#front.store.allowFor(input.roundTrip ?? 0);
         break;
       case "wall-set":
         this.#out.correctWall(input.correction);
@@ -270,6 +300,7 @@ export class Replica {
         this.#leaveBy = now + leaveTimeout;
         this.#parts.coordinator.leave();
         this.#parts.hints.leave();
+        this.#front.store.leave();
         this.#parts.moves.leave(this.#replicationEffects);
         break;
       case "namesake":
@@ -309,6 +340,8 @@ export class Replica {
       if (isProgress && this.#leaveBy !== null) this.#leaveBy = now + leaveTimeout;
     } else if (body.kind === "BROADCAST" || body.kind === "ORDER") {
       this.#application.receive(this.#applicationEffects, body);
+    } else if (isStrongMessage(body)) {
+      this.#front.store.receive(from, body);
     } else if (this.#config.gossip) {
       const sender = { node: from, address: envelope.address };
       this.#parts.membership.receive(now, sender, body as MembershipMessage, this.#membershipEffects);
@@ -345,7 +378,11 @@ export class Replica {
    * last message.
    */
   #tryToFinish(): void {
-    const isDone = this.#parts.moves.isOut && this.#parts.coordinator.isIdle && this.#parts.hints.isDone;
+    const isDone =
+      this.#parts.moves.isOut &&
+      this.#parts.coordinator.isIdle &&
+      this.#parts.hints.isDone &&
+      this.#front.store.mayStop;
     if (!isDone && this.#out.now < this.#leaveBy!) return;
     this.#hasLeft = true;
     if (this.#config.gossip) this.#parts.membership.leave(this.#out.now, this.#membershipEffects);
@@ -359,12 +396,17 @@ export class Replica {
   }
 
   #destination(node: NodeId): Destination {
+    const found = this.#findDestination(node);
+    if (found === undefined) throw new Error(`${this.#config.node} knows no address of ${node}`);
+    return found;
+  }
+
+  #findDestination(node: NodeId): Destination | undefined {
     const known = this.#parts.topology.destination(node);
     if (known) return known;
     if (this.#envelope?.from === node) return { node, address: this.#envelope.address };
     const member = this.#parts.membership.member(node);
     const address = member?.address ?? this.#parts.records.get(node)?.address ?? this.#strangers.get(node);
-    if (address !== undefined) return { node, address };
-    throw new Error(`${this.#config.node} knows no address of ${node}`);
+    return address === undefined ? undefined : { node, address };
   }
 }

@@ -37,15 +37,17 @@ import type { ReplicationSettings } from "../replication/settings.ts";
 import type { Module } from "../runtime/module.ts";
 import type { Call, CallOutcome } from "../runtime/runtime.ts";
 import type { Mutation } from "../runtime/types.ts";
+import type { Order, Read, Transaction } from "../strong/operations.ts";
+import type { StrongMessage } from "../strong/types.ts";
 import type { TraceEvent } from "../trace/event.ts";
 
 /**
- * Must be raised with every change of Envelope or of a message. Nodes with another version are refused in the
- * handshake.
+ * Nodes with another version are refused in the handshake, so raising it rules out an upgrade node by node. A new kind
+ * of message can do without that if it only goes to nodes that have announced it (see `Hello` in shared/strong).
  */
 export const protocolVersion = 3;
 
-export type MessageBody = MembershipMessage | ReplicationMessage | BroadcastMessage;
+export type MessageBody = MembershipMessage | ReplicationMessage | BroadcastMessage | StrongMessage;
 
 /** A message as it travels. `clock` is the sender's stamp of the send event. */
 export interface Envelope {
@@ -62,6 +64,25 @@ export interface OutgoingMessage {
   readonly envelope: Envelope;
 }
 
+/** Requests to the strong store, other than puts, gets, deletes and calls. */
+export type StrongAsk =
+  | Transaction
+  | Extract<Read, { kind: "query" }>
+  | Order
+  /** The election timer of this node runs out now. */
+  | { readonly kind: "campaign"; readonly group: number }
+  /** This node founds the groups again, alone, with the data that it has. */
+  | { readonly kind: "recover" }
+  /** This node's own rows move into the replicated tables. */
+  | { readonly kind: "take-over" };
+
+export interface TableCall extends Call {
+  /** Whether the replicated tables are meant, or the node's own. When absent, `Replica.areTablesReplicated`. */
+  readonly isReplicated?: boolean | undefined;
+  /** The client's name for a call on replicated tables. A retry with the same name is not carried out twice. */
+  readonly token?: string | undefined;
+}
+
 export type Input =
   | { readonly kind: "tick" }
   | { readonly kind: "message"; readonly envelope: Envelope }
@@ -74,8 +95,15 @@ export type Input =
   | { readonly kind: "request"; readonly request: ClientRequest }
   /** A client's request to the application. The answer is in the output of the same step. */
   | { readonly kind: "act"; readonly request: RequestId; readonly act: Act }
-  /** A client's call of a reducer. The answer is in the output of the same step, with the mutations as a record. */
-  | ({ readonly kind: "call"; readonly request: RequestId } & Call)
+  /** A client's call of a reducer. On the node's own tables, the answer is in the output of the same step. */
+  | ({ readonly kind: "call"; readonly request: RequestId } & TableCall)
+  /** Answered like a call. */
+  | {
+      readonly kind: "strong";
+      readonly request: RequestId;
+      readonly asked: StrongAsk;
+      readonly token?: string | undefined;
+    }
   /**
    * Compares the data with this node now, or with the next one in turn, and repairs differences (POST
    * /api/v1/anti-entropy). `exchange` names the comparison in the trace, and each name must be used only once.
@@ -86,8 +114,16 @@ export type Input =
    * second. It is only used in stamps; all waiting uses `now`.
    */
   | { readonly kind: "wall"; readonly offset: TimeMs; readonly driftPpm: number }
-  /** From now on, membership uses other intervals, and replicas are compared less often by this factor. */
-  | { readonly kind: "retime"; readonly membership: MembershipConfig; readonly rarity: number }
+  /**
+   * From now on, membership uses other intervals, replicas are compared less often by this factor, and Raft allows for
+   * links with this round trip.
+   */
+  | {
+      readonly kind: "retime";
+      readonly membership: MembershipConfig;
+      readonly rarity: number;
+      readonly roundTrip?: TimeMs;
+    }
   /**
    * The machine's clock was set (by NTP or after a sleep), and its time is `now + correction`. This too is only used in
    * stamps.
@@ -117,7 +153,7 @@ export type DurableRecord =
   | { readonly kind: "members"; readonly members: readonly Claim[] }
   /** The application's clocks and counters. */
   | { readonly kind: "broadcast"; readonly state: BroadcastState }
-  /** All changes of one reducer call. They are stored together or not at all. */
+  /** Changes by a reducer or by Raft. They are stored together or not at all. */
   | { readonly kind: "mutations"; readonly mutations: readonly Mutation[] }
   | ReplicationRecord;
 
@@ -193,7 +229,7 @@ export interface Restored {
   readonly at?: TimeMs;
   /** Keys that were set aside and do not count until the core says so; see replication/moves/set-aside. */
   readonly setAside?: Iterable<readonly [Key, KeyState]>;
-  /** Rows of all modules that reducers changed. Absent when there are none. */
+  /** Rows that reducers or Raft changed. Absent when there are none. */
   readonly tables?: Iterable<Mutation>;
   /**
    * True when the keys were damaged and dropped, but the data about the node itself was not. The node then keeps its

@@ -9,28 +9,42 @@ import { z } from "zod";
 import { canonicalText } from "../text/canonical.ts";
 import { sha256Hex } from "../text/sha256.ts";
 import type { ReplicationSettings } from "./settings.ts";
+import { strongSettingsOf } from "./strong-settings.ts";
 
 interface Alike {
   readonly n: number;
   readonly virtualNodes: number;
-  readonly replication?: { readonly conflicts?: ReplicationSettings["conflicts"] | undefined } | undefined;
+  readonly replication?:
+    | { readonly [Name in "conflicts" | "consistency" | "raft"]?: ReplicationSettings[Name] | undefined }
+    | undefined;
 }
 
 /**
- * Values by flag. Conflict strategies are given as a digest, because there may be many. Nodes of earlier versions send
+ * Values by flag. Settings with many parts are given as a digest. Nodes of earlier versions send
  * none.
  */
 export const agreement = z.record(z.string().max(40), z.string().max(80));
 export type Agreement = z.infer<typeof agreement>;
 
-const strategies = "--replication conflicts";
+/** For the flags with a digest: what two nodes do when their digests differ. */
+const differences: Readonly<Record<string, string>> = {
+  "--replication conflicts": "resolve conflicts by different strategies",
+  "--replication consistency": "take different keys to be strong",
+  "--replication raft": "run Raft with different settings",
+};
+
+const digestOf = (setting: unknown): string => sha256Hex(canonicalText(setting)).slice(0, 16);
 
 export function agreementOf({ virtualNodes, n, replication }: Alike): Agreement {
-  const conflicts = canonicalText({ ...replication?.conflicts });
+  const { consistency = "eventual" } = replication ?? {};
   return {
     "--virtual-nodes": String(virtualNodes),
     "--n": String(n),
-    [strategies]: sha256Hex(conflicts).slice(0, 16),
+    "--replication conflicts": digestOf({ ...replication?.conflicts }),
+    "--replication consistency": digestOf(
+      typeof consistency === "string" ? { "": consistency } : { "": "eventual", ...consistency },
+    ),
+    "--replication raft": digestOf(strongSettingsOf(replication?.raft)),
   };
 }
 
@@ -47,10 +61,9 @@ export function disagreement(one: Side, other: Side): string | null {
   for (const [flag, value] of Object.entries(one.agreement ?? {})) {
     const theirs = other.agreement?.[flag];
     if (theirs === undefined || theirs === value) continue;
-    const what =
-      flag === strategies
-        ? `${one.node} and ${other.node} resolve conflicts by different strategies (${flag})`
-        : `${one.node} runs with ${flag}=${value} and ${other.node} with ${flag}=${theirs}`;
+    const what = Object.hasOwn(differences, flag)
+      ? `${one.node} and ${other.node} ${differences[flag]} (${flag})`
+      : `${one.node} runs with ${flag}=${value} and ${other.node} with ${flag}=${theirs}`;
     return `${what}: all nodes of a cluster need the same. To change it, stop them all, then start them with the new value`;
   }
   return null;

@@ -46,12 +46,7 @@ export function checkRequest(
   members: number,
   node: { readonly clock: VectorClock },
 ): { readonly quorum: Quorum } | { readonly error: OperationError } {
-  const { quorum: asked, context, session, key, consistency } = request;
-  if (consistency === "strong") {
-    const message =
-      "Strong consistency needs consensus, which this cluster does not have; ask for causal or eventual.";
-    return { error: refusal("needs_consensus", message) };
-  }
+  const { quorum: asked, context, session, key } = request;
   const met = session && contextMet(session, key);
   if ((context && !isPlausible(context, node.clock)) || (met && !isPlausible(met, node.clock))) {
     const message =

@@ -5,6 +5,12 @@
 import { z } from "zod";
 import { conflictStrategies } from "../clock/strategies.ts";
 import { settingDuration } from "../text/duration.ts";
+import {
+  consistencySchema,
+  type ConsistencySetting,
+  type RaftOptions,
+  raftSchema,
+} from "./strong-settings.ts";
 
 const mergeName = "[a-z][a-z0-9-]{0,62}";
 
@@ -64,6 +70,10 @@ export const settingsSchema = z
     tombstoneLifetime: settingDuration.describe(
       "A tombstone is not deleted before this age, and not within a day if the key has writes with a token.",
     ),
+    consistency: consistencySchema.describe(
+      "The consistency of requests that name none: for all keys, or by key prefix. The longest matching prefix counts.",
+    ),
+    raft: raftSchema.describe("The Raft groups behind strong consistency."),
   })
   .partial();
 
@@ -77,6 +87,8 @@ export interface ReplicationSettings {
   readonly conflicts: Readonly<Record<string, ConflictStrategy>>;
   readonly tombstones: boolean;
   readonly tombstoneLifetime: number;
+  readonly consistency: ConsistencySetting;
+  readonly raft: RaftOptions;
 }
 
 export const replicationDefaults: ReplicationSettings = {
@@ -89,11 +101,13 @@ export const replicationDefaults: ReplicationSettings = {
   conflicts: {},
   tombstones: true,
   tombstoneLifetime: 24 * 3_600_000,
+  consistency: "eventual",
+  raft: {},
 };
 
 /** Returns null when the settings fit together, and otherwise a sentence that says what to change. */
 export function problemOfSettings(
-  { hints, hintLifetime, tombstoneLifetime }: ReplicationSettings,
+  { hints, hintLifetime, tombstoneLifetime, raft }: ReplicationSettings,
   requestTimeout: number,
 ): string | null {
   if (hints && hintLifetime >= tombstoneLifetime) {
@@ -101,6 +115,9 @@ export function problemOfSettings(
   }
   if (2 * requestTimeout >= tombstoneLifetime) {
     return `tombstoneLifetime (${tombstoneLifetime} ms) must be longer than twice the request time-out (${requestTimeout} ms): a request under way may still carry the deleted value.`;
+  }
+  if (raft.reads === "lease" && raft.preVote === false) {
+    return "raft.reads cannot be lease without raft.preVote: a lease relies on followers that refuse to vote while they hear their leader.";
   }
   return null;
 }

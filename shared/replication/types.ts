@@ -38,8 +38,12 @@ export interface ClientRequest {
   readonly sloppy?: boolean;
   /** The client's own name for a write. A retry with the same token is not carried out twice. */
   readonly token?: string;
-  /** When absent, `eventual`. */
+  /** When absent, the setting for the key's prefix. */
   readonly consistency?: Consistency;
+  /** For a strong put or delete: it is carried out only if the key is like this (compare-and-set). */
+  readonly expected?: Expected;
+  /** For a strong request. False: a node that is not the leader refuses it and names the leader. */
+  readonly forward?: boolean;
   /** For a causal request: everything that its client has read and written so far. */
   readonly session?: Session;
   /**
@@ -52,9 +56,12 @@ export interface ClientRequest {
 /**
  * - `eventual`: the result contains what the quorum knows.
  * - `causal`: the result includes everything that the client has read or written, on any node.
- * - `strong`: linearizable; it needs consensus.
+ * - `strong`: linearizable, through Raft. Strong keys are a store of their own (shared/strong).
  */
 export type Consistency = "eventual" | "causal" | "strong";
+
+/** The value or the version of a strong key. An absent key has the value null and the version 0. */
+export type Expected = { readonly value: string | null } | { readonly version: number };
 
 /** By key: the context that a client has seen. Each later read of the key must descend from it. */
 export type Session = Readonly<Record<string, VectorClock>>;
@@ -86,6 +93,13 @@ export interface OperationResult {
   readonly isSessionCut?: true;
   /** True when an earlier attempt with the same token was already carried out, so that this one was not. */
   readonly repeated?: true;
+  /** For a strong request: the entry that carried it out or that it read at, and the key's version after it. */
+  readonly raft?: {
+    readonly group: number;
+    readonly term: number;
+    readonly index: number;
+    readonly version: number;
+  };
 }
 
 export type OperationErrorCode =
@@ -96,8 +110,10 @@ export type OperationErrorCode =
   | "bad_context"
   | "unavailable"
   | "leaving"
-  /** The request asked for strong consistency. */
-  | "needs_consensus"
+  /** A strong request that may not be forwarded reached another node than the leader. */
+  | "not_leader"
+  /** The key is not what a compare-and-set expected. */
+  | "compare_failed"
   /** For a causal read: no reachable replica has all writes that the session has seen. */
   | "not_yet"
   /** The session has more keys than a client can carry. */
@@ -113,6 +129,8 @@ export interface OperationError {
   readonly message: string;
   /** True when the operation certainly had no effect. False when it may have been carried out, or still may be. */
   readonly definite: boolean;
+  /** With "not_leader"; null when no leader is known. */
+  readonly leader?: NodeId | null;
   readonly replicas: readonly NodeId[];
   readonly successful: readonly NodeId[];
   readonly failed: readonly NodeId[];
@@ -238,7 +256,7 @@ export interface ClusterView {
 
 /** The subject of a message or an event. It decides the colour, the key and the request on the timeline. */
 export interface About {
-  readonly op: DataOperation | "internal" | "membership";
+  readonly op: DataOperation | "internal" | "membership" | "consensus";
   readonly key?: Key;
   readonly request?: RequestId;
 }

@@ -24,6 +24,8 @@
  * again: a replay applies its changes. If the shape of the module's rows changes, `version` must go up and a migration must
  * be added (./schema).
  *
+ * On replicated tables, every node runs the reducer with the same context. So it must use nothing else.
+ *
  * Source: reducers as in SpacetimeDB; "log the effects, not the command": Gray and Reuter 1993, §9.
  */
 import type { z } from "zod";
@@ -88,6 +90,11 @@ export interface Module {
   readonly migrations: readonly Migration[];
   /** One sentence for modules whose reducers cannot be called: the reason, and what to do instead. */
   readonly closed?: string;
+  /**
+   * Makes one row of two with the same key, when a node's own rows are taken over into the replicated tables. Without
+   * this function, or when it returns undefined, the take-over is refused.
+   */
+  combine?(table: string, replicated: Row, own: Row): Row | undefined;
 }
 
 /**

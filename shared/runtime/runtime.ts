@@ -14,6 +14,7 @@
  *
  * A bug in a reducer ends the call, not the node. The code is then `reducer_failed`.
  */
+import type { NodeId } from "../ids.ts";
 import { builtInModules } from "./modules.ts";
 import { type CallContext, type Module, namesOf, ReducerError } from "./module.ts";
 import { problemOfRow } from "./rows.ts";
@@ -37,6 +38,10 @@ export interface CallError {
   readonly code: string;
   /** One or two sentences: the problem, and what is possible instead. */
   readonly message: string;
+  /** False when the call may have been carried out. When absent, true. */
+  readonly definite?: boolean;
+  /** With "not_leader"; null when no leader is known. */
+  readonly leader?: NodeId | null;
 }
 
 export type CallOutcome =
@@ -45,6 +50,9 @@ export type CallOutcome =
       readonly result: Row;
       /** Number of changed rows. */
       readonly changed: number;
+      /** On replicated tables: the index of the call in the Raft log, and whether an earlier try had carried it out. */
+      readonly index?: number;
+      readonly repeated?: true;
     }
   | { readonly ok: false; readonly error: CallError };
 

@@ -7,7 +7,8 @@
  * - It must not use a timestamp, or the number of an entry or a transaction, a second time, since others may hold what
  *   it wrote under them. So all three continue a million higher, which is more than a node uses between two snapshots.
  * - It may lack writes that it has acknowledged. Its own records in the snapshot are older than those of the other
- *   nodes. This tells the node that it must be refilled before it answers (shared/replication/moves).
+ *   nodes. This tells the node that it must be refilled before it answers (shared/replication/moves). In Raft it
+ *   becomes a new member.
  *
  * With the snapshot of another node, only the data is used, and not the identity: rows of the module `node`, and hints,
  * are left out. Writes of the other node keep its name; this one begins to count by itself.
@@ -17,6 +18,7 @@ import { join } from "node:path";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Mutation } from "../../../shared/runtime/types.ts";
+import { isMemberName } from "../../../shared/strong/rows.ts";
 import { kindOfFolder, markFolder, markName } from "../../files/mark.ts";
 import { FileClockStore } from "../../storage/clocks/file-clock-store.ts";
 import { SqliteClockStore } from "../../storage/clocks/sqlite-clock-store.ts";
@@ -68,7 +70,7 @@ export function restore(options: RestoreOptions, held: LogOwner | null): Restore
         `${dataDir} is not empty: restore into a new directory, or use --force to set aside what is there.`,
       );
     }
-    const rows = owner.node === from.owner.node ? source.rows() : withoutIdentity(source.rows());
+    const rows = restoredRows(source.rows(), owner.node === from.owner.node);
     const head = headFor(owner.node, from.head);
     makeDirectory(dataDir);
     const lock = lockDirectory(dataDir);
@@ -182,10 +184,10 @@ function headFor(node: NodeId, { position, clock, at, versions, index }: Snapsho
   return { position: position + skipped, clock: further, at, versions, index: index + skipped };
 }
 
-function* withoutIdentity(rows: Iterable<Mutation>): Generator<Mutation> {
+function* restoredRows(rows: Iterable<Mutation>, isSameNode: boolean): Generator<Mutation> {
   for (const row of rows) {
     const isOwn = row.module === "node" || (row.module === "kv" && row.table === "hints");
-    if (!isOwn) yield row;
+    if ((isSameNode || !isOwn) && !isMemberName(row)) yield row;
   }
 }
 

@@ -7,7 +7,9 @@
  * - `salvage` keeps everything that is sound, and reports each gap.
  * - `rebuild` keeps what the node knows of itself, and marks it to be refilled by the other replicas before it serves
  *   (shared/replica/durable). When no other node can be asked, it refuses like `strict`. It also refuses when it finds
- *   rows that no other node has: only the rows of module `kv` are replicated.
+ *   rows that no other node has: those of the node's own tables.
+ *
+ * In every mode, a node that lost transactions becomes a new member of its Raft groups, because a vote may be among them.
  *
  * When something is damaged but no transaction is missing (the head of a file, for example), all modes but `strict`
  * salvage.
@@ -23,8 +25,10 @@ import { merge } from "../../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../../shared/contract/storage.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { keptOnRebuild } from "../../../shared/replica/durable.ts";
+import { belongsToRaft } from "../../../shared/runtime/modules/strong.ts";
 import { Tables } from "../../../shared/runtime/tables.ts";
 import type { Mutation, Position } from "../../../shared/runtime/types.ts";
+import { isMemberName } from "../../../shared/strong/rows.ts";
 import type { Damage, LogScan } from "../log/transaction-log.ts";
 import type { SnapshotHead, SnapshotStore } from "../snapshots/snapshot-store.ts";
 import type { Base } from "./base.ts";
@@ -92,12 +96,14 @@ export function* decide(
     mode === "truncate" ? firstOf(losses) : Infinity,
   );
   const found = base.replay.tables;
-  const modules = modulesBeside(found, replicatedModules);
+  const modules = modulesBeside(found, replicatedModules).filter((module) => !belongsToRaft(module));
   if (mode === "rebuild" && !options.hasPeers(found)) return refuse("rebuild");
   if (mode === "rebuild" && modules.length > 0) return refuse({ modules });
 
   const tables = new Tables(index);
-  for (const row of mode === "rebuild" ? keptOnRebuild(found) : found.rowsBeside([])) tables.apply(row);
+  for (const row of mode === "rebuild" ? keptOnRebuild(found) : found.rowsBeside([])) {
+    if (losses.length === 0 || !isMemberName(row)) tables.apply(row);
+  }
   return { tables, clock, at, index, words: [...damageWords(damage), doneWords[mode](base, givenUp)] };
 }
 

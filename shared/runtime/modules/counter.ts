@@ -29,4 +29,8 @@ export const counter: Module = {
   },
   queries: { value: query({ name }, (tables, args) => valueOf(tables, args.name)) },
   migrations: [],
+  combine: (_table, replicated, own) => {
+    const sum = (replicated as number) + (own as number);
+    return Number.isSafeInteger(sum) ? sum : undefined;
+  },
 };

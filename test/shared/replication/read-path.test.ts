@@ -249,19 +249,6 @@ describe("a causal write", () => {
   });
 });
 
-describe("a strong request", () => {
-  it("needs consensus", () => {
-    const made = scene();
-    for (const op of ["get", "put"] as const) {
-      made.coordinator.request(made.fx, request(op, { consistency: "strong" }));
-    }
-    for (const outcome of made.fx.outcomes) {
-      expect(errorOf(outcome)).toMatchObject({ code: "needs_consensus", definite: true });
-    }
-    expect(made.fx.outcomes).toHaveLength(2);
-  });
-});
-
 describe("a read while the ring moves", () => {
   it("is placed anew: it asks those who own the key now", () => {
     const made = scene();

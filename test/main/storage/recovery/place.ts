@@ -14,7 +14,10 @@ import type { Mutation, Transaction } from "../../../../shared/runtime/types.ts"
 
 export const owner = { node: asNodeId("node-1"), cluster: "demo" };
 export const dataDir = "/data";
-export const schema = new Schema(builtInModules);
+/** Heads of files list the modules. With a fixed list, a new module does not move the places of damage. */
+export const schema = new Schema(
+  builtInModules.filter(({ name }) => ["bank", "counter", "kv", "node"].includes(name)),
+);
 const now = () => 1_700_000_000_000;
 
 export const optionsOn = (

@@ -1,0 +1,173 @@
+/**
+ * The state machine of one group: strong keys, and in group 0 also the replicated tables of the modules.
+ *
+ * Applying a command uses nothing but the command and the rows, so all members get the same rows and results. A command
+ * makes all its changes or none.
+ *
+ * The result of a named write is a row too. So a retry is recognised by any leader, after any restart or snapshot. The
+ * row expires by the age of the group, which passes only while there is a leader and never faster than real time.
+ *
+ * Source: Ongaro 2014, "Consensus: Bridging Theory and Practice", §6.3.
+ */
+import { marksAge } from "../clock/dotted.ts";
+import type { TimeMs } from "../ids.ts";
+import { createRandom } from "../replica/random.ts";
+import { type Module, ReducerError } from "../runtime/module.ts";
+import { ask } from "../runtime/query.ts";
+import { errorOf, moduleNamed, Runtime } from "../runtime/runtime.ts";
+import type { Tables } from "../runtime/tables.ts";
+import type { Mutation, Row } from "../runtime/types.ts";
+import { type Effect, readKey, transact, writeKey } from "./keys.ts";
+import {
+  type Command,
+  inBatches,
+  keysOf,
+  type Outcome,
+  type Read,
+  type StoredRow,
+  type Write,
+} from "./operations.ts";
+
+/** A part of a snapshot. */
+export interface Chunk {
+  readonly age: TimeMs;
+  readonly rows: readonly StoredRow[];
+}
+
+/** A row of `strong.requests`. `key` decides its group. */
+interface Remembered {
+  readonly key: string;
+  readonly age: TimeMs;
+  readonly outcome: Outcome;
+}
+
+/** Most expired results that one command deletes. It is more than one, so that deleting keeps up. */
+const expiredAtOnce = 4;
+
+export const storedRowOf = ({ module, table, key, row }: Mutation): StoredRow => [module, table, key, row!];
+export const mutationOfRow = ([module, table, key, row]: StoredRow): Mutation => ({
+  module,
+  table,
+  key,
+  row,
+});
+
+/** The strong key by which a row belongs to a group; "" for the rows of group 0 that have none. */
+export function placeOf({ module, table, key, row }: Mutation): string {
+  if (module !== "strong" || table === "facts") return "";
+  return table === "keys" ? key : (row as unknown as Remembered).key;
+}
+
+export class Machine {
+  readonly tables: Tables;
+  /** The highest age of a command so far. */
+  age: TimeMs;
+  readonly #runtime: Runtime;
+  readonly #modules: ReadonlyMap<string, Module>;
+  /** The age of each row of `strong.requests`, oldest first. */
+  readonly #requestAges: Map<string, TimeMs>;
+
+  constructor(modules: readonly Module[], rows: Iterable<Mutation>, age: TimeMs) {
+    this.#runtime = new Runtime(modules);
+    this.#runtime.replay(rows);
+    this.#modules = new Map(modules.map((module) => [module.name, module]));
+    this.tables = this.#runtime.tables;
+    this.age = age;
+    const ages = Array.from(
+      this.tables.rows("strong", "requests"),
+      ({ key, row }) => [key, (row as unknown as Remembered).age] as const,
+    );
+    this.#requestAges = new Map(ages.sort(([, a], [, b]) => a - b));
+  }
+
+  rows(): Generator<Mutation> {
+    return this.tables.rowsBeside([]);
+  }
+
+  /** Rows never change in place, so the chunks share them with the tables. */
+  snapshot(chunkSize: number): Chunk[] {
+    const [first = [], ...others] = inBatches(this.rows().map(storedRowOf), chunkSize);
+    return [first, ...others].map((rows) => ({ age: this.age, rows }));
+  }
+
+  /** `index`: the last entry that is applied. */
+  read(read: Read, index: number): Outcome {
+    if (read.kind === "get") return { ok: true, result: readKey(this.tables, read.key), changed: 0, index };
+    const outcome = ask(this.tables, this.#modules, read);
+    return outcome.ok ? { ...outcome, changed: 0, index } : outcome;
+  }
+
+  /** Changes the tables, and adds the changes to `changes`. */
+  apply(index: number, command: Command, changes: Mutation[]): Outcome {
+    const { write, token } = command;
+    this.age = Math.max(this.age, command.age);
+    this.#expire(changes);
+    const isForGood = write.kind === "take-over";
+    if (token === undefined && !isForGood) return this.#carryOut(index, command, changes);
+
+    const [key = ""] = keysOf(write);
+    const table = isForGood ? "facts" : "requests";
+    const name = isForGood ? `take-over ${write.id}` : `${write.kind} ${token} ${key}`;
+    const earlier = this.tables.row("strong", table, name) as unknown as Remembered | undefined;
+    if (earlier !== undefined && (isForGood || earlier.age + marksAge >= this.age))
+      return earlier.outcome.ok ? { ...earlier.outcome, repeated: true } : earlier.outcome;
+    const outcome = this.#carryOut(index, command, changes);
+    const row: Remembered = { key, age: this.age, outcome };
+    this.#change({ module: "strong", table, key: name, row: row as unknown as Row }, changes);
+    this.#requestAges.delete(name);
+    if (!isForGood) this.#requestAges.set(name, this.age);
+    return outcome;
+  }
+
+  #carryOut(index: number, { write, at }: Command, changes: Mutation[]): Outcome {
+    if (write.kind === "call") {
+      const context = { now: at, random: createRandom(write.seed), node: write.node };
+      const { outcome, mutations } = this.#runtime.call(write, context);
+      for (const mutation of mutations) changes.push(mutation);
+      return outcome.ok ? { ...outcome, index } : outcome;
+    }
+    try {
+      const { result, mutations } = this.#effectOf(write, index, at);
+      for (const mutation of mutations) this.#change(mutation, changes);
+      return { ok: true, result, changed: mutations.length, index };
+    } catch (error) {
+      return { ok: false, error: errorOf(error, write.kind) };
+    }
+  }
+
+  #effectOf(write: Exclude<Write, { kind: "call" }>, index: number, at: TimeMs): Effect {
+    switch (write.kind) {
+      case "put":
+      case "delete":
+        return writeKey(this.tables, write, index, at);
+      case "transaction":
+        return transact(this.tables, write, index, at);
+      case "take-over":
+        return { result: write.rows.length, mutations: write.rows.map((row) => this.#combined(row)) };
+    }
+  }
+
+  #combined([module, table, key, own]: StoredRow): Mutation {
+    const shared = this.tables.row(module, table, key);
+    const row = shared === undefined ? own : moduleNamed(this.#modules, module).combine?.(table, shared, own);
+    if (row !== undefined) return { module, table, key, row };
+    throw new ReducerError(
+      "row_exists",
+      `The replicated table ${module}/${table} already has a row "${key}". Nothing was taken over: remove one of the two rows and try again.`,
+    );
+  }
+
+  #expire(changes: Mutation[]): void {
+    if (this.#requestAges.size === 0) return;
+    for (const [key, age] of this.#requestAges.entries().take(expiredAtOnce)) {
+      if (age + marksAge >= this.age) return;
+      this.#requestAges.delete(key);
+      this.#change({ module: "strong", table: "requests", key, row: undefined }, changes);
+    }
+  }
+
+  #change(mutation: Mutation, changes: Mutation[]): void {
+    this.tables.apply(mutation);
+    changes.push(mutation);
+  }
+}

@@ -1,0 +1,377 @@
+/**
+ * The strong store of one node: its member, the charter, and one ./group for each key range.
+ *
+ * It costs nothing until it is needed: a cluster without strong settings founds its groups at the first strong request
+ * (./founding). From then on, every node is a member of every group, and the leaders keep it so (./placement).
+ *
+ * When a majority of disks is lost for good, Raft cannot go on, and nothing here decides otherwise. An operator can
+ * `recover`: one node founds the next generation with the data that it has, and all others start again from that.
+ */
+import { AmnesiaError, InvariantError } from "../consensus/errors.ts";
+import { membersOf, noMembers } from "../consensus/quorum.ts";
+import type { MemberId } from "../consensus/types.ts";
+import type { NodeId, TimeMs } from "../ids.ts";
+import type { StrongSettings } from "../replication/strong-settings.ts";
+import type { Module } from "../runtime/module.ts";
+import { plainName } from "../runtime/modules/strong.ts";
+import { Tables } from "../runtime/tables.ts";
+import type { Mutation } from "../runtime/types.ts";
+import { type Charter, groupOfKey, memberName, nodeOfMember, preferenceOf } from "./charter.ts";
+import { Founding } from "./founding.ts";
+import { emptyBase, firstRows } from "./group-disk.ts";
+import { Group } from "./group.ts";
+import { placeOf } from "./machine.ts";
+import {
+  failure,
+  isOrder,
+  keysOf,
+  operationSizeMax,
+  type Outcome,
+  sizeOf,
+  type Versioned,
+} from "./operations.ts";
+import { nextConfiguration } from "./placement.ts";
+import { deletionOf, isOfMember, raftRow } from "./rows.ts";
+import type { Hello, StrongEffects, StrongMessage, StrongRequest, Ticket } from "./types.ts";
+
+export interface StoreOptions {
+  readonly settings: StrongSettings;
+  readonly isEager: boolean;
+  readonly nodesMin: number;
+  readonly requestTimeout: TimeMs;
+  readonly modules: readonly Module[];
+  readonly fx: StrongEffects;
+}
+
+/** How often a leader compares its members with the ring, at real speed. */
+const placementInterval: TimeMs = 200;
+/** The leaders of rival groups keep introducing themselves. After this long without that, the rival is gone. */
+const rivalLifetime: TimeMs = 5_000;
+/** On slow links, a request gets time for a founding or an election, and then for its own way. */
+const roundTripsOfRequest = 5;
+
+export class StrongStore {
+  groups: readonly Group[] = [];
+  charter: Charter | null = null;
+  readonly #options: StoreOptions;
+  readonly #fx: StrongEffects;
+  readonly #founding: Founding;
+  #member: MemberId | null = null;
+  /** Rows of state machines that belong to no group yet. Only damage can leave rows without a charter. */
+  #looseRows: readonly Mutation[] = [];
+  /** Requests that wait for the charter. */
+  #early: Ticket[] = [];
+  readonly #introduced = new Map<NodeId, MemberId>();
+  #rival: { readonly node: NodeId; readonly until: TimeMs } | null = null;
+  #placeAt: TimeMs = 0;
+  #roundTrip: TimeMs = 0;
+  #tickets = 0;
+  #isLeaving = false;
+  /** True while the member is the one that this life found on the disk. */
+  #isRestored = false;
+
+  constructor(options: StoreOptions) {
+    this.#options = options;
+    this.#fx = options.fx;
+    this.#founding = new Founding({ ...options, ask: (node, asks) => this.#hello(node, { asks }) });
+  }
+
+  get deadline(): TimeMs {
+    if (this.charter === null) return Math.min(this.#founding.deadline, this.#early[0]?.until ?? Infinity);
+    let deadline = Infinity;
+    for (const group of this.groups) {
+      deadline = Math.min(deadline, group.deadline, group.raft.role === "leader" ? this.#placeAt : Infinity);
+    }
+    return deadline;
+  }
+
+  /** A node whose groups were founded apart from this node's; null when none is known. */
+  get rival(): NodeId | null {
+    return this.#rival !== null && this.#fx.now < this.#rival.until ? this.#rival.node : null;
+  }
+
+  /** True when no client waits, and no leadership could still be handed over. */
+  get mayStop(): boolean {
+    return (
+      this.#early.length === 0 &&
+      this.groups.every(({ requests, raft }) => requests.isIdle && raft.leading?.successor === undefined)
+    );
+  }
+
+  /** Called in the first step of a life, with the saved rows of ./rows. */
+  begin(saved: readonly Mutation[]): void {
+    const found = new Tables();
+    found.applyAll({ mutations: saved.filter(({ module }) => module === "raft") });
+    this.#looseRows = saved
+      .filter(({ module }) => module !== "raft")
+      .map((row) => ({ ...row, module: plainName(row.module) }));
+    this.#member = (found.row("raft", "state", "member") as MemberId | undefined) ?? null;
+    const charter = found.row("raft", "state", "charter") as unknown as Charter | undefined;
+    this.#isRestored = this.#member !== null;
+    if (this.#member === null) this.#fx.save(saved.filter(isOfMember).map(deletionOf));
+    if (charter === undefined) return;
+    if (this.#member === null)
+      this.#startOver(charter, "Its data was recovered from damage or from a backup.");
+    else this.#open(charter, found);
+  }
+
+  /** Other nodes know of a later life of this node than its disk does. */
+  forgot(): void {
+    if (this.#isRestored && this.charter !== null)
+      this.#startOver(this.charter, "It was started on an old copy of its disk.");
+  }
+
+  /** The group of a key; undefined before the founding. */
+  groupOf(key: string): Group | undefined {
+    return this.charter === null ? undefined : this.groups[groupOfKey(this.charter, key)];
+  }
+
+  submit(request: StrongRequest): void {
+    if (this.#isLeaving)
+      return request.done(failure("leaving", `${this.#fx.node} is leaving: ask another node.`));
+    if (sizeOf(request.operation) > operationSizeMax) {
+      const message = `A strong request holds at most ${operationSizeMax} characters. Nothing was written: divide it.`;
+      return request.done(failure("request_too_large", message));
+    }
+    this.#tickets += 1;
+    this.#route({ number: this.#tickets, until: this.#timeLimit, ...request });
+  }
+
+  tick(): void {
+    const { now } = this.#fx;
+    if (this.charter === null) return this.#search();
+    const isPlacing = now >= this.#placeAt;
+    if (isPlacing) this.#placeAt = now + placementInterval + this.#roundTrip;
+    for (const group of this.groups) {
+      this.#run(group, () => {
+        group.tick();
+        if (isPlacing) this.#place(group);
+      });
+    }
+  }
+
+  receive(from: NodeId, message: StrongMessage): void {
+    if (message.kind === "RAFT_HELLO") return this.#greeted(from, message);
+    if (message.charter !== this.charter?.id || message.to !== this.#member)
+      return this.#hello(from, { asks: "" });
+    const group = this.groups[message.group]!;
+    this.#run(group, () => group.receive(message.from, message));
+  }
+
+  /** Links take this long for a message and its answer from now on; 0 at real speed. */
+  allowFor(roundTrip: TimeMs): void {
+    if (roundTrip === this.#roundTrip) return;
+    this.#roundTrip = roundTrip;
+    for (const group of this.groups) group.allowFor(roundTrip);
+  }
+
+  /** Takes no more requests, and hands over each leadership, so that a planned stop needs no election timeout. */
+  leave(): void {
+    this.#isLeaving = true;
+    this.#placeAt = this.#fx.now;
+  }
+
+  /** Lets the election timer of a group run out now. */
+  campaign(number: number): Outcome {
+    const group = this.groups[number];
+    if (group === undefined) return this.#noSuchGroup(number);
+    this.#run(group, () => group.raft.campaign());
+    return { ok: true, result: null, changed: 0, index: group.raft.log.commit };
+  }
+
+  /** Founds the next generation, with this node as its only voter. Writes that this node lacks are lost. */
+  recover(): Outcome {
+    const { charter, groups } = this;
+    if (charter === null) return this.#noSuchGroup(0);
+    if (
+      this.rival === null &&
+      groups.every(({ raft, violation }) => raft.leader !== null && violation === null)
+    )
+      return failure(
+        "refused",
+        "Every Raft group has a leader, so there is nothing to recover. Nothing was changed.",
+      );
+    const founded = groups.map((group) => {
+      group.applyUncommitted();
+      // Versions must go on rising, also when the log was lost and only the keys are left.
+      const versions = group.machine.tables
+        .rows("strong", "keys")
+        .map(({ row }) => (row as Versioned).version);
+      const index = versions.reduce((a, b) => Math.max(a, b), group.raft.log.lastIndex) + 1;
+      return { from: charter.groups[group.number]!.from, voters: [this.#self()], index };
+    });
+    this.#found({ id: this.#uniqueName(), generation: charter.generation + 1, groups: founded });
+    return { ok: true, result: null, changed: 0, index: founded[0]!.index };
+  }
+
+  get #timeLimit(): TimeMs {
+    return this.#fx.now + Math.max(this.#options.requestTimeout, roundTripsOfRequest * this.#roundTrip);
+  }
+
+  #route(ticket: Ticket): void {
+    const { charter, rival } = this;
+    const { operation, done } = ticket;
+    if (charter === null) {
+      this.#early.push(ticket);
+      return this.#founding.want(ticket.until);
+    }
+    if (rival !== null) {
+      const message = `${this.#fx.node} and ${rival} belong to Raft groups that were founded apart. Choose the side whose strong keys stay, and send POST /api/v1/raft/recover to one of its nodes.`;
+      return done(failure("unavailable", message));
+    }
+    const [first = "", ...others] = keysOf(operation);
+    const number = isOrder(operation) ? operation.group : groupOfKey(charter, first);
+    const apart = others.find((key) => groupOfKey(charter, key) !== number);
+    if (apart !== undefined) {
+      const message = `The keys "${first}" and "${apart}" belong to different Raft groups. Nothing was written: a transaction must stay within one group.`;
+      return done(failure("several_groups", message));
+    }
+    if (number < this.groups.length) this.groups[number]!.submit(ticket);
+    else done(this.#noSuchGroup(number));
+  }
+
+  #noSuchGroup(number: number): Outcome {
+    const { length } = this.groups;
+    const known =
+      length === 0 ? "The first strong request founds the groups." : `The last one is ${length - 1}.`;
+    return failure("no_such_group", `There is no Raft group ${number}. ${known}`);
+  }
+
+  #search(): void {
+    const { now } = this.#fx;
+    while ((this.#early[0]?.until ?? Infinity) <= now) {
+      const message = `The Raft groups are not founded yet. ${this.#founding.obstacle} The request had no effect.`;
+      this.#early.shift()!.done(failure("quorum_not_met", message));
+    }
+    if (now < this.#founding.deadline) return;
+    const groups = this.#founding.tick(this.#self());
+    // Rows without a charter are on this node only, so the others must begin with a snapshot of them.
+    const alone = this.#looseRows.length > 0 && { voters: [this.#self()] };
+    if (groups !== null)
+      this.#found({
+        id: this.#uniqueName(),
+        generation: 1,
+        groups: groups.map((group) => ({ ...group, ...alone })),
+      });
+  }
+
+  #found(charter: Charter): void {
+    this.charter = charter;
+    for (const node of this.#fx.ring.nodes) this.#hello(node, {});
+    this.#adopt(charter);
+  }
+
+  #hello(to: NodeId, poll: Pick<Hello, "asks" | "answers">): void {
+    const { charter } = this;
+    const { nodes } = this.#fx.ring;
+    this.#fx.send(to, { kind: "RAFT_HELLO", member: this.#self(), charter, nodes, rumours: [], ...poll });
+  }
+
+  #greeted(from: NodeId, hello: Hello): void {
+    const { charter, asks } = hello;
+    if (charter !== null && charter.generation > (this.charter?.generation ?? 0)) this.#adopt(charter);
+    if (asks !== undefined) this.#hello(from, { answers: asks });
+    if (
+      charter !== null &&
+      charter.generation === this.charter?.generation &&
+      charter.id !== this.charter.id
+    ) {
+      if (this.rival === null) this.#fx.note("raft-rival", () => ({ node: from }));
+      this.#rival = { node: from, until: this.#fx.now + rivalLifetime };
+      return;
+    }
+    if (this.#introduced.get(from) !== hello.member) this.#placeAt = this.#fx.now;
+    this.#introduced.set(from, hello.member);
+    if (this.charter === null) this.#founding.heard(from, hello, this.#timeLimit);
+  }
+
+  /** Begins in every group of the charter with an empty log. */
+  #adopt(charter: Charter): void {
+    const earlier = this.groups;
+    const waiting = [...this.#early.splice(0), ...earlier.flatMap((group) => group.close())];
+    this.#looseRows = [...this.#looseRows, ...earlier.flatMap(({ machine }) => [...machine.rows()])];
+    this.#rival = null;
+    const mutations = charter.groups.flatMap(({ voters, index }, group) => {
+      const isFirstVoter =
+        voters.includes(this.#self()) && (voters.length === 1 || this.#looseRows.length === 0);
+      const base = isFirstVoter ? { index, term: 0, configuration: { ...noMembers, voters } } : emptyBase;
+      return firstRows(group, base, earlier[group]?.machine.age ?? 0);
+    });
+    this.#fx.save([raftRow("state", "charter", charter), ...mutations]);
+    const found = new Tables();
+    found.applyAll({ mutations });
+    this.#open(charter, found);
+    // The first voters take turns, so that the leaders are spread over the nodes.
+    for (const [group, { voters }] of charter.groups.entries())
+      if (voters[group % voters.length] === this.#member) this.campaign(group);
+    for (const ticket of waiting.sort((a, b) => a.number - b.number)) this.#route(ticket);
+  }
+
+  #open(charter: Charter, found: Tables): void {
+    const { id, generation } = charter;
+    const splits = charter.groups.slice(1).map(({ from }) => from);
+    this.#fx.note("raft-charter", () => ({ charter: id, generation, splits }));
+    const rows = Map.groupBy(this.#looseRows, (row) => groupOfKey(charter, placeOf(row)));
+    this.#looseRows = [];
+    this.charter = charter;
+    this.groups = charter.groups.map((_, number) => {
+      const options = { ...this.#options, number, charter: id, member: this.#self() };
+      return new Group(options, found, rows.get(number) ?? []);
+    });
+    for (const group of this.groups) group.allowFor(this.#roundTrip);
+  }
+
+  #startOver(charter: Charter, why: string): void {
+    this.#member = null;
+    this.#isRestored = false;
+    const member = this.#self();
+    this.#fx.note("raft-amnesia", () => ({ member, why }));
+    this.#adopt(charter);
+  }
+
+  /** A broken group stops alone, so that the node's other groups and its eventual keys go on. */
+  #run(group: Group, work: () => void): void {
+    if (group.violation !== null) return;
+    try {
+      work();
+    } catch (error) {
+      if (error instanceof AmnesiaError) return this.#startOver(this.charter!, error.message);
+      if (!(error instanceof InvariantError)) throw error;
+      const { invariant, message: why } = error;
+      group.violation = `${invariant} is broken. ${why}`;
+      this.#fx.note("raft-violation", () => ({ group: group.number, invariant, why }));
+      for (const ticket of group.requests.takeAll()) group.submit(ticket);
+    }
+  }
+
+  #place({ raft, number }: Group): void {
+    const { leading, log } = raft;
+    if (leading === null || !leading.isSteady) return;
+    if (this.#isLeaving) {
+      if (leading.successor !== undefined) raft.transfer(leading.successor);
+      return;
+    }
+    const nodes = preferenceOf(this.#fx.ring, number);
+    const placed = new Set(membersOf(log.configuration).map(nodeOfMember));
+    for (const node of nodes) if (!placed.has(node)) this.#hello(node, { asks: "" });
+    const next = nextConfiguration(log.configuration, {
+      nodes,
+      introduced: this.#introduced,
+      votersMax: this.#options.settings.voters,
+      isUpToDate: (member) => leading.isUpToDate(member),
+    });
+    if (next !== null) raft.reconfigure(next);
+  }
+
+  /** This node's member. A new name is durable before any message with it leaves. */
+  #self(): MemberId {
+    if (this.#member !== null) return this.#member;
+    this.#member = memberName(this.#fx.node, this.#uniqueName());
+    this.#fx.save([raftRow("state", "member", this.#member)]);
+    return this.#member;
+  }
+
+  #uniqueName(): string {
+    return Math.floor(this.#fx.random() * 2 ** 32).toString(36);
+  }
+}
