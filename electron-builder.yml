@@ -31,6 +31,7 @@ asar: true
 asarUnpack:
   - package.json
   - dist/main/!(electron).js
+  - dist/main/worker-bundle.cjs
   - dist/main/better-sqlite3/**
   - dist/renderer/**
   - assets/{guides,scenarios}/**

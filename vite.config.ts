@@ -1,7 +1,7 @@
 import react from "@vitejs/plugin-react";
 import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { defineConfig, type Plugin, type UserConfig } from "vite";
+import { build, defineConfig, type Plugin, type Rolldown, type UserConfig } from "vite";
 
 /** Paths are absolute: a build gives the same files wherever it is started. */
 const at = (...parts: string[]) => join(import.meta.dirname, ...parts);
@@ -15,6 +15,37 @@ const sqlite: Plugin = {
       const fileName = join("better-sqlite3", file).replaceAll("\\", "/");
       this.emitFile({ type: "asset", fileName, source: readFileSync(join(cwd, file)) });
     }
+  },
+};
+
+const sqlitePaths = { "better-sqlite3": "./better-sqlite3/lib/index.js" };
+
+/** The node once more, as one CommonJS file: only the bytecode of such a file can be cached whole (main/worker/main.ts). */
+const workerBundle: Plugin = {
+  name: "worker-bundle",
+  async generateBundle() {
+    const { output } = (await build({
+      configFile: false,
+      root: at(),
+      logLevel: "error",
+      ssr: { noExternal: true, external: ["better-sqlite3"] },
+      build: {
+        ssr: at("main", "worker", "command.ts"),
+        write: false,
+        target: "node24",
+        rolldownOptions: {
+          output: {
+            format: "cjs",
+            strict: true,
+            codeSplitting: false,
+            dynamicImportInCjs: false,
+            comments: false,
+            paths: sqlitePaths,
+          },
+        },
+      },
+    })) as Rolldown.RolldownOutput;
+    this.emitFile({ type: "asset", fileName: "worker-bundle.cjs", source: output[0].code });
   },
 };
 
@@ -65,7 +96,7 @@ const builds: Record<string, UserConfig> = {
   },
   main: {
     root: at(),
-    plugins: [sqlite, licences],
+    plugins: [sqlite, workerBundle, licences],
     ssr: { noExternal: true, external: ["better-sqlite3", "electron"] },
     build: {
       ssr: true,
@@ -86,7 +117,7 @@ const builds: Record<string, UserConfig> = {
         // All beside each other, so that import.meta.dirname is dist/main whichever file a module ends up in.
         output: {
           chunkFileNames: "[name]-[hash].js",
-          paths: { "better-sqlite3": "./better-sqlite3/lib/index.js" },
+          paths: sqlitePaths,
         },
       },
     },

@@ -2,6 +2,7 @@
 // The start of the program, for `npm start`, `npm run lightcone` and the installed command. If Node is too old for
 // better-sqlite3, it starts itself again under a newer one.
 import { existsSync } from "node:fs";
+import nodeModule from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import "./end-with-npm.mjs";
@@ -23,6 +24,7 @@ async function start() {
     await ensureBuilt(root);
   }
   standWhereAsked();
+  nodeModule.enableCompileCache();
   await import(pathToFileURL(join(root, "dist", "main", "cli.js")).href);
 }
 

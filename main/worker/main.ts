@@ -1,14 +1,29 @@
 /**
  * Entry of the node processes that the lab starts. `lightcone node` is the same command.
  *
- * Five nodes must be up within a second on two cores, so compiled code is cached between starts. The cache is written
- * once the node runs, because most nodes of a lab are killed and never exit in an orderly way.
+ * Loading code is the largest part of a start. So a build has the whole node in one file, whose bytecode is cached. The
+ * cache is written while the node runs, because most nodes of a lab are killed and never exit in an orderly way.
  */
-import { enableCompileCache, flushCompileCache } from "node:module";
+import { enableCompileCache, flushCompileCache, getCompileCacheDir } from "node:module";
+import { join } from "node:path";
+import { loadBundle } from "./code-cache.ts";
+import type * as Command from "./command.ts";
+
+/** By then the node has joined. The time differs, so that only one of the nodes that start together does the work. */
+const saveAfterMs = 1_500 + Math.random() * 1_000;
 
 enableCompileCache();
-const { nodeCommand } = await import("./command.ts");
-const flush = setTimeout(flushCompileCache, 2_000);
-flush.unref();
+const { nodeCommand } = import.meta.filename.endsWith(".ts") ? await import("./command.ts") : loadBuilt();
 // Set explicitly: in a process of Electron's, commander would parse the arguments as those of a packaged application.
 await nodeCommand().name("lightcone node").parseAsync(process.argv, { from: "node" });
+
+function loadBuilt(): typeof Command {
+  const bundle = loadBundle(join(import.meta.dirname, "worker-bundle.cjs"), getCompileCacheDir());
+  if (!bundle.isCached) {
+    setTimeout(() => {
+      bundle.save();
+      flushCompileCache();
+    }, saveAfterMs).unref();
+  }
+  return bundle.exports as typeof Command;
+}

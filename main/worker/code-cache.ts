@@ -1,0 +1,74 @@
+/**
+ * Loads a CommonJS bundle with the bytecode that an earlier process compiled for it.
+ *
+ * V8 compiles a function at its first call. Node's own compile cache is made before a module runs, so it lacks nearly
+ * all functions. This one is saved later, and holds everything that ran until then.
+ *
+ * V8 runs cached bytecode unchecked, and compares only the length of the source. So the file begins with a checksum of
+ * both, and is used only if no other user can have written it.
+ */
+import { closeSync, fstatSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import { Script } from "node:vm";
+import { crc32 } from "node:zlib";
+
+const checksumBytes = 4;
+
+export interface LoadedBundle {
+  readonly exports: unknown;
+  /** Whether the bytecode came from the cache. */
+  readonly isCached: boolean;
+  /** Saves what has been compiled so far, unless another process has done it meanwhile. Never throws. */
+  save(): void;
+}
+
+/** Without a folder nothing is cached. */
+export function loadBundle(path: string, cacheFolder: string | undefined): LoadedBundle {
+  const source = readFileSync(path);
+  const seed = crc32(source);
+  const file = cacheFolder === undefined ? null : join(cacheFolder, `lightcone-${crc32(path)}`);
+  const cachedData = file === null ? undefined : readCache(file, seed);
+  const wrapped = `(function (exports, require, __filename, __dirname) {${source.toString()}\n})`;
+  const script = new Script(wrapped, { filename: path, cachedData });
+  const run = script.runInThisContext() as (...parameters: unknown[]) => void;
+  const exports = {};
+  run(exports, createRequire(path), path, dirname(path));
+  return {
+    exports,
+    isCached: script.cachedDataRejected === false,
+    save() {
+      if (file === null) return;
+      const isMissing = script.cachedDataRejected === true || readCache(file, seed) === undefined;
+      if (isMissing) writeCache(file, seed, script.createCachedData());
+    },
+  };
+}
+
+function readCache(file: string, seed: number): Buffer | undefined {
+  let handle: number | undefined;
+  try {
+    handle = openSync(file, "r");
+    const { uid, mode } = fstatSync(handle);
+    if (process.getuid !== undefined && (uid !== process.getuid() || (mode & 0o022) !== 0)) return undefined;
+    const bytes = readFileSync(handle);
+    const bytecode = bytes.subarray(checksumBytes);
+    return bytes.readUInt32LE() === crc32(bytecode, seed) ? bytecode : undefined;
+  } catch {
+    return undefined;
+  } finally {
+    if (handle !== undefined) closeSync(handle);
+  }
+}
+
+function writeCache(file: string, seed: number, bytecode: Buffer): void {
+  const bytes = Buffer.concat([Buffer.alloc(checksumBytes), bytecode]);
+  bytes.writeUInt32LE(crc32(bytecode, seed));
+  try {
+    // A new file, so that it has our owner and mode. A reader of half of it finds a wrong checksum.
+    rmSync(file, { force: true });
+    writeFileSync(file, bytes, { mode: 0o600, flag: "wx" });
+  } catch {
+    // The disk is full or read-only: the next start compiles again.
+  }
+}

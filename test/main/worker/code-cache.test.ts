@@ -1,0 +1,51 @@
+import { execFileSync } from "node:child_process";
+import { chmodSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { skipped } from "../../skipped.ts";
+
+const loader = new URL("../../../main/worker/code-cache.ts", import.meta.url).href;
+const program = `
+  const bundle = (await import(${JSON.stringify(loader)})).loadBundle(process.argv[1], process.argv[2]);
+  process.stdout.write(bundle.exports.word() + (bundle.isCached ? " cached" : " compiled"));
+  bundle.save();`;
+
+let dir: string;
+const build = (word: string) => writeFileSync(join(dir, "bundle.cjs"), `exports.word = () => "${word}";`);
+const cacheFile = () => join(dir, globSync("lightcone-*", { cwd: dir })[0]!);
+
+/** In a new process, because V8 remembers what it has compiled. */
+function start(cacheFolder = dir): string {
+  const words = ["--input-type=module", "-e", program, join(dir, "bundle.cjs"), cacheFolder];
+  return execFileSync(process.execPath, words, { encoding: "utf8" });
+}
+
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), "lightcone-code-cache-"));
+  build("one");
+  start();
+});
+afterEach(() => rmSync(dir, { recursive: true, maxRetries: 5 }));
+
+it("uses the bytecode of the last start, but not for another source of the same length", () => {
+  expect(start()).toBe("one cached");
+  build("two");
+  expect([start(), start()]).toEqual(["two compiled", "two cached"]);
+});
+
+it("ignores a cache that is damaged or empty, or cannot be written", () => {
+  writeFileSync(cacheFile(), readFileSync(cacheFile(), "latin1").replaceAll("one", "won"), "latin1");
+  expect(start()).toBe("one compiled");
+  writeFileSync(cacheFile(), "");
+  expect(start()).toBe("one compiled");
+  expect(start(join(dir, "missing"))).toBe("one compiled");
+});
+
+it.skipIf(skipped(process.platform === "win32", "files have no mode there"))(
+  "replaces a cache that other users may write to",
+  () => {
+    chmodSync(cacheFile(), 0o666);
+    expect([start(), start()]).toEqual(["one compiled", "one cached"]);
+  },
+);
