@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { nodeId } from "./terms.ts";
 
-const shownPanels = ["key", "links", "members", "merkle", "ring", "storage"] as const;
+const shownPanels = ["key", "links", "members", "merkle", "raft", "ring", "storage"] as const;
 
 /** `about`: for "members", the node whose news is followed; for "ring", the node whose keys are shown. */
 export const showSchema = z.union([
