@@ -77,7 +77,7 @@ export class SessionFile {
   readonly meta: SessionMeta;
   /** Why nothing can be written at the moment, although this session is being recorded. */
   trouble: string | null = null;
-  /** Null for a recorded session of which nobody has read a part. */
+  /** Grows with the session while a lab records it. */
   index: SessionIndex | null = null;
   readonly #db: Database.Database;
   readonly #insert: Database.Statement;
@@ -143,8 +143,9 @@ export class SessionFile {
 
   /**
    * Opens a recorded session. With `check`, the whole file is checked first. Throws LabError that says what is wrong.
+   * `wasChecked` is asked if the checksum shows no change. If it says yes, the rows are not checked again.
    */
-  static open(path: string, check: boolean): SessionFile {
+  static open(path: string, check: boolean, wasChecked?: (file: SessionFile) => boolean): SessionFile {
     assertSqlite(path);
     let db: Database.Database | undefined;
     try {
@@ -152,8 +153,10 @@ export class SessionFile {
       db = new Database(path, { fileMustExist: true, timeout: busyMs });
       db.pragma("trusted_schema = OFF");
       const { end, ...meta } = readMeta(path, db);
-      if (check) prove(path, db);
       const file = new SessionFile(path, db, meta);
+      const isKnown =
+        isSound && wasChecked?.(file) === true && db.pragma("user_version", { simple: true }) !== 0;
+      if (check && !isKnown) prove(path, db);
       file.#isSealSound = isSound;
       file.#end = endOf(path, end, () => !file.#foldWhole());
       return file;

@@ -3,8 +3,8 @@ import { setImmediate } from "node:timers/promises";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
 import type { SessionFile } from "./session-file.ts";
 
-/** This many events take some 30 ms. */
-const chunkSize = 5_000;
+/** This many events take some 10 ms. */
+const chunkSize = 1_000;
 
 export async function indexOf(fileOf: () => SessionFile): Promise<SessionIndex> {
   const index = new SessionIndex();

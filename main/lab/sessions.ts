@@ -19,6 +19,7 @@ import { SessionIndex } from "../../shared/trace/session-index.ts";
 import { rename } from "../files/rename.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { isFull } from "../storage/refused-access.ts";
+import { IndexFile, indexSuffix, storeIndex } from "./index-file.ts";
 import type { Ending } from "./recorder.ts";
 import { exportPlace } from "./session-export.ts";
 import type { SessionEnd } from "./session-end.ts";
@@ -30,6 +31,16 @@ const sessionExtension = ".lightcone";
 const pieceEventsMax = 20_000;
 /** A recorded session is closed after nobody has read it for this long. */
 const idleMs = 60_000;
+
+/** The events that are shown first of a session without an index. */
+const firstEvents = 2_500;
+
+interface Opened {
+  readonly file: SessionFile;
+  readonly idle: NodeJS.Timeout;
+  index: SessionIndex | IndexFile | null;
+  indexing: Promise<SessionIndex> | null;
+}
 
 /** Ids sort by time, and are unique without a central counter. */
 export function newSessionId(): string {
@@ -46,15 +57,15 @@ export class Sessions {
   /** The sessions being recorded, oldest first. There are two while one cluster replaces another. */
   readonly #live: SessionFile[] = [];
   /** Recorded sessions that were checked and are being read. Each is closed after a while without readers. */
-  readonly #open = new Map<
-    string,
-    { readonly file: SessionFile; readonly idle: NodeJS.Timeout; index?: Promise<SessionIndex> }
-  >();
+  readonly #open = new Map<string, Opened>();
+  readonly #longFrom: number;
 
   /** Other folders whose sessions can be read here while they are recorded. */
   readonly #guests = new Set<Sessions>();
 
-  constructor(dir: string, recordedBy: string) {
+  /** `longFrom`: the index of a session with so many events is stored beside it. */
+  constructor(dir: string, recordedBy: string, longFrom = 200_000) {
+    this.#longFrom = longFrom;
     this.#dir = dir;
     this.#recordedBy = recordedBy;
   }
@@ -89,6 +100,8 @@ export class Sessions {
   /** Ends the recording: the session becomes a single file, like any other recorded session. */
   end(file: SessionFile, note?: string): void {
     file.close(note);
+    // With a note it has ended in trouble, and must be checked when it is opened.
+    if (note === undefined) this.#store(file, file.index);
     this.#live.splice(this.#live.indexOf(file), 1);
   }
 
@@ -147,7 +160,7 @@ export class Sessions {
   async around(id: string, at: TimeMs): Promise<CommandResults["events.piece"]> {
     const file = this.#file(id);
     const { last } = file;
-    const first = file.index === null ? file.page(0, pieceEventsMax) : [];
+    const first = this.#readyIndex(id) === null ? file.page(0, firstEvents) : [];
     // The beginning of a recorded session can be shown before its index has been made.
     if (first.length === last || (first.at(-1)?.at ?? at) > at) return { events: first, last, start: null };
     const { start, next } = (await this.#indexOf(id)).keyframes.around(at);
@@ -159,10 +172,9 @@ export class Sessions {
   piece(id: string, before?: number): CommandResults["events.piece"] {
     const file = this.#file(id);
     const { last } = file;
-    const keyframes = file.index?.keyframes ?? null;
-    if (keyframes !== null && before === undefined) return { ...keyframes.newest(), last };
+    if (file.index !== null && before === undefined) return { ...file.index.keyframes.newest(), last };
     const end = before ?? last + 1;
-    const keyframe = keyframes?.before(end) ?? null;
+    const keyframe = this.#readyIndex(id)?.keyframes.before(end) ?? null;
     const from = keyframe?.from ?? 1;
     const isWhole = end - from <= pieceEventsMax;
     const after = isWhole ? from - 1 : end - 1 - pieceEventsMax;
@@ -182,12 +194,27 @@ export class Sessions {
   }
 
   /** The index of a session. For a recorded one it is made when somebody needs it: a million events take some seconds. */
-  async #indexOf(id: string): Promise<SessionIndex> {
-    const file = this.#file(id);
-    if (file.index !== null) return file.index;
+  async #indexOf(id: string): Promise<SessionIndex | IndexFile> {
+    const ready = this.#readyIndex(id);
+    if (ready !== null) return ready;
     const known = this.#open.get(id)!;
-    known.index ??= indexOf(() => this.#file(id));
-    return (this.#file(id).index = await known.index);
+    known.indexing ??= indexOf(() => this.#file(id))
+      .then((index) => {
+        this.#store(known.file, index);
+        return (known.index = index);
+      })
+      .finally(() => (known.indexing = null));
+    return known.indexing;
+  }
+
+  #readyIndex(id: string): SessionIndex | IndexFile | null {
+    const index = this.#file(id).index ?? this.#open.get(id)?.index ?? null;
+    return index instanceof IndexFile && index.isBroken ? null : index;
+  }
+
+  #store(file: SessionFile, index: SessionIndex | null): void {
+    if (index !== null && file.last >= this.#longFrom && existsSync(file.path))
+      storeIndex(file, index, this.#recordedBy);
   }
 
   find(id: string, search: SessionSearch): Promise<{ id: number; at: number } | null> {
@@ -275,7 +302,7 @@ export class Sessions {
   }
 
   close(): void {
-    for (const file of this.#live.splice(0)) file.close();
+    while (this.#live[0] !== undefined) this.end(this.#live[0]);
     for (const id of this.#open.keys()) this.#letGo(id);
   }
 
@@ -330,8 +357,17 @@ export class Sessions {
       known.idle.refresh();
       return known.file;
     }
-    const file = SessionFile.open(this.#pathOf(id), true);
-    this.#open.set(id, { file, idle: setTimeout(() => this.#letGo(id), idleMs).unref() });
+    let index: IndexFile | null = null;
+    const file = SessionFile.open(this.#pathOf(id), true, (opened) => {
+      index = IndexFile.of(opened, this.#recordedBy);
+      return index !== null;
+    });
+    this.#open.set(id, {
+      file,
+      index,
+      indexing: null,
+      idle: setTimeout(() => this.#letGo(id), idleMs).unref(),
+    });
     return file;
   }
 
@@ -380,7 +416,7 @@ function isSameFile(one: string, other: string): boolean {
 }
 
 function removeSession(path: string): void {
-  for (const companion of ["", ...companions]) rmSync(path + companion, { force: true });
+  for (const companion of ["", indexSuffix, ...companions]) rmSync(path + companion, { force: true });
 }
 
 /** Uses the file name that the person gave, and not that of our copy. */

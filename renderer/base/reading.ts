@@ -7,9 +7,10 @@ import { modelAt } from "../../shared/trace/model.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
 import { emptyHistory, type LabStore } from "./store.ts";
 
-const pageSize = 10_000;
+/** A page must be decoded and indexed without a noticeable pause. */
+const pageSize = 2_000;
 /** Number of events that a piece of work between two frames takes in. */
-const stepSize = 5_000;
+const stepSize = 1_000;
 
 interface Piece {
   readonly events: readonly RecordedEvent[];
@@ -114,6 +115,9 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     const pieces = this.#queue;
     this.#queue = [];
     for (const { events, keyframe } of pieces) this.history.append(events, keyframe);
+    // Piece by piece this is not noticed. Left to the first click on an event, it would be.
+    this.events.causality.catchUp();
+    this.events.dataCausality.catchUp();
     this.events = { ...this.events, historyVersion: this.history.version };
     this.loading = this.#loading;
     for (const resolve of this.#resting.splice(0)) resolve();
@@ -144,8 +148,11 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
       let done = lowerBound(history.all, ({ id }) => id < start.keyframe.from);
       // The lab keeps fewer states of a cluster with many keys, so the new part may be longer than wanted.
       this.#max = Math.max(2 * this.#kept, 1.5 * (history.size - done));
+      let { size } = history;
       for (let keyframe: Keyframe | null = start.keyframe; done < history.size; keyframe = null) {
-        const events = history.all.slice(done, done + stepSize);
+        // New events may arrive faster than one step for each frame.
+        const events = history.all.slice(done, done + stepSize + 3 * (history.size - size));
+        size = history.size;
         next.history.append(events, keyframe);
         prepared(next);
         done += events.length;

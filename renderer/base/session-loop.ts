@@ -10,8 +10,8 @@ import { showToast } from "./toasts.ts";
 
 const measureEveryMs = 1_000;
 const retryMs = 1_000;
-/** Half an hour to an hour at the usual load. */
-const usualMemory: PageMemory = { kept: 250_000, reach: 60_000 };
+/** 13 to 26 minutes at the usual load. */
+const usualMemory: PageMemory = { kept: 125_000, reach: 40_000 };
 
 /**
  * Keeps the store up to date: the lab's state, the events of the open session, and the state of the connection. The
@@ -123,7 +123,10 @@ export function startSessionLoop(
     if (reading === live) retry ??= setTimeout(again, retryMs);
     if (isFailing) return;
     isFailing = reading === live;
-    const action = { label: "Try again", run: () => void reading.feed.read() };
+    const readOn = () => {
+      if (reading === live || reading === shown) void reading.feed.read();
+    };
+    const action = { label: "Try again", run: stretches.failed(reading) ?? readOn };
     showToast({ level: "error", text: sentenceOf(error), action });
   }
 

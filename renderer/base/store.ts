@@ -200,13 +200,13 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   backToLive: () => set({ mode: { kind: "live" } }),
   select: (selection) => set({ selection, ...(selection === null && { anchor: null }) }),
   setCursor(wanted) {
-    const { history, lookAt } = get();
-    if (wanted !== null && !history.holds(wanted)) lookAt(wanted, wanted);
+    if (wanted !== null) get().lookAt(wanted, wanted);
+    const { history } = get();
     // Until the events of that moment are here, the cursor stays at the nearest known one.
     const cursor =
       wanted === null
         ? null
-        : Math.min(Math.max(wanted, history.knownFrom ?? history.first), history.wholeTo ?? wanted);
+        : Math.min(Math.max(wanted, history.knownFrom ?? -Infinity), history.wholeTo ?? Infinity);
     set({ cursor, following: cursor === null });
   },
   // Following the present removes the cursor.

@@ -5,6 +5,7 @@
  * read, and shown instead. The cursor is then always set, so that the panels show that time too. Without a cursor, the
  * present is shown. A long recorded session is opened at its beginning.
  */
+import { create } from "zustand";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Feed, FeedSink, FeedSource, SessionFeed } from "./feed.ts";
@@ -27,6 +28,9 @@ interface Place {
 }
 
 const middleOf = ({ from, to }: Place): TimeMs => (from + to) / 2;
+
+/** While another part of the session is being read: the function that cancels it. */
+export const useComingPart = create<{ readonly cancel: (() => void) | null }>()(() => ({ cancel: null }));
 
 export class Stretches {
   readonly #readings: Readings;
@@ -51,16 +55,40 @@ export class Stretches {
   }
 
   lookAt(from: TimeMs, to: TimeMs): void {
+    // While the cursor waits at the edge for its part, the view follows it there. That is not a new wish.
+    if (from < to && this.#coming !== null && this.#looked?.from === this.#looked?.to) return;
     this.#looked = { from, to };
     const [live, shown] = [this.#live, this.#readings.shown()];
     const session = this.#recorded?.id ?? live?.session;
     if (session === undefined || shown === null) return;
     const at = middleOf(this.#looked);
+    if (shown.history.holds(at)) this.#cancel();
     if (this.#coming !== null || this.#isEnough(shown, this.#looked)) return;
     if (live?.history.holds(at) === true) return this.#readings.exchange(live, this.#cursorIn(this.#looked));
     const reading = this.#begin(session, at);
     this.#coming = { reading, at };
+    useComingPart.setState({ cancel: () => this.#cancel() });
     void reading.feed.read();
+  }
+
+  /** If this reading was to show another part, gives it up and returns the function that tries again. */
+  failed(reading: Reading): (() => void) | null {
+    if (this.#coming?.reading !== reading) return null;
+    const { from, to } = this.#looked!;
+    this.#cancel();
+    return () => {
+      if (this.#readings.shown()?.session === reading.session) this.lookAt(from, to);
+    };
+  }
+
+  #cancel(): void {
+    this.#coming?.reading.feed.stop();
+    this.#endWait();
+  }
+
+  #endWait(): void {
+    if (this.#coming !== null) useComingPart.setState({ cancel: null });
+    this.#coming = null;
   }
 
   /** Processes what has arrived since the last frame. */
@@ -68,7 +96,7 @@ export class Stretches {
     const coming = this.#coming;
     coming?.reading.takeIn();
     if (coming !== null && coming.reading.history.size > 0) this.#arrive(coming.reading, coming.at);
-    else if (coming?.reading.loading === null) this.#coming = null;
+    else if (coming?.reading.loading === null) this.#endWait();
     this.#sayEnd();
     const live = this.#readings.live();
     if (live?.isTooLong === true) void this.#shorten(live);
@@ -77,6 +105,7 @@ export class Stretches {
 
   /** Must be called when the cursor was removed: shows the present, or the end of a recording. */
   leave(): void {
+    this.#cancel();
     const { history, setCursor } = labStore.getState();
     const live = this.#live;
     if (live !== null && this.#readings.shown() !== live) this.#readings.exchange(live);
@@ -85,8 +114,8 @@ export class Stretches {
 
   /** Forgets what was asked for, because another session is shown. */
   forget(): void {
-    this.#coming?.reading.feed.stop();
-    this.#coming = this.#looked = this.#recorded = null;
+    this.#cancel();
+    this.#looked = this.#recorded = null;
   }
 
   /** The live session, if it is the one that is shown. */
@@ -135,8 +164,9 @@ export class Stretches {
 
   #arrive(reading: Reading, at: TimeMs): void {
     const looked = this.#looked!;
-    this.#coming = null;
+    this.#endWait();
     this.#readings.exchange(reading, this.#cursorIn(looked));
+    this.#sayEnd();
     if (middleOf(looked) !== at) this.lookAt(looked.from, looked.to);
   }
 

@@ -2,37 +2,53 @@ import { useEffect, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { isKeyTold, tellOfKey } from "../../shared/trace/subjects.ts";
-import { labStore, useLab } from "./store.ts";
+import { labStore, sentenceOf, useLab } from "./store.ts";
 
-/**
- * Reads what happened to these keys before the events that the page holds. Returns false until it is known; then what
- * each replica holds can be calculated.
- */
-export function useKeyPast(keys: readonly string[]): boolean {
+interface KeyPast {
+  /** True when what each replica holds can be calculated. */
+  readonly isKnown: boolean;
+  /** Why reading has failed; otherwise null. */
+  readonly problem: string | null;
+  readonly retry: () => void;
+}
+
+/** Reads what happened to these keys before the events that the page holds. */
+export function useKeyPast(keys: readonly string[]): KeyPast {
   const history = useLab((state) => state.history);
   const isOpen = useLab((state) => state.connected === "open");
-  const [, setCount] = useState(0);
+  const [outcome, setOutcome] = useState<{ readonly problem: string | null } | null>(null);
+  const [attempt, setAttempt] = useState(0);
   const names = keys.join("\n");
   useEffect(() => {
     if (!isOpen) return;
     let isOver = false;
     const unknown = names.split("\n").filter((key) => key !== "" && !isKeyTold(history, asKey(key)));
     const read = async () => {
-      await Promise.all(unknown.map((key) => readPast(history, key)));
-      if (!isOver) setCount((count) => count + 1);
+      const problem = await Promise.all(unknown.map((key) => readPast(history, key))).then(
+        () => null,
+        sentenceOf,
+      );
+      if (!isOver) setOutcome({ problem });
     };
     if (unknown.length > 0) void read();
     return () => {
       isOver = true;
+      setOutcome(null);
     };
-  }, [history, isOpen, names]);
-  return keys.every((key) => isKeyTold(history, asKey(key)));
+    // A new attempt must read again.
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies
+  }, [history, isOpen, names, attempt]);
+  return {
+    isKnown: keys.every((key) => isKeyTold(history, asKey(key))),
+    problem: isOpen ? (outcome?.problem ?? null) : "There is no connection to the lab.",
+    retry: () => setAttempt(attempt + 1),
+  };
 }
 
 async function readPast(history: History, key: string): Promise<void> {
-  const { run, session } = labStore.getState();
+  const { connection, session } = labStore.getState();
   const [oldest] = history.all;
   if (session === null || oldest === undefined) return;
-  const answer = await run("events.ofKey", { session, key, before: oldest.id });
+  const answer = await connection?.call("events.ofKey", { session, key, before: oldest.id });
   if (answer !== undefined) tellOfKey(history, asKey(key), answer.events);
 }

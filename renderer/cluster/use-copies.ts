@@ -30,7 +30,7 @@ export function useCopies(model: SessionModel): Copies {
   const cursor = useLab((state) => state.cursor);
   const keys = useKeys();
   const ownersOf = useOwnersOf(model);
-  const isKnown = useKeyPast(keys);
+  const { isKnown } = useKeyPast(keys);
   return useMemo(() => {
     const known = new Map(
       keys.flatMap((key) => {

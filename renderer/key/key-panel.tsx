@@ -8,6 +8,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Input } from "../base/ui/field.tsx";
 import { agoText } from "../base/words.ts";
+import { Button } from "../base/ui/button.tsx";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { useChosenKey } from "../base/chosen-key.ts";
@@ -91,8 +92,15 @@ function KeyField({ keyName, model }: { readonly keyName: string; readonly model
 
 /** The versions on each replica, calculated from all events of the key. */
 function OneKey(props: { readonly model: SessionModel; readonly keyName: string }) {
-  const isKnown = useKeyPast([props.keyName]);
+  const { isKnown, problem, retry } = useKeyPast([props.keyName]);
   if (isKnown) return <Replicas {...props} />;
+  if (problem !== null)
+    return (
+      <p className={styles["hint"]} role="alert">
+        The earlier events of {props.keyName} could not be read. {problem}{" "}
+        <Button onClick={retry}>Try again</Button>
+      </p>
+    );
   return <p className={styles["hint"]}>What happened to {props.keyName} before is being read…</p>;
 }
 

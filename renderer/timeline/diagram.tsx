@@ -222,7 +222,11 @@ function handleOf(
       return ends === undefined ? null : { from: Math.min(...ends), to: Math.max(...ends) };
     },
     revealMoment: (at) => engine.current?.camera.revealPlace(engine.current.camera.placeOf(at)),
-    middle: () => engine.current?.tracks.timeAt(engine.current.valueAtPx(engine.current.layout.width / 2)),
+    shownSpan() {
+      if (engine.current === null) return null;
+      const { camera, tracks } = engine.current;
+      return { from: tracks.timeAt(camera.view.from), to: tracks.timeAt(camera.view.to) };
+    },
     laneOrder: () => engine.current?.stack.order ?? [],
     focus: () => overlay.current?.focus(),
   };

@@ -19,8 +19,8 @@ function placeOf(state: LabStore): Place {
   const { cursor, following, history, selection } = state;
   const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
   if (event !== undefined) return { at: event.at, event: event.id };
-  const middle = following && isGoingOn(state) ? undefined : shownTimeline.current?.middle();
-  return { at: cursor ?? middle ?? history.last };
+  const span = following && isGoingOn(state) ? undefined : shownTimeline.current?.shownSpan();
+  return { at: cursor ?? (span == null ? history.last : (span.from + span.to) / 2) };
 }
 
 /** The note at this place, or a new one. */

@@ -7,6 +7,7 @@ import { nodeMenu } from "../actions/node-menu.ts";
 import { behindText, usePast } from "../base/past.ts";
 import { usePointed } from "../base/pointed.ts";
 import { conesOf, isGoingOn, labStore, type LabStore, useLab } from "../base/store.ts";
+import { useComingPart } from "../base/stretches.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
 import { ConeKey } from "./cone-key.tsx";
@@ -112,6 +113,7 @@ export function Timeline() {
   const cones = useLab(conesOf);
   const past = usePast();
   const { isUnread, onLook } = useUnread();
+  const cancelPart = useComingPart((state) => state.cancel);
   const density = useDensity();
   const behind = useLab(behindText);
   const waitsFor = useLab(waitsForOf);
@@ -187,6 +189,11 @@ export function Timeline() {
           history.lanes.every((node) => annotations.lanes.hidden.includes(node)) && (
             <p className={styles["unread"]}>All lanes are hidden. Shift+V shows them again.</p>
           )}
+        {cancelPart !== null && (
+          <button type="button" className={styles["coming"]} onClick={cancelPart}>
+            That part of the session is being read… Cancel
+          </button>
+        )}
         {behind !== null && (
           <button type="button" className={styles["behind"]} onClick={() => labStore.getState().skipToNow()}>
             This window is {behind} behind. Skip to now

@@ -56,8 +56,8 @@ export interface TimelineHandle {
   step(direction: "previous" | "next" | "cause" | "effect"): void;
   /** Brings a moment into view without zooming. */
   revealMoment(at: TimeMs): void;
-  /** The moment in the middle of the view. */
-  middle(): TimeMs | undefined;
+  /** The times in view. */
+  shownSpan(): { readonly from: TimeMs; readonly to: TimeMs } | null;
   /** All lanes from top to bottom, hidden ones included. */
   laneOrder(): readonly string[];
   focus(): void;

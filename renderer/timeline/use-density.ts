@@ -2,7 +2,8 @@ import { useEffect, useState } from "react";
 import type { Density } from "../../shared/trace/density.ts";
 import { labStore, useLab } from "../base/store.ts";
 
-const everyMs = 60_000;
+/** The lab closes a session that nobody has read for a minute. So asking also keeps it open. */
+const everyMs = 30_000;
 
 /** The number of events over the whole session, while the page holds only a part of it. */
 export function useDensity(): Density | null {
@@ -13,7 +14,11 @@ export function useDensity(): Density | null {
     if (!isPart || session === null) return;
     let isOver = false;
     const read = async () => {
-      const answer = await labStore.getState().run("events.density", { session });
+      // Making the index of a very long session outlasts a request. A later one gets the answer.
+      const answer = await labStore
+        .getState()
+        .connection?.call("events.density", { session })
+        .catch(() => undefined);
       if (!isOver && answer !== undefined) setDensity(answer.density as Density | null);
     };
     void read();

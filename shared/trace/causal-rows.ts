@@ -2,7 +2,7 @@
  * The rows of the causality index: for every event, how far its past reaches into each lane.
  *
  * There is one row for each event, with one number for each lane. For a million events this takes most of the memory
- * and time. So the rows of a lane lie side by side in one typed array, which doubles when it is full, and nothing is
+ * and time. So the rows of a lane lie side by side in one typed array, which grows when it is full, and nothing is
  * allocated for a single event.
  *
  * Rows are updated as events arrive. A late event (a send after its receive, or the last events of a killed node)
@@ -62,7 +62,7 @@ export class Lane {
     const { done } = this.withRow;
     const known = this.highest.length;
     if (stride === strideBefore && earlier === 0 && known >= this.chain.length) return;
-    const room = known >= this.chain.length ? known : Math.max(256, this.chain.length * 2);
+    const room = known >= this.chain.length ? known : Math.max(256, Math.ceil(this.chain.length * 1.25));
     const rows = stride === strideBefore && room === known ? this.rows : new Int32Array(room * stride);
     if (stride === strideBefore) rows.set(this.rows.subarray(0, done * stride), earlier * stride);
     else
@@ -191,7 +191,7 @@ export class CausalRows {
 
   #fit(): void {
     const strideBefore = this.#stride;
-    while (this.#stride < this.lanes.length) this.#stride *= 2;
+    while (this.#stride < this.lanes.length) this.#stride += Math.max(2, this.#stride >> 3);
     for (const lane of this.lanes) lane.fit(this.#stride, strideBefore);
   }
 

@@ -224,6 +224,8 @@ export class History {
       this.#messages.set(message, transmission);
     }
     if (event.type === "send") transmission.send = event;
+    // An array that is pushed to reserves room for 16 more, and most messages arrive once.
+    else if (event.type === "receive" && transmission.receives.length === 0) transmission.receives = [event];
     else if (event.type === "receive") insertSorted(transmission.receives, event, (a, b) => a.id - b.id);
     else if (event.type === "lost") transmission.lost = event;
   }

@@ -69,8 +69,8 @@ export function unpack(packed: PackedState): State {
 
 /** An event may be recorded up to this long after a later one. */
 const usualDelayMs = 2_000;
-/** Number of events between two keyframes that are kept. */
-const usualInterval = 5_000;
+/** Number of events between two keyframes that are kept. A jump to any moment reads about this many. */
+const usualInterval = 2_000;
 /** Total number of rows in all kept states, which limits them to some hundred megabytes. */
 const rowsMax = 1_000_000;
 const rowsOf = ({ keys, losses, siblings, served }: State) =>
@@ -79,6 +79,10 @@ const rowsOf = ({ keys, losses, siblings, served }: State) =>
 interface Kept extends Omit<Keyframe, "state"> {
   readonly state: State;
   readonly opening: () => Opening;
+}
+
+function startOf({ from, after, state, opening }: Kept): { keyframe: Keyframe; opening: Opening } {
+  return { keyframe: { from, after, state: pack(state) }, opening: opening() };
 }
 
 export class Keyframes {
@@ -136,8 +140,12 @@ export class Keyframes {
     const next = this.#kept[index + 1]?.from ?? Number.POSITIVE_INFINITY;
     const kept = this.#kept[index];
     if (kept === undefined) return { start: null, next };
-    const { from, after, state, opening } = kept;
-    return { start: { keyframe: { from, after, state: pack(state) }, opening: opening() }, next };
+    return { start: startOf(kept), next };
+  }
+
+  /** Every kept keyframe with its opening, oldest first. */
+  *all(): Generator<ReturnType<typeof startOf>> {
+    for (const kept of this.#kept) yield startOf(kept);
   }
 
   #settle(): void {

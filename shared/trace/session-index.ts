@@ -53,9 +53,15 @@ export class SessionIndex {
 
   /** Ids, in their order, of the newest events before `before` that tell which versions of the key a node holds. */
   ofKey(key: Key, before: number): number[] {
-    const own = (this.#keys.get(key) ?? []).filter((id) => id < before).slice(-ofKeyMax);
-    const holdings = this.#holdings.filter((id) => id < before && id >= (own[0] ?? before));
-    return [...new Set([...own, ...holdings])].sort((a, b) => a - b);
+    return idsOfKey(this.#keys.get(key) ?? [], this.#holdings, before);
+  }
+
+  /** The ids from which `ofKey` chooses, so that they can be stored. */
+  get places(): {
+    readonly keys: ReadonlyMap<string, readonly number[]>;
+    readonly holdings: readonly number[];
+  } {
+    return { keys: this.#keys, holdings: this.#holdings };
   }
 
   #carry({ id, node, type, message }: RecordedEvent): void {
@@ -73,4 +79,11 @@ export class SessionIndex {
     if (ids === undefined) this.#keys.set(key, [id]);
     else ids.push(id);
   }
+}
+
+/** The newest events of a key before `before`, and the changes of all holdings since the first of them. */
+export function idsOfKey(ofKey: readonly number[], holdings: readonly number[], before: number): number[] {
+  const own = ofKey.filter((id) => id < before).slice(-ofKeyMax);
+  const since = holdings.filter((id) => id < before && id >= (own[0] ?? before));
+  return [...new Set([...own, ...since])].sort((a, b) => a - b);
 }

@@ -227,6 +227,31 @@ describe("the window's tie to the lab", () => {
       expect(labStore.getState()).toMatchObject({ cursor: null, following: true });
     });
 
+    it("shows an older part that could not be read when it is tried again", async () => {
+      const { fake, loop } = await startLong();
+      fake.answers["events.piece"] = () => Promise.reject(new LabError("timed_out", "No answer."));
+      labStore.getState().setCursor(1_010);
+      await expect.poll(() => useToasts.getState().toasts).toHaveLength(1);
+      await loop.settled();
+      delete fake.answers["events.piece"];
+      useToasts.getState().toasts[0]!.action!.run();
+      await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+      expect(spanShown()[0]).toBe(1);
+    });
+
+    it("ends at the moment that was chosen last, whatever the view does meanwhile", async () => {
+      const { fake, loop } = await startLong();
+      const { lookAt, setCursor } = labStore.getState();
+      setCursor(1_010);
+      setCursor(1_120);
+      fake.push("live", range(131, 131));
+      await loop.settled();
+      expect(labStore.getState().cursor).toBe(1_120);
+      setCursor(1_010);
+      lookAt(1_100, 1_110);
+      await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+    });
+
     it("reads what a resting view shows, unless it is more than the page can hold", async () => {
       await startLong();
       const { follow, lookAt, history } = labStore.getState();
