@@ -12,6 +12,18 @@ const shortLetters = 24;
 const utf8BytesPerLetterMax = 3;
 const varintBytesMax = 8;
 
+/** Like `Buffer.readUInt32LE`, without the checks of arguments that take longer than the read. */
+export const u32At = (bytes: Uint8Array, at: number): number =>
+  (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
+
+/** Writes the lowest 32 bits. The caller has made room for them. */
+export function putU32(bytes: Uint8Array, at: number, value: number): void {
+  bytes[at] = value;
+  bytes[at + 1] = value >>> 8;
+  bytes[at + 2] = value >>> 16;
+  bytes[at + 3] = value >>> 24;
+}
+
 /** A buffer that grows as it is written to. */
 export class FieldWriter {
   bytes: Buffer;
@@ -60,16 +72,16 @@ export class FieldWriter {
       throw new LogError("invalid", `${what} is ${value}, and a log keeps whole numbers from 0 to 2^53 - 1.`);
     }
     this.reserve(varintBytesMax);
+    const { bytes } = this;
+    let at = this.length;
     let rest = value;
-    if (rest < 0x80) {
-      this.bytes[this.length++] = rest;
-      return;
-    }
     while (rest >= 0x80) {
-      this.bytes[this.length++] = (rest % 0x80) | 0x80;
-      rest = Math.floor(rest / 0x80);
+      bytes[at++] = rest | 0x80;
+      // A shift is much faster than a division, but it only has 32 bits.
+      rest = rest < 2 ** 31 ? rest >> 7 : Math.floor(rest / 0x80);
     }
-    this.bytes[this.length++] = rest;
+    bytes[at] = rest;
+    this.length = at + 1;
   }
 
   name(text: string, what: string): void {

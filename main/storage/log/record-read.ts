@@ -15,7 +15,7 @@ import type {
   Row,
   SchemaVersions,
 } from "../../../shared/runtime/types.ts";
-import { FieldReader } from "./fields.ts";
+import { FieldReader, u32At } from "./fields.ts";
 import {
   endMark,
   flag,
@@ -56,8 +56,8 @@ export function soundAt(bytes: Buffer, at: number, end: number, salt: number, pl
 export function headerAt(bytes: Buffer, at: number, end: number, seed: number): number {
   if (bytes[at] !== startMark || at + headerBytes > end) return 0;
   const check = checkAt(bytes, at);
-  const length = bytes.readUInt32LE(at + 4);
-  if ((check ^ seed) >>> 0 !== bytes.readUInt32LE(at + 8)) return 0;
+  const length = u32At(bytes, at + 4);
+  if ((check ^ seed) >>> 0 !== u32At(bytes, at + 8)) return 0;
   const type = bytes[at + 1]!;
   const isPossible =
     type >= recordType.put && type <= recordTypeMax && bytes[at + 2]! <= flagsMax && bytes[at + 3] === 0;
@@ -66,18 +66,16 @@ export function headerAt(bytes: Buffer, at: number, end: number, seed: number): 
 
 function isBodySound(bytes: Buffer, at: number, length: number, seed: number): boolean {
   const crcAt = at + length - trailerBytes;
-  return (
-    bytes[at + length - 1] === endMark && crc32(bytes.subarray(at, crcAt), seed) === bytes.readUInt32LE(crcAt)
-  );
+  return bytes[at + length - 1] === endMark && crc32(bytes.subarray(at, crcAt), seed) === u32At(bytes, crcAt);
 }
 
 function checkAt(bytes: Buffer, at: number): number {
   return headerCheck(
-    bytes.readUInt32LE(at),
-    bytes.readUInt32LE(at + 4),
-    bytes.readUInt32LE(at + 12),
-    bytes.readUInt32LE(at + 16),
-    bytes.readUInt32LE(at + 20),
+    u32At(bytes, at),
+    u32At(bytes, at + 4),
+    u32At(bytes, at + 12),
+    u32At(bytes, at + 16),
+    u32At(bytes, at + 20),
   );
 }
 
@@ -87,17 +85,17 @@ function checkAt(bytes: Buffer, at: number): number {
  */
 export function seedAt(bytes: Buffer, at: number, end: number): number | null {
   if (bytes[at] !== startMark || at + recordBytesMin > end) return null;
-  const seed = (checkAt(bytes, at) ^ bytes.readUInt32LE(at + 8)) >>> 0;
+  const seed = (checkAt(bytes, at) ^ u32At(bytes, at + 8)) >>> 0;
   const length = headerAt(bytes, at, end, seed);
   return length > 0 && at + length <= end && isBodySound(bytes, at, length, seed) ? seed : null;
 }
 
-export const lengthAt = (bytes: Buffer, at: number) => bytes.readUInt32LE(at + 4);
+export const lengthAt = (bytes: Buffer, at: number) => u32At(bytes, at + 4);
 export const typeAt = (bytes: Buffer, at: number) => bytes[at + 1]!;
 export const flagsAt = (bytes: Buffer, at: number) => bytes[at + 2]!;
-export const ordinalAt = (bytes: Buffer, at: number) => bytes.readUInt32LE(at + 12);
+export const ordinalAt = (bytes: Buffer, at: number) => u32At(bytes, at + 12);
 export const positionAt = (bytes: Buffer, at: number): Position =>
-  bytes.readUInt32LE(at + 20) * 2 ** 32 + bytes.readUInt32LE(at + 16);
+  u32At(bytes, at + 20) * 2 ** 32 + u32At(bytes, at + 16);
 
 /** How far the log was flushed when the transaction that begins with this record was written. */
 export function synced(bytes: Buffer, at: number): Position {
@@ -122,8 +120,8 @@ export class RecordReader {
   readonly #guesses: string[] = [];
   #guess = 0;
   readonly #names = new Map<number, string>();
-  #clockBytes: Buffer | undefined;
-  #clock: VectorClock = {};
+  /** Of the previous record. Rows stay in memory with their provenance, so they share equal lists. */
+  #replicas: readonly NodeId[] = [];
 
   shared(bytes: Buffer, at: number): SharedFields {
     this.#guess = 0;
@@ -178,27 +176,23 @@ export class RecordReader {
     const term = fields.varint();
     const op = this.#name();
     const origin = this.#name() as NodeId;
-    const replicas: NodeId[] = [];
-    for (let left = fields.varint(); left > 0; left--) replicas.push(this.#name() as NodeId);
+    const count = fields.varint();
+    let replicas = count < this.#replicas.length ? this.#replicas.slice(0, count) : this.#replicas;
+    for (let i = 0; i < count; i++) {
+      const replica = this.#name() as NodeId;
+      if (replica !== replicas[i]) replicas = replicas.toSpliced(i, 1, replica);
+    }
+    this.#replicas = replicas;
     return { index, term, op, origin, replicas };
   }
 
   #readClock(): VectorClock {
     const fields = this.#fields;
-    const from = fields.at;
-    const known = this.#clockBytes;
-    const isLongEnough = known !== undefined && from + known.length <= fields.bytes.length;
-    if (isLongEnough && known.compare(fields.bytes, from, from + known.length) === 0) {
-      fields.at += known.length;
-      return this.#clock;
-    }
     const clock: Record<string, number> = {};
     for (let left = fields.varint(); left > 0; left--) {
       const node = this.#name();
       clock[node] = fields.varint();
     }
-    this.#clockBytes = Buffer.from(fields.bytes.subarray(from, fields.at));
-    this.#clock = clock;
     return clock;
   }
 

@@ -24,7 +24,6 @@
  * Source: Mohan et al. 1992, "ARIES", §3 (log records and their numbers); SQLite's write-ahead log (salted checksums).
  */
 import { crc32 } from "node:zlib";
-import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type {
   Mutation,
   Position,
@@ -32,7 +31,7 @@ import type {
   SchemaVersions,
   Transaction,
 } from "../../../shared/runtime/types.ts";
-import { FieldWriter } from "./fields.ts";
+import { FieldWriter, putU32 } from "./fields.ts";
 import { LogError } from "./transaction-log.ts";
 
 export const recordType = { put: 1, delete: 2, empty: 3, versions: 4, seal: 5 } as const;
@@ -97,7 +96,6 @@ export function headerCheck(
 /** Writes records one after the other into one buffer, which is used again after `clear`. */
 export class RecordWriter {
   readonly #fields: FieldWriter;
-  readonly #clocks = new ClockBytes();
   #salt = 0;
   #place = 0;
 
@@ -179,9 +177,9 @@ export class RecordWriter {
     bytes[at + 1] = type;
     bytes[at + 2] = flags;
     bytes[at + 3] = 0;
-    bytes.writeUInt32LE(ordinal, at + 12);
-    bytes.writeUInt32LE(position % 2 ** 32, at + 16);
-    bytes.writeUInt32LE(Math.floor(position / 2 ** 32), at + 20);
+    putU32(bytes, at + 12, ordinal);
+    putU32(bytes, at + 16, position >>> 0);
+    putU32(bytes, at + 20, Math.floor(position / 2 ** 32));
     fields.length = at + headerBytes;
     return at;
   }
@@ -192,20 +190,27 @@ export class RecordWriter {
     const { bytes } = fields;
     const length = fields.length + trailerBytes - at;
     if (length > recordBytesMax) throw tooLarge("record", length, recordBytesMax);
-    bytes.writeUInt32LE(length, at + 4);
+    putU32(bytes, at + 4, length);
     const seed = seedOf(this.#salt, this.#place + at);
     const start = startMark | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16);
-    const check = headerCheck(start, length, ordinal, position % 2 ** 32, Math.floor(position / 2 ** 32));
-    bytes.writeUInt32LE((check ^ seed) >>> 0, at + 8);
-    bytes.writeUInt32LE(crc32(bytes.subarray(at, fields.length), seed), fields.length);
+    const check = headerCheck(start, length, ordinal, position >>> 0, Math.floor(position / 2 ** 32));
+    putU32(bytes, at + 8, check ^ seed);
+    putU32(bytes, fields.length, crc32(bytes.subarray(at, fields.length), seed));
     bytes[fields.length + 4] = endMark;
     fields.length += trailerBytes;
   }
 
-  #shared(transaction: Transaction, unsynced: number): void {
-    this.#fields.f64(transaction.at);
-    this.#fields.varint(unsynced, "The distance to what was flushed");
-    this.#fields.raw(this.#clocks.of(transaction.clock));
+  #shared({ at, clock }: Transaction, unsynced: number): void {
+    const fields = this.#fields;
+    fields.f64(at);
+    fields.varint(unsynced, "The distance to what was flushed");
+    let count = 0;
+    for (const _ in clock) count += 1;
+    fields.varint(count, "The number of a clock's entries");
+    for (const node in clock) {
+      fields.name(node, "The node");
+      fields.varint(clock[node]!, "A clock's entry");
+    }
   }
 
   #mutation({ module, table, key, row, from }: Mutation): void {
@@ -246,27 +251,6 @@ export function versionsRecord(
 }
 
 const recordBytesSmall = 1_024;
-
-/** Encodes each clock only once, however many transactions share the object. */
-class ClockBytes {
-  #clock: VectorClock | undefined;
-  readonly #fields = new FieldWriter(1024);
-
-  of(clock: VectorClock): Uint8Array {
-    if (clock === this.#clock) return this.#fields.view();
-    this.#clock = undefined;
-    this.#fields.length = 0;
-    let count = 0;
-    for (const _ in clock) count += 1;
-    this.#fields.varint(count, "The number of a clock's entries");
-    for (const node in clock) {
-      this.#fields.name(node, "The node");
-      this.#fields.varint(clock[node]!, "A clock's entry");
-    }
-    this.#clock = clock;
-    return this.#fields.view();
-  }
-}
 
 function tooLarge(what: string, bytes: number, max: number): LogError {
   return new LogError(

@@ -9,7 +9,7 @@ export const logReadingStores: readonly BrokenStore[] = [
     name: "header-unchecked",
     rule: "no length is believed before the check of its header",
     edits: [
-      log("record-read", "if ((check ^ seed) >>> 0 !== bytes.readUInt32LE(at + 8)) return 0;", "void check;"),
+      log("record-read", "if ((check ^ seed) >>> 0 !== u32At(bytes, at + 8)) return 0;", "void check;"),
     ],
     foundBy: at("tail"),
   },
@@ -43,7 +43,7 @@ export const logReadingStores: readonly BrokenStore[] = [
     edits: [
       log(
         "record-read",
-        "crc32(bytes.subarray(at, crcAt), seed) === bytes.readUInt32LE(crcAt)",
+        "crc32(bytes.subarray(at, crcAt), seed) === u32At(bytes, crcAt)",
         "crcAt + seed >= 0",
       ),
     ],
@@ -264,15 +264,9 @@ export const logReadingStores: readonly BrokenStore[] = [
     foundBy: at("file-scan"),
   },
   {
-    name: "clock-cache-by-size",
-    rule: "A row's clock is the one that was written",
-    edits: [
-      log(
-        "record-read",
-        "known.compare(fields.bytes, from, from + known.length) === 0",
-        "known.compare(fields.bytes, from, from + 1, 0, 1) === 0",
-      ),
-    ],
+    name: "replicas-shared-by-count",
+    rule: "A row's replicas are those that were written",
+    edits: [log("record-read", "replica !== replicas[i]", "i >= replicas.length")],
     foundBy: at("file-log"),
   },
 ];

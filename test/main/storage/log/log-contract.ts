@@ -84,6 +84,23 @@ export function logContract(name: string, make: () => LogUnderTest): void {
       expect(empty).toEqual({ ...transaction, mutations: [] });
     });
 
+    it("keeps the replicas and numbers of each row, whatever those of the row before", () => {
+      const lists = [["a", "b"], ["a", "b"], ["a", "c"], ["b", "c", "a"], ["b"], [], ["c"]];
+      const indexes = [127, 128, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1, 2 ** 32, 2 ** 38 + 129];
+      const transactions = lists.map((names, n) => {
+        const from = {
+          index: indexes[n]!,
+          term: 0,
+          op: "put",
+          origin: asNodeId("a"),
+          replicas: names.map(asNodeId),
+        };
+        return transactionOf(n, [{ ...put("k", n), from }]);
+      });
+      log.append(transactions, "written");
+      expect(all()).toEqual(transactions);
+    });
+
     it("is not changed by what happens to the objects later", () => {
       const row = { n: 1 };
       log.append([transactionOf(1, [put("k", row)])], "written");
