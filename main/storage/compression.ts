@@ -23,7 +23,10 @@ export function compress(bytes: Uint8Array): Buffer | null {
   return short.length < bytes.length ? short : null;
 }
 
-/** Throws when the bytes are damaged, or come to more than `bytesMax`. */
+/**
+ * Throws when the bytes are damaged, or come to more than `bytesMax`. For bytes that were cut off, Node 22 returns the
+ * beginning instead, so the caller's parser must notice a missing end.
+ */
 export function decompress(bytes: Uint8Array, bytesMax: number): Buffer {
   return zstdDecompressSync(bytes, {
     maxOutputLength: bytesMax,

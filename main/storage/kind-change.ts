@@ -56,20 +56,27 @@ export function changeKinds(change: KindChange): ChangedKind {
   const lines = [
     `The ${nameOf(from)} was replaced by a ${nameOf(to)}: all data as of position ${position} was moved over.`,
   ];
-  if (isNewBase) setAllAside(fresh.snapshots);
-  if (to.base !== "memory") writeSnapshot(change, fresh.snapshots);
-  const opened = isNewLog ? fresh.source.setAside(position) : { log, lines: [] };
-  lines.push(...opened.lines);
-  settle();
-  if (isNewLog) {
+  let opened: Pick<ChangedKind, "log" | "lines"> = { log, lines: [] };
+  try {
+    if (isNewBase) setAllAside(fresh.snapshots);
+    if (to.base !== "memory") writeSnapshot(change, fresh.snapshots);
+    if (isNewLog) opened = fresh.source.setAside(position);
+    lines.push(...opened.lines);
+    settle();
+    if (isNewLog) {
+      log.close();
+      const left = old.source.setAside(position);
+      left.log.close();
+      lines.push(...left.lines);
+    }
+    if (isNewBase) lines.push(...setAllAside(old.snapshots));
+    // The new log no longer builds on what lies before it.
+    else if (isNewLog) fresh.snapshots.prune(1);
+  } catch (error) {
     log.close();
-    const left = old.source.setAside(position);
-    left.log.close();
-    lines.push(...left.lines);
+    opened.log.close();
+    throw error;
   }
-  if (isNewBase) lines.push(...setAllAside(old.snapshots));
-  // The new log no longer builds on what lies before it.
-  else if (isNewLog) fresh.snapshots.prune(1);
   old.snapshots.close();
   return { source: isNewLog ? fresh.source : old.source, snapshots: fresh.snapshots, log: opened.log, lines };
 }

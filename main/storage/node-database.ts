@@ -8,13 +8,22 @@
  * `application_id` says that the file is a node's database, `user_version` its format, and table `meta` its owner. All
  * three are checked before anything is written, so that a wrong path never damages somebody else's data.
  */
-import { accessSync, constants, existsSync, statSync } from "node:fs";
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  fstatSync,
+  ftruncateSync,
+  openSync,
+  writeSync,
+} from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import type { NodeId } from "../../shared/ids.ts";
 import { RealDisk } from "./disk/real-disk.ts";
 import { NodeStoreError } from "./node-store-error.ts";
-import { isFull, refusedAccess } from "./refused-access.ts";
+import { refusedAccess } from "./refused-access.ts";
 
 /** Raise it when an older program would read the file wrongly. */
 export const nodeFormatVersion = 4;
@@ -23,9 +32,8 @@ export const applicationId = 0x4c434e44;
 
 /** Pages that the write-ahead log holds before SQLite moves them into the database. */
 const walPages = 1_000;
-const pageBytes = 4_096;
-/** Room for the headers of the frames and for the pages that the scratch table itself takes. */
-const scratchPagesSpare = 20;
+/** A page with the header of its frame. */
+const frameBytes = 4_096 + 24;
 
 export const databasePath = (dataDir: string) => join(dataDir, "node.db");
 
@@ -128,26 +136,25 @@ function makeTables(database: Database.Database, owner: Owner): void {
  * once it is overwritten in place.
  */
 export function growLog(database: Database.Database): void {
-  const wal = statSync(`${database.name}-wal`, { throwIfNoEntry: false });
-  if (wal !== undefined && wal.size >= (walPages - scratchPagesSpare) * pageBytes) {
-    // A flush may have failed in the life before. Then the pages that the kernel still shows may not be on the disk,
-    // and no later flush would write them. So they are moved into the database, and the log begins anew.
-    database.pragma("wal_checkpoint(RESTART)");
-    return;
-  }
-  // Two commits, because a page that is freed in the commit that filled it is never written. A kill between them leaves
-  // the table.
-  database.exec("DROP TABLE IF EXISTS scratch; CREATE TABLE scratch (filler)");
-  try {
-    database
-      .prepare("INSERT INTO scratch VALUES (zeroblob(?))")
-      .run((walPages - scratchPagesSpare) * pageBytes);
-  } catch (error) {
-    // The full log only serves speed. On a full disk the room is better kept for commits.
-    if (!isFull(error)) throw error;
-  }
-  database.exec("DROP TABLE scratch");
+  // A flush may have failed in the life before. Then the pages that the kernel still shows may not be on the disk, and
+  // no later flush would write them. So they are moved into the database, and the log begins anew.
   database.pragma("wal_checkpoint(RESTART)");
+  // The lock keeps other programs from appending meanwhile. SQLite takes zeros for the end of the log.
+  database.transaction(() => padWithZeros(`${database.name}-wal`, walPages * frameBytes)).immediate();
+}
+
+function padWithZeros(path: string, bytes: number): void {
+  const zeros = Buffer.alloc(64 * 1024);
+  const file = openSync(path, "r+");
+  const { size } = fstatSync(file);
+  try {
+    for (let at = size; at < bytes;) at += writeSync(file, zeros, 0, zeros.length, at);
+  } catch {
+    // The full size only serves speed. On a full disk the room is better kept for commits.
+    ftruncateSync(file, size);
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** Opens an existing database for reading only, even while its node runs. Returns null when there is no database. */

@@ -29,6 +29,7 @@ import { NodeSql } from "./node-sql.ts";
 import { NodeTrace, type TraceLimits } from "./node-trace.ts";
 import { ReachedFile } from "./reached-file.ts";
 import type { RecoveryProgress } from "./recovery/recovered.ts";
+import { isFull } from "./refused-access.ts";
 import { rescue } from "./rescue.ts";
 import { setAsideDirectory } from "./set-aside.ts";
 import { assertRestored } from "./unfinished-restore.ts";
@@ -46,7 +47,8 @@ export interface OpenedNode {
   readonly trace: NodeTrace;
   readonly memory: Memory;
   readonly reached: ReachedFile;
-  readonly kept: KeptFiles;
+  /** Null when the log is in memory, where nobody can remove it. */
+  readonly kept: KeptFiles | null;
   /** `tell` is called when nothing in the database may be acknowledged any more. */
   readonly broken: { tell(error: unknown): void };
 }
@@ -110,11 +112,12 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     const place = { sql, disk, dataDir, owner, now, segmentBytes, onBroken, onShort, keepWal };
     const memory = yield* openingMemory(options, sql, format, place, reached);
     growLog(database);
-    const kept = new KeptFiles(dataDir, database, disk.kept);
+    const kept = memory.source.kind === "memory" ? null : new KeptFiles(dataDir, database, disk.kept);
     return { lock, sql, meta, clocks, trace, memory, reached, kept, broken };
   } catch (error) {
     if (sql === undefined) closeUntouched(database);
     else sql.close(closeUntouched);
+    if (error instanceof Error && isFull(error.cause)) throw explain(error.cause, options.dataDir);
     throw error instanceof Database.SqliteError ? explain(error, database.name) : error;
   }
 }

@@ -122,7 +122,7 @@ export class NodeStore {
     ({ lines: this.lines, isUnusual: this.isUnusual, clock: this.#clock, at: this.#at } = memory);
     this.#witness = this.source.kind === "file" ? new LogWitness(this.#meta, this.log) : null;
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
-    this.#kept = this.source.kind === "memory" ? null : opened.kept;
+    this.#kept = opened.kept;
     this.#ownClocks = opened.clocks;
     this.clocks = measured(this.#ownClocks);
     this.eventsAfter = this.#trace.eventsAfter;

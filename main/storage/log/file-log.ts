@@ -77,7 +77,12 @@ export class FileLog implements TransactionLog {
     this.#durable = state.last;
     this.#versions = state.versions;
     this.#file = options.disk.open(this.#newest.path, "write");
-    this.#file.sync();
+    try {
+      this.#file.sync();
+    } catch (error) {
+      this.#file.close();
+      throw error;
+    }
   }
 
   get first(): Position {

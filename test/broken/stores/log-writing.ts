@@ -28,8 +28,8 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
       log(
         "file-log",
-        'this.#file = options.disk.open(this.#newest.path, "write");\n    this.#file.sync();',
-        'this.#file = options.disk.open(this.#newest.path, "write");',
+        'this.#file = options.disk.open(this.#newest.path, "write");\n    try {\n      this.#file.sync();',
+        'this.#file = options.disk.open(this.#newest.path, "write");\n    try {',
       ),
     ],
     foundBy: at("file-log"),

@@ -255,8 +255,8 @@ export const recoveryStores: readonly BrokenStore[] = [
     edits: [
       store(
         "kind-change",
-        "  settle();\n  if (isNewLog) {\n    log.close();\n    const left = old.source.setAside(position);\n    left.log.close();\n    lines.push(...left.lines);\n  }",
-        "  if (isNewLog) {\n    log.close();\n    const left = old.source.setAside(position);\n    left.log.close();\n    lines.push(...left.lines);\n  }\n  settle();",
+        "  settle();\n    if (isNewLog) {\n      log.close();\n      const left = old.source.setAside(position);\n      left.log.close();\n      lines.push(...left.lines);\n    }",
+        "  if (isNewLog) {\n      log.close();\n      const left = old.source.setAside(position);\n      left.log.close();\n      lines.push(...left.lines);\n    }\n    settle();",
       ),
     ],
     foundBy: nodeAt("kind-change"),

@@ -8,6 +8,7 @@ import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import { killedAtEveryStep } from "./killed.ts";
 import { KindWriter } from "./kind-writer.ts";
+import { openFiles } from "./open-files.ts";
 import { storeOptions } from "./store-options.ts";
 
 let dir: string;
@@ -16,7 +17,10 @@ beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), "lightcone-kinds-"));
   writer = new KindWriter();
 });
-afterEach(() => rmSync(dir, { recursive: true, force: true, maxRetries: 5 }));
+afterEach(() => {
+  rmSync(dir, { recursive: true, force: true, maxRetries: 5 });
+  expect(openFiles(dir)).toEqual([]);
+});
 
 it.each([
   [
@@ -81,6 +85,9 @@ it.each(["write", "sync", "rename"] as const)("loses nothing when any %s of it f
       new NodeStore(storeOptions(dir, { ...kinds, disk })).close();
       return disk.faults().length > 0;
     } catch {
+      // The disk holds on to removed files until their folder is flushed, to bring them back at a power cut.
+      for (const name of ["log", "snapshots"])
+        if (existsSync(join(dir, name))) disk.syncDirectory(join(dir, name));
       return false;
     }
   };

@@ -47,7 +47,7 @@ describe("when the power goes", () => {
 
   it("no life is given twice", () => {
     const disk = new FaultyDisk(new RealDisk());
-    expect(new NodeStore(storeOptions(dir, { disk })).beginLife(1000)).toBe(1000);
+    expect(openStore({ disk }).beginLife(1000)).toBe(1000);
     expect(openStore({ dataDir: afterPowerCut(disk) }).beginLife(500)).toBe(1001);
   });
 

@@ -1,13 +1,5 @@
 import { spawn } from "node:child_process";
-import {
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
@@ -23,6 +15,7 @@ import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { skipped } from "../../skipped.ts";
 import { eventually } from "../worker/cluster.ts";
 import { entry, node } from "./entries.ts";
+import { openFiles } from "./open-files.ts";
 import { storeOptions, transaction } from "./store-options.ts";
 
 const nothing: Batch = { transactions: [], events: [], operations: [], clock: null };
@@ -67,20 +60,6 @@ const operation = (id: string): OperationLogItem => ({
   node,
 });
 
-function openFile(handle: string): string {
-  try {
-    return readlinkSync(join("/proc/self/fd", handle));
-  } catch {
-    return ""; // The list itself was open while it was read.
-  }
-}
-
-/** Those of this process in the data directory. */
-const openFiles = () =>
-  readdirSync("/proc/self/fd")
-    .map(openFile)
-    .filter((file) => file.startsWith(dir));
-
 function refusal(action: () => unknown): NodeStoreError {
   try {
     action();
@@ -97,9 +76,9 @@ describe("a node's store", () => {
     () => {
       const store = openStore();
       store.beginLife(1);
-      expect(openFiles()).not.toEqual([]);
+      expect(openFiles(dir)).not.toEqual([]);
       store.close();
-      expect(openFiles()).toEqual([]);
+      expect(openFiles(dir)).toEqual([]);
     },
   );
 

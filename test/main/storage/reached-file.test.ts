@@ -182,7 +182,9 @@ describe("no damage", () => {
 
   it("where the power took the newest note", () => {
     writeAndKill();
-    new ReachedFile(dir).note(7);
+    const reached = new ReachedFile(dir);
+    reached.note(7);
+    reached.close();
     expect(keysIn(openStore())).toEqual(keysTo(count));
   });
 

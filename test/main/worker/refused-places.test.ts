@@ -90,7 +90,7 @@ if (cannotMount)
 
 describe.skipIf(cannotMount)("a disk without room", () => {
   it.each([
-    ["3m", []],
+    ["64k", []],
     ["4k", []],
     ["4k", files],
   ])("of %s, %s", async (size, flags) => {
