@@ -13,6 +13,7 @@ import { put1, put64 } from "./put.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
+import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
 import { eventToScreen, frames, framesSlow, openMillion, pageMemory } from "./window.ts";
 
 const benches: Record<string, () => Promise<void>> = {
@@ -20,6 +21,7 @@ const benches: Record<string, () => Promise<void>> = {
   "detect-kill": detectKill,
   "put-64": put64,
   "put-1": put1,
+  "size-values": sizeOfValues,
   recorder,
   merkle,
   "merkle-update": merkleUpdate,
@@ -47,8 +49,10 @@ const benches: Record<string, () => Promise<void>> = {
   "clock-save-batch": clockSaveBatch,
   "clock-save": clockSave,
 };
-/** Ten minutes and more each: only when named. */
+/** Several minutes each: only when named. */
 const longBenches: Record<string, () => Promise<void>> = {
+  "size-keys": sizeOfStore,
+  "size-nodes": sizeOfCluster,
   "calm-10min": calm,
   "busy-10min": busy,
   "faults-30min": faults,

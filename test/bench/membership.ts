@@ -1,7 +1,16 @@
 /** How fast a cluster forms and how fast it notices a death, beside Serf where that is installed. */
 import { execFileSync } from "node:child_process";
-import { allSee, freePorts, isInstalled, membersAt, nodeArgs, until, withProcesses } from "./processes.ts";
-import { median, report } from "./report.ts";
+import {
+  allSee,
+  freePorts,
+  isInstalled,
+  membersAt,
+  nodeArgs,
+  until,
+  withCluster,
+  withProcesses,
+} from "./processes.ts";
+import { inPairs, median, report } from "./report.ts";
 
 const rounds = 5;
 
@@ -34,8 +43,8 @@ async function detectOnce(nodes: number): Promise<number> {
   });
 }
 
-/** Serf's agents with the profile named, from the first start until all see all; then one is killed. */
-async function serf(nodes: number, profile: string): Promise<{ formMs: number; detectMs: number }> {
+/** Milliseconds that Serf's agents take from the first start until all see all, or until all have noticed a kill. */
+async function serf(nodes: number, profile: string, what: "form" | "detect"): Promise<number> {
   const ports = await freePorts(nodes * 2);
   const rpc = (index: number) => `127.0.0.1:${ports[nodes + index]}`;
   const membersOf = (index: number): { name: string; status: string }[] => {
@@ -67,17 +76,16 @@ async function serf(nodes: number, profile: string): Promise<{ formMs: number; d
         (index) => membersOf(index).filter((member) => member.status === "alive").length === nodes,
       ),
     );
-    const formMs = performance.now() - from;
+    if (what === "form") return performance.now() - from;
     await new Promise((resolve) => setTimeout(resolve, 1500));
     children[nodes - 1]!.kill("SIGKILL");
-    const detectMs = await until("Serf: failed in every view", 60_000, async () =>
+    return until("Serf: failed in every view", 60_000, async () =>
       indices
         .slice(0, -1)
         .every(
           (index) => membersOf(index).find((member) => member.name === `node-${nodes}`)?.status === "failed",
         ),
     );
-    return { formMs, detectMs };
   });
 }
 
@@ -90,13 +98,16 @@ async function repeat(run: () => Promise<number>): Promise<number[]> {
 const hasSerf = isInstalled("serf");
 
 export async function formFive(): Promise<void> {
-  const values = await repeat(() => formOnce(5));
-  const peer = hasSerf ? { peer: { name: "serf", value: (await serf(5, "local")).formMs } } : {};
+  // The first node of a build saves its compiled code after some seconds, and no measured node lives that long.
+  await withCluster(3, [], () => new Promise((resolve) => setTimeout(resolve, 3_000)));
+  const runs = await inPairs(() => formOnce(5), hasSerf ? () => serf(5, "local", "form") : null);
+  const values = runs.own;
+  const peer = hasSerf ? { peer: { name: "serf", value: median(runs.peer) } } : {};
   report({
     bench: "form-5",
     value: median(values),
     unit: "ms",
-    target: 1000,
+    target: 600,
     better: "lower",
     detail: { worst: Math.round(Math.max(...values)), rounds },
     ...peer,
@@ -105,7 +116,7 @@ export async function formFive(): Promise<void> {
 
 export async function detectKill(): Promise<void> {
   const values = await repeat(() => detectOnce(5));
-  const peer = hasSerf ? { peer: { name: "serf local", value: (await serf(5, "local")).detectMs } } : {};
+  const peer = hasSerf ? { peer: { name: "serf local", value: await serf(5, "local", "detect") } } : {};
   report({
     bench: "detect-kill",
     value: Math.max(...values),

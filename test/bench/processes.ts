@@ -1,9 +1,11 @@
 /** Starting, finding and surely ending the processes a bench needs. */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
+import { get, type IncomingMessage } from "node:http";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 
 const dist = join(import.meta.dirname, "..", "..", "dist", "main");
 const workerEntry = join(dist, "worker.js");
@@ -73,23 +75,48 @@ export async function until(what: string, limitMs: number, probe: () => Promise<
   for (;;) {
     if (await probe()) return performance.now() - start;
     if (performance.now() - start > limitMs) throw new Error(`${what}: not within ${limitMs} ms`);
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    await new Promise((resolve) => setTimeout(resolve, 15));
   }
 }
 
 type Members = Record<string, { status: string }>;
 
+/** Null while the node does not answer. Without `fetch`: polling with it takes processor time from the nodes. */
+function answerOf<Answer>(port: number, path: string): Promise<Answer | null> {
+  return new Promise<IncomingMessage>((resolve, reject) => {
+    get({ host: "127.0.0.1", port, path, signal: AbortSignal.timeout(1000) }, resolve).on("error", reject);
+  })
+    .then((response) => json(response) as Promise<Answer>)
+    .catch(() => null);
+}
+
 /** The members as the node at `port` sees them; empty while it does not answer. */
 export async function membersAt(port: number): Promise<Members> {
-  try {
-    const answer = await fetch(`http://127.0.0.1:${port}/gossip/members`, {
-      signal: AbortSignal.timeout(1000),
-    });
-    return ((await answer.json()) as { cluster_members: Members }).cluster_members;
-  } catch (error) {
-    if (error instanceof Error) return {};
-    throw error;
-  }
+  return (await answerOf<{ cluster_members?: Members }>(port, "/gossip/members"))?.cluster_members ?? {};
+}
+
+/** Runs `body` when all nodes of a new cluster have entered the ring. */
+export async function withCluster<T>(
+  nodes: number,
+  flags: readonly string[],
+  body: (ports: readonly number[]) => Promise<T>,
+): Promise<T> {
+  const ports = await freePorts(nodes);
+  return withProcesses(async (dir, start) => {
+    ports.forEach((_, index) => start(process.execPath, [...nodeArgs(index, ports, dir), ...flags]));
+    for (const port of ports) {
+      await until(`${nodes} nodes on the ring`, 300_000, async () => {
+        const topology = await answerOf<{ nodes?: Record<string, { phase: string }> }>(
+          port,
+          "/api/v1/topology",
+        );
+        return (
+          Object.values(topology?.nodes ?? {}).filter(({ phase }) => phase === "serving").length === nodes
+        );
+      });
+    }
+    return body(ports);
+  });
 }
 
 export async function allSee(ports: readonly number[], count: number, status: string): Promise<boolean> {

@@ -1,17 +1,14 @@
 /** Durable writes over HTTP against three nodes on this machine, beside three etcd members with the same client. */
 import { join } from "node:path";
 import { httpRequest, runLoad } from "./http-load.ts";
-import { allSee, freePorts, isInstalled, nodeArgs, until, withProcesses } from "./processes.ts";
-import { median, percentile, report } from "./report.ts";
+import { freePorts, isInstalled, until, withCluster, withProcesses } from "./processes.ts";
+import { inPairs, median, percentile, report } from "./report.ts";
 
 const value = "x".repeat(100);
 const timing = { warmUpMs: 3000, measureMs: 6000 };
 
-async function lightcone(connections: number) {
-  const ports = await freePorts(3);
-  return withProcesses(async (dir, start) => {
-    ports.forEach((_, index) => start(process.execPath, nodeArgs(index, ports, dir)));
-    await until("three alive", 20_000, () => allSee(ports, 3, "alive"));
+function lightcone(connections: number) {
+  return withCluster(3, [], (ports) => {
     const body = JSON.stringify({ value });
     return runLoad({
       ports,
@@ -74,25 +71,33 @@ async function etcd(connections: number) {
   });
 }
 
-async function put(bench: string, connections: number, target: number): Promise<void> {
-  const own = await lightcone(connections);
-  const peer = isInstalled("etcd")
-    ? { peer: { name: "etcd", value: (await etcd(connections)).perSecond } }
-    : {};
+/** The target is `timesEtcd` the rate of etcd, or `targetAlone` where etcd is not installed. */
+async function put(
+  bench: string,
+  connections: number,
+  timesEtcd: number,
+  targetAlone: number,
+): Promise<void> {
+  const { own, peer } = await inPairs(
+    () => lightcone(connections),
+    isInstalled("etcd") ? () => etcd(connections) : null,
+  );
+  const etcdRate = median(peer.map(({ perSecond }) => perSecond));
+  const latencyMs = own.flatMap((run) => run.latencyMs);
   report({
     bench,
-    value: own.perSecond,
+    value: median(own.map(({ perSecond }) => perSecond)),
     unit: "req/s",
-    target,
+    target: peer.length > 0 ? Math.round(timesEtcd * etcdRate) : targetAlone,
     better: "higher",
     detail: {
-      failed: own.failed,
-      p50ms: Number(median(own.latencyMs).toFixed(2)),
-      p99ms: Number(percentile(own.latencyMs, 0.99).toFixed(2)),
+      failed: own.reduce((sum, { failed }) => sum + failed, 0),
+      p50ms: Number(median(latencyMs).toFixed(2)),
+      p99ms: Number(percentile(latencyMs, 0.99).toFixed(2)),
     },
-    ...peer,
+    ...(peer.length > 0 && { peer: { name: "etcd", value: etcdRate } }),
   });
 }
 
-export const put64 = () => put("put-64", 64, 4000);
-export const put1 = () => put("put-1", 1, 900);
+export const put64 = () => put("put-64", 64, 1.2, 4000);
+export const put1 = () => put("put-1", 1, 1.1, 900);

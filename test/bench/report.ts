@@ -36,3 +36,16 @@ export function percentile(values: readonly number[], share: number): number {
 }
 
 export const median = (values: readonly number[]) => percentile(values, 0.5);
+
+/** Runs Lightcone and its peer in turn, five times, so that both meet the same machine. `peer` is null if it is missing. */
+export async function inPairs<Run>(
+  own: () => Promise<Run>,
+  peer: (() => Promise<Run>) | null,
+): Promise<{ readonly own: Run[]; readonly peer: Run[] }> {
+  const runs = { own: [] as Run[], peer: [] as Run[] };
+  for (let pair = 0; pair < 5; pair++) {
+    runs.own.push(await own());
+    if (peer !== null) runs.peer.push(await peer());
+  }
+  return runs;
+}
