@@ -183,7 +183,7 @@ export class World {
         running: true,
         members,
         ring: replica.ring.nodes,
-        virtualNodes,
+        virtualNodes: replica.ring.virtualNodes,
         keys: [...replica.keys],
       };
     });
