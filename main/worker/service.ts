@@ -6,6 +6,7 @@ import type { Host } from "./host.ts";
 import { OperationMetrics, renderNodeMetrics, type ReplicationMetrics } from "./node-metrics.ts";
 import type { NodeStorage } from "./node-storage.ts";
 import type { Peers } from "./peers.ts";
+import { raftMetrics } from "./raft-metrics.ts";
 import type { Service } from "./routes.ts";
 import type { Seeds } from "./seeds.ts";
 import { storageMetrics } from "./storage-metrics.ts";
@@ -67,19 +68,24 @@ export function serviceOf(parts: ServiceParts): Service {
     compare: (peer) => host.compare(peer),
     awake: () => host.awake(),
     metrics: () =>
-      renderNodeMetrics(operations, replication, storageMetrics(storage), {
-        ...store.counts,
-        ...host.counts,
-        ...peers.counts,
-        members: statusesOf(subject),
-        links: peers.linkCounts(),
-        keys: replica.keys.size,
-        conflicts: replica.conflicts().length,
-        hints: replica.hints().map(({ target, keys }) => [target, keys]),
-        rumours: replica.rumours().length,
-        localHealth: replica.localHealth,
-        incarnation: replica.incarnation,
-      }),
+      renderNodeMetrics(
+        operations,
+        replication,
+        [...storageMetrics(storage), ...raftMetrics(replica.strong.groups)],
+        {
+          ...store.counts,
+          ...host.counts,
+          ...peers.counts,
+          members: statusesOf(subject),
+          links: peers.linkCounts(),
+          keys: replica.keys.size,
+          conflicts: replica.conflicts().length,
+          hints: replica.hints().map(({ target, keys }) => [target, keys]),
+          rumours: replica.rumours().length,
+          localHealth: replica.localHealth,
+          incarnation: replica.incarnation,
+        },
+      ),
   };
 }
 

@@ -62,6 +62,8 @@ export class StrongStore {
   /** Requests that wait for the charter. */
   #early: Ticket[] = [];
   readonly #introduced = new Map<NodeId, MemberId>();
+  /** The nodes that had data when they last introduced themselves. */
+  readonly #holders = new Set<NodeId>();
   #rival: { readonly node: NodeId; readonly until: TimeMs } | null = null;
   #placeAt: TimeMs = 0;
   #roundTrip: TimeMs = 0;
@@ -191,6 +193,11 @@ export class StrongStore {
         "refused",
         "Every Raft group has a leader, so there is nothing to recover. Nothing was changed.",
       );
+    const holder = this.#fx.ring.nodes.find((node) => this.#holders.has(node));
+    if (!this.#hasData && holder !== undefined) {
+      const message = `${this.#fx.node} has no data, so a recovery from it would delete every strong key. Recover at ${holder}, or take that node out first.`;
+      return failure("refused", message);
+    }
     const founded = groups.map((group) => {
       group.applyUncommitted();
       // Versions must go on rising, also when the log was lost and only the keys are left.
@@ -202,6 +209,10 @@ export class StrongStore {
     });
     this.#found({ id: this.#uniqueName(), generation: charter.generation + 1, groups: founded });
     return { ok: true, result: null, changed: 0, index: founded[0]!.index };
+  }
+
+  get #hasData(): boolean {
+    return this.groups.some(({ raft, machine }) => raft.log.lastIndex > 0 || machine.tables.count > 0);
   }
 
   get #timeLimit(): TimeMs {
@@ -264,11 +275,21 @@ export class StrongStore {
   #hello(to: NodeId, poll: Pick<Hello, "asks" | "answers">): void {
     const { charter } = this;
     const { nodes } = this.#fx.ring;
-    this.#fx.send(to, { kind: "RAFT_HELLO", member: this.#self(), charter, nodes, rumours: [], ...poll });
+    this.#fx.send(to, {
+      kind: "RAFT_HELLO",
+      member: this.#self(),
+      charter,
+      hasData: this.#hasData,
+      nodes,
+      rumours: [],
+      ...poll,
+    });
   }
 
   #greeted(from: NodeId, hello: Hello): void {
     const { charter, asks } = hello;
+    if (hello.hasData) this.#holders.add(from);
+    else this.#holders.delete(from);
     if (charter !== null && charter.generation > (this.charter?.generation ?? 0)) this.#adopt(charter);
     if (asks !== undefined) this.#hello(from, { answers: asks });
     if (

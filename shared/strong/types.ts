@@ -46,6 +46,8 @@ export interface Hello {
   readonly kind: "RAFT_HELLO";
   readonly member: MemberId;
   readonly charter: Charter | null;
+  /** Whether the sender has any entries or rows. */
+  readonly hasData: boolean;
   /** The nodes on the sender's ring. */
   readonly nodes: readonly NodeId[];
   /** Asks for a hello that has this text as `answers`. */

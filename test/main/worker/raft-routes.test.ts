@@ -54,6 +54,9 @@ describe("strong keys", () => {
     });
     expect((await nodes[0]!.get("s:a")).status).toBe(404);
     expect((await nodes[0]!.put("s:z", "1")).body).toMatchObject({ group: 1 });
+    expect((await nodes[0]!.request("GET", "/metrics")).body["text"]).toContain(
+      'lightcone_raft_keys{group="1"} 1',
+    );
   });
 
   it("are a store of their own, and a read that finds nothing says so", async () => {
