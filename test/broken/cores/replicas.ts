@@ -151,8 +151,8 @@ export const replicaCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/replica/replica.ts",
-        find: "const isDone = this.#parts.moves.isOut && this.#parts.coordinator.isIdle && this.#parts.hints.isDone;",
-        put: "const isDone = this.#parts.coordinator.isIdle;",
+        find: "if (!isDone && this.#out.now < this.#leaveBy!) return;",
+        put: "if (!this.#parts.coordinator.isIdle && this.#out.now < this.#leaveBy!) return;",
       },
     ],
     scenario: "moving-ring",

@@ -84,6 +84,9 @@ it("is upgraded without a stop and without a loss", async () => {
   await Promise.all([...nodes.values()].map((node) => node.ready()));
   await cluster.allAlive([...nodes.values()]);
 
+  const visits = { name: "visits" };
+  for (const node of nodes.values()) await node.request("POST", "/api/v1/call/counter/increment", visits);
+
   const writers = Array.from({ length: writersMax }, (_, index) => new Writer(`w${index + 1}`, nodes));
   const moreWritten = (more: number) => {
     const wanted = writers.map(({ acknowledged }) => acknowledged.length + more);
@@ -97,12 +100,23 @@ it("is upgraded without a stop and without a loss", async () => {
     nodes.delete(name);
     await node.signal(index === 1 ? "SIGKILL" : "SIGTERM");
     await moreWritten(10);
-    nodes.set(name, await cluster.restart(node, { flags }));
+    nodes.set(name, await cluster.restart(node, { flags: [...flags, "--request-timeout=5s"] }));
     await cluster.allAlive([...nodes.values()]);
+    // Raft waits for the last node, and asking the earlier version about it does that no harm.
+    const strong = await nodes.get(name)!.put("lock", name, undefined, "?consistency=strong");
+    expect(strong.status).toBe(index === names.length - 1 ? 200 : 503);
+    for (const { stderr } of nodes.values()) expect(stderr).not.toContain("refused");
   }
   await moreWritten(20);
   await Promise.all(writers.map((writer) => writer.end()));
 
+  for (const [index, node] of [...nodes.values()].entries()) {
+    const count = async () =>
+      (await node.request("POST", "/api/v1/query/counter/value", visits)).body["result"];
+    expect(await count()).toBe(1);
+    await node.request("POST", "/api/v1/raft/take-over");
+    expect(await count()).toBe(index + 1);
+  }
   for (const writer of writers) {
     const newest = writer.acknowledged.at(-1)!;
     for (const node of nodes.values()) {

@@ -4,11 +4,10 @@
  * `arrive A C` lets the oldest message from A to C arrive, `arrive A C 2` the second in line before it. Stamps are the
  * vector clock in the order of the members, then Lamport's number; a wall clock shows milliseconds since the start.
  */
-import { readFileSync, writeFileSync } from "node:fs";
-import { expect } from "vitest";
 import type { BroadcastOrder } from "../../../shared/broadcast/types.ts";
 import { compare, format } from "../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../shared/ids.ts";
+import { checkCommands } from "../transcript.ts";
 import { Group, idOf, type Noted, stampOf } from "./group.ts";
 
 interface Session {
@@ -17,19 +16,12 @@ interface Session {
 }
 
 export function checkTranscript(path: string): void {
-  const written = readFileSync(path, "utf8");
   const session: Session = { group: new Group(["A"]), names: ["A"] };
-  const actual = written.split(/^(?=> )/m).map((block) => {
-    if (!block.startsWith("> ")) return block;
-    const command = block.split("\n")[0]!.slice(2);
+  checkCommands(path, (words) => {
     const before = session.group.noted.length;
-    const said = perform(session, command.split(" "));
-    const lines = [...session.group.noted.slice(before).map((noted) => tell(session, noted)), ...said];
-    return `> ${command}\n----\n${lines.map((line) => `${line}\n`).join("")}\n`;
+    const said = perform(session, words);
+    return [...session.group.noted.slice(before).map((noted) => tell(session, noted)), ...said];
   });
-  const text = `${actual.join("").trimEnd()}\n`;
-  if (process.env["UPDATE"]) writeFileSync(path, text);
-  else expect(text).toBe(written);
 }
 
 function perform(session: Session, [verb, node = "", ...rest]: readonly string[]): string[] {

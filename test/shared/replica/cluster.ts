@@ -43,6 +43,7 @@ export interface Happening {
 export class Cluster {
   readonly happenings: Happening[] = [];
   readonly outcomes = new Map<string, OperationOutcome>();
+  readonly called = new Map<string, CallOutcome>();
   readonly machines = new Map<NodeId, Machine>();
   now = epoch;
   readonly #quorum: Quorum;
@@ -268,6 +269,7 @@ export class Cluster {
     machine.disk = { ...stored(machine.disk, output, replica.clock), at: this.now };
     for (const event of output.events) this.happenings.push({ at: this.now, node, event });
     for (const { request, outcome } of output.replies) this.outcomes.set(request, outcome);
+    for (const { request, outcome } of output.calls) this.called.set(request, outcome);
     for (const message of output.messages) {
       this.#travelling.push({ at: this.now + latency, from: node, message });
     }

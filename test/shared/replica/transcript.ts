@@ -4,8 +4,6 @@
  * Lines tell the sends and the local events about data, with the milliseconds since the command. Dots are named by
  * node and letter in the order in which they appear (node-2.a), since their counters depend on how much was gossiped.
  */
-import { readFileSync, writeFileSync } from "node:fs";
-import { expect } from "vitest";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asKey } from "../../../shared/ids.ts";
 import type {
@@ -16,6 +14,7 @@ import type {
 } from "../../../shared/replication/types.ts";
 import type { NodeEventDetails } from "../../../shared/trace/names.ts";
 import type { Emitted } from "../../../shared/replica/types.ts";
+import { checkCommands } from "../transcript.ts";
 import { Cluster, type Happening } from "./cluster.ts";
 
 interface Session {
@@ -27,18 +26,8 @@ interface Session {
 
 /** Runs every command of a transcript and compares what happened with what is written there. */
 export function checkTranscript(path: string): void {
-  const written = readFileSync(path, "utf8");
   const session: Session = { cluster: new Cluster(), contexts: new Map(), dots: new Map() };
-  const blocks = written.split(/^(?=> )/m);
-  const actual = blocks.map((block) => {
-    if (!block.startsWith("> ")) return block;
-    const command = block.split("\n")[0]!.slice(2);
-    const happened = perform(session, command.split(" "));
-    return `> ${command}\n----\n${happened.map((line) => `${line}\n`).join("")}\n`;
-  });
-  const text = `${actual.join("").trimEnd()}\n`;
-  if (process.env["UPDATE"]) writeFileSync(path, text);
-  else expect(text).toBe(written);
+  checkCommands(path, (words) => perform(session, words));
 }
 
 function perform(session: Session, words: readonly string[]): string[] {
