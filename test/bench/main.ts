@@ -9,7 +9,8 @@ import { faults } from "./faults.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
 import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
-import { put1, put64 } from "./put.ts";
+import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
+import { failover, raftCore, splitVotes } from "./raft.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
@@ -21,6 +22,12 @@ const benches: Record<string, () => Promise<void>> = {
   "detect-kill": detectKill,
   "put-64": put64,
   "put-1": put1,
+  "strong-put-64": strongPut64,
+  "strong-put-1": strongPut1,
+  "strong-get-64": strongGet64,
+  "raft-core": raftCore,
+  "raft-failover": failover,
+  "raft-split-votes": splitVotes,
   "size-values": sizeOfValues,
   recorder,
   merkle,

@@ -82,7 +82,7 @@ export async function until(what: string, limitMs: number, probe: () => Promise<
 type Members = Record<string, { status: string }>;
 
 /** Null while the node does not answer. Without `fetch`: polling with it takes processor time from the nodes. */
-function answerOf<Answer>(port: number, path: string): Promise<Answer | null> {
+export function answerOf<Answer>(port: number, path: string): Promise<Answer | null> {
   return new Promise<IncomingMessage>((resolve, reject) => {
     get({ host: "127.0.0.1", port, path, signal: AbortSignal.timeout(1000) }, resolve).on("error", reject);
   })

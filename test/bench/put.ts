@@ -2,20 +2,28 @@
 import { join } from "node:path";
 import { httpRequest, runLoad } from "./http-load.ts";
 import { freePorts, isInstalled, until, withCluster, withProcesses } from "./processes.ts";
+import { steadyLeader } from "./raft.ts";
 import { inPairs, median, percentile, report } from "./report.ts";
 
 const value = "x".repeat(100);
 const timing = { warmUpMs: 3000, measureMs: 6000 };
 
-function lightcone(connections: number) {
-  return withCluster(3, [], (ports) => {
-    const body = JSON.stringify({ value });
-    return runLoad({
-      ports,
-      connections,
-      ...timing,
-      request: (n, port) => httpRequest("PUT", `/api/v1/data/key-${n % 1000}`, port, body),
-    });
+const strong = ['--replication={"consistency": "strong"}'];
+
+function load(ports: readonly number[], connections: number, method: "PUT" | "GET") {
+  const body = method === "PUT" ? JSON.stringify({ value }) : "";
+  return runLoad({
+    ports,
+    connections,
+    ...timing,
+    request: (n, port) => httpRequest(method, `/api/v1/data/key-${n % 1000}`, port, body),
+  });
+}
+
+function lightcone(connections: number, flags: readonly string[]) {
+  return withCluster(3, flags, async (ports) => {
+    if (flags === strong) await steadyLeader(ports);
+    return load(ports, connections, "PUT");
   });
 }
 
@@ -77,9 +85,10 @@ async function put(
   connections: number,
   timesEtcd: number,
   targetAlone: number,
+  flags: readonly string[] = [],
 ): Promise<void> {
   const { own, peer } = await inPairs(
-    () => lightcone(connections),
+    () => lightcone(connections, flags),
     isInstalled("etcd") ? () => etcd(connections) : null,
   );
   const etcdRate = median(peer.map(({ perSecond }) => perSecond));
@@ -101,3 +110,23 @@ async function put(
 
 export const put64 = () => put("put-64", 64, 1.2, 4000);
 export const put1 = () => put("put-1", 1, 1.1, 900);
+export const strongPut64 = () => put("strong-put-64", 64, 1, 4000, strong);
+export const strongPut1 = () => put("strong-put-1", 1, 1, 900, strong);
+
+/** Reads by read index. The target is twice the rate of puts on the same cluster. */
+export function strongGet64(): Promise<void> {
+  return withCluster(3, strong, async (ports) => {
+    await steadyLeader(ports);
+    const puts = await load(ports, 64, "PUT");
+    const { perSecond, failed } = await load(ports, 64, "GET");
+    const target = Math.round(2 * puts.perSecond);
+    report({
+      bench: "strong-get-64",
+      value: perSecond,
+      unit: "req/s",
+      target,
+      better: "higher",
+      detail: { failed },
+    });
+  });
+}
