@@ -12,6 +12,13 @@ import { explainCopy, explainRead } from "./origin.ts";
 import { explainRefusal } from "./refusal.ts";
 import { explainStaleRead } from "./stale-read.ts";
 import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
+import { beginsStrong, isReply, requestOf, strongFlowOf } from "../trace/raft/flow.ts";
+import {
+  explainStrongOrigin,
+  explainStrongRefusal,
+  explainStrongStaleRead,
+  missedStrongWrite,
+} from "./strong.ts";
 
 export const questionTitles = {
   conflict: "Why is there a conflict?",
@@ -35,6 +42,8 @@ export function questionsAbout(inquiry: Inquiry, event: RecordedEvent): Question
   const ask = (kind: Question["kind"], explain: () => Explanation): Question[] => [{ kind, event, explain }];
   if (type === "lost") return ask("lost message", () => explainLoss(inquiry, event));
   if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
+  const strong = strongQuestions(inquiry, event);
+  if (strong !== null) return strong;
   if (type !== "local" || key === undefined) return [];
   switch (name) {
     case "conflict":
@@ -61,6 +70,33 @@ export function questionsAbout(inquiry: Inquiry, event: RecordedEvent): Question
     default:
       return [];
   }
+}
+
+/** Null unless the event is the beginning, the answer or the effect of a strong request. */
+function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question[] | null {
+  const [written] = asked.name === "raft-apply" ? texts(asked.detail?.["keys"]) : [];
+  if (written !== undefined)
+    return [
+      { kind: "origin", event: asked, explain: () => explainStrongOrigin(inquiry, written as Key, asked) },
+    ];
+  const request = requestOf(asked);
+  if (request === undefined || !(beginsStrong(asked) || isReply(asked))) return null;
+  const events = eventsOfRequest(inquiry.history, request);
+  const [began, event] = [events.find(beginsStrong), events.find(isReply)];
+  if (began === undefined || event === undefined) return null;
+  const { key, op, detail } = event;
+  if (detail?.["ok"] === false) {
+    const explain = () => explainStrongRefusal(inquiry, strongFlowOf(inquiry.history, request)!, event);
+    return [{ kind: "failed request", event, explain }];
+  }
+  if (op !== "get" || key === undefined) return [];
+  const origin: Question = { kind: "origin", event, explain: () => explainStrongOrigin(inquiry, key, event) };
+  const missed = missedStrongWrite(inquiry, key, began, event);
+  if (missed === undefined) return [origin];
+  return [
+    { kind: "stale read", event, explain: () => explainStrongStaleRead(inquiry, began, event, missed) },
+    origin,
+  ];
 }
 
 const dotsOf = ({ name, detail = {} }: RecordedEvent): string[] =>

@@ -101,6 +101,10 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     return this.fx.now < this.#electedAt + this.#timers.election;
   }
 
+  get hasReads(): boolean {
+    return this.#reads.length > 0;
+  }
+
   /** The voter with the longest log among those that answer. */
   get successor(): MemberId | undefined {
     return this.log.configuration.voters

@@ -95,7 +95,7 @@ export class Raft<Command, Chunk> {
   /** What this member knows as the leader; null in other roles. */
   get leading(): Pick<
     Leader<Command, Chunk>,
-    "followers" | "isSteady" | "isUpToDate" | "successor" | "isNew"
+    "followers" | "isSteady" | "isUpToDate" | "successor" | "isNew" | "hasReads"
   > | null {
     return this.#leading;
   }

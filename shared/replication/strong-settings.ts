@@ -77,7 +77,7 @@ export function strongSettingsOf(raft: RaftOptions = {}): StrongSettings {
 }
 
 /** Whether a request for this key is strong when it does not say. The longest matching prefix decides. */
-export function isStrongKey(setting: ConsistencySetting, key: string): boolean {
+export function isStrongKey(setting: string | Readonly<Record<string, string>>, key: string): boolean {
   if (typeof setting === "string") return setting === "strong";
   let longest: string | undefined;
   for (const prefix of Object.keys(setting))

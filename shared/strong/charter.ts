@@ -6,7 +6,7 @@
  * an entry, so it comes back as a new member, first as a learner.
  */
 import type { MemberId } from "../consensus/types.ts";
-import { asKey, asNodeId, type NodeId } from "../ids.ts";
+import { asKey, asNodeId, type Key, type NodeId } from "../ids.ts";
 import type { Ring } from "../ring/ring.ts";
 
 export interface Charter {
@@ -33,6 +33,9 @@ export const nodeOfMember = (member: MemberId): NodeId => asNodeId(member.slice(
 export const groupOfKey = ({ groups }: Charter, key: string): number =>
   groups.findLastIndex(({ from }) => from <= key);
 
+/** The key whose position on the ring is that of the group. */
+export const ringKeyOf = (group: number): Key => asKey(`raft/${group}`);
+
 /** All nodes of the ring, in the order in which they get a vote in this group. */
 export const preferenceOf = (ring: Ring, group: number): readonly NodeId[] =>
-  ring.owners(asKey(`raft/${group}`), ring.nodes.length);
+  ring.owners(ringKeyOf(group), ring.nodes.length);

@@ -6,8 +6,10 @@ import type { About } from "../replication/types.ts";
 import type { Detail } from "../trace/event.ts";
 import type { RaftEventDetails, TracedEntry } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
-import { type Command, keysOf, type Operation, type Proposal } from "./operations.ts";
+import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";
+import type { Marked } from "./heartbeats.ts";
 import type { StrongMessage } from "./types.ts";
+import type { Mutation } from "../runtime/types.ts";
 
 export const aboutConsensus: About = { op: "consensus" };
 
@@ -73,8 +75,23 @@ export function tracedLog(
   };
 }
 
-/** A message with a single put or delete is about that key, so that rules and filters by key find it. */
-export function aboutStrongMessage(message: StrongMessage): About {
+export const isOfKey = ({ module, table }: Mutation): boolean => module === "strong" && table === "keys";
+
+export function tracedKeys(
+  changes: readonly Mutation[],
+): Pick<RaftEventDetails["raft-apply"], "keys" | "values"> {
+  const ofKeys = changes.filter(isOfKey);
+  const values = ofKeys.map(({ row }) => (row as Versioned | undefined)?.value ?? null);
+  return { keys: ofKeys.map(({ key }) => key), values: values.map((value) => value && short(value)) };
+}
+
+/**
+ * A message with a single put or delete is about that key, so that rules and filters by key find it. A heartbeat that
+ * only detects failures counts as membership chatter.
+ */
+export function aboutStrongMessage(message: Marked<StrongMessage>): About {
+  const isHeartbeat = message.kind === "HEARTBEAT" || message.kind === "HEARTBEAT_ACK";
+  if (isHeartbeat && message.purpose === undefined) return { op: "membership" };
   let only: Proposal | undefined;
   if (message.kind === "APPEND" && message.entries.length === 1) only = message.entries[0]!.command;
   if (message.kind === "PROPOSE" && message.proposals.length === 1) [, only] = message.proposals[0]!;
@@ -83,9 +100,9 @@ export function aboutStrongMessage(message: StrongMessage): About {
 }
 
 /** The small fields of the message. Instead of entries and proposals, it has their count and their requests. */
-export function strongMessageDetail(message: StrongMessage): Detail {
+export function strongMessageDetail(message: Marked<StrongMessage>): Detail {
   if (message.kind === "RAFT_HELLO") return { member: message.member, charter: message.charter?.id ?? null };
-  const { group, term } = message;
+  const { group, term, purpose } = message;
   switch (message.kind) {
     case "APPEND": {
       const { previousIndex, previousTerm, entries, commit } = message;
@@ -99,7 +116,7 @@ export function strongMessageDetail(message: StrongMessage): Detail {
     case "STEER":
       return { group, term, order: operationText(message.order) };
     case "HEARTBEAT":
-      return { group, term, round: message.round, commit: message.commit };
+      return { group, term, round: message.round, commit: message.commit, ...(purpose && { purpose }) };
     case "HEARTBEAT_ACK":
       return { group, term, round: message.round };
     default: {

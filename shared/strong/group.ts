@@ -8,7 +8,7 @@ import type { Tables } from "../runtime/tables.ts";
 import type { Mutation } from "../runtime/types.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
-import { tracedEntry, tracedLog, tracedMembers } from "./describe.ts";
+import { isOfKey, tracedEntry, tracedKeys, tracedLog, tracedMembers } from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";
 import { LeaderDesk } from "./leader-desk.ts";
 import { type Chunk, Machine, mutationOfRow } from "./machine.ts";
@@ -16,6 +16,7 @@ import { type Command, failure, isRead, sizeOf } from "./operations.ts";
 import { Requests } from "./requests.ts";
 import { deletionOf } from "./rows.ts";
 import type { GroupBody, StrongEffects, Ticket } from "./types.ts";
+import { HeartbeatPurposes } from "./heartbeats.ts";
 
 const chunkSize = 256 * 1024;
 /** Fewer entries than `keptEntries` stay in the log when they are larger than this together. */
@@ -40,6 +41,7 @@ export class Group {
   readonly #options: GroupOptions;
   readonly #disk: GroupDisk;
   readonly #desk: LeaderDesk;
+  readonly #purposes = new HeartbeatPurposes();
   /** The configuration that the trace knows. */
   #tracedConfiguration: Configuration | null = null;
 
@@ -108,6 +110,7 @@ export class Group {
   }
 
   receive(from: MemberId, message: GroupBody): void {
+    this.#purposes.received(message);
     switch (message.kind) {
       case "PROPOSE":
       case "READ_INDEX":
@@ -169,7 +172,8 @@ export class Group {
 
   #send(to: MemberId, body: GroupBody): void {
     const { fx, charter, member: from } = this.#options;
-    fx.send(nodeOfMember(to), { charter, group: this.number, from, to, ...body });
+    const marked = this.#purposes.marked(to, body, this.raft.leading?.hasReads === true);
+    fx.send(nodeOfMember(to), { charter, group: this.number, from, to, ...marked });
   }
 
   #appended(index: number, entries: readonly Entry<Command>[]): void {
@@ -181,6 +185,7 @@ export class Group {
       group: this.number,
       index,
       entries: entries.map(tracedEntry),
+      requests: entries.flatMap(({ command }) => command?.request ?? []),
       ...(isChanged && { members: tracedMembers(configuration) }),
     }));
   }
@@ -203,6 +208,7 @@ export class Group {
       this.#disk.noteApplied(changes, { index, age: this.machine.age });
       // Lists of a module's rows and its subscribers read the saved tables, and a caller expects its change there.
       if (changes.some(({ module }) => module !== "strong")) this.#disk.saveApplied();
+      if (command) this.#noteKeys(index, command, changes);
       if (outcome) this.requests.settle(command.request, outcome);
     }
   }
@@ -245,6 +251,12 @@ export class Group {
     const { fx, charter, member } = this.#options;
     this.#tracedConfiguration = this.raft.log.configuration;
     fx.note("raft-log", () => ({ group: this.number, charter, member, reason, ...tracedLog(this.raft.log) }));
+  }
+
+  #noteKeys(index: number, { request }: Command, changes: readonly Mutation[]): void {
+    const { fx, charter } = this.#options;
+    if (changes.some(isOfKey))
+      fx.note("raft-apply", () => ({ group: this.number, charter, index, request, ...tracedKeys(changes) }));
   }
 
   #noteRole(): void {

@@ -11,6 +11,7 @@ import { number, text, texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { type History, programOrder } from "./history.ts";
 import { eventsOfRequest } from "./subjects.ts";
+import { beginsStrong } from "./raft/flow.ts";
 
 /** The messages of a request, and the answer to each. */
 const answers = {
@@ -70,11 +71,11 @@ export interface RequestFlow {
   } | null;
 }
 
-/** Returns null when the history does not have the beginning of the request. */
+/** Returns null when the history does not have the beginning of the request, or when it is strong (raft/flow.ts). */
 export function flowOf(history: History, request: RequestId, at: TimeMs | null = null): RequestFlow | null {
   const events = eventsOfRequest(history, request).filter((event) => at === null || event.at <= at);
   const began = events.find(({ name, type }) => name === "request" && type === "local");
-  if (began === undefined || began.key === undefined) return null;
+  if (began === undefined || began.key === undefined || beginsStrong(began)) return null;
   const { node, key, op, detail } = began;
   if (op !== "put" && op !== "get" && op !== "delete") return null;
   const reply = events.find((event) => event.name === "reply" && event.node === node);

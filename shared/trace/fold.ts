@@ -13,6 +13,7 @@ import type { MemberStatus } from "./names.ts";
 import { foldNetwork, type NetworkState } from "./network.ts";
 import { isDown, turnOf } from "./processes.ts";
 import { foldSiblings, type SiblingsState } from "./siblings.ts";
+import { foldRaft, noRaft } from "./raft/state.ts";
 
 type DataOp = "put" | "get" | "delete";
 
@@ -26,6 +27,7 @@ export interface State extends NetworkState, SiblingsState {
   beliefs: Map<NodeId, ReadonlyMap<NodeId, Belief>>;
   effect: SessionModel["effect"];
   load: SessionModel["load"];
+  raft: SessionModel["raft"];
   keys: Map<Key, ModelKey>;
   losses: Map<string, Loss>;
   moves: Map<string, ModelMove>;
@@ -45,6 +47,7 @@ export function emptyState(): State {
     links: new Map(),
     effect: { blocked: {}, lost: {}, delayed: {} },
     load: null,
+    raft: noRaft,
     siblings: new Map(),
     keys: new Map(),
     losses: new Map(),
@@ -75,6 +78,7 @@ export function fold(state: State, event: RecordedEvent): void {
   const detail = event.detail ?? {};
   foldProcess(state, event, detail);
   foldSiblings(state, event);
+  state.raft = foldRaft(state.raft, event);
   if (event.node === labLane) foldLab(state, event, detail);
   else if (event.op === "membership") foldMember(state, event, detail);
   else if (event.op === "put" || event.op === "get" || event.op === "delete")
@@ -113,7 +117,8 @@ function foldLab(state: State, event: RecordedEvent, detail: Detail): void {
         r: number(detail["r"]) ?? 0,
         w: number(detail["w"]) ?? 0,
         virtualNodes: number(detail["virtualNodes"]) ?? 0,
-        conflicts: strategiesOf(detail["replication"]),
+        conflicts: byPrefix(detail["replication"], "conflicts"),
+        consistency: byPrefix(detail["replication"], "consistency"),
       };
       for (const name of texts(detail["nodes"])) change(state, name as NodeId, {});
       return;
@@ -135,9 +140,10 @@ function foldLab(state: State, event: RecordedEvent, detail: Detail): void {
   }
 }
 
-function strategiesOf(replication: Json | undefined): Record<string, string> {
-  const { conflicts } = isRecord(replication) ? replication : {};
-  const named = isRecord(conflicts) ? Object.entries(conflicts) : [];
+/** A setting by key prefix. A single word is for all keys. */
+function byPrefix(replication: Json | undefined, field: string): Record<string, string> {
+  const setting = isRecord(replication) ? replication[field] : undefined;
+  const named = Object.entries(isRecord(setting) ? setting : { "": setting });
   return Object.fromEntries(
     named.flatMap(([prefix, name]) => (text(name) === null ? [] : [[prefix, text(name)!]])),
   );

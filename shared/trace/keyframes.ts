@@ -14,6 +14,8 @@ import { copyOf, emptyState, fold, type State } from "./fold.ts";
 import { insertSorted, lowerBound, type Opening, timeOrder } from "./history.ts";
 import { isCut } from "./mismatch.ts";
 import { isDown, turnOf } from "./processes.ts";
+import { changesRole } from "./raft/role-spans.ts";
+import { numberIn } from "./raft/state.ts";
 
 export interface Keyframe {
   /** A reader that has all events from this id on can continue from here. */
@@ -176,7 +178,7 @@ export class Keyframes {
 class Told {
   readonly #lanes = new Map<string, Partial<Record<Operation, number>>>();
   readonly #lasting: RecordedEvent[] = [];
-  /** The last belief of each process about each other node, by both names. */
+  /** The last belief of each process about each other node, by both names, and its last role in each Raft group. */
   readonly #beliefs = new Map<string, RecordedEvent>();
   #first: TimeMs = Number.POSITIVE_INFINITY;
 
@@ -188,6 +190,7 @@ class Told {
     if (type !== "lost") counts[op] = (counts[op] ?? 0) + 1;
     if (changesFaults(event) || isCut(event)) this.#lasting.push(event);
     else if (name === "member") this.#beliefs.set(`${node} ${text(detail?.["about"]) ?? ""}`, event);
+    else if (changesRole(event)) this.#beliefs.set(`${node} group ${numberIn(event, "group")}`, event);
     const turn = turnOf(event, () => undefined);
     // The beliefs of a process end with it, and the next process begins with none.
     if (turn !== null && (isDown(turn.status) || node !== labLane)) this.#forget(turn.node);

@@ -20,6 +20,7 @@ import { copyOf, emptyState, fold, rateWindowMs, type State } from "./fold.ts";
 import { unpack } from "./keyframes.ts";
 import type { MemberStatus } from "./names.ts";
 import { conflictsOf } from "./siblings.ts";
+import type { RaftState } from "./raft/state.ts";
 
 export type ModelNodeStatus = "starting" | "running" | "paused" | "stopped" | "killed" | "failed" | "removed";
 
@@ -102,7 +103,10 @@ export interface SessionModel {
     readonly virtualNodes: number;
     /** Conflict strategies by key prefix, except for the default one. */
     readonly conflicts: Readonly<Record<string, string>>;
+    /** "strong" or "eventual" by key prefix, for requests that do not say. */
+    readonly consistency: Readonly<Record<string, string>>;
   } | null;
+  readonly raft: RaftState;
   /** In natural order. */
   readonly nodes: ReadonlyMap<NodeId, ModelNode>;
   /** By observer, then by the node that the belief is about. */

@@ -41,9 +41,24 @@ export interface RaftEventDetails {
     due: number;
   };
   /** These entries replace everything from `index` on. `members` is the configuration in force, if that changed. */
-  "raft-append": { group: number; index: number; entries: readonly TracedEntry[]; members?: Members };
+  "raft-append": {
+    group: number;
+    index: number;
+    entries: readonly TracedEntry[];
+    requests: readonly string[];
+    members?: Members;
+  };
   /** The entries up to `index` are committed, and were applied in the same step. `requests` are those among them. */
   "raft-commit": { group: number; index: number; requests: readonly string[] };
+  /** An entry changed strong keys. `values` has the beginning of each new value, or null for a deletion. */
+  "raft-apply": {
+    group: number;
+    charter: string;
+    index: number;
+    request: string;
+    keys: readonly string[];
+    values: readonly (string | null)[];
+  };
   /** The node found that it had lost something durable, and goes on as a new member. */
   "raft-amnesia": { member: string; why: string };
   /** An invariant is broken. The node takes no part in this group until it is restarted. */

@@ -5,20 +5,24 @@ import { listed } from "../text/listed.ts";
 import type { History } from "./history.ts";
 import { diskSentence } from "./disk-words.ts";
 import { duration } from "../text/time.ts";
+import { raftMeaning, raftSentence } from "./raft/sentences.ts";
 
 export function sentenceOf(event: RecordedEvent, history: History): string {
   if (event.op === "lab") return labSentence(event);
   const about = event.key === undefined ? "" : ` for key ${event.key}`;
   const peer = event.peer ?? "a node not yet known";
+  const explained = (sentence: string) => `${sentence} ${raftMeaning(event) ?? ""}`.trimEnd();
   switch (event.type) {
     case "send":
-      return `${event.node} sent ${event.name}${about} to ${peer}${fateOf(event, history)}.`;
+      return explained(`${event.node} sent ${event.name}${about} to ${peer}${fateOf(event, history)}.`);
     case "receive":
-      return `${event.node} received ${event.name}${about} from ${peer}${latencyOf(event, history)}.`;
+      return explained(
+        `${event.node} received ${event.name}${about} from ${peer}${latencyOf(event, history)}.`,
+      );
     case "lost":
       return `${event.name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
     case "local":
-      return localSentence(event);
+      return raftSentence(event) ?? localSentence(event);
     default:
       return event.type satisfies never;
   }
@@ -147,6 +151,7 @@ function clockNote(clock: string | null): string {
 }
 
 function coordinated(event: RecordedEvent): string {
+  if (event.detail?.["consistency"] === "strong") return ", with strong consistency";
   const coordinator = text(event.detail?.["coordinator"]);
   if (coordinator === null) return "";
   return coordinator === event.node ? ", which it coordinates itself" : `; ${coordinator} coordinates it`;

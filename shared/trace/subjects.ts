@@ -103,6 +103,9 @@ class Subjects {
   #file(event: RecordedEvent): void {
     if (event.key !== undefined) add(this.#keys, event.key, event);
     if (event.request !== undefined) add(this.#requests, event.request, event);
+    else if (event.op === "consensus")
+      for (const request of texts(event.detail?.["requests"] ?? [event.detail?.["request"] ?? null]))
+        add(this.#requests, request, event);
     const exchange = event.detail?.["exchange"];
     if (typeof exchange === "string") add(this.#exchanges, exchange, event);
     const about = event.name === "member" ? event.detail?.["about"] : undefined;

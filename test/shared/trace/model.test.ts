@@ -89,6 +89,7 @@ describe("the model at a moment", () => {
       w: 2,
       virtualNodes: 150,
       conflicts: {},
+      consistency: {},
     });
     expect([...calm.nodes.keys()]).toEqual([n1, n2, n3]);
     expect(calm.nodes.get(n3)).toMatchObject({ status: "running", pid: 7, address: "localhost:8081" });
