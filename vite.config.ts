@@ -91,7 +91,9 @@ const builds: Record<string, UserConfig> = {
       // Small files stay files: the page's policy loads nothing from data: addresses.
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 1500,
-      rolldownOptions: { input: [at("renderer", "index.html"), at("renderer", "desktop.html")] },
+      rolldownOptions: {
+        input: ["index.html", "desktop.html", "page.html"].map((name) => at("renderer", name)),
+      },
     },
   },
   main: {
@@ -110,6 +112,8 @@ const builds: Record<string, UserConfig> = {
           cli: at("main", "cli", "main.ts"),
           worker: at("main", "worker", "main.ts"),
           "hunt-worker": at("main", "hunt", "worker.ts"),
+          "transfer-worker": at("main", "transfer", "worker.ts"),
+          "sql-process": at("main", "lab", "sql", "process.ts"),
           "merge-sandbox": at("main", "worker", "merges", "sandbox.ts"),
           electron: at("main", "electron", "main.ts"),
         },

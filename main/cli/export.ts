@@ -1,37 +1,43 @@
-/** `lightcone export`: the events of a recorded session in the formats of other tools. */
-import { closeSync, openSync, writeFileSync } from "node:fs";
+/** `lightcone export`: a recorded session as a web page, or in the format of another tool. */
+import { basename, resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { LabError } from "../../shared/contract/errors.ts";
-import { type FormatName, formatNames, formats } from "../../shared/export/formats.ts";
+import {
+  type ExportFormatName,
+  exportFormatNames,
+  type SessionPart,
+} from "../../shared/contract/transfer.ts";
+import { formats } from "../../shared/export/formats.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
-import { Causality } from "../../shared/trace/causality.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
-import { print } from "../terminal/print.ts";
-import { refuse } from "./refuse.ts";
-import { withRecorded } from "./recorded.ts";
+import { SessionFile } from "../lab/session-file.ts";
+import { Output } from "../terminal/output.ts";
+import { tell } from "../terminal/print.ts";
+import { exportTo, piecesOf } from "../transfer/export.ts";
+import { builtRenderer } from "../transfer/viewer.ts";
+import { sessionPath } from "./session-path.ts";
+import { assertFree, Work } from "./work.ts";
 
-interface ExportFlags {
-  format: FormatName;
-  output?: string;
-  force?: boolean;
-  node?: string;
-  key?: string;
-  request?: string;
-  from?: number;
-  to?: number;
-  membership: boolean;
+interface ExportFlags extends SessionPart {
+  readonly format?: ExportFormatName;
+  readonly output?: string;
+  readonly force?: boolean;
 }
 
-const about = formatNames.map((name) => `  ${name.padEnd(8)} ${formats[name].about}`).join("\n");
-const example = "lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s";
+const about = exportFormatNames
+  .map((name) => `  ${name.padEnd(9)} .${formats[name].extension.padEnd(11)} ${formats[name].about}`)
+  .join("\n");
+const examples = `
+  lightcone export lesson.lightcone --output lesson.html
+  lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s`;
 
 export function exportCommand(): Command {
   return new Command("export")
-    .description("Write the events of a recorded session in a format of another tool")
-    .argument("<file>", "a session file (.lightcone)")
+    .description("Write a recorded session as a web page, or in the format of another tool")
+    .argument("<file>", "a session file (.lightcone), or the folder of a run")
     .addOption(
-      new Option("--format <name>", "the format; see below").choices(formatNames).makeOptionMandatory(),
+      new Option("--format <name>", "the format; by default the ending of --output tells it").choices(
+        exportFormatNames,
+      ),
     )
     .option("--output <file>", "write into this file instead of the terminal")
     .option("--force", "replace the file")
@@ -40,15 +46,13 @@ export function exportCommand(): Command {
     .option("--request <id>", "only what was done for this request")
     .option("--from <time>", "begin so long after the first event, for example 12s", moment)
     .option("--to <time>", "end so long after the first event", moment)
+    .option(
+      "--filter <query>",
+      "only what a query of the window's search finds, for example 'kind:put key:user:*'",
+    )
     .option("--no-membership", "leave out probes and rumours")
-    .addHelpText("after", `\nFormats:\n${about}\n\nExample:\n  ${example}`)
-    .action((file: string, flags: ExportFlags) => {
-      try {
-        withRecorded(file, (history, name) => write(history, name, flags));
-      } catch (error) {
-        process.exitCode = refuse(error);
-      }
-    });
+    .addHelpText("after", `\nFormats:\n${about}\n\nExamples:${examples}`)
+    .action((file: string, flags: ExportFlags) => Work.run((work) => run(file, flags, work)));
 }
 
 function moment(text: string): number {
@@ -57,53 +61,50 @@ function moment(text: string): number {
   return ms;
 }
 
-function write(history: History, name: string, flags: ExportFlags): void {
-  const isWanted = (event: RecordedEvent) => {
-    const { node, key, request, from = 0, to = Number.POSITIVE_INFINITY } = flags;
-    const since = event.at - history.first;
-    return (
-      (flags.membership || event.op !== "membership") &&
-      (node === undefined || event.node === node) &&
-      (key === undefined || event.key === key) &&
-      (request === undefined || event.request === request) &&
-      since >= from &&
-      since <= to
+async function run(file: string, flags: ExportFlags, work: Work): Promise<void> {
+  const { output, force = false, format = formatOf(output), ...part } = flags;
+  if (
+    output === undefined &&
+    (format === "session" || format === "perfetto" || (format === "html" && process.stdout.isTTY))
+  )
+    throw new LabError(
+      "bad_input",
+      `The format ${format} needs a file: add --output NAME.${formats[format].extension}.`,
     );
-  };
-  if (!history.all.some(isWanted)) {
-    throw new LabError("bad_input", `No event of this session fits: choose from ${history.size}.`);
+  const session = SessionFile.open(resolve(sessionPath(file)), true);
+  try {
+    const notes = session.note === null ? [] : [`${basename(file)}: ${session.note}`];
+    const warn = (note: string) => notes.push(note);
+    const wish = { format, part, view: {}, rendererDir: builtRenderer, report: work.report, warn };
+    if (output === undefined) await printAll(await piecesOf(session, wish), work);
+    else {
+      assertFree(output, force, [session.path]);
+      await work.writeFile(output, (unfinished) => exportTo(unfinished, session, wish));
+    }
+    work.clear();
+    notes.forEach(tell);
+  } finally {
+    session.close();
   }
-  const source = { name, history, causality: new Causality(history), isWanted };
-  const pieces = formats[flags.format].write(source);
-  // If the session does not suit the format, that is known before the file is made.
-  const first = pieces.next();
-  const file = flags.output === undefined ? null : create(flags.output, flags.force === true);
-  let text = first.done === true ? "" : first.value;
-  /** Writes all whole lines. */
-  const flush = () => {
-    const end = text.lastIndexOf("\n") + 1;
-    if (file === null) print(...text.slice(0, end).split(/\r?\n/).slice(0, -1));
-    else writeFileSync(file, text.slice(0, end));
-    text = text.slice(end);
-  };
-  for (const piece of pieces) {
-    text += piece;
-    if (text.length > 100_000) flush();
-  }
-  flush();
-  if (file !== null) closeSync(file);
 }
 
-function create(path: string, force: boolean): number {
-  try {
-    return openSync(path, force ? "w" : "wx");
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "EEXIST")
-      throw new LabError(
-        "bad_input",
-        `There is a file ${path}: choose another name, or replace it with --force.`,
-      );
-    throw new LabError("bad_input", `${path} cannot be written (${message}): choose another place.`);
+function formatOf(output = ""): ExportFormatName {
+  const format = exportFormatNames.find((name) =>
+    output.toLowerCase().endsWith(`.${formats[name].extension}`),
+  );
+  if (format === undefined)
+    throw new LabError("bad_input", `Choose a format with --format: ${exportFormatNames.join(", ")}.`);
+  return format;
+}
+
+async function printAll(pieces: Iterable<string | Uint8Array>, work: Work): Promise<void> {
+  work.clear();
+  const output = new Output();
+  let rest = "";
+  for (const piece of pieces) {
+    if (!output.isOpen) return;
+    const lines = (rest + String(piece)).split(/\r?\n/);
+    rest = lines.pop()!;
+    for (const line of lines) await output.line(line);
   }
 }

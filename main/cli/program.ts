@@ -10,6 +10,7 @@ import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
 import { exportCommand } from "./export.ts";
 import { huntCommand } from "./hunt.ts";
+import { importCommand } from "./import.ts";
 import { inspectCommand } from "./inspect.ts";
 import { labCommand } from "./lab.ts";
 import { eventsCommand, sessionsCommand } from "./sessions.ts";
@@ -47,6 +48,7 @@ export function lightconeProgram(): Command {
     .addCommand(compareCommand(packageJson.version))
     .addCommand(sqlCommand())
     .addCommand(exportCommand())
+    .addCommand(importCommand(packageJson.version))
     .addCommand(tidyCommand())
     .hook("preSubcommand", (program, command) => {
       refuseUnreadable(command, program.args);

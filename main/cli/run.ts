@@ -8,6 +8,7 @@ import { openRunFolder, realRun, type RunFolder } from "../scenario/run-folder.t
 import { exitCodes, verdictLines } from "../scenario/verdict-lines.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
+import { builtRenderer } from "../transfer/viewer.ts";
 import { refuse } from "./refuse.ts";
 import { parseSeed } from "./seed.ts";
 
@@ -50,7 +51,7 @@ async function run(file: string, flags: RunFlags, version: string): Promise<numb
   const folder = flags.out ?? `run-${basename(file, extname(file))}-${seed}`;
   // Checked before the folder of an earlier run is replaced.
   assertRoomFor(scenario);
-  const left = openRunFolder(folder, { text, force: flags.force === true });
+  const left = openRunFolder(folder, { text, force: flags.force === true, rendererDir: builtRenderer });
   try {
     if (left.told !== null) tell(left.told);
     return await runInto(left, { text, scenario, folder, flags, version });
@@ -86,9 +87,10 @@ async function runInto(left: RunFolder, { text, scenario, folder, flags, version
     },
   });
   const { verdict, record, ms } = result;
-  left.write(realRun(scenario.name, text, { seed, version, ...result }));
-  if (flags.json) printJson({ seed, version, verdict, events: record.events.length, ms, folder });
-  else print(...inWords(result, folder));
+  const page = left.write(realRun(scenario.name, text, { seed, version, ...result }));
+  if (flags.json)
+    printJson({ seed, version, verdict, events: record.events.length, ms, folder, page: page ?? undefined });
+  else print(...inWords(result, folder), ...(page === null ? [] : [page]));
   return exitCodes[verdict.verdict];
 }
 

@@ -15,6 +15,7 @@ import { openRunFolder, readRunFolder, simulatedRun } from "../scenario/run-fold
 import { exitCodes, verdictLines } from "../scenario/verdict-lines.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
+import { builtRenderer } from "../transfer/viewer.ts";
 import { refuse } from "./refuse.ts";
 import { parseSeed } from "./seed.ts";
 
@@ -69,15 +70,16 @@ async function runSimulation(file: string, flags: SimulateFlags, version: string
   const earlier = flags.compare === undefined ? null : readRunFolder(flags.compare);
   const folder = flags.out ?? `run-${basename(file, extname(file))}-${seed}`;
   const rarePaths = flags.rarePaths ?? scenario.lesson === undefined;
-  const left = openRunFolder(folder, { text, force: flags.force === true });
+  const left = openRunFolder(folder, { text, force: flags.force === true, rendererDir: builtRenderer });
   let result: SimulationResult;
+  let page: string | null;
   try {
     if (left.told !== null) tell(left.told);
     const hasher = nativeHasher();
     const simulation = new Simulation({ scenario, seed, version, buggify: rarePaths, hasher });
     await play(simulation);
     result = simulation.result();
-    left.write(simulatedRun(scenario.name, text, result, rarePaths));
+    page = left.write(simulatedRun(scenario.name, text, result, rarePaths));
   } finally {
     left.close();
   }
@@ -85,8 +87,8 @@ async function runSimulation(file: string, flags: SimulateFlags, version: string
     ...differenceFromHash(result, flags.expectSha256),
     ...(earlier === null ? [] : differenceFromRun(result, flags.compare!, earlier)),
   ];
-  if (flags.json) printJson({ ...summary(result), folder, differences });
-  else print(...inWords(result, folder, differences));
+  if (flags.json) printJson({ ...summary(result), folder, differences, page: page ?? undefined });
+  else print(...inWords(result, folder, differences), ...(page === null ? [] : [page]));
   return differences.length > 0 ? exitCodes.violated : exitCodes[result.verdict.verdict];
 }
 

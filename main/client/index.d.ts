@@ -100,6 +100,13 @@ export type CommandName =
   | "session.save"
   | "sql.cancel"
   | "sql.query"
+  | "transfer.begin"
+  | "transfer.end"
+  | "transfer.export"
+  | "transfer.import"
+  | "transfer.read"
+  | "transfer.wait"
+  | "transfer.write"
   | "undo";
 
 /** Parameters may be left out if the command needs none. */
@@ -399,11 +406,65 @@ export type CommandParams = {
   "session.save": { name: string };
   "sql.cancel": { id: string };
   "sql.query": { session: string; sql: string; id?: string | undefined };
+  "transfer.begin": Record<string, never>;
+  "transfer.end": { transfer: string };
+  "transfer.export": {
+    transfer: string;
+    session: string;
+    format:
+      | "chrome"
+      | "csv"
+      | "edn"
+      | "html"
+      | "jsonl"
+      | "mermaid"
+      | "otel"
+      | "perfetto"
+      | "plantuml"
+      | "session"
+      | "shiviz"
+      | "tikz";
+    part?:
+      | {
+          node?: string | undefined;
+          key?: string | undefined;
+          request?: string | undefined;
+          from?: number | undefined;
+          to?: number | undefined;
+          membership?: boolean | undefined;
+          filter?: string | undefined;
+          events?: number[] | undefined;
+        }
+      | undefined;
+    view?:
+      | {
+          event?: number | undefined;
+          node?: string | undefined;
+          key?: string | undefined;
+          at?: number | undefined;
+          from?: number | undefined;
+          to?: number | undefined;
+          marked?: number[] | undefined;
+          search?: string | undefined;
+          axis?: 1 | 2 | 3 | undefined;
+          membership?: boolean | undefined;
+        }
+      | undefined;
+  };
+  "transfer.import": { pattern?: string | undefined; delimiter?: string | undefined; transfer: string };
+  "transfer.read": { transfer: string; offset: number };
+  "transfer.wait": { transfer: string };
+  "transfer.write": { transfer: string; file: number; name: string; piece: string };
   undo: Record<string, never>;
 };
 
 export interface CommandResults
-  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, SqlResults, StudioResults {
+  extends
+    Record<NodeCommand, Record<string, never>>,
+    AnnotationResults,
+    SqlResults,
+    StudioResults,
+    TransferResults {
   "lab.state": LabState;
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
@@ -503,6 +564,43 @@ export interface ScenarioInfo {
   /** Why the file cannot be used, with the line; null when it can be used. */
   readonly error: string | null;
 }
+
+export interface TransferResults {
+  "transfer.begin": { transfer: string };
+  "transfer.write": Record<string, never>;
+  "transfer.import": Record<string, never>;
+  "transfer.export": Record<string, never>;
+  "transfer.wait": { progress: TransferProgress; outcome: TransferOutcome | null };
+  "transfer.read": { piece: string };
+  "transfer.end": Record<string, never>;
+}
+
+export interface TransferProgress {
+  readonly words: string;
+  /** From 0 to 1; null when it is not known. */
+  readonly share: number | null;
+}
+
+export interface TransferOutcome {
+  /** The imported sessions. */
+  readonly sessions: readonly SessionInfo[];
+  /** The size of the exported file. */
+  readonly bytes: number;
+  /** Sentences about what the export left out. */
+  readonly notes: readonly string[];
+}
+
+export type SessionInfo = {
+  id: string;
+  name: string;
+  path: string;
+  createdAt: number;
+  events: number;
+  bytes: number;
+  recording: boolean;
+  note?: string | undefined;
+  isUnreadable?: boolean | undefined;
+};
 
 export type LabState = {
   version: string;
@@ -797,18 +895,6 @@ export interface DataAnswer {
   readonly repeated?: true;
   readonly latencyMs: number;
 }
-
-export type SessionInfo = {
-  id: string;
-  name: string;
-  path: string;
-  createdAt: number;
-  events: number;
-  bytes: number;
-  recording: boolean;
-  note?: string | undefined;
-  isUnreadable?: boolean | undefined;
-};
 
 /** An event as the recorder has numbered it: `id` grows in the order of arrival and is the paging cursor. */
 export interface RecordedEvent extends TraceEvent {

@@ -10,5 +10,4 @@ export const channels = {
   menu: "lightcone:menu",
   /** Request of the window, answered with a path or null. */
   saveDialog: "lightcone:save-dialog",
-  openDialog: "lightcone:open-dialog",
 } as const;

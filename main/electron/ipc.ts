@@ -1,4 +1,4 @@
-/** Connects one window to the lab's contract and the two file dialogs, over Electron's IPC. Every sender is checked. */
+/** Connects one window to the lab's contract and the save dialog, over Electron's IPC. Every sender is checked. */
 import { basename, join } from "node:path";
 import { app, type BrowserWindow, dialog, ipcMain } from "electron";
 import type { HostFrame } from "../../shared/contract/contract.ts";
@@ -31,11 +31,6 @@ export function serveWindow(window: BrowserWindow, lab: LabService): void {
     const answer = await dialog.showSaveDialog(window, { defaultPath, filters: sessionFiles });
     return answer.canceled ? null : answer.filePath;
   });
-  ipcMain.handle(channels.openDialog, async (event) => {
-    if (!isTrustedSender(event, contents)) return null;
-    const answer = await dialog.showOpenDialog(window, { properties: ["openFile"], filters: sessionFiles });
-    return answer.canceled ? null : (answer.filePaths[0] ?? null);
-  });
 
   contents.on("render-process-gone", () => line?.close());
   window.once("closed", () => {
@@ -43,7 +38,6 @@ export function serveWindow(window: BrowserWindow, lab: LabService): void {
     ipcMain.removeAllListeners(channels.hello);
     ipcMain.removeAllListeners(channels.toHost);
     ipcMain.removeHandler(channels.saveDialog);
-    ipcMain.removeHandler(channels.openDialog);
   });
 }
 

@@ -1,5 +1,5 @@
 /**
- * Runs in the window before its page, sandboxed and isolated. It gives the page six functions, and no access to
+ * Runs in the window before its page, sandboxed and isolated. It gives the page a few functions, and no access to
  * Electron itself. It is built into one CommonJS file, because a sandboxed preload script can load nothing else.
  *
  * Each loaded document has an id. Without it, an answer to the old document that arrives after a reload could settle a
@@ -28,7 +28,6 @@ const bridge: LightconeBridge = {
   platform: process.platform,
   onMenu: (listener) => listen(channels.menu, (commandId) => listener(commandId as string)),
   saveDialog: (suggested) => ipcRenderer.invoke(channels.saveDialog, suggested) as Promise<string | null>,
-  openDialog: () => ipcRenderer.invoke(channels.openDialog) as Promise<string | null>,
 };
 
 ipcRenderer.send(channels.hello, documentId);

@@ -282,4 +282,6 @@ export async function* textOf(path: string, name: string): AsyncGenerator<string
   yield decoding.end();
 }
 
+export const isSqlite = (path: string): boolean => foreignKind(readAtMost(path, headBytes)) === isDatabase;
+
 const isGzip = (path: string) => begins(readAtMost(path, gzip.length), gzip);

@@ -13,6 +13,7 @@ import { type DataRequest, sendData } from "./data.ts";
 import type { Sessions } from "./sessions.ts";
 import type { Studio } from "./studio.ts";
 import type { SqlQueries } from "./sql/queries.ts";
+import type { Transfers } from "./transfers.ts";
 
 /** What commands work on. `cluster` is the running one. */
 export interface CommandContext {
@@ -24,6 +25,7 @@ export interface CommandContext {
   readonly resumeCluster: (name: string) => Promise<void>;
   readonly studio: Studio;
   readonly queries: SqlQueries;
+  readonly transfers: Transfers;
 }
 
 export type Handlers = {
@@ -42,6 +44,7 @@ export function createHandlers(context: CommandContext): Handlers {
     ...diskHandlers(context),
     ...sessionHandlers(context),
     ...sqlHandlers(context),
+    ...context.transfers.handlers,
     ...context.studio.handlers,
   };
 }

@@ -8,6 +8,7 @@
  * end (guard.ts), and the session holds everything up to the last batch.
  */
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { z } from "zod";
 import {
   type CommandName,
@@ -35,6 +36,7 @@ import { connectInProcess } from "./in-process.ts";
 import { Sessions } from "./sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "./sql/queries.ts";
+import { createTransfers, type Transfers } from "./transfers.ts";
 
 export interface LabOptions {
   /** Holds the clusters' data and the recorded sessions, for one lab at a time. It is made if it does not exist. */
@@ -103,6 +105,7 @@ class RunningLab implements Lab {
   readonly #sessions: Sessions;
   readonly #maker: ClusterMaker;
   readonly #queries = new SqlQueries();
+  readonly #transfers: Transfers;
   readonly #studio: Studio;
   readonly #handlers: Handlers;
   readonly #listeners = new Map<LabEventName, Set<(payload: never) => void>>();
@@ -136,6 +139,8 @@ class RunningLab implements Lab {
     const { studio = noStudio, dataDir } = options;
     const onChange = () => this.#stateChanged();
     this.#studio = studio({ dataDir, sessions: this.#sessions, onChange, onRecorded });
+    const transferEntry = join(options.workerEntry, "..", "transfer-worker.js");
+    this.#transfers = createTransfers(this.#sessions, transferEntry, options.version);
     this.#handlers = createHandlers({
       cluster: () => this.#settledCluster(),
       sessions: this.#sessions,
@@ -145,6 +150,7 @@ class RunningLab implements Lab {
       resumeCluster: (name) => this.#resumeCluster(name),
       studio: this.#studio,
       queries: this.#queries,
+      transfers: this.#transfers,
     });
   }
 
@@ -196,7 +202,7 @@ class RunningLab implements Lab {
   async #close(): Promise<void> {
     // Whether that change succeeds or fails, the cluster is closed below.
     await this.#changing?.catch(() => undefined);
-    await this.#queries.cancel();
+    await Promise.all([this.#queries.cancel(), this.#transfers.close()]);
     // A push that is still due would read the state of a closed cluster.
     if (this.#pushTimer !== null) clearTimeout(this.#pushTimer);
     await Promise.all([this.#cluster?.close(), this.#studio.close()]);

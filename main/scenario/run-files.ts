@@ -29,6 +29,7 @@ export const runFiles = {
   history: "history.jsonl",
   nodes: "nodes",
   session: "session.lightcone",
+  page: "violation.html",
 } as const;
 
 /**

@@ -8,6 +8,7 @@
  *   history.jsonl       what clients saw, for `lightcone check`
  *   nodes/<id>.jsonl    the events of each node, an object a line
  *   session.lightcone   every event of every lane, for the window and `lightcone events`
+ *   violation.html      only when something is violated: viewer and session, opened at the proof
  *
  * A new run replaces an earlier one in its folder, and nothing else: see ./run-files.
  */
@@ -36,6 +37,7 @@ import {
   sha256Of,
   sqliteCompanions,
 } from "./run-files.ts";
+import { violationPage } from "./violation-page.ts";
 
 export interface FinishedRun {
   /** The scenario's name, and its text as it was run. */
@@ -96,14 +98,16 @@ export interface RunFolderOptions {
   readonly text: string;
   /** Accepts a folder that holds something other than a run. */
   readonly force?: boolean;
+  /** The folder of the built window. With it, a violated run leaves a page. */
+  readonly rendererDir?: string;
 }
 
 /** A folder that is locked for one run until it is closed. */
 export interface RunFolder {
   /** A sentence about files that were in the way, and their new place; null when there were none. */
   readonly told: string | null;
-  /** Throws LabError when the folder cannot be written any more, because the disk is full, for example. */
-  write(run: FinishedRun): void;
+  /** Returns the path of the page, if it wrote one. Throws LabError when the folder cannot be written any more. */
+  write(run: FinishedRun): string | null;
   close(): void;
 }
 
@@ -111,7 +115,10 @@ export interface RunFolder {
  * Locks the folder, which may be new or hold an earlier run that will be replaced. Throws LabError when it holds
  * something other than a run, or when another run is using it.
  */
-export function openRunFolder(folder: string, { text, force = false }: RunFolderOptions): RunFolder {
+export function openRunFolder(
+  folder: string,
+  { text, force = false, rendererDir }: RunFolderOptions,
+): RunFolder {
   if (folder === "") throw new LabError("bad_input", "The folder of a run needs a name: give --out one.");
   try {
     makeDirectory(folder);
@@ -136,7 +143,7 @@ export function openRunFolder(folder: string, { text, force = false }: RunFolder
       files.clear();
       const told = setAsideStrangers(folder);
       makeDirectory(join(folder, runFiles.nodes));
-      return { told, write: (run) => writeRunFolder(folder, run), close };
+      return { told, write: (run) => writeRunFolder(folder, run, rendererDir), close };
     } catch (error) {
       close();
       throw error;
@@ -174,15 +181,15 @@ const cannotBeWritten = (folder: string, cause: unknown) =>
   );
 
 /** run.json is written last, so a folder that has it is complete. */
-function writeRunFolder(folder: string, run: FinishedRun): void {
+function writeRunFolder(folder: string, run: FinishedRun, rendererDir?: string): string | null {
   try {
-    writeRun(folder, run);
+    return writeRun(folder, run, rendererDir);
   } catch (error) {
     throw cannotBeWritten(folder, error);
   }
 }
 
-function writeRun(folder: string, run: FinishedRun): void {
+function writeRun(folder: string, run: FinishedRun, rendererDir?: string): string | null {
   const { name, text, world, seed, version, verdict, record, traceSha256, ms, reached, rarePaths } = run;
   const { events } = record;
   writeFileSync(join(folder, runFiles.scenario), text);
@@ -191,13 +198,15 @@ function writeRun(folder: string, run: FinishedRun): void {
   const nodes = writeLanes(join(folder, runFiles.nodes), events);
   // Simulated events bear virtual times, and people look for a recording by the day on which they made it.
   const createdAt = world === "simulated" ? Date.now() : Math.floor(events[0]?.at ?? 0);
-  writeSession(
-    join(folder, runFiles.session),
-    { id: basename(folder), name, createdAt, recordedBy: version },
-    events,
-  );
-  const { run: _, nodes: lanes, ...single } = runFiles;
+  const meta = { name, createdAt, recordedBy: version };
+  writeSession(join(folder, runFiles.session), { id: basename(folder), ...meta }, events);
+  const { run: _, nodes: lanes, page: pageName, ...single } = runFiles;
   const left = [...Object.values(single), ...nodes.map((node) => `${lanes}/${node}.jsonl`)];
+  const page = rendererDir === undefined ? null : violationPage(meta, events, verdict, rendererDir);
+  if (page !== null) {
+    writeFileSync(join(folder, pageName), page);
+    left.push(pageName);
+  }
   const facts = {
     name,
     world,
@@ -212,6 +221,7 @@ function writeRun(folder: string, run: FinishedRun): void {
     files: Object.fromEntries(left.map((file) => [file, sha256Of(join(folder, file))])),
   };
   writeFileSync(join(folder, runFiles.run), `${JSON.stringify(facts, null, 2)}\n`);
+  return page === null ? null : join(folder, pageName);
 }
 
 /** The data needed to compare another run with this one. Throws LabError when the folder holds no complete run. */

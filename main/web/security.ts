@@ -33,7 +33,8 @@ export function securityHeaders(port: number): Readonly<Record<string, string>> 
     "Content-Security-Policy": policy.join("; "),
     "X-Content-Type-Options": "nosniff",
     "Referrer-Policy": "no-referrer",
-    "Cross-Origin-Opener-Policy": "same-origin",
+    // "Open in Perfetto" must reach the tab that it opens. A page that opens the lab still gets no handle to it.
+    "Cross-Origin-Opener-Policy": "same-origin-allow-popups",
     "Cross-Origin-Resource-Policy": "same-origin",
   };
 }

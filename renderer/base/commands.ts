@@ -34,6 +34,8 @@ export interface WindowCommand {
   readonly live?: boolean;
   /** True for commands that are only available while a recording is shown. */
   readonly recorded?: boolean;
+  /** True for commands that an exported page does not have. */
+  readonly needsLab?: boolean;
   /** True when the shortcut also works while text is typed or a dialog is open. */
   readonly everywhere?: boolean;
   /** True for commands that are only useful with a key, so that the palette leaves them out. */
@@ -65,6 +67,7 @@ export function registerCommands(commands: readonly WindowCommand[]): () => void
 
 /** Whether the command is available now. In a recording, commands that would change the past are not. */
 export function isPresent(command: WindowCommand, state: LabStore): boolean {
+  if (state.isPage && command.needsLab === true) return false;
   return state.mode.kind === "live" ? command.recorded !== true : command.live !== true;
 }
 

@@ -3,7 +3,7 @@ import type { LabConnection } from "../../shared/contract/contract.ts";
 import { sessionFileName } from "../../shared/text/session-file-name.ts";
 import type { Files } from "./store.ts";
 
-/** The desktop shell asks for a path, and the lab reads or writes the file. */
+/** The desktop shell asks for a path, and the lab writes the file. */
 export function desktopFiles(bridge: LightconeBridge, connection: LabConnection): Files {
   return {
     async exportSession(session) {
@@ -13,10 +13,6 @@ export function desktopFiles(bridge: LightconeBridge, connection: LabConnection)
       // the name is different, and nobody was asked.
       const force = path.endsWith(".lightcone");
       return (await connection.call("session.export", { session: session.id, path, force })).path;
-    },
-    async importSession() {
-      const path = await bridge.openDialog();
-      return path === null ? null : connection.call("session.import", { path });
     },
   };
 }

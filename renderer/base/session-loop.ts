@@ -25,7 +25,7 @@ export interface SessionLoop {
 
 export function startSessionLoop(
   connection: LabConnection,
-  files: Files,
+  files: Files | null,
   memory: PageMemory = usualMemory,
 ): SessionLoop {
   const meter = createMeter();
@@ -145,7 +145,7 @@ export function startSessionLoop(
     const { id, events, recording } = mode.session;
     const reading = beginSession(id, recording);
     show(reading);
-    if (recording || events <= 2 * memory.kept) return reading.feed.read();
+    if (recording || labStore.getState().isPage || events <= 2 * memory.kept) return reading.feed.read();
     const newest = { session: id, after: events - 1, limit: 1 };
     const page = await connection.call("events.page", newest).catch(() => null);
     if (labStore.getState().mode !== mode) return;
@@ -168,6 +168,10 @@ export function startSessionLoop(
   }
 
   async function join(): Promise<void> {
+    if (labStore.getState().isPage) {
+      labStore.setState({ connected: "open" });
+      return showMode();
+    }
     try {
       const lab = await connection.call("lab.state", {});
       labStore.setState({ connected: "open" });

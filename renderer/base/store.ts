@@ -50,11 +50,10 @@ export interface Rates {
   readonly behindMs: number;
 }
 
-/** Moves session files in and out. The desktop shell and the browser page differ only in this. */
+/** Saves copies of sessions. The desktop shell and the browser page differ only in this. */
 export interface Files {
   /** Returns the place of the copy, or null when the person cancelled. Rejects with an error that has a sentence. */
   exportSession(session: SessionInfo): Promise<string | null>;
-  importSession(): Promise<SessionInfo | null>;
 }
 
 export interface LabStore extends Prefs {
@@ -62,6 +61,8 @@ export interface LabStore extends Prefs {
   readonly connected: "connecting" | "open" | "lost" | "refused";
   readonly connection: LabConnection | null;
   readonly files: Files | null;
+  /** True in an exported page, which has one recording and no lab. */
+  readonly isPage: boolean;
   /** The present state of the lab, even while a recording is open. Null until the first answer. */
   readonly lab: LabState | null;
   readonly mode: Mode;
@@ -176,6 +177,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   connected: "connecting",
   connection: null,
   files: null,
+  isPage: false,
   lab: null,
   mode: { kind: "live" },
   session: null,

@@ -1,6 +1,6 @@
 import type { WindowCommand } from "../base/commands.ts";
 import { useReplay } from "./replay.ts";
-import { exportSession, importSession } from "./sessions.ts";
+import { exportSession } from "./sessions.ts";
 
 export const sessionCommands: readonly WindowCommand[] = [
   {
@@ -16,21 +16,16 @@ export const sessionCommands: readonly WindowCommand[] = [
     id: "session.open",
     title: "Open a recorded session…",
     group: "Session",
+    needsLab: true,
     keys: ["Ctrl+O"],
     words: "recording replay",
     run: (state) => state.showDrawer("sessions"),
   },
   {
-    id: "session.import",
-    title: "Import a session file…",
-    group: "Session",
-    words: "recording open file",
-    run: importSession,
-  },
-  {
     id: "session.export",
     title: "Save a copy of this session as a file…",
     group: "Session",
+    needsLab: true,
     words: "export file",
     async run(state) {
       const session = state.mode.kind === "recorded" ? state.mode.session : state.lab?.session;
@@ -41,6 +36,7 @@ export const sessionCommands: readonly WindowCommand[] = [
     id: "session.back-to-live",
     title: "Back to live",
     group: "Session",
+    needsLab: true,
     recorded: true,
     run: (state) => state.backToLive(),
   },

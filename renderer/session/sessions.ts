@@ -1,7 +1,7 @@
 import { create } from "zustand";
 import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { confirm } from "../base/ask.ts";
-import { type Files, labStore, type LabStore, sentenceOf } from "../base/store.ts";
+import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { bytesText, dateText } from "../base/words.ts";
 
@@ -42,18 +42,6 @@ export function watchSessions(): () => void {
   });
 }
 
-/** Moves a file. An error is shown as a message. */
-async function withFiles<Result>(move: (files: Files) => Promise<Result | null>): Promise<Result | null> {
-  const { files } = labStore.getState();
-  if (files === null) return null;
-  try {
-    return await move(files);
-  } catch (error) {
-    showToast({ level: "error", text: sentenceOf(error) });
-    return null;
-  }
-}
-
 /** Opens a recording. The lab checks the whole file first and reports problems. */
 export async function openSession({ id }: Pick<SessionInfo, "id">): Promise<void> {
   const { run, openRecorded } = labStore.getState();
@@ -62,14 +50,13 @@ export async function openSession({ id }: Pick<SessionInfo, "id">): Promise<void
 }
 
 export async function exportSession(session: SessionInfo): Promise<void> {
-  const place = await withFiles((files) => files.exportSession(session));
-  if (place !== null)
-    showToast({ level: "info", text: `A copy of “${session.name}” was saved to ${place}.` });
-}
-
-export async function importSession(): Promise<void> {
-  const session = await withFiles((files) => files.importSession());
-  if (session !== null) labStore.getState().openRecorded(session);
+  try {
+    const place = (await labStore.getState().files?.exportSession(session)) ?? null;
+    if (place !== null)
+      showToast({ level: "info", text: `A copy of “${session.name}” was saved to ${place}.` });
+  } catch (error) {
+    showToast({ level: "error", text: sentenceOf(error) });
+  }
 }
 
 export async function deleteSession(session: SessionInfo): Promise<void> {

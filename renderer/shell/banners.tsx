@@ -10,6 +10,7 @@ export function Banners() {
   const mode = useLab((state) => state.mode);
   const loading = useLab((state) => state.loading);
   const backToLive = useLab((state) => state.backToLive);
+  const isPage = useLab((state) => state.isPage);
   const trouble = useLab(({ lab }) =>
     lab?.session.recording === false ? (lab.session.note ?? "Nothing is being recorded.") : null,
   );
@@ -52,10 +53,10 @@ export function Banners() {
                 {plural(mode.session.events, "event")}.
               </>
             )}{" "}
-            Your cluster keeps running.
+            {!isPage && "Your cluster keeps running."}
             {mode.session.note !== undefined && <b> {mode.session.note}</b>}
           </span>
-          <Button onClick={backToLive}>Back to live</Button>
+          {!isPage && <Button onClick={backToLive}>Back to live</Button>}
         </output>
       )}
       {mode.kind === "recorded" && loading !== null && loading.last > 0 && (

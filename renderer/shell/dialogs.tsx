@@ -7,6 +7,7 @@ import { Field, Input } from "../base/ui/field.tsx";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
 import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
+import { Transfers } from "../transfer/transfers.tsx";
 import styles from "./dialogs.module.css";
 import { KeysSheet } from "./keys-sheet.tsx";
 import { NewCluster } from "./new-cluster.tsx";
@@ -75,7 +76,12 @@ const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
 /** The dialog that is open, if any. */
 export function Dialogs() {
   const overlay = useLab((state) => state.overlay);
-  if (overlay === null) return null;
-  const Open = dialogs[overlay];
-  return <Open />;
+  const isPage = useLab((state) => state.isPage);
+  const Open = overlay === null ? null : dialogs[overlay];
+  return (
+    <>
+      {Open !== null && <Open />}
+      {!isPage && <Transfers />}
+    </>
+  );
 }

@@ -6,7 +6,7 @@ import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import { Shell } from "./shell.tsx";
-import { handleKey } from "../base/commands.ts";
+import { handleKey, registerCommands } from "../base/commands.ts";
 import { exposeIdle } from "../base/idle.ts";
 import { pageStorage } from "../base/page-storage.ts";
 import { releaseFocusAfterClicks } from "../base/pointer-focus.ts";
@@ -16,11 +16,14 @@ import { type Files, labStore } from "../base/store.ts";
 import { applyTheme, onSystemTheme } from "../base/theme.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { followBrowserHistory } from "../session/browser-history.ts";
+import { transferCommands } from "../transfer/commands.ts";
+
+registerCommands(transferCommands);
 
 const root = () => createRoot(document.querySelector("#lab")!);
 
-/** Opens the lab's window over a connection. The desktop shell and the browser page differ only in these arguments. */
-export function startWindow(connection: LabConnection, files: Files): void {
+/** Opens the lab's window over a connection. Desktop shell, browser and exported page differ only in these arguments. */
+export function startWindow(connection: LabConnection, files: Files | null): void {
   const storage = pageStorage("localStorage");
   if (storage !== null) labStore.setState(loadPrefs(storage));
   applyTheme(labStore.getState().theme);
@@ -32,7 +35,7 @@ export function startWindow(connection: LabConnection, files: Files): void {
   document.addEventListener("keydown", handleKey);
   releaseFocusAfterClicks();
   exposeIdle(startSessionLoop(connection, files));
-  followBrowserHistory();
+  if (!labStore.getState().isPage) followBrowserHistory();
   root().render(
     <StrictMode>
       <Shell />

@@ -116,7 +116,7 @@ export function viewMenu(state: LabStore): readonly MenuEntry[] {
     item("lecture", state, Presentation),
     "separator",
     { heading: "Help" },
-    item("cards", state, CircleHelp),
+    ...(state.isPage ? [] : [item("cards", state, CircleHelp)]),
     item("keys", state, Keyboard),
     item("palette", state, Command),
   ];

@@ -11,8 +11,6 @@ export interface LightconeBridge {
   onMenu(listener: (commandId: string) => void): () => void;
   /** Asks where to save a session. Returns null when the dialog was cancelled. */
   saveDialog(suggested: string): Promise<string | null>;
-  /** Asks which session file to open. Returns null when the dialog was cancelled. */
-  openDialog(): Promise<string | null>;
 }
 
 /** A channel over the bridge. It is always connected, because the window exists only as long as the lab's process. */

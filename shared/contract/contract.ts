@@ -11,6 +11,7 @@ import { settingsSchema } from "../replication/settings.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
 import { type StudioResults, studioSchemas } from "./studio.ts";
+import { type TransferResults, transferSchemas } from "./transfer.ts";
 import {
   diskLabelSchema,
   fileDamageSchema,
@@ -209,6 +210,7 @@ export const commandSchemas = {
   ...annotationSchemas,
   ...sqlSchemas,
   ...studioSchemas,
+  ...transferSchemas,
 } as const;
 
 export type CommandName = keyof typeof commandSchemas;
@@ -254,7 +256,12 @@ type NodeCommand =
   | "disk.putBack";
 
 export interface CommandResults
-  extends Record<NodeCommand, Record<string, never>>, AnnotationResults, SqlResults, StudioResults {
+  extends
+    Record<NodeCommand, Record<string, never>>,
+    AnnotationResults,
+    SqlResults,
+    StudioResults,
+    TransferResults {
   "lab.state": LabState;
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };

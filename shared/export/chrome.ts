@@ -4,52 +4,42 @@
  * because they overlap.
  */
 import { jsonOf } from "../text/escape.ts";
-import { labLane, type RecordedEvent } from "../trace/event.ts";
-import type { Source } from "./formats.ts";
-import { eventText } from "./words.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { inOrder, lanesOf, requestEnd, sendOf, slotsOf, type Source } from "./source.ts";
+import { eventText, faultsField, withKey } from "./words.ts";
 
 const pid = 1;
+const entry = (fields: object) => `,\n${jsonOf(fields)}`;
 
-export function* chrome({ name, history, isWanted }: Source): Generator<string> {
-  const threads = new Map([labLane, ...history.lanes].map((node, index) => [node, index + 1]));
-  const lastAt = new Map<string, number>();
-  /** The time of each slice to which an arrow may be attached. */
-  const slices = new Map<number, number>();
-  let arrows = 0;
+export function* chrome(source: Source): Generator<string> {
+  const { name, history } = source;
+  const threads = new Map(lanesOf(history).map((node, index) => [node, index + 1]));
+  const events = inOrder(source);
+  const slots = slotsOf(source, events);
+  const placeOf = ({ node, id }: RecordedEvent) => ({ pid, tid: threads.get(node), ts: slots.get(id) });
 
   yield `{"traceEvents":[\n${jsonOf({ ph: "M", name: "process_name", pid, args: { name } })}`;
   for (const [node, tid] of threads) {
-    yield `,\n${jsonOf({ ph: "M", name: "thread_name", pid, tid, args: { name: node } })}`;
-    yield `,\n${jsonOf({ ph: "M", name: "thread_sort_index", pid, tid, args: { sort_index: tid } })}`;
+    yield entry({ ph: "M", name: "thread_name", pid, tid, args: { name: node } });
+    yield entry({ ph: "M", name: "thread_sort_index", pid, tid, args: { sort_index: tid } });
   }
-  for (const event of history.all) {
-    if (!isWanted(event)) continue;
-    const tid = threads.get(event.node)!;
-    // Slices of one thread must not overlap.
-    const ts = Math.max((event.at - history.first) * 1_000, (lastAt.get(event.node) ?? -1) + 1);
-    lastAt.set(event.node, ts);
-    if (event.message !== undefined) slices.set(event.id, ts);
-    const place = { pid, tid, ts };
-    const { id, clock, detail } = event;
-    yield `,\n${jsonOf({ ph: "X", ...place, dur: 1, name: eventText(event), cat: event.op, args: { id, clock, ...detail } })}`;
-    const request = requestOf(event);
-    if (request !== null) yield `,\n${jsonOf({ ...request, ...place })}`;
-  }
-  for (const [id, ts] of slices) {
-    const receive = history.event(id)!;
-    const send = receive.type === "receive" ? history.send(receive.message!) : undefined;
-    const from = send === undefined ? undefined : slices.get(send.id);
-    if (send === undefined || from === undefined) continue;
-    const arrow = { cat: "message", name: receive.name, id: (arrows += 1), pid };
-    yield `,\n${jsonOf({ ph: "s", ...arrow, tid: threads.get(send.node)!, ts: from })}`;
-    yield `,\n${jsonOf({ ph: "f", bp: "e", ...arrow, tid: threads.get(receive.node)!, ts })}`;
+  for (const event of events) {
+    const { id, op, clock, detail, request } = event;
+    const [place, end, send] = [placeOf(event), requestEnd(event), sendOf(source, event)];
+    const args = { id, clock, ...detail, ...faultsField(history, event) };
+    yield entry({ ph: "X", ...place, dur: 1, name: eventText(event), cat: op, args });
+    if (end !== null)
+      yield entry({
+        ph: end === "request" ? "b" : "e",
+        cat: "request",
+        id: request,
+        name: withKey(op, event),
+        ...place,
+      });
+    if (event.type !== "receive" || send === undefined) continue;
+    const arrow = { cat: "message", name: event.name, id };
+    yield entry({ ph: "s", ...arrow, ...placeOf(send) });
+    yield entry({ ph: "f", bp: "e", ...arrow, ...place });
   }
   yield "\n]}\n";
-}
-
-/** The beginning or the end of a client's request. */
-function requestOf({ name, op, key, request, type }: RecordedEvent) {
-  if (request === undefined || type !== "local" || (name !== "request" && name !== "reply")) return null;
-  const words = key === undefined ? op : `${op} ${key}`;
-  return { ph: name === "request" ? "b" : "e", cat: "request", id: request, name: words };
 }

@@ -1,17 +1,28 @@
 /** The operations of the clients as Jepsen writes them. With several keys, a value is a pair of key and value. */
 import { historyToJsonLines } from "../checks/json-lines.ts";
 import { SessionHistory } from "../checks/session-history.ts";
-import type { Source } from "./formats.ts";
+import type { EventRef } from "../checks/types.ts";
+import type { TimeMs } from "../ids.ts";
+import { faultsAt } from "../trace/faults.ts";
+import { requestEnd, type Source } from "./source.ts";
 
 type Json = string | number | boolean | null | Json[] | { [name: string]: Json };
 
 export function* edn({ name, history, isWanted }: Source): Generator<string> {
   const session = new SessionHistory(name);
-  for (const event of history.all) if (isWanted(event)) session.add(event);
-  for (const line of historyToJsonLines(session.finish(false)).split("\n")) {
+  const requestTimes = new Map<string, TimeMs>();
+  for (const event of history.all.filter(isWanted)) {
+    session.add(event);
+    if (requestEnd(event) === "request") requestTimes.set(placeOf(event), event.at);
+  }
+  const operations = session.finish(false);
+  const start = requestTimes.get(placeOf(operations[0]!.events![0]!))!;
+  for (const line of historyToJsonLines(operations).split("\n")) {
     if (line === "") continue;
     const { process, type, f, key, value, time, index } = JSON.parse(line) as Record<string, Json>;
     const pair: Json = key === undefined ? value! : [key, value!];
+    const faults =
+      typeof time === "number" ? faultsAt(history, { at: start + time / 1e6, id: Infinity }) : [];
     const fields = [
       `:index ${index as number}`,
       `:type :${type as string}`,
@@ -19,10 +30,13 @@ export function* edn({ name, history, isWanted }: Source): Generator<string> {
       `:f :${f as string}`,
       `:value ${termOf(pair)}`,
       ...(time === undefined ? [] : [`:time ${time as number}`]),
+      ...(faults.length === 0 ? [] : [`:faults ${termOf([...faults])}`]),
     ];
     yield `{${fields.join(", ")}}\n`;
   }
 }
+
+const placeOf = ({ node, life, seq }: EventRef) => `${node} ${life} ${seq}`;
 
 function termOf(value: Json): string {
   if (value === null) return "nil";

@@ -1,40 +1,25 @@
-/**
- * Writes the events of a session in the formats of other tools. Each format is one function that yields text, piece by
- * piece, so that a long session needs no second copy in memory.
- */
-import type { Causality } from "../trace/causality.ts";
-import type { RecordedEvent } from "../trace/event.ts";
-import type { History } from "../trace/history.ts";
-import { chrome } from "./chrome.ts";
-import { csv } from "./csv.ts";
-import { edn } from "./edn.ts";
-import { jsonLines } from "./json-lines.ts";
-import { mermaid } from "./mermaid.ts";
-import { shiviz } from "./shiviz.ts";
+/** The formats of exports, as the command line and the window describe them. */
+import type { ExportFormatName } from "../contract/transfer.ts";
 
-/** What is written. */
-export interface Source {
-  /** Name of the session. */
-  readonly name: string;
-  readonly history: History;
-  readonly causality: Causality;
-  /** Which events are wanted. */
-  readonly isWanted: (event: RecordedEvent) => boolean;
-}
-
-interface Format {
+export interface Format {
+  readonly title: string;
+  readonly extension: string;
   readonly about: string;
-  readonly write: (source: Source) => Generator<string>;
 }
 
-export const formats = {
-  jsonl: { about: "JSON Lines: every event with all of its fields", write: jsonLines },
-  csv: { about: "a table for spreadsheets", write: csv },
-  shiviz: { about: "a log that ShiViz opens with its usual regular expression", write: shiviz },
-  chrome: { about: "Chrome's trace format, for ui.perfetto.dev and chrome://tracing", write: chrome },
-  mermaid: { about: "a sequence diagram for Markdown, of up to 50,000 characters", write: mermaid },
-  edn: { about: "the operations of the clients as a Jepsen history", write: edn },
-} as const satisfies Record<string, Format>;
+const format = (title: string, extension: string, about: string): Format => ({ title, extension, about });
 
-export type FormatName = keyof typeof formats;
-export const formatNames = Object.keys(formats) as FormatName[];
+export const formats: Readonly<Record<ExportFormatName, Format>> = {
+  html: format("Web page", "html", "one file with viewer and session, for any browser, without network"),
+  session: format("Session file", "lightcone", "a session file for another lab"),
+  jsonl: format("JSON Lines", "jsonl", "every event with all of its fields, one JSON object a line"),
+  csv: format("CSV", "csv", "a table for spreadsheets"),
+  shiviz: format("ShiViz", "log", "a log that ShiViz opens without any setting"),
+  perfetto: format("Perfetto", "pftrace", "a protobuf trace for Perfetto, with a flow for each message"),
+  chrome: format("Chrome trace", "trace.json", "a JSON trace for chrome://tracing and Perfetto"),
+  otel: format("OpenTelemetry", "otlp.json", "spans in OTLP JSON, with a trace for each request"),
+  mermaid: format("Mermaid", "mmd", "a sequence diagram for Markdown, of up to 50,000 characters"),
+  plantuml: format("PlantUML", "puml", "a sequence diagram of up to 500 steps"),
+  tikz: format("TikZ", "tex", "a space-time diagram for LaTeX, of up to 300 events"),
+  edn: format("Jepsen history", "edn", "the operations of the clients as a Jepsen history"),
+};

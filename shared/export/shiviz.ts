@@ -4,30 +4,34 @@
  * The clocks are those of the true order and not of the nodes, because ShiViz refuses clocks that repeat or leave out a
  * number, and those of a node that lost its clock do. They count only the events that are written.
  */
-import { labLane } from "../trace/event.ts";
-import type { Source } from "./formats.ts";
-import { eventText } from "./words.ts";
+import { lineOf } from "../text/escape.ts";
+import { lanesOf, type Source } from "./source.ts";
+import { eventText, faultsText } from "./words.ts";
+
+/** In a file, ShiViz takes the first line for the pattern of events, and the second for the delimiter of executions. */
+const head = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n";
 
 export function* shiviz({ history, causality, isWanted }: Source): Generator<string> {
   /** For each lane: how many of its first events are written. */
   const written = new Map<string, readonly number[]>();
-  for (const node of [labLane, ...history.lanes]) {
+  for (const node of lanesOf(history)) {
     const counts = [0];
     for (const event of history.lane(node))
       if (event.type !== "lost") counts.push(counts.at(-1)! + Number(isWanted(event)));
     written.set(node, counts);
   }
+  yield head;
   for (const event of history.all) {
     // No node knows that a message was lost.
     if (event.type === "lost" || !isWanted(event)) continue;
     const clock: Record<string, number> = {};
     for (const [node, count] of Object.entries(causality.truth(event.id))) {
       const known = written.get(node)![count]!;
-      if (known > 0) clock[hostOf(node)] = known;
+      if (known > 0) clock[node] = known;
     }
-    yield `${eventText(event)}\n${hostOf(event.node)} ${JSON.stringify(clock)}\n`;
+    const faults = lineOf(faultsText(history, event));
+    // A second space keeps a description like "stored {a}" from being read as a host and its clock.
+    const words = eventText(event).replace(/^(\S*) \{/, "$1  {");
+    yield `${words}${faults === "" ? "" : ` [faults: ${faults}]`}\n${event.node} ${JSON.stringify(clock)}\n`;
   }
 }
-
-/** A host's name ends at the first space. */
-const hostOf = (node: string) => node.replaceAll(/\s/g, "_");

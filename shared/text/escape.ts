@@ -4,8 +4,8 @@
  * changes the writing direction could hide the text after it.
  *
  * There is one function for each kind of output, and no other code escapes: `lineOf` for a line that a person reads,
- * `jsonOf` for JSON, `labelOf` for a metric's label, `fileNameOf` for a file name. The window needs none of them,
- * because React puts text into the page as text.
+ * `jsonOf` for JSON, `markupOf` for HTML and SVG, `labelOf` for a metric's label, `fileNameOf` for a file name. The
+ * window needs none of them, because React puts text into the page as text.
  */
 
 /**
@@ -26,6 +26,12 @@ export function jsonOf(value: unknown, indent?: number): string {
   // The line ends of an indented text are kept. Those within strings are already escaped.
   return JSON.stringify(value, null, indent).replace(unsafe, (sign) => (sign === "\n" ? sign : code(sign)));
 }
+
+/** One line as text or as the value of an attribute, in HTML or SVG. XML does not allow U+FFFE and U+FFFF. */
+export const markupOf = (text: string): string =>
+  lineOf(text)
+    .replace(/[\uFFFE\uFFFF]/g, code)
+    .replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /** The value of a label in the text format of Prometheus, without quotes. */
 export const labelOf = (text: string): string =>

@@ -17,6 +17,11 @@ const carriers = new Set([
   "ORDER",
 ]);
 
+/** Ids of the messages of other programs begin with this. All of them count as data. */
+export const importedMessage = "imported:";
+
 /** Takes the receive event of a message. */
-export const carriesData = ({ op, name }: RecordedEvent): boolean =>
-  op === "internal" ? carriers.has(name) : op !== "membership";
+export const carriesData = ({ op, name, message }: RecordedEvent): boolean =>
+  op === "internal"
+    ? carriers.has(name) || message?.startsWith(importedMessage) === true
+    : op !== "membership";

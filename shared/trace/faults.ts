@@ -5,7 +5,7 @@
  * Few events change them. These are folded once into periods, and an event finds its period by binary search. Single
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
  */
-import type { NodeId } from "../ids.ts";
+import type { NodeId, TimeMs } from "../ids.ts";
 import { duration } from "../text/time.ts";
 import { isTurn } from "./bands.ts";
 import { isRecord, number, text } from "./detail.ts";
@@ -34,9 +34,21 @@ const known = new WeakMap<History, () => readonly Period[]>();
 
 /** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
 export function faultsAt(history: History, moment: Moment): readonly string[] {
-  if (!known.has(history)) known.set(history, follow(history));
-  const periods = known.get(history)!();
+  const periods = periodsIn(history);
   return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1]?.faults ?? none;
+}
+
+/** The faults at the moment `from`, if there are any, and each change of them until `to`. */
+export function faultsDuring(history: History, from: TimeMs, to: TimeMs): Period[] {
+  return periodsIn(history).filter((period, index, all) => {
+    const [start, end] = [period.from.at, all[index + 1]?.from.at ?? Number.POSITIVE_INFINITY];
+    return start <= to && end > Math.max(start, from) && (start > from || period.faults.length > 0);
+  });
+}
+
+function periodsIn(history: History): readonly Period[] {
+  if (!known.has(history)) known.set(history, follow(history));
+  return known.get(history)!();
 }
 
 function follow(history: History): () => readonly Period[] {

@@ -9,7 +9,7 @@ const commands = lightconeProgram().commands;
 
 /** What `--help` calls a value that is not a path. Whatever has another name is taken for one. */
 const others =
-  "address age boolean by budget cluster count duration fd hash host:port i/n id json host key kind mode ms name number op port position preset range runs size time value when command params".split(
+  "address age boolean by budget cluster count duration fd hash host:port i/n id json host key kind mode ms name number op port position preset range runs size time value when command params event other query regex".split(
     " ",
   );
 
@@ -44,7 +44,7 @@ describe.each(commands.map((command) => [command.name(), command] as const))("%s
           expect(parsed(each, "union=~/u.js", {})).toEqual({ union: join(homedir(), "u.js") });
         return;
       }
-      expect(parsed(each, "~/x", undefined)).toBe(join(homedir(), "x"));
+      expect([parsed(each, "~/x", undefined)].flat()).toEqual([join(homedir(), "x")]);
       expect(() => parsed(each, "~ann/x", undefined)).toThrow(
         expect.objectContaining({ code: "commander.invalidArgument" }),
       );

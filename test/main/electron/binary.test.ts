@@ -72,7 +72,6 @@ async function start(program: string, before: readonly string[], scratch: string
     choosePath: (path) =>
       electron.evaluate(({ dialog }, chosen) => {
         dialog.showSaveDialog = async () => ({ canceled: false, filePath: chosen });
-        dialog.showOpenDialog = async () => ({ canceled: false, filePaths: [chosen] });
       }, path),
     async openFile(path) {
       const [code] = await once(spawn(program, [...args, path], { env, stdio: "ignore" }), "exit");

@@ -72,7 +72,7 @@ export function desktopSuite<Kind extends Application>(
         leaks: ["require", "process", "module", "Buffer"].filter((global) => global in window),
       }));
       expect(found).toEqual({
-        bridge: ["onFrame", "onMenu", "openDialog", "platform", "saveDialog", "send"],
+        bridge: ["onFrame", "onMenu", "platform", "saveDialog", "send"],
         leaks: [],
       });
     });
@@ -108,7 +108,11 @@ export function desktopSuite<Kind extends Application>(
       await application.chooseInMenu("session.export");
       await eventually(() => expect(existsSync(file)).toBe(true));
       const before = await recordings();
-      await application.chooseInMenu("session.import");
+      const chooser = page.waitForEvent("filechooser");
+      await application.chooseInMenu("import.ask");
+      await page.getByRole("button", { name: "Choose files…" }).click();
+      await (await chooser).setFiles(file);
+      await page.getByRole("button", { name: "Back to live" }).click();
       await eventually(async () => expect(await recordings()).toBe(before + 1));
       await application.openFile(file);
       await eventually(async () => expect(await recordings()).toBe(before + 2));

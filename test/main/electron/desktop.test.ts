@@ -43,10 +43,7 @@ function callFromPage(command: string, params: object) {
 }
 
 const askForPaths = () =>
-  desktop.page.evaluate(async () => [
-    await window.lightcone?.saveDialog("../../../etc/Run 1.lightcone"),
-    await window.lightcone?.openDialog(),
-  ]);
+  desktop.page.evaluate(async () => [await window.lightcone?.saveDialog("../../../etc/Run 1.lightcone")]);
 
 /** A frame on our page whose document comes from somewhere else. */
 async function foreignFrame(): Promise<Frame> {
@@ -85,7 +82,7 @@ describe("the desktop host", () => {
       frozen: Object.isFrozen(window.lightcone),
     }));
     expect(found).toEqual({
-      bridge: ["onFrame", "onMenu", "openDialog", "platform", "saveDialog", "send"],
+      bridge: ["onFrame", "onMenu", "platform", "saveDialog", "send"],
       require: "undefined",
       frozen: true,
     });
@@ -117,9 +114,9 @@ describe("the desktop host", () => {
   });
 
   it("asks the person for paths, and gives the page nothing but the answer", async () => {
-    expect(await askForPaths()).toEqual([null, null]);
-    Object.assign(electron.dialogs, { savePath: "/chosen.lightcone", openPath: "/old.lightcone" });
-    expect(await askForPaths()).toEqual(["/chosen.lightcone", "/old.lightcone"]);
+    expect(await askForPaths()).toEqual([null]);
+    Object.assign(electron.dialogs, { savePath: "/chosen.lightcone" });
+    expect(await askForPaths()).toEqual(["/chosen.lightcone"]);
     expect(electron.dialogs.asked[0]).toMatchObject({ defaultPath: join("/documents", "Run 1.lightcone") });
   });
 
@@ -196,8 +193,9 @@ describe("a hostile page in the desktop window", () => {
     for (const event of senders) {
       electron.ipcMain.emit("lightcone:hello", event, "stolen");
       electron.ipcMain.emit("lightcone:to-host", event, frame);
-      const open = electron.ipcMain.handlers.get("lightcone:open-dialog");
-      expect(await open?.(event as never)).toBeNull();
+      const save = electron.ipcMain.handlers.get("lightcone:save-dialog");
+      electron.dialogs.savePath = "/chosen.lightcone";
+      expect(await save?.(event as never, "x")).toBeNull();
     }
     expect(lab.calls).toHaveLength(1);
     electron.ipcMain.emit(

@@ -81,7 +81,7 @@ async function start(placeIn: (scratch: string) => Place | Promise<Place>): Prom
       const { click } = items.find(({ id }) => id === commandId)!;
       (click as () => void)();
     },
-    choosePath: async (path) => void Object.assign(electron.dialogs, { savePath: path, openPath: path }),
+    choosePath: async (path) => void Object.assign(electron.dialogs, { savePath: path }),
     openFile: async (path) => void electron.app.emit("second-instance", {}, ["lightcone", path], folder),
     quit,
     async clean() {

@@ -109,7 +109,7 @@ describe("the browser host", () => {
     expect(headers).toMatchObject({
       "x-content-type-options": "nosniff",
       "referrer-policy": "no-referrer",
-      "cross-origin-opener-policy": "same-origin",
+      "cross-origin-opener-policy": "same-origin-allow-popups",
       "cross-origin-resource-policy": "same-origin",
     });
     expect((await send("/assets/app.js")).headers["content-type"]).toMatch(/javascript/);

@@ -7,7 +7,7 @@ import { useToasts } from "../../../renderer/base/toasts.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { createFakeLab, eventOf, sessionOf } from "../fake-lab.ts";
 
-const files: Files = { exportSession: async () => null, importSession: async () => null };
+const files: Files = { exportSession: async () => null };
 const range = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, index) => eventOf(from + index));
 const first = labStore.getInitialState();

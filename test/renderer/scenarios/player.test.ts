@@ -68,7 +68,6 @@ describe("the player of scenarios", () => {
     fake.answers["scenario.start"] = () => ({ run: "run-1" });
     loop = startSessionLoop(fake.connection, {
       exportSession: async () => null,
-      importSession: async () => null,
     });
     stop = watchRuns();
     await loop.settled();

@@ -64,7 +64,6 @@ describe("Enter while a recording is still being read", () => {
     labStore.setState(first, true);
     loop = startSessionLoop(fake.connection, {
       exportSession: async () => null,
-      importSession: async () => null,
     });
     await loop.settled();
     fake.answers["events.page"] = () => new Promise<Page>((resolve) => asked.push(resolve));

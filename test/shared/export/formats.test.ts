@@ -2,12 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { HistoryReader } from "../../../shared/checks/read-history.ts";
 import { SessionHistory } from "../../../shared/checks/session-history.ts";
-import { type FormatName, formats } from "../../../shared/export/formats.ts";
+import { writers } from "../../../shared/export/writers.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";
 import { storm } from "../simulation/storm.ts";
-import { TraceBuilder } from "../trace/events.ts";
+import { recorded, TraceBuilder } from "../trace/events.ts";
+import { Message } from "./protobuf.ts";
 
 const lab = storm({ seed: 7, nodes: 4, stormMs: 1_500, buggify: false });
 const history = new History();
@@ -17,8 +18,8 @@ const isData = ({ op }: RecordedEvent) => op !== "membership";
 
 const factsOf = (all: ReturnType<HistoryReader["end"]>) => all.map(({ f, outcome }) => ({ f, outcome }));
 
-function exported(format: FormatName, isWanted = isData, from = { history, causality }): string {
-  return [...formats[format].write({ name: "a storm", ...from, isWanted })].join("");
+function exported(format: keyof typeof writers, isWanted = isData, from = { history, causality }): string {
+  return [...writers[format]({ name: "a storm", ...from, isWanted, warn: () => undefined })].join("");
 }
 
 it("gives ShiViz the true order, with clocks that count every host's events from 1", () => {
@@ -49,7 +50,7 @@ it("writes JSON Lines that hold every event as it was recorded", () => {
   const lines = exported("jsonl", () => true)
     .trimEnd()
     .split("\n");
-  expect(lines.map((line) => JSON.parse(line) as unknown)).toEqual(history.all);
+  expect(lines.map((line) => JSON.parse(line) as unknown)).toMatchObject(history.all);
 });
 
 it("writes a Jepsen history with the operations that the clients saw", () => {
@@ -119,7 +120,7 @@ describe("text that users wrote", () => {
       exported("shiviz", () => true, small)
         .trimEnd()
         .split("\n"),
-    ).toHaveLength(6);
+    ).toHaveLength(2 + 6);
   });
 });
 
@@ -131,4 +132,94 @@ it("stops a Mermaid diagram before it is too long, and says how much is missing"
   const diagram = exported("mermaid", () => true, { history: long, causality: new Causality(long) });
   expect(diagram.length).toBeLessThanOrEqual(50_000);
   expect(diagram).toMatch(/%% \d+ more events do not fit: choose fewer\.\n$/);
+});
+
+describe("the faults in force", () => {
+  const builder = new TraceBuilder();
+  const write = { op: "put", key: "k" as never, request: "r" as never } as const;
+  builder.local("A", "early");
+  builder.lab("kill", { node: "B" });
+  builder.local("A", "request", { ...write, detail: { value: "v" } });
+  builder.local("A", "reply", { ...write, detail: { ok: true } });
+  const bytesOf = (format: keyof typeof writers, isWanted: typeof isData) => {
+    const pieces = writers[format]({
+      name: "",
+      ...recorded(builder.events),
+      isWanted,
+      warn: () => undefined,
+    });
+    return Buffer.concat([...pieces].map((piece) => Buffer.from(piece)));
+  };
+
+  it.each(Object.keys(writers) as (keyof typeof writers)[])(
+    "are in %s, even if they began before the exported part",
+    (format) => {
+      expect(bytesOf(format, ({ key }) => key === "k").includes("B killed")).toBe(true);
+      if (format !== "edn") expect(bytesOf(format, ({ id }) => id === 1).includes("B killed")).toBe(false);
+    },
+  );
+});
+
+it("gives Perfetto one flow for each message that arrived, forwards in time, and slices that do not overlap", () => {
+  const pieces = writers.perfetto({ name: "", history, causality, isWanted: isData, warn: () => undefined });
+  const [tracks, open, flows] = [new Set<number>(), new Set<number>(), new Map<string, number>()];
+  let arrived = 0;
+  for (const packet of new Message(Buffer.concat([...pieces])).messages(1)) {
+    for (const track of packet.messages(60)) tracks.add(track.number(1));
+    for (const event of packet.messages(11)) {
+      const [type, track, time] = [event.number(9), event.number(11), packet.number(8)];
+      expect(tracks.has(track)).toBe(true);
+      if (type !== 3) expect(open.delete(track)).toBe(type === 2);
+      if (type === 1) open.add(track);
+      for (const id of event.bytes(47)) flows.set(id.toString("hex"), time);
+      for (const id of event.bytes(48)) {
+        expect(flows.get(id.toString("hex"))).toBeLessThan(time);
+        arrived += Number(flows.delete(id.toString("hex")));
+      }
+    }
+  }
+  const received = history.all.filter(
+    (event) => isData(event) && event.type === "receive" && history.send(event.message!),
+  );
+  expect([arrived, flows.size]).toEqual([received.length, 0]);
+});
+
+it("gives OpenTelemetry every direct cause as a parent in the same trace, or as a link at both ends", () => {
+  interface Span {
+    traceId: string;
+    spanId: string;
+    parentSpanId?: string;
+    links: { spanId: string }[];
+  }
+  const { resourceSpans } = JSON.parse(exported("otel", () => true)) as {
+    resourceSpans: { scopeSpans: { spans: Span[] }[] }[];
+  };
+  const spans = new Map(
+    resourceSpans
+      .flatMap(({ scopeSpans }) => scopeSpans[0]!.spans)
+      .map((span) => [Number.parseInt(span.spanId, 16), span]),
+  );
+  const links = (from: Span, to: Span) => from.links.some(({ spanId }) => spanId === to.spanId);
+  expect(spans.size).toBe(history.size);
+  for (const [id, span] of spans) {
+    expect(span.traceId + span.spanId).toMatch(/^[0-9a-f]{48}$/);
+    for (const cause of causality.causes(id).map((other) => spans.get(other)!))
+      expect(
+        span.parentSpanId === cause.spanId
+          ? span.traceId === cause.traceId
+          : links(span, cause) && links(cause, span),
+      ).toBe(true);
+  }
+});
+
+it("writes markup as text in PlantUML and TikZ", () => {
+  const builder = new TraceBuilder();
+  builder.local("A", "\\input{x} %date() <b>**50%\n!include y");
+  const small = recorded(builder.events);
+  expect(
+    / : (.*)\n@enduml/.exec(exported("plantuml", isData, small))![1]!.replaceAll(/<U\+\w{4}>/g, ""),
+  ).toBe("inputx date() b50ninclude y");
+  expect(exported("tikz", isData, small)).toContain(
+    String.raw`{\textbackslash{}input\{x\} \%date() \textless{}b\textgreater{}**50\%\textbackslash{}n`,
+  );
 });

@@ -89,18 +89,11 @@ export const protocol = {
 };
 
 /** What the person does in the next dialog, and what was asked. */
-export const dialogs = { savePath: "", openPath: "", asked: [] as object[], messages: [] as string[] };
+export const dialogs = { savePath: "", asked: [] as object[], messages: [] as string[] };
 export const dialog = {
   async showSaveDialog(_window: object, options: Electron.SaveDialogOptions) {
     dialogs.asked.push(options);
     return { canceled: dialogs.savePath === "", filePath: dialogs.savePath };
-  },
-  async showOpenDialog(_window: object, options: Electron.OpenDialogOptions) {
-    dialogs.asked.push(options);
-    return {
-      canceled: dialogs.openPath === "",
-      filePaths: dialogs.openPath === "" ? [] : [dialogs.openPath],
-    };
   },
   async showMessageBox(_window: object, options: Electron.MessageBoxOptions) {
     dialogs.messages.push(`${options.message} ${options.detail}`);
@@ -141,7 +134,7 @@ export async function startElectron(browser: Browser, userData: string): Promise
     isPackaged: false,
   });
   app.paths.set("userData", userData);
-  Object.assign(dialogs, { savePath: "", openPath: "", asked: [], messages: [] });
+  Object.assign(dialogs, { savePath: "", asked: [], messages: [] });
   openedOutside.length = 0;
   world = {
     context,

@@ -1,0 +1,89 @@
+/** The commands for exports and imports. A transfer that its window has abandoned ends after a while. */
+import { randomUUID } from "node:crypto";
+import { createReadStream, statSync } from "node:fs";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import { LabError } from "../../shared/contract/errors.ts";
+import { pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
+import type { Sessions } from "./sessions.ts";
+import { Transfer } from "./transfer.ts";
+
+export interface Transfers {
+  readonly handlers: {
+    readonly [Name in keyof TransferResults]: (
+      params: CommandParams<Name>,
+    ) => TransferResults[Name] | Promise<TransferResults[Name]>;
+  };
+  close(): Promise<unknown>;
+}
+
+const idleMs = 120_000;
+
+/** `entry` is the built main/transfer/worker.ts. */
+export function createTransfers(sessions: Sessions, entry: string, version: string): Transfers {
+  const open = new Map<string, { readonly transfer: Transfer; readonly idle: NodeJS.Timeout }>();
+
+  function find(id: string): Transfer {
+    const known = open.get(id);
+    if (known === undefined) throw new LabError("wrong_state", "This transfer has ended: begin it again.");
+    known.idle.refresh();
+    return known.transfer;
+  }
+
+  async function end(id: string): Promise<Record<string, never>> {
+    const known = open.get(id);
+    open.delete(id);
+    clearTimeout(known?.idle);
+    await known?.transfer.end();
+    return {};
+  }
+
+  const handlers: Transfers["handlers"] = {
+    "transfer.begin"() {
+      const id = randomUUID();
+      open.set(id, {
+        transfer: new Transfer(),
+        idle: setTimeout(() => void Promise.allSettled([end(id)]), idleMs).unref(),
+      });
+      return { transfer: id };
+    },
+    async "transfer.write"({ transfer, file, name, piece }) {
+      await find(transfer).write(file, name, Buffer.from(piece, "base64"));
+      return {};
+    },
+    "transfer.import"({ transfer: id, ...syntax }) {
+      const transfer = find(id);
+      transfer.start(async () => {
+        const { uploads, folder } = transfer;
+        const made = await transfer.run(entry, {
+          kind: "import",
+          paths: [...uploads],
+          folder,
+          version,
+          ...syntax,
+        });
+        return { sessions: made.sessions.map((path) => sessions.import(path)), bytes: 0, notes: [] };
+      });
+      return {};
+    },
+    "transfer.export"({ transfer: id, session: source, format, part = {}, view = {} }) {
+      const transfer = find(id);
+      transfer.start(async () => {
+        const { folder, output } = transfer;
+        // The work needs a copy, because the session may grow or be deleted meanwhile.
+        const session = await sessions.export(source, join(folder, "session"));
+        const { notes } = await transfer.run(entry, { kind: "export", session, output, format, part, view });
+        return { sessions: [], bytes: statSync(output).size, notes };
+      });
+      return {};
+    },
+    "transfer.wait": ({ transfer }) => find(transfer).wait(),
+    async "transfer.read"({ transfer, offset }) {
+      const stream = createReadStream(find(transfer).output, { start: offset, end: offset + pieceBytes - 1 });
+      return { piece: (await buffer(stream)).toString("base64") };
+    },
+    "transfer.end": ({ transfer }) => end(transfer),
+  };
+  return { handlers, close: () => Promise.allSettled([...open.keys()].map(end)) };
+}

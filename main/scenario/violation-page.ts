@@ -1,0 +1,30 @@
+/** The page that a violated run leaves. It opens at the proof, with a note for each violated expectation. */
+import { noAnnotations, noteLengthMax } from "../../shared/contract/annotations.ts";
+import type { RunVerdict } from "../../shared/scenario/run.types.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { pageEventsMax, pageOf } from "../transfer/page-file.ts";
+import type { Recording } from "../transfer/recording.ts";
+
+/** Returns null when nothing is violated, or when the run is too long for a page. */
+export function violationPage(
+  meta: Recording["meta"],
+  events: readonly RecordedEvent[],
+  verdict: RunVerdict,
+  rendererDir: string,
+): string | null {
+  const violated = verdict.results.filter((result) => result.verdict === "violated");
+  if (violated.length === 0 || events.length > pageEventsMax) return null;
+  const notes = violated.map(({ words, found, proof }, index) => {
+    const event = events.findLast(({ id }) => proof.includes(id));
+    const text = `Violated: ${words}. ${found}`.slice(0, noteLengthMax);
+    return { id: `violation-${index + 1}`, at: (event ?? events.at(-1)!).at, event: event?.id, text };
+  });
+  const recording = {
+    meta: { ...meta, note: notes[0]!.text },
+    events,
+    annotations: { ...noAnnotations, notes },
+  };
+  return [
+    ...pageOf(recording, { event: notes[0]!.event, marked: [...violated[0]!.proof] }, rendererDir),
+  ].join("");
+}

@@ -1,0 +1,63 @@
+/** Exports a session file, or a part of it. The command line and the window both use this. */
+import { closeSync, openSync, writeFileSync } from "node:fs";
+import { LabError } from "../../shared/contract/errors.ts";
+import type { ExportFormatName, PageView, SessionPart } from "../../shared/contract/transfer.ts";
+import { writers } from "../../shared/export/writers.ts";
+import { bytesText } from "../../shared/text/size.ts";
+import type { SessionFile } from "../lab/session-file.ts";
+import { pageOf } from "./page-file.ts";
+import { asRecording, readPart } from "./part.ts";
+import { type Report, writeRecording } from "./recording.ts";
+
+export interface ExportWish {
+  readonly format: ExportFormatName;
+  readonly part: SessionPart;
+  readonly view: PageView;
+  readonly rendererDir: string;
+  readonly report: Report;
+  /** Takes a sentence about something that was left out. */
+  readonly warn: (sentence: string) => void;
+}
+
+const bufferBytes = 2 ** 20;
+
+/** The exported file, piece by piece. Throws LabError. */
+export async function piecesOf(
+  session: SessionFile,
+  wish: ExportWish,
+): Promise<Iterable<string | Uint8Array>> {
+  const { format, part, report, warn } = wish;
+  if (format === "session")
+    throw new LabError("bad_input", "A session file cannot be printed: name a file for it.");
+  const chosen = await readPart(session, part, format === "shiviz", report);
+  if (format !== "html") return writers[format]({ ...chosen, name: session.meta.name, warn });
+  const { recording, view } = asRecording(session, chosen, wish.view);
+  return pageOf(recording, view, wish.rendererDir);
+}
+
+export async function exportTo(path: string, session: SessionFile, wish: ExportWish): Promise<void> {
+  const { format, part, report } = wish;
+  if (format === "session") {
+    if (Object.values(part).every((condition) => condition === true))
+      return session.copyTo(path, session.meta);
+    const { recording } = asRecording(session, await readPart(session, part, false, report), {});
+    return writeRecording(path, recording, report);
+  }
+  const pieces = await piecesOf(session, wish);
+  const file = openSync(path, "w");
+  try {
+    const buffer: Uint8Array[] = [];
+    let [bytes, written] = [0, 0];
+    for (const piece of pieces) {
+      buffer.push(typeof piece === "string" ? Buffer.from(piece) : piece);
+      bytes += buffer.at(-1)!.length;
+      if (bytes - written < bufferBytes) continue;
+      writeFileSync(file, Buffer.concat(buffer.splice(0)));
+      written = bytes;
+      await report({ words: `Writing the file: ${bytesText(written)}`, share: null });
+    }
+    writeFileSync(file, Buffer.concat(buffer));
+  } finally {
+    closeSync(file);
+  }
+}

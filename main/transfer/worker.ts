@@ -1,0 +1,44 @@
+/** The process that carries out one export or import for a lab. It ends with its job, or with the lab. */
+import { setImmediate } from "node:timers/promises";
+import { SessionFile } from "../lab/session-file.ts";
+import type { TransferJob, TransferNews } from "../lab/transfer.ts";
+import { exportTo } from "./export.ts";
+import { asSessionFiles, readImport } from "./import.ts";
+import type { Report } from "./recording.ts";
+import { builtRenderer } from "./viewer.ts";
+
+const send = (news: TransferNews) => new Promise((sent) => process.send!(news, sent));
+
+const report: Report = async (progress) => {
+  await send({ progress });
+  await setImmediate();
+};
+
+async function work(job: TransferJob): Promise<TransferNews> {
+  const notes: string[] = [];
+  if (job.kind === "import")
+    return {
+      sessions: await asSessionFiles(await readImport({ ...job, report }), job.folder, report),
+      notes,
+    };
+  const session = SessionFile.open(job.session, false);
+  try {
+    await exportTo(job.output, session, {
+      ...job,
+      rendererDir: builtRenderer,
+      report,
+      warn: (note) => notes.push(note),
+    });
+    return { sessions: [], notes };
+  } finally {
+    session.close();
+  }
+}
+
+process.once("disconnect", () => process.exit());
+process.once("message", (job: TransferJob) => {
+  void work(job)
+    .catch((error: Error) => ({ error: error.message }))
+    .then(send)
+    .finally(() => process.exit());
+});

@@ -1,0 +1,10 @@
+import { labStore } from "./base/store.ts";
+import { followAddress } from "./page/address.ts";
+import { connectPage } from "./page/connect.ts";
+import { startWindow } from "./shell/start.tsx";
+
+const { connection, session, view } = await connectPage();
+labStore.setState({ isPage: true, mode: { kind: "recorded", session } });
+followAddress(view);
+startWindow(connection, null);
+labStore.setState({ drawerTab: "log", cardsClosed: true });

@@ -1,0 +1,91 @@
+/** The connection of an exported page. There is no lab, so the answers come from the blocks of the page itself. */
+import { parseAnnotations, withChange } from "../../shared/contract/annotations.ts";
+import type {
+  CommandName,
+  CommandParams,
+  CommandResults,
+  LabConnection,
+} from "../../shared/contract/contract.ts";
+import { LabError } from "../../shared/contract/errors.ts";
+import type { SessionInfo } from "../../shared/contract/state.ts";
+import type { PageView } from "../../shared/contract/transfer.ts";
+import { blockEvents, blockTypes, type PageAbout } from "../../shared/page/blocks.ts";
+import { type Columns, fromColumns } from "../../shared/page/columns.ts";
+import { fromBase64 } from "../base/bytes.ts";
+import { pageStorage } from "../base/page-storage.ts";
+import { showToast } from "../base/toasts.ts";
+
+type Answers = {
+  readonly [Name in CommandName]?: (
+    params: CommandParams<Name>,
+  ) => CommandResults[Name] | Promise<CommandResults[Name]>;
+};
+
+const blocksOf = (type: string) => [...document.querySelectorAll<HTMLScriptElement>(`[type="${type}"]`)];
+const never = () => () => undefined;
+
+async function unpack<Value>(block: HTMLScriptElement | undefined): Promise<Value> {
+  try {
+    const stream = new Response(fromBase64(block!.text)).body!.pipeThrough(new DecompressionStream("gzip"));
+    return (await new Response(stream).json()) as Value;
+  } catch {
+    throw new LabError("bad_session_file", "A part of this page is damaged: export the session again.");
+  }
+}
+
+export async function connectPage(): Promise<{
+  connection: LabConnection;
+  session: SessionInfo;
+  view: PageView;
+}> {
+  const [head] = blocksOf(blockTypes.about);
+  const about = await unpack<PageAbout>(head);
+  const { name, createdAt, events: last, note, view } = about;
+  const blocks = blocksOf(blockTypes.events);
+  const bytes = blocks.reduce((sum, { text }) => sum + text.length, 0);
+  const session = {
+    id: "page",
+    name,
+    path: "this page",
+    createdAt,
+    events: last,
+    bytes,
+    recording: false,
+    note,
+  };
+  // A block ends with its checksum, which tells this export from others.
+  const [storage, key] = [
+    pageStorage("localStorage"),
+    `lightcone.page.${createdAt}.${head!.text.slice(-16)}`,
+  ];
+  let annotations = parseAnnotations(storage?.getItem(key) ?? about.annotations);
+
+  const answers: Answers = {
+    async "events.page"({ after, limit }) {
+      if (after >= last) return { events: [], last };
+      const skipped = after % blockEvents;
+      const columns = await unpack<Columns>(blocks[Math.floor(after / blockEvents)]);
+      return { events: fromColumns(columns, after - skipped + 1).slice(skipped, skipped + limit), last };
+    },
+    "annotations.get": () => annotations,
+    "annotations.change"(change) {
+      annotations = withChange(annotations, change);
+      storage?.setItem(key, JSON.stringify(annotations));
+      if (change.note !== undefined)
+        showToast({ level: "info", text: "Your notes stay in this browser. The file does not change." });
+      return annotations;
+    },
+  };
+  const connection: LabConnection = {
+    async call(command, params) {
+      const answer = answers[command];
+      if (answer === undefined)
+        throw new LabError("refused", "This needs a lab: start Lightcone, and drop this file on its window.");
+      return answer(params);
+    },
+    on: never,
+    onConnected: never,
+    close: () => undefined,
+  };
+  return { connection, session, view };
+}

@@ -1,0 +1,65 @@
+/** The commands for exports and imports, for keys, menus and the palette. */
+import { type ExportFormatName, exportFormatNames } from "../../shared/contract/transfer.ts";
+import { formats } from "../../shared/export/formats.ts";
+import { confirm } from "../base/ask.ts";
+import type { WindowCommand } from "../base/commands.ts";
+import { openTransferDialog } from "../base/transfer-dialog.ts";
+import { importable, importFiles, pickFiles } from "./import.ts";
+import { savePicture } from "./picture.ts";
+
+const exporting = (id: string, title: string, format: ExportFormatName): WindowCommand => ({
+  id,
+  title,
+  group: "Session",
+  words: `download share ${format} ${formats[format].extension}`,
+  needsLab: true,
+  enabled: ({ history }) => history.size > 0,
+  run: () => openTransferDialog({ kind: "export", format }),
+});
+
+export const transferCommands: readonly WindowCommand[] = [
+  { ...exporting("export", "Export…", "html"), keys: ["Ctrl+E"] },
+  ...exportFormatNames.map((format) =>
+    exporting(`export.${format}`, `Export: ${formats[format].title}…`, format),
+  ),
+  exporting("perfetto", "Open in Perfetto…", "perfetto"),
+  ...(["svg", "png"] as const).map((format): WindowCommand => ({
+    id: `picture.${format}`,
+    title: `Save the timeline as ${format.toUpperCase()}`,
+    group: "Session",
+    words: "export picture image screenshot figure",
+    enabled: ({ history }) => history.size > 0,
+    run: () => savePicture(format),
+  })),
+  {
+    id: "session.import",
+    title: "Import…",
+    group: "Session",
+    words: "open file session recording page log shiviz govector jsonl opentelemetry",
+    needsLab: true,
+    run: async () => importFiles(await pickFiles()),
+  },
+  // For the native menu: a page may show the file chooser only after a click or key in the page itself.
+  {
+    id: "import.ask",
+    title: "Import…",
+    group: "Session",
+    keyOnly: true,
+    async run() {
+      const text = `${importable} You can also drop files on the window.`;
+      if (await confirm({ title: "Import", text, confirm: "Choose files…", isHarmless: true }))
+        await importFiles(await pickFiles());
+    },
+  },
+  {
+    id: "import.pattern",
+    title: "Import a log with your own pattern…",
+    group: "Session",
+    words: "shiviz govector regular expression regex delimiter",
+    needsLab: true,
+    async run() {
+      const files = await pickFiles();
+      if (files.length > 0) openTransferDialog({ kind: "import", files });
+    },
+  },
+];

@@ -1,0 +1,85 @@
+import { useEffect, useState } from "react";
+import { closeTransferDialog as close, type ImportRequest } from "../base/transfer-dialog.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Dialog } from "../base/ui/dialog.tsx";
+import { Field, Input, TextArea } from "../base/ui/field.tsx";
+import { importFiles } from "./import.ts";
+import styles from "./transfer.module.css";
+
+const previewBytes = 4_000;
+
+/** Asks for the regular expressions of a log, beside its first lines. */
+export function ImportDialog(request: ImportRequest) {
+  const { files, error } = request;
+  const [pattern, setPattern] = useState(
+    request.pattern ?? String.raw`^(?<host>\S+) (?<clock>{.*?}) (?<event>.*)`,
+  );
+  const [delimiter, setDelimiter] = useState(request.delimiter ?? "");
+  const [preview, setPreview] = useState("");
+  useEffect(() => {
+    files[0]!
+      .slice(0, previewBytes)
+      .text()
+      .then(setPreview, () => setPreview(""));
+  }, [files]);
+  return (
+    <Dialog title="Import a log with vector clocks" size="large" onClose={close}>
+      <form
+        className={styles["form"]}
+        onSubmit={(event) => {
+          event.preventDefault();
+          close();
+          void importFiles(files, {
+            ...(pattern !== "" && { pattern }),
+            ...(delimiter !== "" && { delimiter }),
+          });
+        }}
+      >
+        {error !== undefined && (
+          <p role="alert" className={styles["problem"]}>
+            {error}
+          </p>
+        )}
+        {/^[^\0]+$/.test(preview) && (
+          <Field label={`The beginning of ${files[0]!.name}`}>
+            {(control) => <TextArea {...control} readOnly rows={7} wrap="off" value={preview} />}
+          </Field>
+        )}
+        <Field
+          label="Pattern of an event"
+          hint="A regular expression with the groups host, clock and event, and optionally timestamp or date. Leave it empty for the usual logs of ShiViz and GoVector."
+        >
+          {(control) => (
+            <Input
+              {...control}
+              mono
+              data-focus
+              value={pattern}
+              onChange={({ target }) => setPattern(target.value)}
+            />
+          )}
+        </Field>
+        <Field
+          label="Delimiter of executions"
+          hint="Each execution becomes a session, named by the group trace."
+        >
+          {(control) => (
+            <Input
+              {...control}
+              mono
+              placeholder="^=== (?<trace>.*) ===$"
+              value={delimiter}
+              onChange={({ target }) => setDelimiter(target.value)}
+            />
+          )}
+        </Field>
+        <div className={styles["actions"]}>
+          <Button onClick={close}>Cancel</Button>
+          <Button variant="primary" type="submit">
+            Import
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

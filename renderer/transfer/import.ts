@@ -1,0 +1,39 @@
+/** Imports the files that somebody chooses or drops, and opens the first session. */
+import type { LogSyntax } from "../../shared/contract/transfer.ts";
+import { labStore, sentenceOf } from "../base/store.ts";
+import { showToast } from "../base/toasts.ts";
+import { openTransferDialog } from "../base/transfer-dialog.ts";
+import { sendImport } from "./transfer.ts";
+
+export const importable =
+  "Lightcone opens session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";
+
+/** A regular expression cannot help with files that end like this. */
+const notLog = /\.(lightcone|html?|jsonl?|png|jpe?g|pdf|zip)(\.gz)?$/i;
+
+export async function importFiles(files: readonly File[], syntax: LogSyntax = {}): Promise<void> {
+  if (files.length === 0) return;
+  const { openRecorded, showDrawer } = labStore.getState();
+  try {
+    const sessions = await sendImport(files, syntax);
+    if (sessions === null) return;
+    openRecorded(sessions[0]!);
+    showDrawer(sessions.length > 1 ? "sessions" : "log");
+    if (sessions.length > 1)
+      showToast({ level: "info", text: `${sessions.length} sessions were imported. This is the first.` });
+  } catch (error) {
+    if (syntax.pattern === undefined && files.some(({ name }) => notLog.test(name)))
+      showToast({ level: "error", text: sentenceOf(error) });
+    else openTransferDialog({ kind: "import", files, ...syntax, error: sentenceOf(error) });
+  }
+}
+
+/** Resolves to an empty list when the person cancels. */
+export function pickFiles(): Promise<File[]> {
+  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true });
+  return new Promise((resolve) => {
+    for (const name of ["change", "cancel"])
+      input.addEventListener(name, () => resolve([...(input.files ?? [])]));
+    input.click();
+  });
+}

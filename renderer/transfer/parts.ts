@@ -1,0 +1,39 @@
+/** The parts of the session that the window offers for an export. */
+import type { SessionPart } from "../../shared/contract/transfer.ts";
+import { elapsed } from "../../shared/text/time.ts";
+import { withSelected } from "../../shared/trace/query.ts";
+import type { LabStore } from "../base/store.ts";
+import { plural } from "../base/words.ts";
+import { shownTimeline } from "../timeline/shown.ts";
+
+export interface NamedPart {
+  readonly label: string;
+  readonly part: SessionPart;
+}
+
+/** The most specific part comes first, and the whole session last. */
+export function partsOf(
+  { history, selection, marked, search }: LabStore,
+  rows?: readonly number[],
+): NamedPart[] {
+  const parts: NamedPart[] = [];
+  const add = (label: string, part: SessionPart) => parts.push({ label, part });
+  const addSpan = (label: string, span?: { readonly from: number; readonly to: number } | null) => {
+    if (span == null) return;
+    const [from, to] = [Math.max(0, span.from - history.first), span.to - history.first];
+    add(`${label}, ${elapsed(from, 1)} to ${elapsed(to, 1)}`, { from, to });
+  };
+  const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  const key = selection?.kind === "key" ? selection.key : event?.key;
+  if (rows !== undefined) add(`The table, ${plural(rows.length, "row")}`, { events: [...rows] });
+  addSpan("The selected time", shownTimeline.current?.chosenSpan());
+  if (search.trim() !== "")
+    add(`The matches of “${search.trim()}”`, { filter: withSelected(search, event?.id ?? null) });
+  if (marked.size > 0) add(plural(marked.size, "marked event"), { events: [...marked] });
+  if (event?.request !== undefined) add("The request of the selected event", { request: event.request });
+  if (key !== undefined) add(`The key ${key}`, { key });
+  if (selection?.kind === "node") add(`The node ${selection.node}`, { node: selection.node });
+  addSpan("The visible time", shownTimeline.current?.shownSpan());
+  add("The whole session", {});
+  return parts;
+}

@@ -1,0 +1,54 @@
+/** What the window shows, in the form in which an exported page keeps it. */
+import type { PageView } from "../../shared/contract/transfer.ts";
+import { labStore, type LabStore, type Selection } from "../base/store.ts";
+import { showToast } from "../base/toasts.ts";
+import { shownTimeline } from "../timeline/shown.ts";
+
+/** The time that is shown before and after a linked moment. */
+const aroundMs = 1_000;
+
+export function shownView({
+  selection,
+  cursor,
+  marked,
+  search,
+  axis,
+  membershipShown,
+  history,
+}: LabStore): PageView {
+  const span = shownTimeline.current?.shownSpan() ?? null;
+  return {
+    ...(selection?.kind === "event" && { event: selection.id }),
+    ...(selection?.kind === "node" && { node: selection.node }),
+    ...(selection?.kind === "key" && { key: selection.key }),
+    ...(cursor !== null && { at: cursor - history.first }),
+    ...(span !== null && { from: span.from - history.first, to: span.to - history.first }),
+    marked: [...marked],
+    search,
+    axis,
+    membership: membershipShown,
+  };
+}
+
+export function showView(view: PageView): void {
+  const { history, setCursor, showSpan } = labStore.getState();
+  const { at, node, key, marked, search = "", axis = 1, membership = false } = view;
+  const event = history.event(view.event ?? 0);
+  if (view.event !== undefined && event === undefined)
+    showToast({ level: "warning", text: `This session has no event ${view.event}.` });
+  let selection: Selection | null = null;
+  if (event !== undefined) selection = { kind: "event", id: event.id };
+  else if (node !== undefined) selection = { kind: "node", node };
+  else if (key !== undefined) selection = { kind: "key", key };
+  labStore.setState({
+    selection,
+    search,
+    axis,
+    marked: new Set(marked),
+    membershipShown: membership || event?.op === "membership",
+  });
+  setCursor(at === undefined ? null : Math.min(history.first + at, history.last));
+  const around = event === undefined ? (at ?? Number.NaN) : Number.NaN;
+  const { from = around - aroundMs, to = around + aroundMs } = view;
+  if (from < to) showSpan(history.first + from, history.first + to);
+}

@@ -1,0 +1,113 @@
+/**
+ * Transfers: exports and imports that a window asks for. They may take minutes, so the lab runs each in a process of its
+ * own, and the window asks how far it is. Files travel in pieces, because a page cannot name a path.
+ */
+import { z } from "zod";
+import type { SessionInfo } from "./state.ts";
+
+export const exportFormatNames = [
+  "html",
+  "session",
+  "jsonl",
+  "csv",
+  "shiviz",
+  "perfetto",
+  "chrome",
+  "otel",
+  "mermaid",
+  "plantuml",
+  "tikz",
+  "edn",
+] as const;
+export type ExportFormatName = (typeof exportFormatNames)[number];
+
+export const pieceBytes = 2 ** 21;
+export const uploadBytesMax = 4 * 2 ** 30;
+
+/** The events to export: those that meet all given conditions. */
+const partSchema = z
+  .object({
+    node: z.string(),
+    key: z.string(),
+    request: z.string(),
+    /** Milliseconds after the first event. */
+    from: z.number(),
+    to: z.number(),
+    /** False leaves out probes and rumours. */
+    membership: z.boolean(),
+    /** A query, as in the window's search field. */
+    filter: z.string(),
+    events: z.array(z.number().int()),
+  })
+  .partial();
+export type SessionPart = z.infer<typeof partSchema>;
+
+/** What an exported page shows when it opens. Times are milliseconds after the first event. */
+export const pageViewSchema = z
+  .object({
+    event: z.number().int(),
+    node: z.string(),
+    key: z.string(),
+    /** The time cursor. */
+    at: z.number(),
+    from: z.number(),
+    to: z.number(),
+    marked: z.array(z.number().int()),
+    search: z.string(),
+    axis: z.literal([1, 2, 3]),
+    membership: z.boolean(),
+  })
+  .partial();
+export type PageView = z.infer<typeof pageViewSchema>;
+
+/** Regular expressions for a log with vector clocks. */
+const logSyntaxSchema = z.object({ pattern: z.string(), delimiter: z.string() }).partial();
+export type LogSyntax = z.infer<typeof logSyntaxSchema>;
+
+const transfer = z.object({ transfer: z.string() });
+
+export const transferSchemas = {
+  "transfer.begin": z.object({}),
+  /** Appends a piece, in base64, to a file for an import. Files are numbered from 0. */
+  "transfer.write": transfer.extend({ file: z.number().int().min(0), name: z.string(), piece: z.string() }),
+  /** Starts to import the files that were written. */
+  "transfer.import": transfer.extend(logSyntaxSchema.shape),
+  /** Starts an export. */
+  "transfer.export": transfer.extend({
+    session: z.string(),
+    format: z.enum(exportFormatNames),
+    part: partSchema.optional(),
+    view: pageViewSchema.optional(),
+  }),
+  /** Waits a moment for the end of the work, and says how far it is. Fails if the work has failed. */
+  "transfer.wait": transfer,
+  /** Returns a piece of the exported file, in base64. */
+  "transfer.read": transfer.extend({ offset: z.number().int().min(0) }),
+  /** Cancels the work if it is still running, and deletes its files. */
+  "transfer.end": transfer,
+} as const;
+
+export interface TransferProgress {
+  readonly words: string;
+  /** From 0 to 1; null when it is not known. */
+  readonly share: number | null;
+}
+
+export interface TransferOutcome {
+  /** The imported sessions. */
+  readonly sessions: readonly SessionInfo[];
+  /** The size of the exported file. */
+  readonly bytes: number;
+  /** Sentences about what the export left out. */
+  readonly notes: readonly string[];
+}
+
+export interface TransferResults {
+  "transfer.begin": { transfer: string };
+  "transfer.write": Record<string, never>;
+  "transfer.import": Record<string, never>;
+  "transfer.export": Record<string, never>;
+  "transfer.wait": { progress: TransferProgress; outcome: TransferOutcome | null };
+  "transfer.read": { piece: string };
+  "transfer.end": Record<string, never>;
+}

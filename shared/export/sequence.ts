@@ -1,0 +1,65 @@
+/** The steps of a sequence diagram, for Mermaid and PlantUML. A message is drawn where it arrives, or where it is lost. */
+import type { RecordedEvent } from "../trace/event.ts";
+import { inOrder, lanesOf, type Source } from "./source.ts";
+import { eventText, faultsText, leftOutText, withKey } from "./words.ts";
+
+/** How a language writes each kind of line. Nodes are given by their aliases, and texts are escaped already. */
+export interface SequenceSyntax {
+  readonly charactersMax: number;
+  readonly stepsMax: number;
+  escape(text: string): string;
+  participant(alias: string, name: string): string;
+  note(over: string, text: string): string;
+  message(from: string, to: string, text: string): string;
+  lost(from: string, to: string, text: string): string;
+  comment(text: string): string;
+}
+
+/** Room for the first and the last lines. */
+const reserve = 100;
+
+export function* sequence(source: Source, syntax: SequenceSyntax): Generator<string> {
+  const events = inOrder(source);
+  const involved = new Set(events.flatMap(({ node, peer }) => [node, peer]));
+  const nodes = lanesOf(source.history).filter((node) => involved.has(node));
+  const aliases = new Map<string | undefined, string>(nodes.map((node, index) => [node, `n${index}`]));
+  const everyone = nodes.length > 1 ? `n0,n${nodes.length - 1}` : "n0";
+
+  function stepOf(event: RecordedEvent): string | null {
+    const [own, other] = [aliases.get(event.node)!, aliases.get(event.peer)];
+    const words = syntax.escape(withKey(event.name, event));
+    if (event.type === "send" && isDrawnLater(source, event)) return null;
+    if (event.type === "receive" && other !== undefined) return syntax.message(other, own, words);
+    if (event.type === "lost" && other !== undefined) return syntax.lost(own, other, `${words} (lost)`);
+    return syntax.note(own, syntax.escape(eventText(event)));
+  }
+
+  const head = nodes
+    .map((node) => `  ${syntax.participant(aliases.get(node)!, syntax.escape(node))}\n`)
+    .join("");
+  yield head;
+  let [characters, steps, faults] = [head.length + reserve, 0, ""];
+  for (const [index, event] of events.entries()) {
+    const step = stepOf(event);
+    if (step === null) continue;
+    const now = faultsText(source.history, event);
+    const change =
+      now === faults ? "" : `  ${syntax.note(everyone, syntax.escape(`Faults: ${now || "none"}`))}\n`;
+    const lines = event.op === "lab" ? `  ${step}\n${change}` : `${change}  ${step}\n`;
+    [characters, steps, faults] = [characters + lines.length, steps + 1, now];
+    if (characters > syntax.charactersMax || steps > syntax.stepsMax) {
+      const sentence = leftOutText(events.length - index);
+      source.warn(sentence);
+      yield `  ${syntax.comment(sentence)}\n`;
+      return;
+    }
+    yield lines;
+  }
+}
+
+function isDrawnLater({ history, isWanted }: Source, { message }: RecordedEvent): boolean {
+  if (message === undefined) return false;
+  return [...history.receives(message), history.lost(message)].some(
+    (end) => end !== undefined && isWanted(end),
+  );
+}

@@ -1,0 +1,90 @@
+/**
+ * A space-time diagram as a `tikzpicture` that needs no TikZ library. Time runs downwards, one row for each step, so
+ * that labels have room beside their events and the figure fits the width of a page.
+ */
+import { lineOf } from "../text/escape.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { inOrder, lanesOf, sendOf, type Source } from "./source.ts";
+import { eventText, faultsText, leftOutText, withKey } from "./words.ts";
+
+/** TeX cannot draw anything larger than 5.7 m. */
+const eventsMax = 300;
+const widthCmMax = 500;
+const labelLengthMax = 36;
+
+const commands: Readonly<Record<string, string>> = {
+  "\\": "\\textbackslash{}",
+  "^": "\\textasciicircum{}",
+  "~": "\\textasciitilde{}",
+  "<": "\\textless{}",
+  ">": "\\textgreater{}",
+  "|": "\\textbar{}",
+};
+
+/** pdfLaTeX stops at a character that its default fonts lack, so those are written as their numbers. */
+const escape = (text: string) =>
+  lineOf(text)
+    .replaceAll(/[\\^~<>|{}$&#%_]/g, (sign) => commands[sign] ?? `\\${sign}`)
+    .replaceAll(
+      /[^ -~À-ÏÑ-Ýß-ïñ-ýµ“”…]/gu,
+      (sign) => `[U+${sign.codePointAt(0)!.toString(16).toUpperCase()}]`,
+    );
+
+function labelOf(event: RecordedEvent, hasArrow: boolean): string {
+  const signs = Array.from(hasArrow ? withKey(event.name, event) : eventText(event));
+  return escape(
+    signs.length > labelLengthMax ? `${signs.slice(0, labelLengthMax - 1).join("")}…` : signs.join(""),
+  );
+}
+
+const head = (
+  lanes: number,
+) => `% Needs \\usepackage{tikz}. x is the distance of the lanes, y the height of a row.
+\\begin{tikzpicture}[x=${Math.min(3, widthCmMax / lanes).toFixed(1)}cm, y=-0.36cm, font=\\sffamily\\scriptsize,
+  lane/.style={gray, -stealth},
+  event/.style={circle, fill, inner sep=1.3pt},
+  words/.style={right=3pt, inner sep=1pt, fill=white, fill opacity=0.8, text opacity=1},
+  message/.style={-stealth, blue!60!black},
+  lost/.style={dashed, red!70!black},
+  faults/.style={right, inner sep=1.5pt, fill=orange!20}]
+`;
+
+export function* tikz(source: Source): Generator<string> {
+  const all = inOrder(source);
+  const events = all.slice(0, eventsMax);
+  const nodes = lanesOf(source.history).filter((node) =>
+    events.some((one) => one.node === node || one.peer === node),
+  );
+  const arrived = new Set(events.map((event) => sendOf(source, event)?.id));
+  const [marks, labels]: [string[], string[]] = [[], []];
+  let [row, faults] = [0, ""];
+  for (const event of events) {
+    const now = faultsText(source.history, event);
+    if (now !== faults) labels.push(`\\node[faults] at (-0.1,${++row}) {Faults: ${escape(now || "none")}};`);
+    faults = now;
+    const [x, send, name] = [nodes.indexOf(event.node), sendOf(source, event), `(e${event.id})`];
+    row += 1;
+    if (event.type === "lost" && send !== undefined) {
+      const end = x + (nodes.indexOf(event.peer ?? event.node) < x ? -0.5 : 0.5);
+      marks.push(`\\draw[lost] (e${send.id}) -- (${end},${row}) node {$\\times$};`);
+      continue;
+    }
+    marks.push(`\\node[event] ${name} at (${x},${row}) {};`);
+    if (send !== undefined) marks.push(`\\draw[message] (e${send.id}) -- ${name};`);
+    if (send?.name !== event.name)
+      labels.push(
+        `\\node[words] at ${name} {${labelOf(event, send !== undefined || arrived.has(event.id))}};`,
+      );
+  }
+  const lanes = nodes.map(
+    (node, x) => `\\draw[lane] (${x},0) node[above, black] {${escape(node)}} -- (${x},${row + 1});`,
+  );
+  yield head(nodes.length);
+  for (const line of [...lanes, ...marks, ...labels]) yield `  ${line}\n`;
+  if (all.length > eventsMax) {
+    const sentence = leftOutText(all.length - eventsMax);
+    source.warn(sentence);
+    yield `  % ${sentence}\n`;
+  }
+  yield "\\end{tikzpicture}\n";
+}

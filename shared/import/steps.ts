@@ -1,0 +1,67 @@
+/**
+ * Turns the steps of another program into events. A step may have many causes and effects on other hosts, but an event
+ * has one message at most. So such a step becomes several events in a row: its receives, then its sends. The order
+ * among the steps stays exactly the same.
+ */
+import type { VectorClock } from "../clock/vector-clock.ts";
+import { asMessageId, asNodeId } from "../ids.ts";
+import { importedMessage } from "../trace/data-messages.ts";
+import type { Detail } from "../trace/event.ts";
+import type { Place } from "./problems.ts";
+import type { Draft } from "./settle.ts";
+
+export interface Step {
+  readonly host: string;
+  readonly text: string;
+  /** NaN when it is not known. */
+  readonly at: number;
+  readonly clock: VectorClock | null;
+  readonly detail: Detail;
+  readonly place: Place;
+  /** Its direct causes on other hosts. */
+  readonly causes: Step[];
+}
+
+const nameLengthMax = 200;
+
+/** The steps of each host must be in program order. */
+export function draftsOf(steps: readonly Step[]): Draft[] {
+  const ends = new Map<Step, Pick<Draft, "type" | "message">[]>(steps.map((step) => [step, []]));
+  let messages = 0;
+  for (const step of steps)
+    for (const cause of step.causes) {
+      const message = asMessageId(`${importedMessage}${++messages}`);
+      ends.get(cause)!.push({ type: "send", message });
+      ends.get(step)!.unshift({ type: "receive", message });
+    }
+  const counts = new Map<string, number>();
+  return steps.flatMap((step) => {
+    const { host, text, at, clock, place, causes } = step;
+    const own = ends.get(step)!;
+    if (own.length === 0) own.push({ type: "local" });
+    const detail = text.length > nameLengthMax ? { ...step.detail, text } : step.detail;
+    return own.map((end, index): Draft => {
+      const seq = (counts.get(host) ?? 0) + 1;
+      counts.set(host, seq);
+      return {
+        node: asNodeId(host),
+        life: 1,
+        seq,
+        at,
+        op: "internal",
+        name: nameOf(text),
+        // The stamp belongs to the first event that knows all causes.
+        clock: index === Math.max(0, causes.length - 1) ? clock : null,
+        ...end,
+        ...(Object.keys(detail).length > 0 && { detail }),
+        place,
+      };
+    });
+  });
+}
+
+/** Single words like "stop" have a meaning in the lab's own events, so those of other programs are quoted. */
+function nameOf(text: string): string {
+  if (text.length > nameLengthMax) return `${text.slice(0, nameLengthMax).toWellFormed()}…`;
+  return /^[a-z-]*$/.test(text) ? `“${text}”` : text;
+}

@@ -1,0 +1,80 @@
+/** `lightcone export` and `lightcone import` as a person types them. */
+import { execFile } from "node:child_process";
+import {
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { afterAll, describe, expect, it } from "vitest";
+import { cliEntry } from "../../entries.ts";
+
+const dir = mkdtempSync(join(tmpdir(), "lightcone-export-"));
+copyFileSync(join(import.meta.dirname, "../../shared/import/samples/commit.txt"), join(dir, "commit.log"));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+const lightcone = (words: string) =>
+  new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
+    // With little memory, the limits of an import are reached soon.
+    const args = ["--max-old-space-size=128", "--max-semi-space-size=4", cliEntry, ...words.split(" ")];
+    execFile(process.execPath, args, { cwd: dir }, (error, stdout, stderr) =>
+      resolve({ code: error?.code ?? 0, stdout, stderr }),
+    );
+  });
+const refusal = (words: string) => ({ code: 2, stdout: "", stderr: expect.stringContaining(words) });
+
+describe.concurrent("lightcone", () => {
+  it("stops a regular expression that never ends, and says where", async () => {
+    writeFileSync(join(dir, "slow.log"), `a {"a":1} One\n${"a".repeat(80)}!\n`);
+    expect(
+      await lightcone(
+        String.raw`import slow.log --output no --pattern (?<host>(a+)+)\s(?<clock>{.*})(?<event>.*)\n`,
+      ),
+    ).toEqual(refusal("slow.log, line 2, column 1: the regular expression takes too long"));
+  });
+
+  it("imports the beginning of an archive that unpacks to gigabytes", async () => {
+    const blanks = Array.from<Buffer>({ length: 8_000 }).fill(gzipSync(" ".repeat(2 ** 20)));
+    writeFileSync(join(dir, "big.gz"), Buffer.concat([gzipSync('{"node":"a","name":"x"}\n'), ...blanks]));
+    const { stdout, stderr } = await lightcone("import big.gz --data-dir lab");
+    expect(stderr).toContain("big.gz, line 2, column 1: the input is too large for the memory");
+    expect(stdout).toMatch(/^big\.gz: 1 event, in lab/);
+    expect((await lightcone("sessions --data-dir lab")).stdout).toContain("big.gz");
+  });
+
+  it("takes the format from the name of the output, and replaces a file only when it is told to and has succeeded", async () => {
+    await lightcone("import commit.log --output commit.lightcone");
+    writeFileSync(join(dir, "out.puml"), "mine");
+    const words = "export commit.lightcone --output";
+    expect(await lightcone(`${words} out.puml`)).toEqual(refusal("replace it with --force"));
+    expect(await lightcone(`${words} out.puml --force --key none`)).toEqual(
+      refusal("No event of this session fits"),
+    );
+    expect(readFileSync(join(dir, "out.puml"), "utf8")).toBe("mine");
+    expect(await lightcone(`${words} commit.lightcone --force`)).toEqual(refusal("is the input"));
+    await lightcone(`${words} out.puml --force`);
+    expect(readFileSync(join(dir, "out.puml"), "utf8")).toContain("n1 -> n0 : Commit in Zürich");
+    expect(readdirSync(dir).filter((name) => name.startsWith("."))).toEqual([]);
+  });
+
+  it("leaves a page after a violation and prints its path last; the next sound run removes it", async () => {
+    const simulate = (count: number) => {
+      writeFileSync(
+        join(dir, "s.yaml"),
+        `name: s\ncluster: { nodes: 2 }\nexpect: [{ event: { name: start, count: ${count} } }]`,
+      );
+      return lightcone("simulate s.yaml --out run");
+    };
+    const page = (await simulate(1)).stdout.trimEnd().split("\n").at(-1)!;
+    expect(page).toBe(join("run", "violation.html"));
+    expect((await lightcone(`import ${page} --data-dir other`)).stderr).toMatch(/^Violated: /);
+    expect(await simulate(2)).toMatchObject({ code: 0, stderr: "" });
+    expect(existsSync(join(dir, page))).toBe(false);
+  });
+});

@@ -1,0 +1,150 @@
+/** Exports and imports in the real window, and the exported page opened from the disk. */
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Page } from "playwright-core";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { writeRecording } from "../../../main/transfer/recording.ts";
+import { markup, report, stormRecording } from "../../main/transfer/recordings.ts";
+import { useRealWindow } from "../shell/real-window.ts";
+
+const real = useRealWindow();
+const dir = mkdtempSync(join(tmpdir(), "lightcone-transfer-test-"));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+async function drop(name: string, bytes: Buffer): Promise<void> {
+  const dataTransfer = await real.page.evaluateHandle(
+    ([name, base64]) => {
+      const held = new DataTransfer();
+      held.items.add(new File([Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0))], name));
+      return held;
+    },
+    [name, bytes.toString("base64")] as const,
+  );
+  await real.page.dispatchEvent("main", "dragover", { dataTransfer });
+  await real.page.getByText("Drop to open").waitFor();
+  await real.page.dispatchEvent("main", "drop", { dataTransfer });
+}
+
+async function chooseInMenu(page: Page, name: string): Promise<void> {
+  await page.getByRole("button", { name: /^Export( and import)?$/ }).click();
+  await page.getByRole("menuitem", { name }).click();
+}
+
+async function downloaded(page: Page, act: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent("download"), act()]);
+  const path = join(dir, download.suggestedFilename());
+  await download.saveAs(path);
+  return path;
+}
+
+/** The share of pixels in which two pictures clearly differ, at a quarter of the size, and the share that is not blank. */
+async function compare(addresses: readonly string[]): Promise<{ differing: number; inked: number }> {
+  const [a, b] = await Promise.all(
+    addresses.map(async (src) => {
+      const image = Object.assign(new Image(), { src });
+      await image.decode();
+      const ctx = new OffscreenCanvas(300, 120).getContext("2d")!;
+      ctx.imageSmoothingQuality = "high";
+      ctx.drawImage(await createImageBitmap(image), 0, 0, 300, 120);
+      return ctx.getImageData(0, 0, 300, 120).data;
+    }),
+  );
+  const share = (other: (index: number) => number) =>
+    a!.filter((value, index) => Math.abs(value - other(index)) > 40).length / a!.length;
+  return { differing: share((index) => b![index]!), inked: share(() => 255) };
+}
+
+it("a dropped session becomes a page that opens from the disk with selection and notes, links to moments, and saves pictures", async () => {
+  const recording = stormRecording();
+  await writeRecording(join(dir, "storm.lightcone"), recording, report);
+  await drop("storm.lightcone", readFileSync(join(dir, "storm.lightcone")));
+  await real.page.getByText("Recorded session").waitFor();
+  await real.idle();
+  const noted = recording.annotations.notes[0]!.event!;
+  await real.page.getByLabel("Search the events").fill("name:request");
+  await real.page.keyboard.press("Enter");
+  await real.idle();
+  await chooseInMenu(real.page, "Export…");
+  const path = await downloaded(real.page, () => real.button("Export").click());
+
+  const page = await real.browser.newPage({ offline: true, reducedMotion: "reduce" });
+  onTestFinished(() => page.close());
+  page.setDefaultTimeout(60_000);
+  page.on("pageerror", (error) => real.complaints.push(String(error)));
+  page.on("console", (message) => real.complaints.push(message.text()));
+  await page.goto(pathToFileURL(path).href);
+  await page.waitForURL(new RegExp(`#event=${noted}&`));
+  const inspector = page.locator('[data-part="inspector"]');
+  await inspector.getByText("A client asked").first().waitFor();
+  expect(await page.title()).toBe(`${markup} · Lightcone`);
+  expect(
+    await page
+      .evaluate("JSON.stringify(window.__lightcone.events())")
+      .then((json) => JSON.parse(json as string) as unknown),
+  ).toMatchObject(recording.events);
+
+  const [svg, png] = [
+    await downloaded(page, () => chooseInMenu(page, "as SVG")),
+    await downloaded(page, () => chooseInMenu(page, "as PNG")),
+  ];
+  expect(readFileSync(svg, "utf8")).toMatch(/>Look &#60;\/title[^]*>Faults from /);
+  const { differing, inked } = await page.evaluate(compare, [
+    `data:image/png;base64,${readFileSync(png, "base64")}`,
+    `data:image/svg+xml;base64,${readFileSync(svg, "base64")}`,
+  ]);
+  expect(differing).toBeLessThan(inked / 3);
+
+  await page.goto(`${pathToFileURL(path).href}#event=1&at=0.5`);
+  await inspector.getByText("The lab started a cluster").first().waitFor();
+  await page.reload();
+  await inspector.getByText("The lab started a cluster").first().waitFor();
+  expect(Number(await page.getByLabel("Moment shown").inputValue())).toBeCloseTo(
+    recording.events[0]!.at + 500,
+    1,
+  );
+  for (const tab of await page.getByRole("tab").all()) await tab.click();
+  expect(await page.getByText(/This needs a lab|Back to live/).count()).toBe(0);
+  expect(real.complaints).toEqual([]);
+});
+
+it("asks for the pattern of an unknown log, and can cancel one that never ends", async () => {
+  const log = Buffer.from(`[a] Ask ${markup} | {"a":1}\n[b] Answer | {"a":1,"b":1}\n${"a".repeat(80)}\n`);
+  const importWith = async (pattern: string) => {
+    await drop("own.log", log);
+    await real.page.getByRole("alert").getByText("No event was found in own.log").waitFor();
+    await real.page.getByLabel("Pattern of an event").fill(pattern);
+    await real.page.keyboard.press("Enter");
+  };
+  await importWith("(?<host>(a+)+)!(?<clock>)(?<event>)");
+  const progress = real.page.getByRole("region", { name: "Importing own.log" });
+  await progress.getByRole("button", { name: "Cancel" }).click();
+  await progress.waitFor({ state: "detached" });
+  await importWith(String.raw`\[(?<host>\w)\] (?<event>.*) \| (?<clock>.*)`);
+  await real.page.getByText("own.log, line 3, column 1: the text does not match the pattern").waitFor();
+  await real.panel("drawer").getByText(`Ask ${markup}`).first().waitFor();
+  expect(real.complaints).toEqual([]);
+});
+
+it("hands the trace of the running cluster to a page that answers like Perfetto", async () => {
+  const html = `<script>onmessage = ({ data, source, origin }) => {
+    if (data === "PING") source.postMessage("PONG", origin);
+    else window.trace = new TextDecoder().decode(data.perfetto.buffer);
+  }</script>`;
+  const server = createServer((_, response) => response.setHeader("Content-Type", "text/html").end(html));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  await chooseInMenu(real.page, "Open in Perfetto…");
+  await real.page
+    .getByLabel("Address of Perfetto")
+    .fill(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const [viewer] = await Promise.all([
+    real.page.waitForEvent("popup"),
+    real.button("Open in Perfetto").click(),
+  ]);
+  expect(await (await viewer.waitForFunction("window.trace")).jsonValue()).toContain("node-started node-3");
+});
