@@ -4,6 +4,7 @@
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { type FilterTerms, matcherOf } from "../../shared/trace/matcher.ts";
+import type { Causality } from "../../shared/trace/causality.ts";
 
 /**
  * The events of a history that match, in their order. If the history began with the present, the newest are found
@@ -20,9 +21,9 @@ export class EventFilter {
   readonly #history: History;
   readonly #isMatch: (event: RecordedEvent) => boolean;
 
-  constructor(terms: FilterTerms, history: History) {
+  constructor(terms: FilterTerms, history: History, order?: Causality) {
     this.#history = history;
-    this.#isMatch = matcherOf(terms);
+    this.#isMatch = matcherOf(terms, { history, ...(order && { order }) });
     this.#epoch = history.epoch;
     this.#start = this.#end = history.opening === null ? -history.earlier : history.size - history.earlier;
   }

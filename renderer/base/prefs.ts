@@ -13,6 +13,7 @@ export const drawerTabs = [
   "start",
   "data",
   "conflicts",
+  "why",
   "key",
   "merkle",
   "storage",
@@ -23,6 +24,8 @@ export const drawerTabs = [
   "scenarios",
   "hunt",
   "sessions",
+  "compare",
+  "sql",
 ] as const;
 export type DrawerTab = (typeof drawerTabs)[number];
 

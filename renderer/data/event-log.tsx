@@ -10,7 +10,7 @@ import {
   useState,
 } from "react";
 import { operations } from "../../shared/trace/event.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { conesOf, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Input, Select } from "../base/ui/field.tsx";
@@ -18,8 +18,12 @@ import { useSize } from "../base/ui/use-size.ts";
 import { everything, type FilterTerms } from "../../shared/trace/matcher.ts";
 import { EventFilter } from "../base/event-filter.ts";
 import styles from "./event-log.module.css";
-import { EventRow } from "./event-row.tsx";
+import { columnTitles, EventRow } from "./event-row.tsx";
 import { rowsAt, scrollTo } from "./event-window.ts";
+import { queryOf, termsOf } from "../../shared/trace/query.ts";
+import { scopeOf, typeSearch } from "../base/searching.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
+import { cx } from "../base/ui/cx.ts";
 
 /** Events that are filtered in one frame. */
 const scanMax = 40_000;
@@ -51,6 +55,11 @@ function Log() {
         follows={follows}
         onFollow={isLive ? setFollows : null}
       />
+      <div className={cx(styles["row"], styles["titles"])} aria-hidden>
+        {columnTitles.map((title) => (
+          <span key={title}>{title}</span>
+        ))}
+      </div>
       <List filter={filter} follows={follows} onStopFollowing={() => setFollows(false)} />
     </div>
   );
@@ -60,10 +69,12 @@ function Log() {
 function useFilter(terms: FilterTerms): EventFilter {
   const history = useLab((state) => state.history);
   const membership = useLab((state) => state.membershipShown);
+  const text = useLab((state) => state.search);
+  const cones = useLab(conesOf);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const filter = useMemo(
-    () => new EventFilter({ ...terms, membership }, history),
-    [terms, membership, history],
+    () => new EventFilter({ ...terms, text, membership }, history, cones),
+    [terms, text, membership, history, cones],
   );
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | null = null;
@@ -96,6 +107,7 @@ function FilterBar(props: {
   const { terms, onChange, onFollow } = props;
   const lanes = useLab((state) => state.history.lanes);
   const isPart = useLab(({ history, loading }) => loading === null && history.isPart);
+  const search = useLab((state) => state.search);
   const [operation = ""] = terms.operations;
   return (
     <search className={styles["bar"]} aria-label="Filter the events">
@@ -135,9 +147,9 @@ function FilterBar(props: {
       <Input
         type="search"
         aria-label="Words in the event"
-        placeholder="Words in the event"
-        value={terms.text}
-        onChange={(event) => onChange({ ...terms, text: event.target.value })}
+        placeholder="Words, or kind:put after:12s"
+        value={search}
+        onChange={(event) => typeSearch(event.target.value)}
       />
       <output className={styles["count"]}>
         {props.found.toLocaleString("en")} of {props.of.toLocaleString("en")}
@@ -162,7 +174,7 @@ function List(props: {
   const [scrolled, setScrolled] = useState(0);
   const selection = useLab((state) => state.selection);
   const cursor = useLab((state) => state.cursor);
-  const history = useLab((state) => state.history);
+  const problem = useLab((state) => queryOf(termsOf(state.search), scopeOf(state)).problem);
   const selected = selection?.kind === "event" ? selection.id : null;
   const count = filter.matches.length;
   const view = size?.height ?? 0;
@@ -195,26 +207,28 @@ function List(props: {
   useLayoutEffect(() => {
     const list = box.current!;
     if (selected === null || view === 0) return;
+    wantsFocus.current = list.contains(document.activeElement);
     const shown = list.querySelector(`[data-event="${selected}"]`);
     const row = filter.rowOf(selected);
     if (!isInside(shown, list) && filter.at(row) !== undefined) scrollToRow(row);
   }, [selected, filter, view, box]);
 
-  // After an arrow key, the newly selected row gets the focus when it has been drawn.
+  // While the table has the focus, the newly selected row gets the focus when it has been drawn.
   useEffect(() => {
     if (!wantsFocus.current) return;
-    wantsFocus.current = false;
-    box.current!.querySelector<HTMLElement>(`[data-event="${selected}"]`)?.focus({ preventScroll: true });
+    const row = box.current!.querySelector<HTMLElement>(`[data-event="${selected}"]`);
+    wantsFocus.current = row === null && filter.at(filter.rowOf(selected ?? 0))?.id === selected;
+    row?.focus({ preventScroll: true });
   });
 
   function onKeyDown(stroke: KeyboardEvent, id: number) {
     const step = stroke.key === "ArrowDown" ? 1 : stroke.key === "ArrowUp" ? -1 : 0;
+    if (["[", "]", ",", "."].includes(stroke.key)) onStopFollowing();
     if (step === 0) return;
     stroke.preventDefault();
     const next = filter.at(Math.min(Math.max(0, filter.rowOf(id) + step), count - 1));
     if (next === undefined) return;
     onStopFollowing();
-    wantsFocus.current = true;
     labStore.getState().select({ kind: "event", id: next.id });
   }
 
@@ -233,22 +247,37 @@ function List(props: {
       }}
     >
       <div className={styles["content"]} style={{ height: rows.height }}>
-        <div style={{ transform: `translateY(${rows.offset}px)` }}>
-          {drawn.map((event) => (
-            <EventRow
-              key={event.id}
-              event={event}
-              first={history.first}
-              height={rowHeight}
-              isSelected={event.id === selected}
-              isLater={cursor !== null && event.at > cursor}
-              isReached={event.id === reached}
-              onKeyDown={onKeyDown}
-            />
-          ))}
-        </div>
+        <table
+          aria-label="Events"
+          aria-rowcount={count + 1}
+          style={{ transform: `translateY(${rows.offset}px)` }}
+        >
+          <thead>
+            <tr aria-rowindex={1}>
+              {columnTitles.map((title) => (
+                <th key={title}>
+                  <Aloud>{title}</Aloud>
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {drawn.map((event, index) => (
+              <EventRow
+                key={event.id}
+                event={event}
+                place={rows.first + index}
+                height={rowHeight}
+                isSelected={event.id === selected}
+                isLater={cursor !== null && event.at > cursor}
+                isReached={event.id === reached}
+                onKeyDown={onKeyDown}
+              />
+            ))}
+          </tbody>
+        </table>
       </div>
-      {count === 0 && <p className={styles["none"]}>No event fits the filter.</p>}
+      {count === 0 && <p className={styles["none"]}>{problem ?? "No event fits the filter."}</p>}
     </div>
   );
 }

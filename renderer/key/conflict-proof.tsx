@@ -5,7 +5,7 @@ import { pairsOf, proofOf } from "../../shared/trace/conflict.ts";
 import { copiesAt } from "../../shared/trace/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { useAskedWhy } from "../base/chosen-key.ts";
-import { runCommand } from "../base/commands.ts";
+import { showEvent, showEvents } from "../base/show-event.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
@@ -120,17 +120,11 @@ function Words({ sentence: { words, events } }: { readonly sentence: Sentence })
 
 /** Marks all these events and brings them into view together. */
 function showAll(events: readonly number[]): void {
-  const { mark, select, setSearch } = labStore.getState();
-  setSearch("");
-  mark(events);
-  select({ kind: "event", id: events.at(-1)! });
-  runCommand("timeline.marked");
+  labStore.getState().select({ kind: "event", id: events.at(-1)! });
+  showEvents(events);
 }
 
 function showOne(events: readonly number[], id: number): void {
-  const { mark, select, setSearch } = labStore.getState();
-  setSearch("");
-  mark(events);
-  select({ kind: "event", id });
-  runCommand("timeline.centre");
+  showEvents(events);
+  void showEvent(id);
 }

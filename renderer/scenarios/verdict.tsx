@@ -7,6 +7,8 @@ import { plural } from "../base/words.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./verdict.module.css";
 import { verdictTitles, verdictWords } from "./words.ts";
+import { explainVerdict } from "../../shared/causes/verdict.ts";
+import { inquiryOf, showExplanation } from "../causes/asking.ts";
 
 const icons: Record<ExpectationResult["verdict"], LucideIcon> = {
   holds: Check,
@@ -42,6 +44,11 @@ export function Verdict(props: {
           {verdict.results.map((result, index) => (
             <li key={index}>
               <Result result={result} session={session} />
+              {session !== null && result.proof.length > 0 && (
+                <Button variant="quiet" onClick={() => explain(session, result)}>
+                  Why?
+                </Button>
+              )}
             </li>
           ))}
         </ul>
@@ -49,6 +56,9 @@ export function Verdict(props: {
     </>
   );
 }
+
+const explain = (session: string, result: ExpectationResult): void =>
+  void openSession(session, () => showExplanation(explainVerdict(inquiryOf(), result)));
 
 function Result(props: { readonly result: ExpectationResult; readonly session: string | null }) {
   const { result, session } = props;

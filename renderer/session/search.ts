@@ -3,6 +3,9 @@ import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { everything, matcherOf } from "../../shared/trace/matcher.ts";
+import { isCausal, type QueryScope } from "../../shared/trace/query.ts";
+import { scopeOf } from "../base/searching.ts";
+import { showEvent } from "../base/show-event.ts";
 
 /**
  * The next event after `from` that matches the search, or the previous one. At the end, the search continues from the
@@ -14,9 +17,10 @@ export function nextMatch(
   text: string,
   from: number | null,
   direction: 1 | -1,
+  scope?: QueryScope,
 ): RecordedEvent | null {
   if (text.trim() === "") return null;
-  const isMatch = matcherOf({ ...everything, text });
+  const isMatch = matcherOf({ ...everything, text }, scope);
   const named =
     from === null && direction === -1 ? all.findLast((event) => event.key === text.trim()) : undefined;
   if (named !== undefined) return named;
@@ -51,9 +55,9 @@ export function selectMatch(direction: 1 | -1): void {
 function goToMatch(direction: 1 | -1): boolean {
   const { history, loading, search, select, selection } = labStore.getState();
   const from = selection?.kind === "event" ? selection.id : null;
-  const found = nextMatch(history.all, search, from, direction);
+  const found = nextMatch(history.all, search, from, direction, scopeOf(labStore.getState()));
   const isNear = found !== null && (from === null || (found.id - from) * direction > 0);
-  if (loading === null && history.isPart && !isNear) {
+  if (loading === null && history.isPart && !isNear && !isCausal(search)) {
     void goToDistantMatch(direction, from);
     return true;
   }
@@ -69,26 +73,20 @@ function goToMatch(direction: 1 | -1): boolean {
 
 /** Asks the lab for a match in the part of the session that the page does not hold, and goes there. */
 async function goToDistantMatch(direction: 1 | -1, from: number | null): Promise<void> {
-  const { history, run, search, session, setCursor } = labStore.getState();
+  const { history, run, search, session } = labStore.getState();
   const backward = direction === -1;
   const start = from ?? (backward ? (history.all[0]?.id ?? 1) : 0);
-  const answer = await run("events.find", { session: session!, text: search, from: start, backward });
+  const answer = await run("events.find", {
+    session: session!,
+    text: search,
+    from: start,
+    backward,
+    query: true,
+  });
   if (answer === undefined || labStore.getState().search !== search) return;
   if (answer.found === null) {
-    showToast({ level: "info", text: `No event of this session contains “${search.trim()}”.` });
+    showToast({ level: "info", text: `No event of this session matches “${search.trim()}”.` });
     return;
   }
-  const { id, at } = answer.found;
-  setCursor(at);
-  const isHere = () => labStore.getState().history.event(id) !== undefined;
-  const go = () => {
-    labStore.getState().select({ kind: "event", id });
-    runCommand("timeline.centre");
-  };
-  if (isHere()) return go();
-  forget = labStore.subscribe((state) => {
-    if (state.search === search && !isHere()) return;
-    forget();
-    if (isHere()) go();
-  });
+  await showEvent(answer.found.id, answer.found.at);
 }

@@ -28,6 +28,9 @@ import { Inspector } from "../timeline/inspector.tsx";
 import { type Part, Split } from "./split.tsx";
 import { TimelinePanel } from "./timeline-panel.tsx";
 import { useRoom } from "./use-room.ts";
+import { WhyPanel } from "../causes/why-panel.tsx";
+import { ComparePanel } from "../compare/compare-panel.tsx";
+import { SqlPanel } from "../sql/sql-panel.tsx";
 
 const leftViews: Record<LeftTab, () => ReactNode> = { map: ClusterMap, ring: RingView };
 
@@ -57,6 +60,7 @@ export const drawerViews: Record<DrawerTab, () => ReactNode> = {
   start: Cards,
   data: DataPanel,
   conflicts: ConflictAlerts,
+  why: WhyPanel,
   key: KeyPanel,
   merkle: MerklePanel,
   storage: StoragePanel,
@@ -64,7 +68,9 @@ export const drawerViews: Record<DrawerTab, () => ReactNode> = {
   links: LinkMatrix,
   statistics: Statistics,
   log: EventLog,
+  sql: SqlPanel,
   scenarios: ScenariosPanel,
+  compare: ComparePanel,
   hunt: HuntPanel,
   sessions: SessionsPanel,
 };

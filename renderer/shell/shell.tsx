@@ -20,8 +20,12 @@ import { lessonCommands } from "../lessons/commands.ts";
 import { Lecture } from "./lecture.tsx";
 import { StatusBar } from "./status-bar.tsx";
 import { Toolbar } from "./toolbar.tsx";
+import { causeCommands } from "../causes/asking.ts";
+import { useComparing } from "../compare/comparing.ts";
+import { ComparisonView } from "../compare/comparison-view.tsx";
 
 registerCommands([
+  ...causeCommands,
   ...clusterCommands,
   ...faultCommands,
   ...lessonCommands,
@@ -42,13 +46,16 @@ function useNodeCommands(): void {
 /** The whole window. */
 export function Shell() {
   const isLecture = useLab((state) => state.lecture !== "off");
+  const compared = useComparing(({ isOpen, shown }) => (isOpen ? shown : null));
   useNodeCommands();
   useEffect(watchRuns, []);
   useEffect(watchAnnotations, []);
   return (
     <TooltipProvider delayDuration={450} skipDelayDuration={150}>
       <div className={styles["shell"]}>
-        {isLecture ? (
+        {compared !== null ? (
+          <ComparisonView shown={compared} />
+        ) : isLecture ? (
           <Lecture />
         ) : (
           <>

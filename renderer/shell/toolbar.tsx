@@ -27,6 +27,8 @@ import { clusterMenu, faultMenu, loadMenu, viewMenu } from "./toolbar-menus.ts";
 import styles from "./toolbar.module.css";
 import { groupedCount, plural } from "../base/words.ts";
 import { editToUndo, useAnnotations } from "../base/annotations.ts";
+import { typeSearch } from "../base/searching.ts";
+import { SearchHelp } from "./search-help.tsx";
 
 function Load() {
   const load = useLab((state) => state.lab?.load ?? null);
@@ -114,7 +116,7 @@ function SearchField() {
         placeholder="Search events, keys, nodes"
         spellCheck={false}
         value={search}
-        onChange={(event) => setSearch(event.target.value)}
+        onChange={(event) => typeSearch(event.target.value)}
         onKeyDown={(event) => {
           // Enter goes to the newest match first and then back in time.
           if (event.key === "Enter") selectMatch(event.shiftKey ? 1 : -1);
@@ -125,6 +127,7 @@ function SearchField() {
       />
       {search !== "" && <Found search={search} />}
       {search !== "" && <IconButton icon={X} label="Clear the search" onClick={() => setSearch("")} />}
+      <SearchHelp />
     </search>
   );
 }

@@ -6,6 +6,7 @@ export const drawerTitles = {
   start: "Start here",
   data: "Data",
   conflicts: "Conflicts",
+  why: "Why",
   key: "Key",
   merkle: "Merkle",
   storage: "Storage",
@@ -13,7 +14,9 @@ export const drawerTitles = {
   links: "Links",
   statistics: "Statistics",
   log: "Log",
+  sql: "SQL",
   scenarios: "Scenarios",
+  compare: "Compare",
   hunt: "Hunt",
   sessions: "Sessions",
 } as const;

@@ -10,6 +10,8 @@ import { shortName } from "./paint-labels.ts";
 import { RequestFlowSection } from "./request-flow.tsx";
 import { Sign } from "../base/ui/sign.tsx";
 import { groupedCount, duration, elapsed, timeOfDay } from "../base/words.ts";
+import type { ReactNode } from "react";
+import { faultsAt } from "../../shared/trace/faults.ts";
 
 export interface EventInspectorProps {
   readonly event: RecordedEvent;
@@ -17,6 +19,8 @@ export interface EventInspectorProps {
   readonly causality: Causality;
   /** The order that the timeline uses for the light cone. When absent, the order by all messages. */
   readonly cones?: Causality;
+  /** What can be asked about the event. */
+  readonly questions?: ReactNode;
   readonly onSelectEvent: (id: number) => void;
   readonly onSelectKey: (key: string) => void;
   readonly onSelectNode: (node: string) => void;
@@ -25,6 +29,7 @@ export interface EventInspectorProps {
 /** Everything that is known about one event: its type, its clocks, its causes and its effects. */
 export function EventInspector(props: EventInspectorProps) {
   const { event, history, onSelectKey, onSelectNode } = props;
+  const faults = faultsAt(history, event);
   const inLab = event.op === "lab";
   return (
     <article className={styles["inspector"]} aria-label="Selected event">
@@ -36,8 +41,10 @@ export function EventInspector(props: EventInspectorProps) {
           </span>
         </h2>
         <p>{sentenceOf(event, history)}</p>
+        {props.questions}
       </header>
       <dl className={styles["facts"]}>
+        <Fact name="Event">{event.id}</Fact>
         <Fact name="Node">
           {inLab ? "the lab" : <Link onClick={() => onSelectNode(event.node)}>{event.node}</Link>}
         </Fact>
@@ -45,9 +52,14 @@ export function EventInspector(props: EventInspectorProps) {
           {elapsed(event.at - history.first, 0.001)}{" "}
           <span className={styles["quiet"]}>{timeOfDay(event.at)}</span>
         </Fact>
+        <Fact name="Faults">
+          {faults.length === 0
+            ? "none in force"
+            : faults.map((fault, index) => <div key={index}>{fault}</div>)}
+        </Fact>
         {!inLab && (
           <Fact name="Place">
-            event {groupedCount(event.seq)} since{" "}
+            number {groupedCount(event.seq)} of its node since{" "}
             {livesOf(history, event) === 1 ? "its first start" : `start ${livesOf(history, event)}`}
           </Fact>
         )}

@@ -13,6 +13,7 @@ import styles from "./event-inspector.module.css";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { duration, elapsed } from "../base/words.ts";
+import { EventQuestions } from "../causes/event-questions.tsx";
 
 /** Explains the selected event, node, key or link. */
 export function Inspector() {
@@ -52,6 +53,7 @@ function SelectedEvent({ id }: { readonly id: number }) {
       history={history}
       causality={causality}
       cones={cones}
+      questions={<EventQuestions event={event} />}
       onSelectEvent={(other) => select({ kind: "event", id: other })}
       onSelectKey={openKey}
       onSelectNode={(node) => select({ kind: "node", node })}

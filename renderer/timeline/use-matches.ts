@@ -2,6 +2,7 @@ import { useEffect, useState } from "react";
 import type { History } from "../../shared/trace/history.ts";
 import { everything } from "../../shared/trace/matcher.ts";
 import { EventFilter } from "../base/event-filter.ts";
+import { conesOf, useLab } from "../base/store.ts";
 
 /** Events that are searched in one frame. */
 const sliceEvents = 20_000;
@@ -13,9 +14,10 @@ const nothing: ReadonlySet<number> = new Set();
  */
 export function useMatches(history: History, search: string): ReadonlySet<number> {
   const [found, setFound] = useState<{ search: string; matches: ReadonlySet<number> } | null>(null);
+  const cones = useLab(conesOf);
   useEffect(() => {
     if (search.trim() === "") return undefined;
-    const filter = new EventFilter({ ...everything, text: search }, history);
+    const filter = new EventFilter({ ...everything, text: search }, history, cones);
     let [count, frame] = [-1, 0];
     const look = () => {
       frame = requestAnimationFrame(look);
@@ -26,6 +28,6 @@ export function useMatches(history: History, search: string): ReadonlySet<number
     };
     look();
     return () => cancelAnimationFrame(frame);
-  }, [history, search]);
+  }, [history, search, cones]);
   return search.trim() === "" || found?.search !== search ? nothing : found.matches;
 }

@@ -5,7 +5,7 @@
 import type { Key } from "../ids.ts";
 import type { Causality } from "../trace/causality.ts";
 import type { RecordedEvent } from "../trace/event.ts";
-import { type History, lowerBound, programOrder } from "../trace/history.ts";
+import { type History, lowerBound, programOrder, timeOrder } from "../trace/history.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { KeyStory } from "./key-story.ts";
 
@@ -60,6 +60,12 @@ export class Inquiry {
   /** The usual sentence about an event. */
   tell(event: RecordedEvent): Sentence {
     return say(sentenceOf(event, this.history), event);
+  }
+
+  /** Sorts sentences by the time of their subjects, and leaves out repetitions. */
+  inTime(sentences: readonly Sentence[]): Sentence[] {
+    const momentOf = ({ events }: Sentence) => this.history.event(events.at(-1) ?? 0) ?? { at: 0, id: 0 };
+    return distinct(sentences).sort((a, b) => timeOrder(momentOf(a), momentOf(b)));
   }
 
   /** The events of the same process before this one, the latest first. */

@@ -63,7 +63,7 @@ export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: Recor
   const rule = fault === undefined ? ruleFor(history, send, acts) : undefined;
   const fate =
     arrival === undefined
-      ? inquiry.tell(lost ?? send)
+      ? say(inquiry.tell(lost ?? send).words, send, lost)
       : say(
           `${send.name} from ${send.node} to ${send.peer} took ${duration(arrival.at - send.at)}, and arrived ${duration(arrival.at - needed.at)} too late.`,
           send,

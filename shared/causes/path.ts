@@ -116,13 +116,13 @@ function noPath(
     if (event.type === "lost")
       return say(`Event ${event.id} is the loss of a message, which no node can see.`);
     const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
-    const since = inquiry.history.wholeFrom === null ? "" : " from this part of the session";
+    const since = inquiry.history.wholeFrom === null ? "" : " in this part of the session";
     return edge === null
       ? say(
-          `At event ${observer.id}, ${observer.node} had no ${news} of ${event.node}${since}, not even through others.`,
+          `At event ${observer.id}, ${observer.node} had no ${news} from ${event.node}${since}, not even through others.`,
         )
       : say(
-          `At event ${observer.id}, the latest ${news} that ${observer.node} had of ${event.node} was its ${edge.name}, sent ${duration(event.at - edge.at)} before event ${event.id}.`,
+          `At event ${observer.id}, the latest ${news} that ${observer.node} had from ${event.node} was its ${edge.name}, sent ${duration(event.at - edge.at)} before event ${event.id}.`,
           edge,
         );
   };

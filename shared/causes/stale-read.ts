@@ -7,7 +7,7 @@ import { duration } from "../text/time.ts";
 import { texts } from "../trace/detail.ts";
 import { holderOf } from "../trace/holdings.ts";
 import { eventsOfRequest, holdingsOf } from "../trace/subjects.ts";
-import { distinct, type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
+import { type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
 import { avoidanceOf, hindranceOf } from "./hindrance.ts";
 import { type Acknowledged, type Answer, type Read, versionWords } from "./key-story.ts";
 
@@ -24,13 +24,13 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
   return {
     question: `Why did the read of ${flow.key} at ${flow.node} miss ${version}?`,
     answer: `The write was acknowledged by ${listed(writers)}, and the read was answered by ${listed(readers)}. ${overlap}`,
-    sentences: distinct([
+    sentences: inquiry.inTime([
       say(
         `${missed.reply.node} acknowledged ${version} to its client when ${listed(writers)} had stored it.`,
         missed.reply,
       ),
       say(
-        `The read began at ${flow.node} ${duration(flow.began.at - missed.reply.at)} after that.`,
+        `The read began at ${flow.node} ${duration(flow.began.at - missed.reply.at)} after the acknowledgement.`,
         flow.began,
       ),
       ...answers.flatMap((answer) => absenceAt(inquiry, answer, missed)),

@@ -53,10 +53,10 @@ it("concurrent events are proved so by the latest news; gossip counts unless onl
   const inquiry = new Inquiry(history, causality);
   expect(explainPath(inquiry, a, b).sentences.slice(2)).toEqual([
     {
-      words: "At event 4, the latest news that B had of A was its REPLICATE, sent 1 ms before event 2.",
+      words: "At event 4, the latest news that B had from A was its REPLICATE, sent 1 ms before event 2.",
       events: [news.id],
     },
-    { words: "At event 2, A had no news of B, not even through others.", events: [] },
+    { words: "At event 2, A had no news from B, not even through others.", events: [] },
   ]);
   expect(explainPath(inquiry, later, a).answer).toBe(
     "Yes: event 2 happened before event 6. The shortest path takes 1 message: A → B.",

@@ -27,13 +27,13 @@ describe("a stale read", () => {
     expect(stale.map(({ event }) => event.key)).toEqual(["slow", "medium", "slow"]);
     const explanation = stale[1]!.explain();
     expect(subjects(run, explanation)).toEqual([
+      "lab rule",
       "A reply",
       "C request",
-      "lab rule",
-      "C REPLICATE",
       "C reply",
+      "C REPLICATE",
     ]);
-    expect(explanation.sentences[2]!.words).toBe(
+    expect(explanation.sentences[0]!.words).toBe(
       "The lab set a rule: delay REPLICATE for key medium from A to C by 300 ms.",
     );
     expect(explanation.answer).toContain("no replica in common");

@@ -1,0 +1,41 @@
+/** Brings events into view on the timeline, wherever they are in the session. */
+import type { TimeMs } from "../../shared/ids.ts";
+import { runCommand } from "./commands.ts";
+import { labStore } from "./store.ts";
+
+let forget = () => {};
+
+/** Selects an event. If the page does not hold it, its part of the session is read first. */
+export async function showEvent(id: number, at?: TimeMs): Promise<void> {
+  forget();
+  const { run, search, select, session, setCursor } = labStore.getState();
+  const go = (): boolean => {
+    if (labStore.getState().history.event(id) === undefined) return false;
+    forget();
+    labStore.setState({ unfolding: false });
+    select({ kind: "event", id });
+    runCommand("timeline.centre");
+    return true;
+  };
+  if (go() || session === null) return;
+  const moment = at ?? (await run("events.page", { session, after: id - 1, limit: 1 }))?.events[0]?.at;
+  if (moment === undefined) return;
+  forget = labStore.subscribe((state) => {
+    if (state.search === search && state.session === session) go();
+    else forget();
+  });
+  setCursor(moment);
+}
+
+/** Marks these events, and shows them together. */
+export function showEvents(ids: readonly number[]): void {
+  const { history, membershipShown } = labStore.getState();
+  const hasGossip = ids.some((id) => history.event(id)?.op === "membership");
+  labStore.setState({
+    search: "",
+    marked: new Set(ids),
+    unfolding: false,
+    membershipShown: membershipShown || hasGossip,
+  });
+  runCommand("timeline.marked");
+}

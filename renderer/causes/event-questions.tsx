@@ -1,0 +1,40 @@
+import { CircleHelp, Route } from "lucide-react";
+import { useMemo } from "react";
+import { questionsAbout, questionTitles } from "../../shared/causes/questions.ts";
+import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { runCommand } from "../base/commands.ts";
+import { useLab } from "../base/store.ts";
+import { Link } from "../base/ui/event-parts.tsx";
+import { inquiryOf, showExplanation } from "./asking.ts";
+import styles from "./causes.module.css";
+
+/** What can be asked about the selected event. */
+export function EventQuestions({ event }: { readonly event: RecordedEvent }) {
+  const anchor = useLab((state) => state.anchor);
+  // The questions change only while the event's own request goes on.
+  const progress = useLab(({ history }) => event.request && eventsOfRequest(history, event.request).length);
+  // oxlint-disable-next-line react/exhaustive-deps
+  const questions = useMemo(() => questionsAbout(inquiryOf(), event), [event, progress]);
+  if (event.node === labLane) return null;
+  return (
+    <div className={styles["questions"]}>
+      {questions.map(({ kind, explain }) => (
+        <Link key={kind} onClick={() => showExplanation(explain())}>
+          <CircleHelp aria-hidden /> {questionTitles[kind]}
+        </Link>
+      ))}
+      {anchor !== null && anchor !== event.id && (
+        <Link onClick={() => runCommand("path.to")}>
+          <Route aria-hidden /> Find the path from event {anchor}
+        </Link>
+      )}
+      <Link onClick={() => runCommand("path.from")}>
+        <Route aria-hidden />
+        <span aria-live="polite">
+          {anchor === event.id ? "Now select the end of the path" : "Begin a path here"}
+        </span>
+      </Link>
+    </div>
+  );
+}

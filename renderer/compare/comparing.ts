@@ -1,0 +1,139 @@
+/** The comparison that the window shows: reading two sessions, and walking through their differences. */
+import { create } from "zustand";
+import {
+  type Both,
+  compareRuns,
+  type Comparison,
+  type DifferenceKind,
+  type Row,
+} from "../../shared/compare/comparison.ts";
+import type { PairedRun } from "../../shared/compare/pairs.ts";
+import { Causality } from "../../shared/trace/causality.ts";
+import { History } from "../../shared/trace/history.ts";
+import { inSlices } from "../base/slices.ts";
+import { labStore, sentenceOf } from "../base/store.ts";
+import { groupedCount } from "../base/words.ts";
+import { carriesData } from "../../shared/trace/data-messages.ts";
+
+interface Recording {
+  readonly title: string;
+  readonly session: string;
+}
+
+export interface Run extends Recording {
+  readonly history: History;
+  readonly causality: Causality;
+  readonly dataOrder: Causality;
+}
+
+export interface Shown {
+  readonly title: string;
+  readonly runs: Both<Run>;
+  readonly comparison: Comparison;
+  readonly hasBackground: boolean;
+}
+
+interface Comparing {
+  /** Kept while it is not open, so that somebody can look at one run and come back. */
+  readonly shown: Shown | null;
+  readonly isOpen: boolean;
+  readonly row: Row | null;
+  /** The kind of the differences that are walked through; null for all. */
+  readonly kind: DifferenceKind | null;
+  readonly progress: { readonly words: string; readonly share?: number } | null;
+  readonly error: string | null;
+}
+
+export const useComparing = create<Comparing>()(() => ({
+  shown: null,
+  isOpen: false,
+  row: null,
+  kind: null,
+  progress: null,
+  error: null,
+}));
+
+const eventsMax = 200_000;
+const pageLimit = 5_000;
+let ending = new AbortController();
+
+export function cancelComparing(): void {
+  ending.abort();
+  useComparing.setState({ progress: null, error: null });
+}
+
+export function openComparison(): void {
+  // Keys must not act on a selected node that cannot be seen.
+  labStore.setState({ selection: null, full: null });
+  useComparing.setState({ isOpen: true });
+}
+
+export const closeComparison = (): void => useComparing.setState({ isOpen: false });
+
+type Source = Run | Recording | PairedRun;
+
+export async function compare(title: string, sources: Both<Source>, hasBackground = false): Promise<void> {
+  cancelComparing();
+  const { signal } = (ending = new AbortController());
+  const tell = (progress: Comparing["progress"]) => {
+    signal.throwIfAborted();
+    useComparing.setState({ progress });
+  };
+  try {
+    const runs = { left: await runOf(sources.left, tell), right: await runOf(sources.right, tell) };
+    const work = compareRuns({ left: runs.left.history, right: runs.right.history }, hasBackground);
+    const comparison = await inSlices(work, signal, (share) => tell({ words: "Comparing…", share }));
+    if (comparison === null) return;
+    const row = comparison.differences[0] ?? null;
+    useComparing.setState({
+      shown: { title, runs, comparison, hasBackground },
+      row,
+      kind: null,
+      progress: null,
+    });
+    openComparison();
+  } catch (error) {
+    if (!signal.aborted) useComparing.setState({ progress: null, error: sentenceOf(error) });
+  }
+}
+
+async function runOf(source: Source, tell: (progress: Comparing["progress"]) => void): Promise<Run> {
+  if ("history" in source) return source;
+  const { title } = source;
+  const connection = labStore.getState().connection!;
+  tell({ words: `${"session" in source ? "Opening" : "Simulating"} “${title}”…` });
+  const { session } =
+    "session" in source
+      ? source
+      : await connection.call("scenario.record", { scenario: source.scenario, seed: source.seed });
+  const { events: size } = await connection.call("session.open", { session });
+  if (size > eventsMax)
+    throw new Error(
+      `“${title}” has more than ${groupedCount(eventsMax)} events: compare it with the command “lightcone compare”.`,
+    );
+  const history = new History();
+  for (let after = 0; after < size; after += pageLimit) {
+    tell({ words: `Reading “${title}”…`, share: after / size });
+    history.append((await connection.call("events.page", { session, after, limit: pageLimit })).events);
+  }
+  return {
+    title,
+    session,
+    history,
+    causality: new Causality(history),
+    dataOrder: new Causality(history, carriesData),
+  };
+}
+
+export const walkedOf = ({ differences }: Comparison, kind: DifferenceKind | null): readonly Row[] =>
+  kind === null ? differences : differences.filter((row) => row.kind === kind);
+
+/** Goes to the next or previous difference. After the last comes the first. */
+export function walk(by: 1 | -1): void {
+  const { shown, row, kind } = useComparing.getState();
+  if (shown === null) return;
+  const walked = new Set(walkedOf(shown.comparison, kind));
+  const rows = by === 1 ? shown.comparison.rows : shown.comparison.rows.toReversed();
+  const ahead = rows.slice(row === null ? 0 : rows.indexOf(row) + 1).concat(rows);
+  useComparing.setState({ row: ahead.find((each) => walked.has(each)) ?? row });
+}

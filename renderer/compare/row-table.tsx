@@ -1,0 +1,91 @@
+import { useEffect, useRef } from "react";
+import { isStep, type Row, type Side, sides } from "../../shared/compare/comparison.ts";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
+import { Link } from "../base/ui/event-parts.tsx";
+import { ScrollPart } from "../base/ui/scroll-part.tsx";
+import { Sign } from "../base/ui/sign.tsx";
+import { plural } from "../base/words.ts";
+import styles from "./compare.module.css";
+import { type Shown, useComparing } from "./comparing.ts";
+
+/** Rows that are drawn before and after the chosen one. */
+const reach = 100;
+const choose = (row: Row) => useComparing.setState({ row });
+
+/** The events of both runs: in one column up to the first difference, and in two from there on. */
+export function RowTable({ shown }: { readonly shown: Shown }) {
+  const { rows, joined } = shown.comparison;
+  const chosen = useComparing((state) => state.row);
+  const place = chosen === null ? 0 : rows.indexOf(chosen);
+  const [start, end] = [Math.max(0, place - reach), place + reach];
+  const current = useRef<HTMLTableRowElement>(null);
+  useEffect(() => {
+    if (chosen !== null) current.current?.scrollIntoView({ block: "center" });
+  }, [chosen]);
+  return (
+    <ScrollPart label="Events of both runs" className={styles["rows"]}>
+      {start > 0 && <Link onClick={() => choose(rows[start - 1]!)}>{plural(start, "earlier event")}</Link>}
+      <table>
+        <thead>
+          <tr>
+            {sides.map((side) => (
+              <th key={side}>
+                <Aloud>{shown.runs[side].title}</Aloud>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.slice(start, end).map((row, index) => {
+            const beginsStep = isStep((row.left ?? row.right)!);
+            const isJoined = start + index < joined || (beginsStep && row.how === "same");
+            return (
+              <tr
+                key={start + index}
+                ref={row === chosen ? current : null}
+                aria-current={row === chosen}
+                data-how={row.how}
+                data-step={beginsStep}
+              >
+                {sides.slice(0, isJoined ? 1 : 2).map((side) => (
+                  <td key={side} colSpan={isJoined ? 2 : 1}>
+                    <Cell shown={shown} row={row} side={side} isChosen={row === (chosen ?? rows[0])} />
+                  </td>
+                ))}
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      {end < rows.length && (
+        <Link onClick={() => choose(rows[end]!)}>{plural(rows.length - end, "later event")}</Link>
+      )}
+    </ScrollPart>
+  );
+}
+
+function Cell(props: {
+  readonly shown: Shown;
+  readonly row: Row;
+  readonly side: Side;
+  readonly isChosen: boolean;
+}) {
+  const { shown, row, side } = props;
+  const event = row[side];
+  if (event === null) return null;
+  return (
+    <button type="button" tabIndex={props.isChosen ? 0 : -1} onClick={() => choose(row)}>
+      <Sign op={event.op} />
+      <span>
+        {sentenceOf(event, shown.runs[side].history)}
+        {row.changes.length > 0 && (
+          <code>
+            {row.changes.map((change) => `${change.field}: ${change[side].slice(0, 200)}`).join(", ")}
+          </code>
+        )}
+      </span>
+      {row.how !== "same" && <small>{row.how.startsWith("only") ? "only here" : row.how}</small>}
+    </button>
+  );
+}
