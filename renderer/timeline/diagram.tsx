@@ -6,7 +6,7 @@ import type { Density } from "../../shared/trace/density.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { evenScale, type Scale } from "../../shared/trace/waits.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { walkSentence } from "../../shared/causes/walk.ts";
 import { Engine, type EngineInput } from "./engine.ts";
 import { attachGestures, type Edits, type Hands } from "./gestures.ts";
 import { Signs } from "./legend.tsx";
@@ -147,7 +147,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
         />
       </div>
       <div className={styles["told"]} aria-live="polite">
-        <Aloud>{selected === undefined ? "" : sentenceOf(selected, history)}</Aloud>
+        <Aloud>{selected === undefined ? "" : walkSentence(selected, history, causality)}</Aloud>
         <Aloud>{measureOf(inputOf(props)) ?? ""}</Aloud>
       </div>
     </div>

@@ -214,6 +214,9 @@ export function Timeline() {
         moment.push({ label: "Show the lab at this moment", run: () => setCursor(event.at) });
       const key = event?.key;
       moment.push(
+        { label: "Why?", keys: "Y", run: run("why") },
+        { label: "Begin a path here", keys: "E", run: run("path.from") },
+        { label: "Find the path to here", keys: "Shift+E", run: run("path.to") },
         { label: "Zoom to event", run: () => handle.current?.zoomTo(at.id) },
         { label: "Go to the cause", keys: "[", run: run("timeline.cause") },
         { label: "Go to the effect", keys: "]", run: run("timeline.effect") },

@@ -30,7 +30,7 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
         missed.reply,
       ),
       say(
-        `The read began at ${flow.node} ${duration(flow.began.at - missed.reply.at)} after the acknowledgement.`,
+        `The read at ${flow.node} began ${duration(flow.began.at - missed.reply.at)} after the acknowledgement.`,
         flow.began,
       ),
       ...answers.flatMap((answer) => absenceAt(inquiry, answer, missed)),

@@ -105,8 +105,10 @@ function rowOf({ event, step, outcome, partner }: Entry, isMoved: boolean): Row 
   if (partner === null) return { ...row, how: "only left" };
   if (partner.outcome === outcome) return { ...row, how: isMoved ? "reordered" : "same" };
   const changes = changesOf(outcomeOf(event), outcomeOf(partner.event));
-  // If only the replicas that replied first differ, the client got the same answer.
-  const isRace = changes.every(({ field }) => field === "answered");
+  // If only the replicas that replied first differ, or the place in a Raft log, the client got the same answer.
+  const isRace =
+    event.name === "reply" &&
+    changes.every(({ field }) => ["answered", "group", "term", "index", "version"].includes(field));
   return { ...row, how: "changed", changes, kind: isRace ? "messages" : row.kind };
 }
 

@@ -16,6 +16,7 @@ import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
 import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
 import { eventToScreen, frames, framesSlow, openMillion, pageMemory } from "./window.ts";
+import { causes } from "./causes.ts";
 
 const benches: Record<string, () => Promise<void>> = {
   "form-5": formFive,
@@ -30,6 +31,7 @@ const benches: Record<string, () => Promise<void>> = {
   "raft-split-votes": splitVotes,
   "size-values": sizeOfValues,
   recorder,
+  causes,
   merkle,
   "merkle-update": merkleUpdate,
   "recover-5": recoverFive,

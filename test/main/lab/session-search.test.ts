@@ -25,9 +25,13 @@ const eventOf = (key: string, value: string, seq: number): TraceEvent => ({
 
 it("finds the next event with all words, in either direction and round the end, like a look at each event", async () => {
   const word = fc.constantFrom(...words);
+  const term = fc
+    .tuple(fc.constantFrom("key:", "-key:", "value:*", "key:ab,"), word)
+    .map((parts) => parts.join(""));
   const pairs = fc.array(fc.tuple(word, word), { minLength: 1, maxLength: 30 });
   const search = fc.record({
-    text: fc.array(word, { minLength: 1, maxLength: 2 }).map((all) => all.join(" ")),
+    text: fc.array(fc.oneof(word, term), { minLength: 1, maxLength: 2 }).map((all) => all.join(" ")),
+    query: fc.constant(true),
     from: fc.nat(31),
     backward: fc.boolean(),
   });
@@ -52,6 +56,10 @@ it("finds the next event with all words, in either direction and round the end, 
         : [...later, ...earlier, ...here];
       const wanted = order.find(matcherOf({ ...everything, text: sought.text }));
       expect((await findIn(() => file, sought, chunk))?.id).toBe(wanted?.id);
+      expect(
+        await findIn(() => file, { text: "node:node-1", from }),
+        "plain words without the flag",
+      ).toBeNull();
       file.close();
     }),
     { numRuns: 60 },

@@ -49,7 +49,10 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
   for (const words of ["node-3 received REPLICATE", "node-2 sent REPLICATE"]) {
     await page.keyboard.press("[");
     await page.locator("tr:focus-within").getByText(words).waitFor();
-    await panel("timeline").locator("[aria-live]").getByText(words).waitFor();
+    await panel("timeline")
+      .locator("[aria-live]")
+      .getByText(new RegExp(`${words}.* It follows event`))
+      .waitFor();
   }
   await axe.look("table", '[data-part="drawer"]');
   await page.keyboard.press("Shift+E");

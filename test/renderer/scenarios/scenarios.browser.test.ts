@@ -112,6 +112,9 @@ describe("scenarios in the window", () => {
     await expect.poll(() => page.evaluate(() => String(getSelection()))).toMatch(/^[0-9a-f]{64}$/);
     await idle();
     expect(complaints).toEqual([]);
+    await outcome().getByRole("listitem").filter({ hasText: "d ∥ e" }).getByText("Why?").click();
+    await page.getByRole("heading", { name: "Why does this hold: d ∥ e" }).waitFor();
+    await page.getByRole("button", { name: "C did something by itself" }).waitFor();
   });
 
   it("shows the answer when the end of the recording is reached, and runs again with another seed", async () => {
