@@ -25,6 +25,7 @@ import { validateCommand } from "./validate.ts";
 import { whyCommand } from "./why.ts";
 import { compareCommand } from "./compare.ts";
 import { sqlCommand } from "./sql.ts";
+import { speedCommand } from "./speed.ts";
 
 export function lightconeProgram(): Command {
   const program = new Command("lightcone")
@@ -36,6 +37,7 @@ export function lightconeProgram(): Command {
     .addCommand(runCommand(packageJson.version))
     .addCommand(simulateCommand(packageJson.version))
     .addCommand(huntCommand(packageJson.version))
+    .addCommand(speedCommand())
     .addCommand(checkCommand())
     .addCommand(mergeCheckCommand())
     .addCommand(validateCommand())

@@ -46,6 +46,8 @@ export const noStudio: StudioMaker = () => ({
     "scenario.cancel": refuse,
     "hunt.start": refuse,
     "hunt.cancel": refuse,
+    "speed.start": refuse,
+    "speed.cancel": refuse,
   },
   close: () => Promise.resolve(),
 });

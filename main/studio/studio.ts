@@ -1,10 +1,11 @@
-/** Scenarios and hunts for a lab: the handlers of the commands `scenario.*` and `hunt.*`. */
+/** Scenarios and hunts for a lab: the handlers of the commands `scenario.*`, `hunt.*` and `speed.*`. */
 import { join } from "node:path";
 import type { Studio, StudioMaker, StudioTools } from "../lab/studio.ts";
 import { Hunts } from "./hunts.ts";
 import { Library } from "./library.ts";
 import { Runs } from "./runs.ts";
 import { playReal, playSimulated } from "./worlds.ts";
+import { Speeds } from "./speeds.ts";
 
 export interface StudioOptions {
   /** The scenarios that come with Lightcone. */
@@ -26,9 +27,10 @@ export function studio(options: StudioOptions): StudioMaker {
     const runs = new Runs(tools, worlds);
     const unseen = new Runs(tools, worlds);
     const hunts = new Hunts(tools, options.version, options.huntWorkerEntry);
+    const speeds = new Speeds(tools, options.workerEntry);
     return {
       get state() {
-        return { run: runs.state, hunt: hunts.state };
+        return { run: runs.state, hunt: hunts.state, ...(speeds.state !== null && { speed: speeds.state }) };
       },
       handlers: {
         "scenario.list": () => ({ scenarios: library.list() }),
@@ -50,9 +52,17 @@ export function studio(options: StudioOptions): StudioMaker {
           await hunts.cancel();
           return done;
         },
+        "speed.start": (plan) => {
+          speeds.start(plan);
+          return done;
+        },
+        "speed.cancel": async () => {
+          await speeds.cancel();
+          return done;
+        },
       },
       close: async () => {
-        await Promise.all([runs.cancel(), unseen.cancel(), hunts.cancel()]);
+        await Promise.all([runs.cancel(), unseen.cancel(), hunts.cancel(), speeds.cancel()]);
       },
     };
   };

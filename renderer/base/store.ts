@@ -40,6 +40,7 @@ export type Overlay =
   | "restart"
   | "disk"
   | "tidy"
+  | "speed"
   | null;
 
 /** Rates of the arriving events, measured over the last second. */

@@ -37,6 +37,14 @@ export const clusterCommands: readonly WindowCommand[] = [
     run: (state) => state.openOverlay("tidy"),
   },
   {
+    id: "speed",
+    title: "Measure one node against several…",
+    group: "Cluster",
+    words: "benchmark latency throughput chart",
+    live: true,
+    run: (state) => state.openOverlay("speed"),
+  },
+  {
     id: "load.toggle",
     title: (state) => (state.lab?.load.running === true ? "Pause the load" : "Run the load"),
     group: "Cluster",

@@ -14,6 +14,7 @@ import { NewCluster } from "./new-cluster.tsx";
 import { Palette } from "./palette.tsx";
 import { Tidy } from "./tidy.tsx";
 import { dateText } from "../base/words.ts";
+import { SpeedDialog } from "../speed/speed-dialog.tsx";
 
 const close = () => labStore.getState().openOverlay(null);
 
@@ -71,6 +72,7 @@ const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
   restart: RestartDialog,
   disk: DiskDialog,
   tidy: Tidy,
+  speed: SpeedDialog,
 };
 
 /** The dialog that is open, if any. */

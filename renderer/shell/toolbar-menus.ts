@@ -1,4 +1,5 @@
 import {
+  ChartBar,
   Activity,
   Ban,
   CircleHelp,
@@ -38,6 +39,7 @@ export function clusterMenu(state: LabStore): readonly MenuEntry[] {
     item("cluster.new", state, RefreshCw),
     item("cluster.resume", state, History),
     item("node.add", state, Plus),
+    item("speed", state, ChartBar),
     "separator",
     { heading: "Speed" },
     ...paces.map((pace) => ({

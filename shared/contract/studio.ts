@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import type { RunVerdict } from "../scenario/run.types.ts";
+import { speedPlanSchema, type SpeedState } from "./speed.ts";
 
 const worlds = ["simulated", "real"] as const;
 export type World = (typeof worlds)[number];
@@ -106,6 +107,9 @@ export const studioSchemas = {
   /** Tries every seed of the range on simulated clusters and collects failures, until it is cancelled. */
   "hunt.start": z.object({ scenario, from: seed, to: seed, stopAtFirst: z.boolean().optional() }),
   "hunt.cancel": z.object({}),
+  /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
+  "speed.start": speedPlanSchema,
+  "speed.cancel": z.object({}),
 } as const;
 
 export interface StudioResults {
@@ -115,10 +119,14 @@ export interface StudioResults {
   "scenario.cancel": Record<string, never>;
   "hunt.start": Record<string, never>;
   "hunt.cancel": Record<string, never>;
+  "speed.start": Record<string, never>;
+  "speed.cancel": Record<string, never>;
 }
 
 /** The part of the lab's state about scenarios and hunts. */
 export interface StudioState {
   readonly run: ScenarioRunState | null;
   readonly hunt: HuntState | null;
+  /** Absent before the first measurement. */
+  readonly speed?: SpeedState;
 }

@@ -1,6 +1,6 @@
 /** Durable writes over HTTP against three nodes on this machine, beside three etcd members with the same client. */
 import { join } from "node:path";
-import { httpRequest, runLoad } from "./http-load.ts";
+import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
 import { freePorts, isInstalled, until, withCluster, withProcesses } from "./processes.ts";
 import { steadyLeader } from "./raft.ts";
 import { inPairs, median, percentile, report } from "./report.ts";

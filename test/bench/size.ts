@@ -3,7 +3,7 @@
  * steepest step of a curve: how much the time of a put grew, divided by how much its work grew.
  */
 import { randomBytes } from "node:crypto";
-import { httpRequest, runLoad } from "./http-load.ts";
+import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
 import { withCluster } from "./processes.ts";
 import { report } from "./report.ts";
 

@@ -15,9 +15,13 @@ interface Load {
   readonly connections: number;
   readonly warmUpMs: number;
   readonly measureMs: number;
+  /** Ends the load early, which then rejects with the reason. */
+  readonly signal?: AbortSignal;
   /** The next request as it goes over the wire, head and body. */
   readonly request: (n: number, port: number) => string;
 }
+
+const answerMs = 20_000;
 
 /** Length of the first whole answer in `text`, or 0 while it is not all there; and whether it was a success. */
 function answerIn(text: string): { length: number; ok: boolean } {
@@ -49,7 +53,7 @@ export async function runLoad(load: Load): Promise<LoadResult> {
       let text = "";
       const next = () => {
         started = performance.now();
-        if (started >= end) {
+        if (started >= end || load.signal?.aborted === true) {
           socket.destroy();
           resolve();
           return;
@@ -59,6 +63,12 @@ export async function runLoad(load: Load): Promise<LoadResult> {
       socket.setEncoding("latin1");
       socket.once("connect", next);
       socket.once("error", reject);
+      socket.once("close", () =>
+        reject(new Error(`The server on port ${port} closed the connection during the measurement.`)),
+      );
+      socket.setTimeout(answerMs, () =>
+        socket.destroy(new Error(`The server on port ${port} did not answer within ${answerMs / 1000} s.`)),
+      );
       socket.on("data", (chunk: string) => {
         text += chunk;
         const answer = answerIn(text);
@@ -74,6 +84,7 @@ export async function runLoad(load: Load): Promise<LoadResult> {
     });
 
   await Promise.all(Array.from({ length: load.connections }, (_, index) => oneConnection(index)));
+  load.signal?.throwIfAborted();
   return { perSecond: ((latencyMs.length - failed) * 1000) / load.measureMs, failed, latencyMs };
 }
 
