@@ -30,10 +30,12 @@ import { onInterrupts } from "../worker/interrupts.ts";
 import { print, StatusLine, tell, tellError } from "../terminal/print.ts";
 import { announce, assertCanAnnounce, runningLab } from "../web/running.ts";
 import { typedPath } from "./typed-words.ts";
+import { type ClusterConsistency, clusterConsistencies } from "../../shared/replication/strong-settings.ts";
 
 interface LabFlags extends StorageSettings {
   nodes: number;
   preset: Preset;
+  consistency: ClusterConsistency;
   dataDir: string;
   port?: number;
   open: boolean;
@@ -83,12 +85,20 @@ export function labCommand(version: string): Command {
         .choices(presets)
         .default("lab"),
     )
+    .addOption(
+      kindOption(
+        "--consistency",
+        "of requests that name none; strong ones go through Raft",
+        clusterConsistencies,
+        "eventual",
+      ),
+    )
     .option("--data-dir <dir>", "where clusters and sessions are kept", defaultDataDir())
     .addOption(
       new Option(
         "--resume [cluster]",
         "go on with the last cluster, its nodes, data and settings, or with the one named",
-      ).conflicts(["nodes", "preset", "clockStore", ...storageNames]),
+      ).conflicts(["nodes", "preset", "consistency", "clockStore", ...storageNames]),
     )
     .option(
       "--port <port>",
@@ -203,6 +213,7 @@ function runDesktop(flags: LabFlags): Promise<number> {
   const child = launchElectron([
     `--nodes=${flags.nodes}`,
     `--preset=${flags.preset}`,
+    `--consistency=${flags.consistency}`,
     `--pace=${paceOf(flags)}`,
     `--data-dir=${flags.dataDir}`,
     ...Object.entries(flags.merge).map(([name, path]) => `--merge=${name}=${path}`),
@@ -234,6 +245,7 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     dataDir: flags.dataDir,
     nodes: flags.nodes,
     preset: flags.preset,
+    consistency: flags.consistency,
     pace: paceOf(flags),
     merges: flags.merge,
     clockStore: flags.clockStore,

@@ -11,9 +11,11 @@ export declare class LabError extends Error {
 export type LabErrorCode =
   | "bad_input"
   | "bad_session_file"
+  | "compare_failed"
   | "internal"
   | "newer_version"
   | "node_failed"
+  | "not_leader"
   | "port_in_use"
   | "refused"
   | "timed_out"
@@ -88,6 +90,12 @@ export type CommandName =
   | "pace.set"
   | "partition.heal"
   | "partition.make"
+  | "raft.campaign"
+  | "raft.isolateLeader"
+  | "raft.killLeader"
+  | "raft.leader"
+  | "raft.transfer"
+  | "raft.voters"
   | "scenario.cancel"
   | "scenario.list"
   | "scenario.record"
@@ -98,6 +106,8 @@ export type CommandName =
   | "session.list"
   | "session.open"
   | "session.save"
+  | "speed.cancel"
+  | "speed.start"
   | "sql.cancel"
   | "sql.query"
   | "transfer.begin"
@@ -202,9 +212,11 @@ export type CommandParams = {
     w?: number | undefined;
     sloppy?: boolean | undefined;
     consistency?: "causal" | "eventual" | "strong" | undefined;
+    forward?: boolean | undefined;
     session?: string | undefined;
     context?: string | Record<string, number> | undefined;
     token?: string | undefined;
+    if?: { value: string | null } | { version: number } | undefined;
     node: string;
     key: string;
   };
@@ -214,6 +226,7 @@ export type CommandParams = {
     w?: number | undefined;
     sloppy?: boolean | undefined;
     consistency?: "causal" | "eventual" | "strong" | undefined;
+    forward?: boolean | undefined;
     session?: string | undefined;
     node: string;
     key: string;
@@ -224,9 +237,11 @@ export type CommandParams = {
     w?: number | undefined;
     sloppy?: boolean | undefined;
     consistency?: "causal" | "eventual" | "strong" | undefined;
+    forward?: boolean | undefined;
     session?: string | undefined;
     context?: string | Record<string, number> | undefined;
     token?: string | undefined;
+    if?: { value: string | null } | { version: number } | undefined;
     node: string;
     key: string;
     value: string;
@@ -385,6 +400,12 @@ export type CommandParams = {
     node?: string | undefined;
     groups?: string[][] | undefined;
   };
+  "raft.campaign": { group?: number | undefined; node: string };
+  "raft.isolateLeader": { group?: number | undefined };
+  "raft.killLeader": { group?: number | undefined };
+  "raft.leader": { group?: number | undefined };
+  "raft.transfer": { group?: number | undefined; node: string };
+  "raft.voters": { group?: number | undefined; nodes: string[] | null };
   "scenario.cancel": Record<string, never>;
   "scenario.list": Record<string, never>;
   /** Simulates a scenario without showing it, and returns the id of its recording. */
@@ -404,6 +425,9 @@ export type CommandParams = {
   "session.open": { session: string };
   /** Saves the recording so far under a name. Recording continues. */
   "session.save": { name: string };
+  "speed.cancel": Record<string, never>;
+  /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
+  "speed.start": { nodes?: number[] | undefined; seconds?: number | undefined };
   "sql.cancel": { id: string };
   "sql.query": { session: string; sql: string; id?: string | undefined };
   "transfer.begin": Record<string, never>;
@@ -463,6 +487,7 @@ export interface CommandResults
     Record<NodeCommand, Record<string, never>>,
     AnnotationResults,
     SqlResults,
+    RaftResults,
     StudioResults,
     TransferResults {
   "lab.state": LabState;
@@ -541,6 +566,20 @@ export interface SqlAnswer {
 
 export type SqlValue = string | number | null;
 
+export interface RaftResults {
+  "raft.leader": { /** Null while no running node leads. */ leader: RaftLeader | null };
+  "raft.transfer": Record<string, never>;
+  "raft.campaign": Record<string, never>;
+  "raft.voters": Record<string, never>;
+  "raft.killLeader": RaftLeader;
+  "raft.isolateLeader": RaftLeader;
+}
+
+export interface RaftLeader {
+  readonly node: string;
+  readonly term: number;
+}
+
 export interface StudioResults {
   "scenario.list": { scenarios: ScenarioInfo[] };
   "scenario.start": { run: string };
@@ -548,6 +587,8 @@ export interface StudioResults {
   "scenario.cancel": Record<string, never>;
   "hunt.start": Record<string, never>;
   "hunt.cancel": Record<string, never>;
+  "speed.start": Record<string, never>;
+  "speed.cancel": Record<string, never>;
 }
 
 /** One scenario file, from the program or from the folder `scenarios` of the lab's data directory. */
@@ -677,6 +718,8 @@ export type LabState = {
 export interface StudioState {
   readonly run: ScenarioRunState | null;
   readonly hunt: HuntState | null;
+  /** Absent before the first measurement. */
+  readonly speed?: SpeedState;
 }
 
 export interface ScenarioRunState {
@@ -770,6 +813,16 @@ export interface HuntFailure {
   readonly session: string | null;
   readonly proof: number | null;
 }
+
+export interface SpeedState {
+  readonly status: "running" | "done" | "cancelled" | "failed";
+  readonly nodes: readonly number[];
+  readonly rows: readonly SpeedRow[];
+  /** What is being done, or why it failed. */
+  readonly words: string;
+}
+
+export type SpeedRow = SpeedRow;
 
 /** A cluster whose data the lab keeps. Its processes may have ended. */
 export interface ClusterInfo {
@@ -893,6 +946,13 @@ export interface DataAnswer {
   readonly session?: string;
   /** True when an earlier attempt with the same token had already been carried out, so that this one was not. */
   readonly repeated?: true;
+  /** For a strong request: its place in the log, and the version of the key, which is 0 without a value. */
+  readonly raft?: {
+    readonly group: number;
+    readonly term: number;
+    readonly index: number;
+    readonly version: number;
+  };
   readonly latencyMs: number;
 }
 

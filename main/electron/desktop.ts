@@ -30,11 +30,13 @@ import { scheme, serveFolder } from "./scheme.ts";
 import { confinePages, limitPermissions } from "./security.ts";
 import { tell } from "../terminal/print.ts";
 import { createWindow, type WindowFiles } from "./window.ts";
+import { type ClusterConsistency, clusterConsistencies } from "../../shared/replication/strong-settings.ts";
 
 interface DesktopFlags {
   readonly nodes: number;
   readonly preset: Preset;
   readonly pace: Pace;
+  readonly consistency?: ClusterConsistency;
   readonly dataDir: string;
   /** Paths of the merge functions, by name. */
   readonly merges: Readonly<Record<string, string>>;
@@ -91,6 +93,7 @@ export async function runDesktop(desktop: Desktop): Promise<void> {
 const flagsSchema = storageSettingsSchema.partial().extend({
   nodes: z.coerce.number().int().min(1).max(32).default(5),
   preset: z.enum(presets).default("lab"),
+  consistency: z.enum(clusterConsistencies).optional(),
   pace: z.enum(paces).default("slow"),
   "data-dir": z.string().min(1).optional(),
   "clock-store": z.enum(clockStoreKinds).default("sqlite"),
@@ -113,6 +116,7 @@ function readArguments(args: string[], desktop: Desktop) {
   const options = {
     nodes: { type: "string" },
     preset: { type: "string" },
+    consistency: { type: "string" },
     pace: { type: "string" },
     "data-dir": { type: "string" },
     merge: { type: "string", multiple: true },
@@ -139,6 +143,7 @@ function readArguments(args: string[], desktop: Desktop) {
     pace,
     "data-dir": dataDir,
     "clock-store": clockStore,
+    consistency,
     merge,
     resume,
     ...given
@@ -150,6 +155,7 @@ function readArguments(args: string[], desktop: Desktop) {
       preset,
       pace,
       dataDir: resolve(userPath(dataDir ?? desktop.defaultDataDir)),
+      ...(consistency !== undefined && { consistency }),
       merges,
       clockStore,
       storage: { ...storageDefaults, ...withoutAbsent(given) },

@@ -14,6 +14,7 @@ import type { Sessions } from "./sessions.ts";
 import type { Studio } from "./studio.ts";
 import type { SqlQueries } from "./sql/queries.ts";
 import type { Transfers } from "./transfers.ts";
+import { raftHandlers } from "./raft-commands.ts";
 
 /** What commands work on. `cluster` is the running one. */
 export interface CommandContext {
@@ -37,9 +38,10 @@ export type Handlers = {
 const done: Record<string, never> = {};
 
 export function createHandlers(context: CommandContext): Handlers {
+  const faults = { ...clusterHandlers(context), ...networkHandlers(context) };
   return {
-    ...clusterHandlers(context),
-    ...networkHandlers(context),
+    ...faults,
+    ...raftHandlers(context, faults),
     ...dataHandlers(context),
     ...diskHandlers(context),
     ...sessionHandlers(context),

@@ -3,7 +3,7 @@ import type { Agent } from "node:http";
 import { z } from "zod";
 import type { DataAnswer } from "../../shared/contract/contract.ts";
 import { LabError, type LabErrorCode } from "../../shared/contract/errors.ts";
-import type { Consistency } from "../../shared/replication/types.ts";
+import type { Consistency, Expected } from "../../shared/replication/types.ts";
 import { errorSchema, type Exchange, type ExchangeTarget, wholeExchange } from "./exchange.ts";
 
 export interface DataRequest {
@@ -21,6 +21,9 @@ export interface DataRequest {
   readonly consistency?: Consistency | undefined;
   /** For a causal request: the sealed session of the answer before. */
   readonly session?: string | undefined;
+  /** For a strong request. */
+  readonly if?: Expected | undefined;
+  readonly forward?: boolean | undefined;
 }
 
 const methods = { put: "PUT", get: "GET", delete: "DELETE" } as const;
@@ -46,6 +49,8 @@ export const answerSchema = z.object({
   merge_error: z.string().optional(),
 });
 
+const raftSchema = z.object({ group: z.number(), term: z.number(), index: z.number(), version: z.number() });
+
 /** The node's error codes that mean the same here. Any other refusal is "refused". */
 const codes: Readonly<Record<string, LabErrorCode>> = {
   bad_input: "bad_input",
@@ -55,6 +60,8 @@ const codes: Readonly<Record<string, LabErrorCode>> = {
   session_too_large: "bad_input",
   too_large: "bad_input",
   timed_out: "timed_out",
+  compare_failed: "compare_failed",
+  not_leader: "not_leader",
   internal: "internal",
 };
 
@@ -70,6 +77,7 @@ export async function sendData(
   const answer = answerSchema.safeParse(body);
   if (answer.success) {
     const { key, values, siblings, context, coordinator, session, repeated, merge_error } = answer.data;
+    const raft = raftSchema.safeParse(body).data;
     const sealed = headers["x-lightcone-context"];
     const { successful_nodes: successful, failed_nodes: failed } = answer.data.replication_result;
     return {
@@ -85,15 +93,18 @@ export async function sendData(
       failed,
       ...(session !== undefined && { session }),
       ...(repeated && { repeated }),
+      ...(raft && { raft }),
       latencyMs,
     };
   }
-  const refusal = errorSchema.safeParse(body);
-  if (refusal.success) {
-    const { code, message, definite } = refusal.data.error;
-    throw new LabError(codes[code] ?? "refused", message, definite);
-  }
+  throwIfRefused(body);
   throw new LabError("internal", `${target.id} answered something this lab does not understand.`, false);
+}
+
+/** Throws LabError when the body of a node's answer is an error. */
+export function throwIfRefused(body: unknown): void {
+  const error = errorSchema.safeParse(body).data?.error;
+  if (error !== undefined) throw new LabError(codes[error.code] ?? "refused", error.message, error.definite);
 }
 
 const areSame = (values: readonly string[], siblings: readonly { readonly value: string }[]) =>
@@ -101,15 +112,18 @@ const areSame = (values: readonly string[], siblings: readonly { readonly value:
 
 /** The request in the form that the node expects. */
 export function dataExchange(request: DataRequest): Exchange {
-  const { op, key, value, context, n, r, w, sloppy, token, consistency, session } = request;
-  const asked = Object.entries({ n, r, w, sloppy, consistency }).filter(([, word]) => word !== undefined);
+  const { op, key, value, context, n, r, w, sloppy, token, consistency, session, forward } = request;
+  const asked = Object.entries({ n, r, w, sloppy, consistency, forward }).filter(
+    ([, word]) => word !== undefined,
+  );
   const shown = typeof context === "string" ? undefined : context;
   const query = asked.map(([name, word]) => `${name}=${word}`).join("&");
   return {
     method: methods[op],
     path: `/api/v1/data/${encodeURIComponent(key)}${query && `?${query}`}`,
-    ...(op === "put" && { body: { value, context: shown } }),
-    ...(op === "delete" && shown !== undefined && { body: { context: shown } }),
+    ...(op === "put" && { body: { value, context: shown, if: request.if } }),
+    ...(op === "delete" &&
+      (shown ?? request.if) !== undefined && { body: { context: shown, if: request.if } }),
     headers: {
       ...(typeof context === "string" && { "X-Lightcone-Context": context }),
       ...(token !== undefined && { "Idempotency-Key": token }),

@@ -21,8 +21,8 @@ export interface Exchange {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Longer than a coordinator waits for its replicas, so that its own answer arrives. */
-const answerMs = 8_000;
+/** Longer than a coordinator waits for its replicas, and than a strong request in slow motion (8 s), so that its own answer arrives. */
+const answerMs = 10_000;
 const answerBytesMax = 64 * 1024 * 1024;
 
 /** The body of an answer that refuses a request. */

@@ -37,6 +37,7 @@ import { Sessions } from "./sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "./sql/queries.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
+import type { ClusterConsistency } from "../../shared/replication/strong-settings.ts";
 
 export interface LabOptions {
   /** Holds the clusters' data and the recorded sessions, for one lab at a time. It is made if it does not exist. */
@@ -44,6 +45,8 @@ export interface LabOptions {
   readonly nodes: number;
   readonly preset: Preset;
   readonly quorum?: Partial<Quorum>;
+  /** Of the first cluster; eventual when absent. */
+  readonly consistency?: ClusterConsistency;
   /** Operations per second of a light load. When absent, the usual load of the pace; when 0, none. */
   readonly opsPerSecond?: number;
   /** Pace until somebody changes it; real speed when absent. */
@@ -155,9 +158,10 @@ class RunningLab implements Lab {
   }
 
   async begin(nodes: number, preset: Preset, quorum: Quorum): Promise<void> {
-    const { resume } = this.#options;
+    const { resume, consistency } = this.#options;
+    const replication = consistency === "strong" ? { consistency } : {};
     const { cluster, nodes: wanted } = await (resume === undefined
-      ? this.#maker.prepareNew({ nodes, preset, quorum })
+      ? this.#maker.prepareNew({ nodes, preset, quorum, replication })
       : this.#maker.prepareEarlier(resume === true ? undefined : resume));
     this.#cluster = cluster;
     return cluster.start(wanted);

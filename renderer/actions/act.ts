@@ -6,18 +6,19 @@ import type { MenuEntry } from "../base/ui/menu.tsx";
 import { type Action, actionsFor, type Call, type Target } from "./actions.ts";
 
 /** Sends the calls one after the other. The first call that fails shows its error and ends the action. */
-export async function act(calls: readonly Call[]): Promise<void> {
+export async function act(calls: readonly Call[], note?: string): Promise<void> {
   const { run } = labStore.getState();
   for (const { command, params } of calls) {
     const answer = await run(command, params as never);
     if (answer === undefined) return;
   }
+  if (note !== undefined) showToast({ level: "info", text: note });
 }
 
 /** Performs an action. If it is not possible, shows why. If it cannot be undone, asks first. */
-export async function perform({ problem, ask, calls }: Action): Promise<void> {
+export async function perform({ problem, ask, calls, note }: Action): Promise<void> {
   if (problem !== null) showToast({ level: "info", text: problem });
-  else if (ask === undefined || (await confirm(ask))) await act(calls);
+  else if (ask === undefined || (await confirm(ask))) await act(calls, note);
 }
 
 /** The possible actions on a target as menu entries, with a line between groups. */

@@ -24,7 +24,8 @@ type Acts =
   | "link.set"
   | "links.set"
   | "partition.make"
-  | "partition.heal";
+  | "partition.heal"
+  | Extract<CommandName, `raft.${string}`>;
 export type Call = { [Name in Acts]: CallOf<Name> }[Acts];
 
 export type Target =
@@ -50,6 +51,8 @@ export interface Action {
    * A sentence that says why the action is not possible now. Menus then leave it out, and its key shows the sentence.
    */
   readonly problem: string | null;
+  /** Shown afterwards, when the result may surprise. */
+  readonly note?: string;
   readonly calls: readonly Call[];
 }
 

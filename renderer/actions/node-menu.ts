@@ -2,6 +2,7 @@ import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { actionEntries } from "./act.ts";
 import { diskEntries } from "./disk-menu.ts";
+import { raftMenus } from "./raft-actions.ts";
 
 /**
  * The context menu of a node, on the map and on the timeline. The entries `more` come after the actions on its links.
@@ -14,6 +15,7 @@ export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEnt
     { heading: `${node}, ${status}` },
     ...actionEntries(target, ["run", "network"]),
     ...more,
+    ...raftMenus(node),
     { label: "Disk", entries: diskEntries(node, status) },
     "separator",
     ...actionEntries(target, ["end"]),

@@ -15,6 +15,7 @@ export const drawerTabs = [
   "conflicts",
   "why",
   "key",
+  "raft",
   "merkle",
   "storage",
   "members",

@@ -2,6 +2,8 @@
 import type { NodeId } from "../../shared/ids.ts";
 import { shortName } from "../base/nodes.ts";
 import type { KeyCopies } from "../../shared/trace/copies.ts";
+import type { RaftMember } from "../../shared/trace/raft/state.ts";
+import { type StrongVersion, versionAt } from "../../shared/trace/raft/versions.ts";
 
 /**
  * One version, or the fact that there is none. `hint`: the version is kept for another node that could not be reached.
@@ -33,4 +35,15 @@ export function heldBy(node: NodeId, copies: KeyCopies, owners: readonly NodeId[
     }),
     ...(versions.length === 0 ? kept : []),
   ];
+}
+
+/** For a strong key: the version that the node has applied. */
+export function strongHeldBy(
+  member: RaftMember | undefined,
+  versions: readonly StrongVersion[],
+): readonly Held[] {
+  if (member === undefined) return [];
+  const value = versionAt(member, versions)?.value;
+  const kind = value === undefined ? "nothing" : value === null ? "deleted" : "value";
+  return [{ kind, text: value ?? kind }];
 }

@@ -6,6 +6,7 @@ import type { MapLayout } from "./map-layout.ts";
 import { describeNode } from "./map-nodes.tsx";
 import { doubtsAbout } from "./network.ts";
 import { type ShownNode } from "../base/nodes.ts";
+import { groupsOf, leadWords } from "../../shared/trace/raft/groups.ts";
 
 /**
  * The buttons for the nodes: a round one over each drawn sign, for pointer and keyboard. One of them can be reached
@@ -20,6 +21,7 @@ export function MapButtons(props: {
   readonly diskFaults: ReadonlyMap<string, readonly string[]>;
 }) {
   const { model, nodes, layout, selected, isLive, diskFaults } = props;
+  const groups = groupsOf(model);
   const reached = nodes.some((node) => node.node === selected) ? selected : nodes[0]?.node;
   const side = layout.radius * 2.7;
   return nodes.map((node, index) => {
@@ -32,7 +34,11 @@ export function MapButtons(props: {
         data-node={node.node}
         className={styles["button"]}
         style={{ left: place.x - side / 2, top: place.y - side / 2, width: side, height: side }}
-        aria-label={describeNode(node, doubtsAbout(model, node.node), diskFaults.get(node.node))}
+        aria-label={describeNode(
+          node,
+          doubtsAbout(model, node.node),
+          [leadWords(groups, node.node) ?? [], diskFaults.get(node.node) ?? []].flat(),
+        )}
         aria-pressed={selected === node.node}
         aria-haspopup={isLive ? "menu" : undefined}
         tabIndex={reached === node.node ? 0 : -1}

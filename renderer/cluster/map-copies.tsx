@@ -8,6 +8,7 @@ import type { MapLayout } from "./map-layout.ts";
 import { isAbove, linesOf } from "./map-nodes.tsx";
 import { doubtsAbout } from "./network.ts";
 import type { Copies } from "./use-copies.ts";
+import { groupsOf, leadWords } from "../../shared/trace/raft/groups.ts";
 
 interface MapCopiesProps {
   readonly model: SessionModel;
@@ -28,6 +29,7 @@ export function MapCopies(props: MapCopiesProps) {
 function Beside(props: MapCopiesProps & { readonly keyName: string }) {
   const { model, nodes, layout, size, copies, keyName } = props;
   const { centre, labels, places, radius } = layout;
+  const groups = groupsOf(model);
   return nodes.map((node) => {
     const place = places.get(node.node);
     const held = copies.of(node.node, keyName);
@@ -36,6 +38,7 @@ function Beside(props: MapCopiesProps & { readonly keyName: string }) {
       node,
       labels,
       doubt: doubtsAbout(model, node.node),
+      leads: leadWords(groups, node.node),
       hasDiskFault: props.diskFaults.has(node.node),
     });
     const above = isAbove(place, centre, size.em);

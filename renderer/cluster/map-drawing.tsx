@@ -13,6 +13,7 @@ import { MapSides } from "./map-sides.tsx";
 import { blockedCount, doubtsAbout } from "./network.ts";
 import type { Gesture } from "./use-map-gesture.ts";
 import type { Size } from "../base/ui/use-size.ts";
+import { groupsOf, leadWords } from "../../shared/trace/raft/groups.ts";
 
 /** If more directions than this are marked, only their signs are drawn. */
 const textsMax = 32;
@@ -33,6 +34,7 @@ export function MapDrawing(props: {
   readonly crossed: ReadonlySet<string>;
 }) {
   const { model, nodes, layout, size, settings, selection, gesture, crossed, diskFaults } = props;
+  const groups = groupsOf(model);
   const pairs = useMemo(() => pairsOf([...layout.places.keys()]), [layout]);
   return (
     <svg
@@ -91,6 +93,7 @@ export function MapDrawing(props: {
               hasDiskFault={diskFaults.has(node.node)}
               isSelected={selection?.kind === "node" && selection.node === node.node}
               isTarget={gesture?.kind === "link" && gesture.over === node.node}
+              leads={leadWords(groups, node.node)}
               hasHeard={props.heard?.has(node.node)}
             />
           )

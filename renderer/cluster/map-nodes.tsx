@@ -1,4 +1,13 @@
-import { CircleAlert, CircleStop, HardDrive, Hourglass, type LucideIcon, Pause, Skull } from "lucide-react";
+import {
+  CircleAlert,
+  CircleStop,
+  Crown,
+  HardDrive,
+  Hourglass,
+  type LucideIcon,
+  Pause,
+  Skull,
+} from "lucide-react";
 import { memo } from "react";
 import { cx } from "../base/ui/cx.ts";
 import { shortName, type ShownNode, type ShownStatus } from "../base/nodes.ts";
@@ -24,6 +33,8 @@ interface MapNodeProps {
   readonly labels: MapLayout["labels"];
   readonly doubt: Doubt;
   readonly hasDiskFault: boolean;
+  /** Which Raft groups it leads, in words; null for none. */
+  readonly leads: string | null;
   readonly isSelected: boolean;
   readonly isTarget: boolean;
   /** Whether the node has heard the news that a lesson is about. Undefined when there is no news. */
@@ -31,13 +42,8 @@ interface MapNodeProps {
 }
 
 /** Describes a node in one sentence, for screen readers. */
-export function describeNode(node: ShownNode, doubt: Doubt, diskFaults: readonly string[] = []): string {
-  const parts = [
-    node.node,
-    node.status,
-    ...(node.clockLost ? ["without the clock it had"] : []),
-    ...diskFaults,
-  ];
+export function describeNode(node: ShownNode, doubt: Doubt, more: readonly string[] = []): string {
+  const parts = [node.node, node.status, ...(node.clockLost ? ["without the clock it had"] : []), ...more];
   const doubts = doubtText(doubt);
   return [...parts, ...(doubts === null ? [] : [doubts])].join(", ");
 }
@@ -80,7 +86,8 @@ export const MapNode = memo(function MapNode(props: MapNodeProps) {
         />
       )}
       {props.labels !== "none" && <Label {...props} />}
-      {props.hasDiskFault && <DiskSign radius={radius} em={em} />}
+      {props.hasDiskFault && <Badge kind="disk" radius={radius} em={em} />}
+      {props.leads !== null && <Badge kind="leader" radius={radius} em={em} />}
       {!hasName && Icon !== undefined && radius > em * 0.6 && (
         <text className={styles["corner"]} x={radius * 0.9} y={-radius * 0.7} fontSize={em * 0.8}>
           {shortName(node.node)}
@@ -90,13 +97,22 @@ export const MapNode = memo(function MapNode(props: MapNodeProps) {
   );
 });
 
-/** The sign at a node whose disk fails, is full or is slow. */
-function DiskSign({ radius, em }: { readonly radius: number; readonly em: number }) {
+/** The sign at a node whose disk fails, is full or is slow, and that of a Raft leader. */
+function Badge({
+  kind,
+  radius,
+  em,
+}: {
+  readonly kind: "disk" | "leader";
+  readonly radius: number;
+  readonly em: number;
+}) {
+  const [Icon, x, y] = kind === "disk" ? [HardDrive, 0.75, 0.75] : [Crown, -1.1, -0.5];
   const side = Math.max(em * 1.1, radius * 0.75);
   return (
-    <g className={styles["disk"]} transform={`translate(${radius * 0.75},${radius * 0.75})`}>
+    <g className={styles[kind]} transform={`translate(${radius * x},${radius * y})`}>
       <circle r={side * 0.78} />
-      <HardDrive x={-side / 2} y={-side / 2} width={side} height={side} aria-hidden />
+      <Icon x={-side / 2} y={-side / 2} width={side} height={side} aria-hidden />
     </g>
   );
 }
@@ -162,10 +178,13 @@ interface Line {
 }
 
 /** The lines of text beside a node. */
-export function linesOf(props: Named & Pick<MapNodeProps, "doubt" | "hasDiskFault">): readonly Line[] {
+export function linesOf(
+  props: Named & Pick<MapNodeProps, "doubt" | "hasDiskFault" | "leads">,
+): readonly Line[] {
   const { node, labels } = props;
   if (labels === "none") return [];
   const notes = notesOn(node, props.doubt, props.hasDiskFault, labels !== "full");
+  if (props.leads !== null) notes.unshift({ text: props.leads, tone: "note" });
   return isNamed(props) ? [{ text: node.node, tone: "name" }, ...notes] : notes;
 }
 

@@ -7,6 +7,7 @@ import { consequence, contextText, type Exchange, headline, isMerged, replicaMar
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./data.module.css";
 import { ask, requestEventOf, sentBack, useData } from "./exchanges.ts";
+import { Fact } from "../base/ui/event-parts.tsx";
 
 /** All requests with their full answers, the newest first. */
 export function AnswerList({ node }: { readonly node: string }) {
@@ -110,6 +111,17 @@ function Shown({ values, error }: { readonly values: readonly string[]; readonly
 const markWords = { ok: "✓", failed: "✕ failed", pending: "… not waited for" } as const;
 
 function Replicas({ answer }: { readonly answer: DataAnswer }) {
+  const { raft } = answer;
+  if (raft !== undefined)
+    return (
+      <dl className={styles["facts"]}>
+        <Fact name="Version">{raft.version === 0 ? "0, no value" : raft.version}</Fact>
+        <Fact name="Leader">
+          {answer.coordinator}, term {raft.term} of group {raft.group}
+        </Fact>
+        <Fact name="Voters">{answer.replicas.toSorted().join(", ")}</Fact>
+      </dl>
+    );
   return (
     <dl className={styles["facts"]}>
       <dt>Replicas</dt>

@@ -29,6 +29,8 @@ export interface Exchange extends Operation {
 
 /** Explains what a failure means for the data, and what to do about it. */
 export function consequence({ op }: Operation, failure: Failure): string {
+  if (failure.code === "compare_failed") return "Get shows the version that the key has now.";
+  if (failure.code === "not_leader") return "It had no effect. Choose the leader under “Through”.";
   if (op === "get") return "A read changes nothing; it can be tried again.";
   if (failure.definite) return "It certainly had no effect; it can be tried again.";
   return "It may have happened, or may still happen. Read the key to find out.";
@@ -40,6 +42,11 @@ export function headline(exchange: Exchange): string {
   if (answer === null) return "Waiting for the answer…";
   const ms = `${answer.latencyMs < 10 ? answer.latencyMs.toFixed(1) : Math.round(answer.latencyMs)} ms`;
   if (answer.repeated) return `Carried out before under this token, and not again; answered in ${ms}`;
+  if (answer.raft !== undefined) {
+    const what =
+      op !== "get" ? "Committed as" : answer.values.length === 0 ? "No strong value at" : "Read at";
+    return `${what} entry ${answer.raft.index} of the Raft log in ${ms}`;
+  }
   if (op !== "get") return `${op === "put" ? "Written" : "Deleted"} on ${countOf(answer)} in ${ms}`;
   if (answer.values.length === 0) return `No value, says ${countOf(answer)}, in ${ms}`;
   if (isMerged(answer))

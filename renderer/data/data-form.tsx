@@ -7,7 +7,8 @@ import { contextText, type WriteMode } from "./answers.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./data.module.css";
 import { MoreFields } from "./more-fields.tsx";
-import { ask, contextFor, contextOf, useData } from "./exchanges.ts";
+import { ask, contextFor, contextOf, isStrong, useData } from "./exchanges.ts";
+import { StrongFields } from "./strong-fields.tsx";
 
 const modes: readonly { readonly name: WriteMode; readonly label: string }[] = [
   { name: "coordinator", label: "The latest version on that node" },
@@ -21,11 +22,13 @@ export function DataForm(props: {
   readonly cluster: SessionModel["cluster"];
 }) {
   const { nodes, node } = props;
-  const { key, value, mode, exchanges } = useData();
+  const { key, value, mode, asked, exchanges } = useData();
+  const strong = isStrong(asked, props.cluster, key);
+  const context = strong ? {} : contextFor(mode, exchanges, key);
   const problem = key === "" ? "A key has at least one character." : null;
-  const put = () => void ask("put", node, key, { value, ...contextFor(mode, exchanges, key) });
+  const put = () => void ask("put", node, key, { value, ...context });
   const get = () => void ask("get", node, key);
-  const remove = () => void ask("delete", node, key, contextFor(mode, exchanges, key));
+  const remove = () => void ask("delete", node, key, context);
   return (
     <form
       className={styles["form"]}
@@ -86,19 +89,23 @@ export function DataForm(props: {
           <Sign op="delete" />
           Delete
         </Button>
-        <QuorumFields cluster={props.cluster} />
-        <MoreFields />
+        {!strong && <QuorumFields cluster={props.cluster} />}
+        <MoreFields isStrong={strong} />
       </div>
-      <div className={styles["seen"]}>
-        <span className={styles["label"]}>This write replaces</span>
-        <Choice
-          label="This write replaces"
-          options={modes}
-          value={mode}
-          onChange={(next) => useData.setState({ mode: next })}
-        />
-        <p className={styles["hint"]}>{modeHint(mode, key, contextOf(exchanges, key)?.context ?? null)}</p>
-      </div>
+      {strong ? (
+        <StrongFields />
+      ) : (
+        <div className={styles["seen"]}>
+          <span className={styles["label"]}>This write replaces</span>
+          <Choice
+            label="This write replaces"
+            options={modes}
+            value={mode}
+            onChange={(next) => useData.setState({ mode: next })}
+          />
+          <p className={styles["hint"]}>{modeHint(mode, key, contextOf(exchanges, key)?.context ?? null)}</p>
+        </div>
+      )}
     </form>
   );
 }

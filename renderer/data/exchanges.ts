@@ -1,17 +1,24 @@
 import { create } from "zustand";
 import type { CommandParams, DataAnswer } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { DataOperation } from "../../shared/replication/types.ts";
+import type { Consistency, DataOperation } from "../../shared/replication/types.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import type { Exchange, Failure, WriteMode } from "./answers.ts";
+import { isStrongKey } from "../../shared/replication/strong-settings.ts";
+import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {
   readonly sloppy: "" | "sloppy" | "strict";
-  readonly consistency: "" | "causal" | "strong";
+  readonly consistency: "" | Consistency;
+  /** For strong requests: whether a node that does not lead passes them on. */
+  readonly forward: boolean;
   readonly token: string;
 }
+
+/** When a strong write is carried out. */
+export type Condition = "always" | "unchanged" | "absent";
 
 /** The form of the data panel, and all requests with their answers. They are kept while other panels are shown. */
 interface DataStore {
@@ -19,6 +26,7 @@ interface DataStore {
   readonly key: string;
   readonly value: string;
   readonly mode: WriteMode;
+  readonly condition: Condition;
   /** For empty fields, the cluster's settings apply. */
   readonly quorum: { readonly n: string; readonly r: string; readonly w: string };
   readonly asked: Asked;
@@ -34,8 +42,9 @@ export const useData = create<DataStore>()(() => ({
   key: "user:1",
   value: "",
   mode: "coordinator",
+  condition: "always",
   quorum: { n: "", r: "", w: "" },
-  asked: { sloppy: "", consistency: "", token: "" },
+  asked: { sloppy: "", consistency: "", forward: true, token: "" },
   exchanges: [],
 }));
 
@@ -50,8 +59,22 @@ labStore.subscribe(({ lab }, before) => {
 
 /** The newest answer with a context for a key. A client would send this context back. */
 export function contextOf(exchanges: readonly Exchange[], key: string): Exchange["answer"] {
-  return exchanges.find((exchange) => exchange.key === key && exchange.answer !== null)?.answer ?? null;
+  return exchanges.find(({ answer }) => answer?.key === key && answer.raft === undefined)?.answer ?? null;
 }
+
+/** The version that a compare-and-set expects; undefined for a write without a condition. */
+export function expectedVersion(
+  condition: Condition,
+  exchanges: readonly Exchange[],
+  key: string,
+): number | undefined {
+  if (condition === "always") return undefined;
+  const seen = exchanges.find(({ answer }) => answer?.key === key && answer.raft !== undefined)?.answer?.raft;
+  return condition === "absent" ? 0 : (seen?.version ?? 0);
+}
+
+export const isStrong = ({ consistency }: Asked, cluster: SessionModel["cluster"], key: string): boolean =>
+  isStrongKey(consistency || (cluster?.consistency ?? {}), key);
 
 type Context = NonNullable<CommandParams<"data.put">["context"]>;
 
@@ -87,6 +110,20 @@ function askedFor({ sloppy, consistency, token }: Asked, op: DataOperation, exch
   };
 }
 
+/** The settings of the form that apply. A write with a context replaces siblings, which only eventual keys have. */
+function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
+  const { quorum, asked, condition, exchanges } = useData.getState();
+  if (!isStrong(asked, modelAt(labStore.getState().history, null).cluster, key))
+    return { ...quorumFor(quorum), ...askedFor(asked, op, exchanges) };
+  if (hasContext) return { consistency: "eventual" as const };
+  const version = op === "get" ? undefined : expectedVersion(condition, exchanges, key);
+  return {
+    ...askedFor({ ...asked, sloppy: "" }, op, exchanges),
+    ...(!asked.forward && { forward: false }),
+    ...(version !== undefined && { if: { version } }),
+  };
+}
+
 /** Sends a request to the chosen node and stores the answer or the error. */
 export async function ask(
   op: DataOperation,
@@ -115,8 +152,7 @@ export async function ask(
       ),
     }));
   try {
-    const { quorum, asked, exchanges } = useData.getState();
-    const params = { node, key, ...quorumFor(quorum), ...askedFor(asked, op, exchanges), ...write };
+    const params = { node, key, ...settingsFor(op, key, write.context !== undefined), ...write };
     settle({ answer: await connection.call(`data.${op}`, params) });
   } catch (error) {
     settle({ failure: failureOf(error) });

@@ -16,6 +16,9 @@ import { WhyConflict } from "./conflict-proof.tsx";
 import { CopiesTable } from "./copies-table.tsx";
 import styles from "./key.module.css";
 import { useOwners } from "../base/use-owners.ts";
+import { isStrongKey } from "../../shared/replication/strong-settings.ts";
+import { strongVersions } from "../../shared/trace/raft/versions.ts";
+import { StrongCopies } from "./strong-copies.tsx";
 
 /** One key on all its replicas, at the moment of the cursor. */
 export function KeyPanel() {
@@ -117,8 +120,14 @@ function Replicas({ model, keyName }: { readonly model: SessionModel; readonly k
   const strategy = strategyOf(model.cluster?.conflicts ?? {}, keyName);
   // Only siblings are a conflict, because every other strategy combines all versions into one value.
   const concurrent = strategy === "siblings" ? siblingsOf(copies) : [];
+  // The two stores are separate, so a key can be in both.
+  const versions = strongVersions(history, asKey(keyName), cursor);
+  const isStrong = versions.length > 0 || isStrongKey(model.cluster?.consistency ?? {}, keyName);
+  const strong = isStrong && <StrongCopies model={model} keyName={keyName} versions={versions} />;
+  if (isStrong && copies.writes.size === 0) return <div className={styles["columns"]}>{strong}</div>;
   return (
     <div className={styles["columns"]}>
+      {strong}
       <div className={styles["column"]}>
         {strategy !== "siblings" && (
           <p className={styles["hint"]}>

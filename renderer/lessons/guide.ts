@@ -34,7 +34,8 @@ export const guide: Guide = {
   call(name, params) {
     const { connection } = labStore.getState();
     if (connection === null) return Promise.reject(new Error("There is no connection to the lab yet."));
-    return connection.call(name, params);
+    // The cards teach quorums and siblings, also in a cluster whose keys are strong by default.
+    return connection.call(name, name.startsWith("data.") ? { ...params, consistency: "eventual" } : params);
   },
   lab() {
     const { lab } = labStore.getState();

@@ -7,6 +7,8 @@ import { useSize } from "../base/ui/use-size.ts";
 import { type Arc, arcsOf, type Move, ringSegment, type Step, ticks, turnOf } from "./geometry.ts";
 import { fills, lookOf } from "./node-look.ts";
 import styles from "./ring.module.css";
+import type { RaftGroup } from "../../shared/trace/raft/groups.ts";
+import { LeaderMarks } from "./raft-leaders.tsx";
 
 interface DrawingProps {
   readonly ring: Ring;
@@ -16,6 +18,7 @@ interface DrawingProps {
   readonly keyPosition: number | null;
   readonly steps: readonly Step[];
   readonly moves: readonly Move[];
+  readonly groups?: readonly RaftGroup[];
 }
 
 const origin = { x: 0, y: 0 };
@@ -39,6 +42,7 @@ export function RingDrawing(props: DrawingProps) {
           <Patterns />
           <Arcs {...props} outer={outer} em={em} />
           <Moves moves={props.moves} nodes={props.nodes} outer={outer} em={em} />
+          <LeaderMarks ring={props.ring} groups={props.groups ?? []} outer={outer} em={em} />
           {props.keyPosition === null ? (
             <Middle
               big={`${props.nodes.length}`}

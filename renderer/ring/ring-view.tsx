@@ -20,6 +20,9 @@ import { NodeShares } from "./node-shares.tsx";
 import { PreviewPanel } from "./preview-panel.tsx";
 import { RingDrawing } from "./ring-drawing.tsx";
 import styles from "./ring.module.css";
+import { isStrongKey } from "../../shared/replication/strong-settings.ts";
+import { groupsOf } from "../../shared/trace/raft/groups.ts";
+import { LeaderList } from "./raft-leaders.tsx";
 
 export function RingView() {
   const model = useSteadyModel(250);
@@ -75,6 +78,7 @@ function RingPanel(props: {
           keyPosition={key === "" ? null : ring.position(asKey(key))}
           steps={steps}
           moves={moves}
+          groups={groupsOf(model)}
         />
         {after !== ring && (
           <RingDrawing
@@ -91,6 +95,10 @@ function RingPanel(props: {
       <div className={styles["side"]}>
         {newcomer !== null && ring.nodes.includes(newcomer) && (
           <PreviewPanel before={ring.without(newcomer)} after={ring} n={cluster.n} seen={seen} isPast />
+        )}
+        <LeaderList model={model} />
+        {key !== "" && isStrongKey(cluster.consistency, key) && (
+          <p>{key} is a strong key, so every node has it. The owners below serve only eventual requests.</p>
         )}
         <div className={styles["fields"]}>
           <Field label="Key">

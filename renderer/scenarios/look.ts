@@ -34,5 +34,5 @@ function openBeside(show: Show | null): void {
   if (show === null) {
     if (before?.panel !== "ring") showDrawer("scenarios");
   } else if (show.panel === "ring") showLeft("ring");
-  else if (show.panel !== "raft") showDrawer(show.panel);
+  else showDrawer(show.panel);
 }

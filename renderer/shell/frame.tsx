@@ -31,6 +31,7 @@ import { useRoom } from "./use-room.ts";
 import { WhyPanel } from "../causes/why-panel.tsx";
 import { ComparePanel } from "../compare/compare-panel.tsx";
 import { SqlPanel } from "../sql/sql-panel.tsx";
+import { RaftPanel } from "../raft/raft-panel.tsx";
 
 const leftViews: Record<LeftTab, () => ReactNode> = { map: ClusterMap, ring: RingView };
 
@@ -62,6 +63,7 @@ export const drawerViews: Record<DrawerTab, () => ReactNode> = {
   conflicts: ConflictAlerts,
   why: WhyPanel,
   key: KeyPanel,
+  raft: RaftPanel,
   merkle: MerklePanel,
   storage: StoragePanel,
   members: Members,

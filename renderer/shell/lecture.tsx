@@ -35,7 +35,7 @@ export function Lecture() {
   const isRecorded = useLab((state) => state.mode.kind === "recorded");
   const isBlank = useLab((state) => state.lecture === "blank");
   const panel = usePointed(({ show }) => show?.panel ?? null);
-  const Beside = panel === null || panel === "ring" || panel === "raft" ? null : drawerViews[panel];
+  const Beside = panel === null || panel === "ring" ? null : drawerViews[panel];
   useLargeType();
   return (
     <main className={styles["lecture"]} data-panel={panel} aria-label="Lecture mode">

@@ -14,6 +14,7 @@ import styles from "./dialogs.module.css";
 import { clusterProblem, quorumHint } from "./quorum.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
 import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
+import type { ClusterConsistency } from "../../shared/replication/strong-settings.ts";
 
 const close = () => labStore.getState().openOverlay(null);
 
@@ -107,8 +108,25 @@ export function NewCluster() {
           ))}
         </div>
         <output className={problem === null ? styles["hint"] : styles["problem"]}>
-          {problem ?? quorumHint(count, numbers)}
+          {problem ??
+            (replication.consistency === "strong"
+              ? "Strong requests need a majority of up to 5 voters. N, R and W apply only to eventual requests."
+              : quorumHint(count, numbers))}
         </output>
+        <Field label="Consistency">
+          {(control) => (
+            <Select
+              {...control}
+              value={replication.consistency}
+              onChange={(e) =>
+                setReplication({ ...replication, consistency: e.target.value as ClusterConsistency })
+              }
+            >
+              <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
+              <option value="strong">strong: Raft; one order, and a minority refuses</option>
+            </Select>
+          )}
+        </Field>
         <Field label="Failure detection" hint={`Probes every ${membershipPresets[preset].probeInterval} ms.`}>
           {(control) => (
             <Select {...control} value={preset} onChange={(e) => setPreset(e.target.value as Preset)}>

@@ -1,10 +1,12 @@
 /** The replication part of the new-cluster form: its fields, their problems, and the settings that are sent. */
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
 import { replicationDefaults, type ReplicationSettings } from "../../shared/replication/settings.ts";
+import type { ClusterConsistency } from "../../shared/replication/strong-settings.ts";
 
 export type Strategy = (typeof conflictStrategies)[number];
 
 export interface ReplicationForm {
+  readonly consistency: ClusterConsistency;
   readonly sloppy: boolean;
   readonly hints: boolean;
   readonly readRepair: ReplicationSettings["readRepair"];
@@ -16,6 +18,7 @@ export interface ReplicationForm {
 const secondMs = 1_000;
 
 export const firstReplication: ReplicationForm = {
+  consistency: "eventual",
   sloppy: replicationDefaults.sloppy,
   hints: replicationDefaults.hints,
   readRepair: replicationDefaults.readRepair,
@@ -43,6 +46,7 @@ export function settingsFrom(form: ReplicationForm): Partial<ReplicationSettings
   );
   return {
     ...Object.fromEntries(differing),
+    ...(form.consistency === "strong" && { consistency: form.consistency }),
     ...(conflicts.length > 0 && {
       conflicts: Object.fromEntries(conflicts.map(({ prefix, strategy }) => [prefix, strategy])),
     }),

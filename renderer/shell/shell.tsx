@@ -23,11 +23,13 @@ import { Toolbar } from "./toolbar.tsx";
 import { causeCommands } from "../causes/asking.ts";
 import { useComparing } from "../compare/comparing.ts";
 import { ComparisonView } from "../compare/comparison-view.tsx";
+import { raftCommands, raftCommandsOf } from "../actions/raft-actions.ts";
 
 registerCommands([
   ...causeCommands,
   ...clusterCommands,
   ...faultCommands,
+  ...raftCommands,
   ...lessonCommands,
   ...scenarioCommands,
   ...sessionCommands,
@@ -39,7 +41,9 @@ function useNodeCommands(): void {
   const nodes = useLab((state) => state.lab?.nodes.map((node) => node.id).join(" ") ?? "");
   useEffect(() => {
     const names = nodes.split(" ").filter(Boolean);
-    return registerCommands(names.flatMap((node) => [...faultsOfNode(node), ...storageOfNode(node)]));
+    return registerCommands(
+      names.flatMap((node) => [...faultsOfNode(node), ...raftCommandsOf(node), ...storageOfNode(node)]),
+    );
   }, [nodes]);
 }
 

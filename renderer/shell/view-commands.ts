@@ -8,6 +8,7 @@ export const drawerTitles = {
   conflicts: "Conflicts",
   why: "Why",
   key: "Key",
+  raft: "Raft",
   merkle: "Merkle",
   storage: "Storage",
   members: "Members' beliefs",
@@ -102,7 +103,7 @@ export const viewCommands: readonly WindowCommand[] = [
     title: (state) => (state.membershipShown ? "Hide membership chatter" : "Show membership chatter"),
     group: "Timeline",
     keys: ["G"],
-    words: "gossip swim ping",
+    words: "gossip swim ping raft heartbeats",
     run: (state) => state.toggleMembership(),
   },
   {

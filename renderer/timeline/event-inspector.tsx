@@ -12,6 +12,7 @@ import { Sign } from "../base/ui/sign.tsx";
 import { groupedCount, duration, elapsed, timeOfDay } from "../base/words.ts";
 import type { ReactNode } from "react";
 import { faultsAt } from "../../shared/trace/faults.ts";
+import { requestOf } from "../../shared/trace/raft/flow.ts";
 
 export interface EventInspectorProps {
   readonly event: RecordedEvent;
@@ -30,6 +31,7 @@ export interface EventInspectorProps {
 export function EventInspector(props: EventInspectorProps) {
   const { event, history, onSelectKey, onSelectNode } = props;
   const faults = faultsAt(history, event);
+  const request = requestOf(event);
   const inLab = event.op === "lab";
   return (
     <article className={styles["inspector"]} aria-label="Selected event">
@@ -74,10 +76,10 @@ export function EventInspector(props: EventInspectorProps) {
           </Fact>
         )}
       </dl>
-      {event.request !== undefined && (
+      {request !== undefined && (
         <RequestFlowSection
           history={history}
-          request={event.request}
+          request={request}
           selected={event.id}
           onSelectEvent={props.onSelectEvent}
         />

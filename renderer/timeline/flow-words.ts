@@ -2,6 +2,9 @@
 import { listed } from "../../shared/text/listed.ts";
 import type { Leg, RequestFlow } from "../../shared/trace/flow.ts";
 import { duration } from "../base/words.ts";
+import { text } from "../../shared/trace/detail.ts";
+import type { History } from "../../shared/trace/history.ts";
+import type { StrongFlow, StrongStep } from "../../shared/trace/raft/flow.ts";
 
 /** One sentence with the result of the request and the nodes whose answers decided it. */
 export function flowWords(flow: RequestFlow): string {
@@ -65,4 +68,29 @@ export function fateWords(leg: Leg): string {
     case "waiting":
       return leg.arrived === null ? "… not arrived" : "… no answer came";
   }
+}
+
+export function strongFlowWords({ began, reply, decided, index, steps }: StrongFlow): string {
+  const commit =
+    decided === undefined || index === null ? "" : ` ${decided.node} committed it as entry ${index}.`;
+  if (reply === undefined) return `It has not been answered yet.${commit}`;
+  const after = duration(reply.at - began.at);
+  const error = text(reply.detail?.["error"]);
+  if (error !== null) return `Failed after ${after}: ${error.replaceAll("_", " ")}.${commit}`;
+  if (began.op !== "get") return `Done after ${after}.${commit}`;
+  const isConfirmed = steps.some(({ last }) => last?.name === "HEARTBEAT_ACK");
+  return `Done after ${after}, ${isConfirmed ? "when a majority had confirmed the leader" : "without a round of heartbeats"}.`;
+}
+
+export function stepFate(
+  history: History,
+  { first, last, isLate }: StrongStep,
+): { fate: Fate; said: string } {
+  if (last !== undefined) {
+    const said = last === first ? "✓" : `✓ ${duration(last.at - first.at)}`;
+    return isLate === true ? { fate: "late", said: `${said}, not needed` } : { fate: "counted", said };
+  }
+  const lost = first.message === undefined ? undefined : history.lost(first.message);
+  if (lost === undefined) return { fate: "waiting", said: "… no answer came" };
+  return { fate: "lost", said: `✕ lost: ${text(lost.detail?.["reason"]) ?? "no reason given"}` };
 }

@@ -3,20 +3,26 @@ import { flowOf, type Leg, type RequestFlow } from "../../shared/trace/flow.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Section } from "../base/ui/event-parts.tsx";
-import { fateOf, fateWords, flowWords, legWords } from "./flow-words.ts";
+import { fateOf, fateWords, flowWords, legWords, stepFate, strongFlowWords } from "./flow-words.ts";
 import styles from "./request-flow.module.css";
+import { type StrongFlow, strongFlowOf, type StrongStep } from "../../shared/trace/raft/flow.ts";
 
-/** A request and its parts: one line for each node that was asked, on a common time scale up to the reply. */
-export function RequestFlowSection(props: {
+interface FlowProps {
   readonly history: History;
   readonly request: RequestId;
   readonly selected: number;
   readonly onSelectEvent: (id: number) => void;
-}) {
+}
+
+/** A request and its parts: one line for each node that was asked, on a common time scale up to the reply. */
+export function RequestFlowSection(props: FlowProps) {
   const { history, request, selected, onSelectEvent } = props;
   const flow = flowOf(history, request);
-  if (flow === null) return null;
-  const scale = scaleOf(flow);
+  if (flow === null) return <StrongFlowSection {...props} />;
+  const scale = scaleOf(
+    flow,
+    flow.legs.map((leg) => leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt),
+  );
   const { own, coordinator, hints } = flow;
   const line = (leg: Leg) => (
     <Line
@@ -73,6 +79,39 @@ export function RequestFlowSection(props: {
   );
 }
 
+function StrongFlowSection({ history, request, selected, onSelectEvent }: FlowProps) {
+  const flow = strongFlowOf(history, request);
+  if (flow === null) return null;
+  const { began, reply, steps } = flow;
+  const scale = scaleOf(
+    flow,
+    steps.map(({ first, last }) => (last ?? first).at),
+  );
+  const client: StrongStep = { words: `client to ${began.node}`, first: began, last: reply };
+  return (
+    <Section title="The whole request">
+      <p>{strongFlowWords(flow)}</p>
+      <ol className={styles["legs"]} aria-label="The way through Raft">
+        {[client, ...steps].map((step) => {
+          const { words, first, last = first } = step;
+          return (
+            <Line
+              key={first.id}
+              words={words}
+              {...stepFate(history, step)}
+              {...(step === client && { said: "" })}
+              from={scale(first.at)}
+              to={scale(last.at)}
+              isSelected={selected === first.id || selected === last.id}
+              onClick={() => onSelectEvent(first.id)}
+            />
+          );
+        })}
+      </ol>
+    </Section>
+  );
+}
+
 const partsOf = ({ sent, arrived, stored, answered, lost, refused }: Leg) => [
   sent,
   arrived,
@@ -83,8 +122,10 @@ const partsOf = ({ sent, arrived, stored, answered, lost, refused }: Leg) => [
 ];
 
 /** Converts times to shares of the request's length. Messages after the reply are included in the length. */
-function scaleOf({ began, legs, reply }: RequestFlow): (at: number) => number {
-  const ends = legs.map((leg) => leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt);
+function scaleOf(
+  { began, reply }: RequestFlow | StrongFlow,
+  ends: readonly number[],
+): (at: number) => number {
   const end = Math.max(began.at, reply?.at ?? began.at, ...ends);
   const length = Math.max(end - began.at, 1e-3);
   return (at) => Math.min(1, Math.max(0, (at - began.at) / length));

@@ -31,6 +31,7 @@ import {
   paces,
 } from "./state.ts";
 import { type SqlResults, sqlSchemas } from "./sql.ts";
+import { type RaftResults, raftSchemas } from "./raft.ts";
 
 const empty = z.object({});
 const node = z.object({ node: nodeIdSchema });
@@ -59,11 +60,24 @@ const asked = {
   ...quorum,
   sloppy: z.boolean().optional(),
   consistency: consistency.optional(),
+  /** For a strong request. False: a node that is not the leader refuses it with "not_leader". */
+  forward: z.boolean().optional(),
   /** The session from the previous answer, unchanged. A causal request must not be answered with older data. */
   session: sealed("A session", 12_000).optional(),
 };
 /** Fields of every write. */
-const written = { ...asked, context: contextSchema.optional(), token: requestToken.optional() };
+const written = {
+  ...asked,
+  context: contextSchema.optional(),
+  token: requestToken.optional(),
+  /** For a strong write: it fails with "compare_failed" unless the key has this value or version. */
+  if: z
+    .union([
+      z.strictObject({ value: textSchema.nullable() }),
+      z.strictObject({ version: z.number().int().min(0) }),
+    ])
+    .optional(),
+};
 const session = z.object({ session: z.string() });
 const cluster = z.object({ cluster: z.string() });
 const linkPair = { from: nodeIdSchema, to: nodeIdSchema };
@@ -208,6 +222,7 @@ export const commandSchemas = {
   /** Returns the number of events over time. */
   "events.density": z.object({ session: z.string() }),
   ...annotationSchemas,
+  ...raftSchemas,
   ...sqlSchemas,
   ...studioSchemas,
   ...transferSchemas,
@@ -240,6 +255,13 @@ export interface DataAnswer {
   readonly session?: string;
   /** True when an earlier attempt with the same token had already been carried out, so that this one was not. */
   readonly repeated?: true;
+  /** For a strong request: its place in the log, and the version of the key, which is 0 without a value. */
+  readonly raft?: {
+    readonly group: number;
+    readonly term: number;
+    readonly index: number;
+    readonly version: number;
+  };
   readonly latencyMs: number;
 }
 
@@ -260,6 +282,7 @@ export interface CommandResults
     Record<NodeCommand, Record<string, never>>,
     AnnotationResults,
     SqlResults,
+    RaftResults,
     StudioResults,
     TransferResults {
   "lab.state": LabState;

@@ -12,6 +12,10 @@ export const labErrorCodes = [
   "unreachable",
   "timed_out",
   "refused",
+  /** A strong write found another value or version than it expected. */
+  "compare_failed",
+  /** A strong request that must not be forwarded came to a node that does not lead. */
+  "not_leader",
   "internal",
 ] as const;
 export type LabErrorCode = (typeof labErrorCodes)[number];

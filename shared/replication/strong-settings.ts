@@ -2,7 +2,9 @@
 import { z } from "zod";
 import { settingDuration } from "../text/duration.ts";
 
-const level = z.enum(["eventual", "strong"]);
+export const clusterConsistencies = ["eventual", "strong"] as const;
+export type ClusterConsistency = (typeof clusterConsistencies)[number];
+const level = z.enum(clusterConsistencies);
 
 export const consistencyByPrefix = z.record(
   z.string().max(1_024),

@@ -1,0 +1,121 @@
+import { ChevronDown, Crown } from "lucide-react";
+import { useState } from "react";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import { groupOfKey, groupsOf, type RaftGroup, rangeWords } from "../../shared/trace/raft/groups.ts";
+import { perform } from "../actions/act.ts";
+import { groupActions, memberActions } from "../actions/raft-actions.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { EmptyState } from "../base/ui/empty-state.tsx";
+import { Menu } from "../base/ui/menu.tsx";
+import { ScrollPart } from "../base/ui/scroll-part.tsx";
+import { useSteadyModel } from "../base/use-steady-model.ts";
+import { CellLegend } from "./log-cells.tsx";
+import { MemberTable } from "./member-table.tsx";
+import styles from "./raft.module.css";
+import { groupWords } from "./words.ts";
+
+/** Every Raft group with the roles, timers and logs of its members, at the moment of the cursor. */
+export function RaftPanel() {
+  const model = useSteadyModel();
+  const isNow = useLab(({ mode, cursor }) => mode.kind === "live" && cursor === null);
+  const groups = groupsOf(model);
+  if (groups.length === 0)
+    return (
+      <EmptyState
+        icon={Crown}
+        title="Raft's leader, votes and logs appear here"
+        action={isNow && <FirstWrite />}
+      >
+        Strong keys get one order through a log that a leader copies to a majority.{" "}
+        {isNow ? "The first strong request starts the first election." : "No node ran Raft at this moment."}
+      </EmptyState>
+    );
+  return (
+    <ScrollPart className={styles["panel"]} label="Raft">
+      {groups.map((group) => (
+        <Group key={group.number} model={model} group={group} isNow={isNow} />
+      ))}
+      <CellLegend />
+    </ScrollPart>
+  );
+}
+
+const demoKey = "raft:demo";
+let written = 0;
+
+/** Writes through the leader, or else through any running node. */
+async function write(leader?: string): Promise<void> {
+  const { lab, run } = labStore.getState();
+  const node = leader ?? (lab?.nodes.find(({ status }) => status === "running") ?? lab?.nodes[0])?.id;
+  if (node !== undefined)
+    await run("data.put", { node, key: demoKey, value: String(++written), consistency: "strong" });
+}
+
+function FirstWrite() {
+  const [isBusy, setBusy] = useState(false);
+  const begin = () => {
+    setBusy(true);
+    void write().finally(() => setBusy(false));
+  };
+  return (
+    <Button variant="primary" disabled={isBusy} onClick={begin}>
+      {isBusy ? "The nodes are founding a group…" : "Write a strong key"}
+    </Button>
+  );
+}
+
+function Group(props: { readonly model: SessionModel; readonly group: RaftGroup; readonly isNow: boolean }) {
+  const { model, group, isNow } = props;
+  return (
+    <section aria-label={`Group ${group.number}`}>
+      <div className={styles["head"]}>
+        <p>
+          {model.raft.splits.length > 0 && (
+            <b>
+              Group {group.number}, {rangeWords(model.raft, group.number)}:{" "}
+            </b>
+          )}
+          {groupWords(group)}
+        </p>
+        {isNow && groupOfKey(model.raft, demoKey) === group.number && (
+          <Button
+            title={`Writes the next number to the strong key ${demoKey}`}
+            onClick={() => void write(group.leader?.node)}
+          >
+            Write
+          </Button>
+        )}
+        {isNow && <GroupButtons group={group} />}
+      </div>
+      {group.members
+        .filter(({ violation }) => violation !== null)
+        .map(({ node, violation }) => (
+          <p key={node} role="alert" className={styles["violation"]}>
+            {node} found an invariant broken, and takes no part until it is restarted. {violation}
+          </p>
+        ))}
+      <MemberTable {...props} />
+    </section>
+  );
+}
+
+function GroupButtons({ group }: { readonly group: RaftGroup }) {
+  const [kill, isolate, unpin] = groupActions(group);
+  const voters = group.members.map(({ node, name }) => {
+    const [, , vote] = memberActions(group, node);
+    return { label: node, checked: group.configuration.voters.includes(name), run: () => void perform(vote) };
+  });
+  return (
+    <>
+      {[kill, isolate].map((action) => (
+        <Button key={action.id} onClick={() => void perform(action)}>
+          {action.label}
+        </Button>
+      ))}
+      <Menu entries={[...voters, "separator", { label: unpin.label, run: () => void perform(unpin) }]}>
+        <Button icon={ChevronDown}>Voters</Button>
+      </Menu>
+    </>
+  );
+}

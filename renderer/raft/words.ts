@@ -1,0 +1,33 @@
+/** The state of a Raft group and of its members, in words. */
+import { listed } from "../../shared/text/listed.ts";
+import type { RaftGroup } from "../../shared/trace/raft/groups.ts";
+import { nodeOf, type RaftMember } from "../../shared/trace/raft/state.ts";
+import { plural } from "../base/words.ts";
+
+const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
+const names = (members: readonly string[]): string => listed(members.map(nodeOf).sort());
+
+export function groupWords({ leader, configuration: { voters, outgoing } }: RaftGroup): string {
+  const lead =
+    leader === null ? "Nobody leads, so strong requests wait." : `${leader.node} leads term ${leader.term}.`;
+  if (outgoing.length > 0)
+    return `${lead} Joint consensus: it takes a majority of ${names(outgoing)}, and one of ${names(voters)}.`;
+  return voters.length === 0
+    ? lead
+    : `${lead} A majority is ${majority(voters)} of ${plural(voters.length, "voter")}.`;
+}
+
+/** By the member's own log, which is what it acts on. */
+export const isVoter = ({ name, configuration }: RaftMember): boolean =>
+  configuration.voters.includes(name) || configuration.outgoing.includes(name);
+
+export function roleWords(member: RaftMember, { leader }: RaftGroup): string {
+  const { role, granted, configuration, violation } = member;
+  if (violation !== null) return "stopped";
+  if (role === "leader") return member === leader ? "leader" : "stale leader";
+  if (role === "follower") return isVoter(member) ? "follower" : "learner";
+  return `${role} ${granted.length}/${configuration.voters.length}`;
+}
+
+export const logWords = ({ node, base, commit, last }: RaftMember): string =>
+  `Log of ${node}: compacted up to ${base}, committed and applied up to ${commit}, last entry ${last}`;

@@ -1,0 +1,63 @@
+/** Strong keys and Raft in the window, over real nodes. */
+import { describe, expect, it } from "vitest";
+import { useRealWindow } from "../shell/real-window.ts";
+
+describe("Raft in the window", () => {
+  const real = useRealWindow();
+  const { tab, button, panel, complaints } = real;
+  const sees = (text: string | RegExp) => panel("drawer").getByText(text).first().waitFor();
+  const leader = async () => (await real.running.call("raft.leader", {})).leader?.node;
+
+  it("founds a group from the empty panel", async () => {
+    await expect(real.running.call("raft.killLeader", {})).rejects.toThrow("No running node leads");
+    await tab("Raft").click();
+    await button("Write a strong key").click();
+    await sees("A majority is 2 of 3 voters");
+    await expect(real.running.call("raft.leader", { group: 1 })).rejects.toThrow("There is no Raft group 1");
+  });
+
+  it("compares and sets, follows the write, and changes leader and voters", async () => {
+    const { page, running } = real;
+    // With a long election timeout, a busy machine causes no election of its own.
+    await running.call("cluster.new", {
+      nodes: 3,
+      preset: "lab",
+      replication: { consistency: "strong", raft: { electionTimeout: 1_500 } },
+    });
+    await tab("Raft").click();
+    await sees(/leads term/);
+    const follower = (await leader()) === "node-1" ? "node-2" : "node-1";
+    await expect(
+      running.call("data.get", { node: follower, key: "k", forward: false }),
+    ).rejects.toMatchObject({ code: "not_leader" });
+
+    await tab("Data").click();
+    await page.getByRole("textbox", { name: "Value" }).fill("ann");
+    await page.getByRole("radio", { name: "If it has no value" }).click();
+    await button("Put").click();
+    await sees(/Committed as entry \d+/);
+    await button("Put").click();
+    await sees("Get shows the version that the key has now.");
+
+    await tab("Raft").click();
+    await page.getByRole("button", { name: "committed and applied: put user:1 = ann" }).first().click();
+    await panel("inspector")
+      .getByText(/Done after .* committed it as entry/)
+      .waitFor();
+    await button(`${follower}: actions`).click();
+    await page.getByRole("menuitem", { name: "Make it the leader" }).click();
+    await sees(`${follower} leads term`);
+    await running.call("raft.voters", { nodes: ["node-1", "node-2"] });
+    await sees("learner");
+    await running.call("undo", {});
+    await sees("A majority is 2 of 3 voters");
+
+    await button("Kill the leader").click();
+    await sees("killed");
+    await sees(/leads term/);
+    await running.call("data.put", { node: "node-3", key: "user:1", value: "bob", if: { value: "ann" } });
+    await tab("Key").click();
+    await page.getByRole("row", { name: new RegExp(`${follower}.*ann.*behind`) }).waitFor();
+    expect(complaints).toEqual([]);
+  });
+});
