@@ -73,7 +73,7 @@ export function compareCommand(version: string): Command {
 }
 
 const withRun = (file: string, use: (run: Run) => void) =>
-  withRecorded(sessionPath(file), (history, title) => use({ history, title }));
+  withRecorded(sessionPath(file), (history, name) => use({ history, title: `${file}: ${name}` }));
 
 function simulated({ title, scenario: id, seed }: PairedRun, version: string): Run {
   const { scenario } = new Library([join(import.meta.dirname, "..", "..", "assets", "scenarios")]).load(id);

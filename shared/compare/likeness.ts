@@ -6,12 +6,21 @@ import { canonicalText } from "../text/canonical.ts";
 import { carriesData } from "../trace/data-messages.ts";
 import type { Detail, Json, RecordedEvent } from "../trace/event.ts";
 
-const routine = new Set(["cluster", "node-started", "effect", "move", "exchange", "exchange-ended"]);
+const routine = new Set([
+  "cluster",
+  "node-started",
+  "recovered",
+  "effect",
+  "move",
+  "exchange",
+  "exchange-ended",
+]);
 
 /** What a cluster does whatever the scenario says: probes, rumours, routine comparisons, and getting to know each other. */
 export function isBackground(event: RecordedEvent): boolean {
   const { type, name, op, detail } = event;
   if (type !== "local") return op === "consensus" || !carriesData(event);
+  if (name === "exited") return detail?.["expected"] === true;
   return name === "member" ? detail?.["previous"] === null : routine.has(name);
 }
 

@@ -76,3 +76,13 @@ it("puts every event into exactly one row, and finds no difference between a run
     );
   expect(finish(compareRuns({ left: runs.left, right: runs.left }, true)).differences).toEqual([]);
 });
+
+it("leaves out what only real processes report, but not a crash", () => {
+  const [simulated, real] = [new TraceBuilder(), new TraceBuilder()];
+  for (const trace of [simulated, real]) trace.lab("cluster", {});
+  real.local("A", "recovered");
+  real.lab("exited", { node: "A", expected: true });
+  const crash = real.lab("exited", { node: "B", expected: false });
+  const runs = { left: recorded(simulated.events).history, right: recorded(real.events).history };
+  expect(finish(compareRuns(runs)).differences.map(({ right }) => right)).toEqual([crash]);
+});
