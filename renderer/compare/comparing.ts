@@ -20,7 +20,7 @@ interface Recording {
   readonly session: string;
 }
 
-export interface Run extends Recording {
+interface Run extends Recording {
   readonly history: History;
   readonly causality: Causality;
   readonly dataOrder: Causality;
