@@ -50,9 +50,12 @@ it("messages are slow only while every node has the patience for it", async () =
 
 describe("slow motion", () => {
   let running: RunningLab;
+  /** The cluster forms at real speed, where a slow machine may make a node suspect one that is still starting. */
+  let formedAt: number;
   beforeAll(async () => {
     running = await RunningLab.start({ pace: "slow" });
     await running.untilAlive(names);
+    formedAt = performance.timeOrigin + performance.now();
   });
   afterAll(() => running.close());
 
@@ -71,7 +74,8 @@ describe("slow motion", () => {
 
   const doubts = async () =>
     (await running.recorded()).filter(
-      ({ name, detail }) => name === "member" && ["suspect", "dead"].includes(text(detail?.["status"]) ?? ""),
+      ({ at, name, detail }) =>
+        at > formedAt && name === "member" && ["suspect", "dead"].includes(text(detail?.["status"]) ?? ""),
     );
 
   it("makes every message slow and leaves the links at rest", async () => {
