@@ -30,6 +30,8 @@ export class LeaderDesk {
   readonly #origins = new Map<MemberId, Origin>();
   /** The age of the group minus this node's clock. */
   #ageOffset: TimeMs = 0;
+  /** The last term whose first commit was announced. */
+  #announcedTerm = 0;
 
   constructor(options: DeskOptions) {
     this.#options = options;
@@ -79,13 +81,21 @@ export class LeaderDesk {
     }
   }
 
-  /** Tells the nodes whose proposals are committed. All others hear of it with the next entry or heartbeat. */
+  /**
+   * Tells the nodes whose proposals are committed. All others hear of it with the next entry or heartbeat. The first
+   * commit of a term goes to all, because proposals that an earlier leader got wait for it.
+   */
   announceCommit(): void {
-    const { log, leading } = this.#options.raft;
+    const { log, leading, term } = this.#options.raft;
+    if (leading === null) return;
+    if (this.#announcedTerm < term && log.termAt(log.commit) === term) {
+      this.#announcedTerm = term;
+      for (const follower of leading.followers.values()) follower.sendCommit();
+    }
     for (const [member, origin] of this.#origins) {
       if ((origin.awaited[0] ?? Infinity) > log.commit) continue;
       origin.awaited = origin.awaited.filter((index) => index > log.commit);
-      leading?.followers.get(member)?.sendCommit();
+      leading.followers.get(member)?.sendCommit();
     }
   }
 

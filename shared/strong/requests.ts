@@ -170,6 +170,8 @@ export class Requests {
   #sendWrites(): void {
     const { raft, desk, fx, send } = this.#options;
     const { term, leader } = raft;
+    // A node that has not caught up may get a snapshot, and then could not tell what became of its proposals.
+    if (raft.log.lastTerm !== term) return;
     const due = this.#takeDue(this.#writes.values().filter((write) => (write.term ?? term) === term));
     if (due.length === 0) return;
     const proposalOf = ({ ticket: { id, operation, token } }: Waiting<Write>): Proposal => ({

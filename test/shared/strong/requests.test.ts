@@ -48,6 +48,23 @@ it("a retry under its name gets the first result after restarts, compaction and 
   expect(cluster.count("node-3")).toBe(3);
 });
 
+it.each(["node-1", "node-2", "node-3"])(
+  "the first write succeeds at %s, also if it needs a snapshot first",
+  (node) => {
+    expect(new StrongCluster(3, { voters: 1 }).put(node, "k", "v").ok).toBe(true);
+  },
+);
+
+it("a write that the dead leader got goes on right after the election", () => {
+  const cluster = StrongCluster.founded(3);
+  cluster.kill("node-1");
+  const id = cluster.request("node-2", strongPut("k", "2"));
+  cluster.lose("PRE_VOTE", "node-3");
+  cluster.runUntil(() => cluster.raft("node-3").role === "leader", 1_000);
+  cluster.run(10);
+  expect(cluster.outcomes.get(id)?.ok).toBe(true);
+});
+
 it("requests of one moment share their messages", () => {
   const cluster = StrongCluster.founded(3);
   cluster.happenings.length = 0;
