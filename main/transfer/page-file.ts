@@ -54,7 +54,7 @@ export function* pageOf(
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${markupOf(meta.name)} · Lightcone</title>
-<div id="lab">Opening the session. If this text stays, JavaScript is blocked or the file is cut short.</div>
+<div id="lab"><p style="padding: 40vh 2em 0; text-align: center; font-family: sans-serif">Opening the session. If this text stays, JavaScript is blocked or the file is cut short.</p></div>
 `;
   yield block(blockTypes.about, about);
   for (let from = 0; from < events.length; from += blockEvents)

@@ -1,4 +1,4 @@
-import { ArrowDownToLine, ListTree } from "lucide-react";
+import { ArrowDownToLine, Download, ListTree } from "lucide-react";
 import {
   type KeyboardEvent,
   useEffect,
@@ -11,7 +11,8 @@ import {
 } from "react";
 import { operations } from "../../shared/trace/event.ts";
 import { conesOf, labStore, useLab } from "../base/store.ts";
-import { Button } from "../base/ui/button.tsx";
+import { openTransferDialog } from "../base/transfer-dialog.ts";
+import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Input, Select } from "../base/ui/field.tsx";
 import { useSize } from "../base/ui/use-size.ts";
@@ -52,6 +53,9 @@ function Log() {
         onChange={setTerms}
         found={filter.matches.length}
         of={filter.scanned}
+        onExport={() =>
+          openTransferDialog({ kind: "export", format: "csv", rows: filter.matches.map(({ id }) => id) })
+        }
         follows={follows}
         onFollow={isLive ? setFollows : null}
       />
@@ -101,6 +105,7 @@ function FilterBar(props: {
   readonly onChange: (terms: FilterTerms) => void;
   readonly found: number;
   readonly of: number;
+  readonly onExport: () => void;
   readonly follows: boolean;
   readonly onFollow: ((follows: boolean) => void) | null;
 }) {
@@ -108,6 +113,7 @@ function FilterBar(props: {
   const lanes = useLab((state) => state.history.lanes);
   const isPart = useLab(({ history, loading }) => loading === null && history.isPart);
   const search = useLab((state) => state.search);
+  const isPage = useLab((state) => state.isPage);
   const [operation = ""] = terms.operations;
   return (
     <search className={styles["bar"]} aria-label="Filter the events">
@@ -155,6 +161,14 @@ function FilterBar(props: {
         {props.found.toLocaleString("en")} of {props.of.toLocaleString("en")}
         {isPart && " that this window holds"}
       </output>
+      {!isPage && (
+        <IconButton
+          icon={Download}
+          label="Export these rows…"
+          disabled={props.found === 0}
+          onClick={props.onExport}
+        />
+      )}
       {onFollow !== null && (
         <Button icon={ArrowDownToLine} aria-pressed={props.follows} onClick={() => onFollow(!props.follows)}>
           Follow

@@ -21,7 +21,7 @@ import { StoragePanel } from "../storage/storage-panel.tsx";
 import { Button } from "../base/ui/button.tsx";
 import { contentOf, Panel } from "../base/ui/panel.tsx";
 import { type Tab, Tabs } from "../base/ui/tabs.tsx";
-import { drawerTitles } from "./view-commands.ts";
+import { drawerTitles, labTabs } from "./view-commands.ts";
 import { InspectorPanel } from "./inspector-panel.tsx";
 import { SessionsPanel } from "../session/sessions-panel.tsx";
 import { Inspector } from "../timeline/inspector.tsx";
@@ -80,7 +80,9 @@ export const drawerViews: Record<DrawerTab, () => ReactNode> = {
 function useDrawerTabs(): readonly Tab<DrawerTab>[] {
   const cardsClosed = useLab((state) => state.cardsClosed);
   const { conflicts: keys, losses } = useSteadyModel(500);
+  const isPage = useLab((state) => state.isPage);
   return drawerTabs
+    .filter((name) => !isPage || !labTabs.has(name))
     .filter((name) => name !== "start" || !cardsClosed)
     .map((name) => ({
       name,

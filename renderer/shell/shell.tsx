@@ -12,6 +12,7 @@ import { Banners } from "./banners.tsx";
 import { clusterCommands } from "./cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../actions/fault-commands.ts";
 import { sessionCommands } from "../session/session-commands.ts";
+import { transferCommands } from "../transfer/commands.ts";
 import { viewCommands } from "./view-commands.ts";
 import { Dialogs } from "./dialogs.tsx";
 import { Frame } from "./frame.tsx";
@@ -33,6 +34,7 @@ registerCommands([
   ...lessonCommands,
   ...scenarioCommands,
   ...sessionCommands,
+  ...transferCommands,
   ...viewCommands,
 ]);
 

@@ -6,7 +6,7 @@ import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import { Shell } from "./shell.tsx";
-import { handleKey, registerCommands } from "../base/commands.ts";
+import { handleKey } from "../base/commands.ts";
 import { exposeIdle } from "../base/idle.ts";
 import { pageStorage } from "../base/page-storage.ts";
 import { releaseFocusAfterClicks } from "../base/pointer-focus.ts";
@@ -16,9 +16,6 @@ import { type Files, labStore } from "../base/store.ts";
 import { applyTheme, onSystemTheme } from "../base/theme.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { followBrowserHistory } from "../session/browser-history.ts";
-import { transferCommands } from "../transfer/commands.ts";
-
-registerCommands(transferCommands);
 
 const root = () => createRoot(document.querySelector("#lab")!);
 

@@ -23,6 +23,7 @@ import { type LabState, paces } from "../../shared/contract/state.ts";
 import { paceTexts, paceTitles } from "./cluster-commands.ts";
 import { selectMatch } from "../session/search.ts";
 import { useMatches } from "../timeline/use-matches.ts";
+import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { clusterMenu, faultMenu, loadMenu, viewMenu } from "./toolbar-menus.ts";
 import styles from "./toolbar.module.css";
 import { groupedCount, plural } from "../base/words.ts";
@@ -207,6 +208,7 @@ export function Toolbar() {
       <span className={styles["gap"]} />
       {isLive && <Recording />}
       <SearchField />
+      <TransferMenu />
       <IconButton
         icon={SquareTerminal}
         label="Command palette"

@@ -1,5 +1,5 @@
 import type { WindowCommand } from "../base/commands.ts";
-import { drawerTabs, themes } from "../base/prefs.ts";
+import { type DrawerTab, drawerTabs, themes } from "../base/prefs.ts";
 import type { LabStore, PanelName } from "../base/store.ts";
 
 export const drawerTitles = {
@@ -21,6 +21,16 @@ export const drawerTitles = {
   hunt: "Hunt",
   sessions: "Sessions",
 } as const;
+
+/** The tabs that an exported page does not have. */
+export const labTabs: ReadonlySet<DrawerTab> = new Set([
+  "start",
+  "scenarios",
+  "hunt",
+  "sessions",
+  "compare",
+  "sql",
+]);
 
 export const themeTitles = {
   system: "Same as the system",
@@ -81,6 +91,7 @@ export const viewCommands: readonly WindowCommand[] = [
     title: "Three things to try",
     group: "Help",
     words: "start lessons tour first",
+    needsLab: true,
     run: (state) => state.showDrawer("start"),
   },
   {
@@ -156,6 +167,7 @@ export const viewCommands: readonly WindowCommand[] = [
     title: `Show ${drawerTitles[tab].toLowerCase()}`,
     group: "View",
     words: "drawer tab panel",
+    needsLab: labTabs.has(tab),
     run: (state) => state.showDrawer(tab),
   })),
   { id: "show.map", title: "Show the cluster map", group: "View", run: (state) => state.showLeft("map") },

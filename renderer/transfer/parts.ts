@@ -1,7 +1,8 @@
 /** The parts of the session that the window offers for an export. */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { elapsed } from "../../shared/text/time.ts";
-import { withSelected } from "../../shared/trace/query.ts";
+import { isCausal, queryOf, termsOf } from "../../shared/trace/query.ts";
+import { scopeOf } from "../base/searching.ts";
 import type { LabStore } from "../base/store.ts";
 import { plural } from "../base/words.ts";
 import { shownTimeline } from "../timeline/shown.ts";
@@ -11,11 +12,16 @@ export interface NamedPart {
   readonly part: SessionPart;
 }
 
+/** The lab searches the whole session. Only the window knows which messages the person counts as causes. */
+function matchesOf(state: LabStore): SessionPart {
+  if (!isCausal(state.search)) return { filter: state.search };
+  const { isMatch } = queryOf(termsOf(state.search), scopeOf(state));
+  return { events: state.history.all.filter(isMatch).map(({ id }) => id) };
+}
+
 /** The most specific part comes first, and the whole session last. */
-export function partsOf(
-  { history, selection, marked, search }: LabStore,
-  rows?: readonly number[],
-): NamedPart[] {
+export function partsOf(state: LabStore, rows?: readonly number[]): NamedPart[] {
+  const { history, selection, marked, search } = state;
   const parts: NamedPart[] = [];
   const add = (label: string, part: SessionPart) => parts.push({ label, part });
   const addSpan = (label: string, span?: { readonly from: number; readonly to: number } | null) => {
@@ -27,8 +33,7 @@ export function partsOf(
   const key = selection?.kind === "key" ? selection.key : event?.key;
   if (rows !== undefined) add(`The table, ${plural(rows.length, "row")}`, { events: [...rows] });
   addSpan("The selected time", shownTimeline.current?.chosenSpan());
-  if (search.trim() !== "")
-    add(`The matches of “${search.trim()}”`, { filter: withSelected(search, event?.id ?? null) });
+  if (search.trim() !== "") add(`The matches of “${search.trim()}”`, matchesOf(state));
   if (marked.size > 0) add(plural(marked.size, "marked event"), { events: [...marked] });
   if (event?.request !== undefined) add("The request of the selected event", { request: event.request });
   if (key !== undefined) add(`The key ${key}`, { key });

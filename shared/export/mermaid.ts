@@ -6,8 +6,8 @@ const syntax: SequenceSyntax = {
   // Mermaid refuses longer diagrams in its usual setting.
   charactersMax: 50_000,
   stepsMax: Number.POSITIVE_INFINITY,
-  // These end a statement, or begin a code, a directive or a formula.
-  escape: (text) => lineOf(text).replaceAll(/[#;<>%$&`]/g, (sign) => `#${sign.charCodeAt(0)};`),
+  // These end a statement, or begin a code, a directive, a formula or a new line.
+  escape: (text) => lineOf(text).replaceAll(/[#;<>%$&`\\]/g, (sign) => `#${sign.charCodeAt(0)};`),
   participant: (alias, name) => `participant ${alias} as ${name}`,
   note: (over, text) => `Note over ${over}: ${text}`,
   message: (from, to, text) => `${from}->>${to}: ${text}`,

@@ -57,9 +57,10 @@ export function* sequence(source: Source, syntax: SequenceSyntax): Generator<str
   }
 }
 
-function isDrawnLater({ history, isWanted }: Source, { message }: RecordedEvent): boolean {
+/** In an imported log, a send may have other words than its receive. Then it is drawn too. */
+function isDrawnLater({ history, isWanted }: Source, { message, name }: RecordedEvent): boolean {
   if (message === undefined) return false;
   return [...history.receives(message), history.lost(message)].some(
-    (end) => end !== undefined && isWanted(end),
+    (end) => end?.name === name && isWanted(end),
   );
 }

@@ -43,7 +43,7 @@ const head = (
 \\begin{tikzpicture}[x=${Math.min(3, widthCmMax / lanes).toFixed(1)}cm, y=-0.36cm, font=\\sffamily\\scriptsize,
   lane/.style={gray, -stealth},
   event/.style={circle, fill, inner sep=1.3pt},
-  words/.style={right=3pt, inner sep=1pt, fill=white, fill opacity=0.8, text opacity=1},
+  words/.style={inner sep=1pt, fill=white, fill opacity=0.8, text opacity=1},
   message/.style={-stealth, blue!60!black},
   lost/.style={dashed, red!70!black},
   faults/.style={right, inner sep=1.5pt, fill=orange!20}]
@@ -73,7 +73,7 @@ export function* tikz(source: Source): Generator<string> {
     if (send !== undefined) marks.push(`\\draw[message] (e${send.id}) -- ${name};`);
     if (send?.name !== event.name)
       labels.push(
-        `\\node[words] at ${name} {${labelOf(event, send !== undefined || arrived.has(event.id))}};`,
+        `\\node[words, ${x === 0 ? "left" : "right"}=3pt] at ${name} {${labelOf(event, send !== undefined || arrived.has(event.id))}};`,
       );
   }
   const lanes = nodes.map(

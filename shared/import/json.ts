@@ -43,11 +43,31 @@ function brokenAt(text: string): number {
   return sound;
 }
 
+/** The place of an item in a file that is one array. It is searched only when it is needed. */
+const itemPlace = (file: InputFile, wanted: number): Place => ({
+  file,
+  get offset() {
+    let [depth, item] = [0, 0];
+    for (const { 0: token, index } of file.text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|\S/g)) {
+      if (depth === 1 && item === wanted) return index;
+      if ("[{".includes(token)) depth += 1;
+      else if ("]}".includes(token)) depth -= 1;
+      else if (token === "," && depth === 1) item += 1;
+    }
+    return 0;
+  },
+});
+
 /** After this many broken lines, the rest of the file is not worth reading. */
 const brokenLinesMax = 10_000;
 
-/** The value of each line that is JSON. */
+/** The value of each line that is JSON. If the whole file is one array, its items. */
 export function* jsonLinesOf(file: InputFile, problems: Problems): Generator<readonly [Json, Place]> {
+  const items = /^\s*\[/.test(file.text) ? parseJson(file.text) : undefined;
+  if (Array.isArray(items)) {
+    for (const [index, item] of items.entries()) yield [item, itemPlace(file, index)];
+    return;
+  }
   let broken = 0;
   for (const { 0: line, index: offset } of file.text.matchAll(/\S[^\n]*/g)) {
     const [value, place] = [parseJson(line.trimEnd()), { file, offset }];

@@ -118,7 +118,8 @@ function stepsOf(spans: readonly Span[], problems: Problems): Step[] {
       for (const event of records(fields["events"]))
         add(text(event["name"]) ?? "event", event["timeUnixNano"], attributesOf(event));
       const { code, message } = record(fields["status"]);
-      const failure = code === 2 || code === "STATUS_CODE_ERROR" ? { error: text(message) ?? true } : {};
+      const failure =
+        Number(code) === 2 || code === "STATUS_CODE_ERROR" ? { error: text(message) ?? true } : {};
       known.set(keyOf(fields), {
         fields,
         start,
@@ -132,7 +133,7 @@ function stepsOf(spans: readonly Span[], problems: Problems): Step[] {
       problems.add(start.place, "the parent of the span is missing");
     for (const cause of new Set([parent, ...records(fields["links"]).map((link) => known.get(keyOf(link)))]))
       if (cause !== undefined && cause.start.host !== start.host) start.causes.push(cause.start);
-    const isServer = fields["kind"] === 2 || fields["kind"] === "SPAN_KIND_SERVER";
+    const isServer = Number(fields["kind"]) === 2 || fields["kind"] === "SPAN_KIND_SERVER";
     if (!isServer || parent === undefined || parent.end.host === end.host) continue;
     if (end.at - start.at <= parent.end.at - parent.start.at) parent.end.causes.push(end);
   }

@@ -25,6 +25,7 @@ const stepMs = 10;
 const jitterMs = 2;
 
 export function settle(drafts: readonly Draft[], problems: Problems): TraceEvent[] {
+  findLookAlikes(drafts, problems);
   rename(drafts);
   const lanes = [...Map.groupBy(drafts, ({ node }) => node).values()].map((lane) =>
     inProgramOrder(lane, problems),
@@ -48,6 +49,17 @@ export function settle(drafts: readonly Draft[], problems: Problems): TraceEvent
   setTimes(ordered, wasExported ? jitterMs : 0, problems);
   ordered.sort(wasExported ? (a, b) => a.id! - b.id! : (a, b) => a.at - b.at);
   return ordered.map(({ place: _place, id: _id, ...event }) => event);
+}
+
+/** A name that is spelled in two ways splits a lane, and its events then seem concurrent. */
+function findLookAlikes(drafts: readonly Draft[], problems: Problems): void {
+  const seen = new Set<string>();
+  for (const [node, [first]] of Map.groupBy(drafts, ({ node }) => node)) {
+    const plain = node.normalize("NFKC").toLowerCase().trim().replace(/\.$/, "");
+    if (seen.has(plain))
+      problems.add(first!.place, "the node has almost the same name as another, but gets a lane of its own");
+    seen.add(plain);
+  }
 }
 
 /** Makes node ids of names that are not valid ones. The name stays in the detail `host`. */

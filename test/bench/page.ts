@@ -30,8 +30,8 @@ export async function htmlPage(): Promise<void> {
     for (let round = 0; round < 3; round++) {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, offline: true });
       await page.goto(pathToFileURL(path).href);
-      const drawn = await page.waitForFunction("window.__lightcone?.idle().then(() => performance.now())");
-      times.push(Math.round((await drawn.jsonValue()) as number));
+      await page.waitForFunction(() => "__lightcone" in window);
+      times.push(await page.evaluate("window.__lightcone.idle().then(() => Math.round(performance.now()))"));
       await page.close();
     }
     report({

@@ -66,7 +66,7 @@ it("a dropped session becomes a page that opens from the disk with selection and
   await real.page.getByText("Recorded session").waitFor();
   await real.idle();
   const noted = recording.annotations.notes[0]!.event!;
-  await real.page.getByLabel("Search the events").fill("name:request");
+  await real.page.getByLabel("Search the events").fill(`event:${noted}`);
   await real.page.keyboard.press("Enter");
   await real.idle();
   await chooseInMenu(real.page, "Export…");
@@ -112,7 +112,7 @@ it("a dropped session becomes a page that opens from the disk with selection and
   expect(real.complaints).toEqual([]);
 });
 
-it("asks for the pattern of an unknown log, and can cancel one that never ends", async () => {
+it("asks for the pattern of an unknown log, cancels one that never ends, and exports rows of the table", async () => {
   const log = Buffer.from(`[a] Ask ${markup} | {"a":1}\n[b] Answer | {"a":1,"b":1}\n${"a".repeat(80)}\n`);
   const importWith = async (pattern: string) => {
     await drop("own.log", log);
@@ -127,6 +127,11 @@ it("asks for the pattern of an unknown log, and can cancel one that never ends",
   await importWith(String.raw`\[(?<host>\w)\] (?<event>.*) \| (?<clock>.*)`);
   await real.page.getByText("own.log, line 3, column 1: the text does not match the pattern").waitFor();
   await real.panel("drawer").getByText(`Ask ${markup}`).first().waitFor();
+  await real.page.getByLabel("Words in the event").fill("Answer");
+  await real.page.getByText("1 of 2", { exact: true }).waitFor();
+  await real.button("Export these rows…").click();
+  const table = readFileSync(await downloaded(real.page, () => real.button("Export").click()), "utf8");
+  expect(table.trim().split("\n").slice(1)).toEqual([expect.stringContaining(",Answer,")]);
   expect(real.complaints).toEqual([]);
 });
 

@@ -123,6 +123,11 @@ describe("OpenTelemetry", () => {
     ]);
   });
 
+  it("takes the kind of a span as a text too", () => {
+    for (const kind of ['"2"', '"SPAN_KIND_SERVER"'])
+      expect(read(spans.replace('"kind": 2', `"kind": ${kind}`))).toEqual(read(spans));
+  });
+
   it("has no answer to a caller that gave up", () => {
     expect(arrowsOf(read(spans.replace("800050000000", "800020000000")))).toHaveLength(2);
   });
@@ -166,6 +171,12 @@ describe("bad input", () => {
       `${lines}{"node":"bank","name":"b","seq":2}`,
       3,
       "line 4, column 1: the event has the same node, life and seq",
+    ],
+    [lines.replace("bank", "Bank "), 3, "line 3, column 1: the node has almost the same name as another"],
+    [
+      `[${lines.replaceAll("\n", ",\n")} 7]`,
+      3,
+      "line 4, column 2: the event was left out, because it must be an object",
     ],
     [lines.replace("m1", "m0"), 3, "line 2, column 1: the send of this message is missing"],
     [lines.replace("00.300", "00.100"), 3, "line 2, column 1: the event has an earlier time than its cause"],
