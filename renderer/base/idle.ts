@@ -12,7 +12,7 @@ interface LightconeHook {
 const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
 
 /** React draws the content of the store by the next frame. Canvases draw after that and report it separately. */
-async function drawn(): Promise<void> {
+export async function drawn(): Promise<void> {
   await nextFrame();
   do await nextFrame();
   while (document.querySelector('[data-idle="false"]') !== null);

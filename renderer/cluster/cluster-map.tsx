@@ -3,6 +3,7 @@ import { type RefObject, useMemo, useRef, useState } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
+import { NoCluster } from "../base/ui/no-cluster.tsx";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
 import { act } from "../actions/act.ts";
@@ -32,7 +33,7 @@ export function ClusterMap() {
       {size !== null && hasNodes && <Map size={size} model={model} />}
       {!hasNodes && (
         <EmptyState icon={Network} title="The nodes and their links appear here">
-          Start a cluster from the toolbar; draw a line across the links to cut them.
+          <NoCluster>Start a cluster from the toolbar; draw a line across the links to cut them.</NoCluster>
         </EmptyState>
       )}
     </div>

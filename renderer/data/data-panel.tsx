@@ -2,6 +2,7 @@ import { Database } from "lucide-react";
 import { useEffect } from "react";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
+import { NoCluster } from "../base/ui/no-cluster.tsx";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { AnswerList } from "./answer-list.tsx";
@@ -23,7 +24,7 @@ export function DataPanel() {
   if (node === null)
     return (
       <EmptyState icon={Database} title="Values are written and read here">
-        Start a cluster from the toolbar, then write a value through any of its nodes.
+        <NoCluster>Start a cluster from the toolbar, then write a value through any of its nodes.</NoCluster>
       </EmptyState>
     );
   return (

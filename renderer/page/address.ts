@@ -1,5 +1,6 @@
 /** Keeps an exported page and its address in step, so that the address is always a link to the moment that is shown. */
 import type { PageView } from "../../shared/contract/transfer.ts";
+import { drawn } from "../base/idle.ts";
 import { labStore } from "../base/store.ts";
 import { showView, shownView } from "../transfer/view.ts";
 import { fragmentOf, viewIn } from "./fragment.ts";
@@ -17,9 +18,7 @@ export function followAddress(saved: PageView): void {
     written = now;
     if (before !== now) history.replaceState(null, "", now);
   };
-  const stop = labStore.subscribe(({ loading, history: events }) => {
-    if (loading !== null || events.size === 0) return;
-    stop();
+  const begin = () => {
     show();
     addEventListener("hashchange", ({ newURL }) => {
       // The timer may have written over the new address before this event arrived.
@@ -27,5 +26,11 @@ export function followAddress(saved: PageView): void {
       show();
     });
     setInterval(write, writeEveryMs);
+  };
+  const stop = labStore.subscribe(({ loading, history: events }) => {
+    if (loading !== null || events.size === 0) return;
+    stop();
+    // The timeline can go to a place only after it has laid out the events.
+    void drawn().then(begin);
   });
 }

@@ -7,6 +7,7 @@ import { Ring } from "../../shared/ring/ring.ts";
 import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
+import { NoCluster } from "../base/ui/no-cluster.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
 import { type ShownNode, shownNodes, useNames } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
@@ -30,7 +31,10 @@ export function RingView() {
   if (nodes.length === 0 || model.cluster === null)
     return (
       <EmptyState icon={CircleDashed} title="The hash ring appears here">
-        Start a cluster from the toolbar: each node takes its places on the ring, and each key has its owners.
+        <NoCluster>
+          Start a cluster from the toolbar: each node takes its places on the ring, and each key has its
+          owners.
+        </NoCluster>
       </EmptyState>
     );
   return <RingPanel model={model} cluster={model.cluster} />;

@@ -146,7 +146,11 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
     return (
       <section>
         <h3>Clock</h3>
-        <p className={styles["quiet"]}>None: this happened in the network, where no node can stamp it.</p>
+        <p className={styles["quiet"]}>
+          {event.type === "lost"
+            ? "None: this happened in the network, where no node can stamp it."
+            : "This event was recorded without a clock."}
+        </p>
       </section>
     );
   }

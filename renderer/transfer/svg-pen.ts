@@ -91,7 +91,15 @@ function textElement(
     "font-size": style.fontSize,
     "font-weight": style.fontWeight,
   };
-  const place = { x, y: y - ctx.measureText(text).alphabeticBaseline, "text-anchor": anchors[ctx.textAlign] };
+  const { alphabeticBaseline, width } = ctx.measureText(text);
+  // With its length given, a text keeps its room where the reader has another font.
+  const place = {
+    x,
+    y: y - alphabeticBaseline,
+    textLength: width,
+    lengthAdjust: "spacingAndGlyphs",
+    "text-anchor": anchors[ctx.textAlign],
+  };
   return element("text", { ...place, ...font, ...paint }, markupOf(text));
 }
 

@@ -13,6 +13,7 @@ import { brokenPlace, jsonLinesOf, parseJson } from "./json.ts";
 import { type InputFile, type Place, type Problems, refusal } from "./problems.ts";
 import type { Draft } from "./settle.ts";
 import { draftsOf, type Step } from "./steps.ts";
+import { shifted } from "./time.ts";
 
 interface Span {
   readonly fields: Detail;
@@ -95,8 +96,8 @@ function hexOf(value: Json | undefined): string {
 const keyOf = (fields: Detail, name = "spanId") => `${hexOf(fields["traceId"])} ${hexOf(fields[name])}`;
 
 function msOf(nanoseconds: Json | undefined): number {
-  const value = number(nanoseconds) ?? Number(text(nanoseconds));
-  return value > 0 && value < 2 ** 64 ? value / 1e6 : Number.NaN;
+  const ms = shifted(String(number(nanoseconds) ?? text(nanoseconds)), -6);
+  return ms > 0 && ms < 1e14 ? ms : Number.NaN;
 }
 
 function stepsOf(spans: readonly Span[], problems: Problems): Step[] {

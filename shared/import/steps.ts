@@ -39,19 +39,22 @@ export function draftsOf(steps: readonly Step[]): Draft[] {
     const { host, text, at, clock, place, causes } = step;
     const own = ends.get(step)!;
     if (own.length === 0) own.push({ type: "local" });
-    const detail = text.length > nameLengthMax ? { ...step.detail, text } : step.detail;
     return own.map((end, index): Draft => {
       const seq = (counts.get(host) ?? 0) + 1;
       counts.set(host, seq);
+      // The step itself is the first event that knows all of its causes.
+      const isStep = index === Math.max(0, causes.length - 1);
+      const detail = isStep
+        ? { ...step.detail, ...(text.length > nameLengthMax && { text }) }
+        : { for: nameOf(text) };
       return {
         node: asNodeId(host),
         life: 1,
         seq,
         at,
         op: "internal",
-        name: nameOf(text),
-        // The stamp belongs to the first event that knows all causes.
-        clock: index === Math.max(0, causes.length - 1) ? clock : null,
+        name: isStep ? nameOf(text) : "message",
+        clock: isStep ? clock : null,
         ...end,
         ...(Object.keys(detail).length > 0 && { detail }),
         place,

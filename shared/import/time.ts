@@ -3,6 +3,9 @@
 const isoDate =
   /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d(?:[.,]\d+)?) ?(?:Z|([+-]\d\d):?(\d\d))?$/;
 
+/** Moves the decimal point before the digits are read, because a double cannot hold nanoseconds since 1970. */
+export const shifted = (digits: string, places: number): number => Number(`${digits}e${places}`);
+
 /**
  * Milliseconds of a date with the year first, or of a number; NaN for anything else. A number that can be a time since
  * 1970 has the unit that its size suggests. Smaller ones count as milliseconds.
@@ -10,8 +13,8 @@ const isoDate =
 export function timeOf(text: string): number {
   if (/^\d{1,19}(\.\d+)?$/.test(text)) {
     const value = Number(text);
-    if (value >= 1e14) return value / (value >= 1e17 ? 1e6 : 1e3);
-    return value >= 1e9 && value < 1e10 ? value * 1e3 : value;
+    if (value >= 1e14) return shifted(text, value >= 1e17 ? -6 : -3);
+    return value >= 1e9 && value < 1e10 ? shifted(text, 3) : value;
   }
   const [, year, month, day, hour, minute, second, zoneHours = "0", zoneMinutes = "0"] =
     isoDate.exec(text) ?? [];

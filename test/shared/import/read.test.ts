@@ -24,10 +24,12 @@ const readAll = (texts: readonly string[], syntax: LogSyntax = {}) =>
   );
 const read = (text: string, syntax?: LogSyntax) => readAll([text], syntax)[0]!;
 
+const entryOf = ({ detail, name }: Execution["events"][number]) => (detail?.["for"] ?? name) as string;
+
 function arrowsOf({ events }: Execution): string[] {
   const { history } = recorded(events);
   const receives = history.all.filter((event) => event.type === "receive" && carriesData(event));
-  return receives.map(({ message, name }) => `${history.send(message!)!.name} > ${name}`).sort();
+  return receives.map((event) => `${entryOf(history.send(event.message!)!)} > ${entryOf(event)}`).sort();
 }
 
 describe("a log with vector clocks", () => {
@@ -127,6 +129,8 @@ describe("OpenTelemetry", () => {
     for (const kind of ['"2"', '"SPAN_KIND_SERVER"'])
       expect(read(spans.replace('"kind": 2', `"kind": ${kind}`))).toEqual(read(spans));
   });
+
+  it("keeps times exactly", () => expect(read(spans).events[1]!.at).toBe(1738324800010));
 
   it("has no answer to a caller that gave up", () => {
     expect(arrowsOf(read(spans.replace("800050000000", "800020000000")))).toHaveLength(2);
