@@ -13,7 +13,7 @@ import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import sirv from "sirv";
 import { type WebSocket, WebSocketServer } from "ws";
-import { decodeFrame, encodeFrame } from "../../shared/contract/codec.ts";
+import { decodeFrame, encodeFrame, eventsToJson, jsonEventsQuery } from "../../shared/contract/codec.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LabService, serveConnection } from "../../shared/contract/server.ts";
 import { labProtocol } from "../../shared/contract/web-socket.ts";
@@ -87,7 +87,10 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     accept: (request, stream, head) => {
       if (objection(request, port) !== null) return endUpgrade(stream, "403 Forbidden");
       if (!isToken(offeredToken(request), token)) return endUpgrade(stream, "401 Unauthorized");
-      sockets.handleUpgrade(request, stream, head, (socket) => serveWindow(lab, socket, unreadBytesMax));
+      const wantsJson = request.url?.endsWith(jsonEventsQuery) === true;
+      sockets.handleUpgrade(request, stream, head, (socket) =>
+        serveWindow(lab, socket, unreadBytesMax, wantsJson),
+      );
     },
   });
 
@@ -102,17 +105,17 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   };
 }
 
-/** The path of a request, without a query, which is never used here. */
+/** The path of a request, without its query. */
 const pathOf = ({ url = "" }: IncomingMessage) => tidyPath(originForm(url).replace(/\?.*$/s, ""));
 
-function serveWindow(lab: LabService, socket: WebSocket, unreadBytesMax: number): void {
+function serveWindow(lab: LabService, socket: WebSocket, unreadBytesMax: number, wantsJson: boolean): void {
   // After an error, the close event says everything that is needed.
   socket.on("error", () => socket.terminate());
   serveConnection(lab, {
     send(frame) {
       if (socket.readyState !== socket.OPEN) return;
       if (socket.bufferedAmount > unreadBytesMax) socket.terminate();
-      else socket.send(encodeFrame(frame));
+      else socket.send(encodeFrame(wantsJson ? eventsToJson(frame) : frame));
     },
     onFrame: (listener) =>
       void socket.on("message", (data: Buffer, isBinary) => listener(isBinary ? decodeFrame(data) : null)),

@@ -1,4 +1,5 @@
 import { createConnection } from "../../shared/contract/client.ts";
+import { jsonEventsQuery } from "../../shared/contract/codec.ts";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import { labProtocol, webSocketChannel } from "../../shared/contract/web-socket.ts";
 import { scheduleInWindow } from "./schedule.ts";
@@ -47,7 +48,7 @@ async function isTokenRefused(token: string): Promise<boolean> {
  * when another lab runs there that does not know the token. Then it stops trying.
  */
 export function connectWeb(token: string, onRefused: () => void): LabConnection {
-  const address = new URL("lab", location.href);
+  const address = new URL(`lab${jsonEventsQuery}`, location.href);
   address.protocol = location.protocol === "https:" ? "wss:" : "ws:";
   address.hash = "";
   const open = () => {

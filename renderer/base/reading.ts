@@ -4,11 +4,12 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound, type Opening } from "../../shared/trace/history.ts";
 import type { Keyframe, PieceStart } from "../../shared/trace/keyframes.ts";
 import { modelAt } from "../../shared/trace/model.ts";
+import { holdingsOf } from "../../shared/trace/subjects.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
 import { emptyHistory, type LabStore } from "./store.ts";
 
 /** A page must be decoded and indexed without a noticeable pause. */
-const pageSize = 2_000;
+const pageSize = 1_000;
 /** Number of events that a piece of work between two frames takes in. */
 const stepSize = 1_000;
 
@@ -116,8 +117,7 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     this.#queue = [];
     for (const { events, keyframe } of pieces) this.history.append(events, keyframe);
     // Piece by piece this is not noticed. Left to the first click on an event, it would be.
-    this.events.causality.catchUp();
-    this.events.dataCausality.catchUp();
+    indexed(this.events);
     this.events = { ...this.events, historyVersion: this.history.version };
     this.loading = this.#loading;
     for (const resolve of this.#resting.splice(0)) resolve();
@@ -169,8 +169,13 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   }
 }
 
-function prepared({ causality, dataCausality, history }: ReturnType<typeof emptyHistory>): void {
+function indexed({ causality, dataCausality, history }: ReturnType<typeof emptyHistory>): void {
   causality.catchUp();
   dataCausality.catchUp();
-  modelAt(history, null);
+  holdingsOf(history);
+}
+
+function prepared(events: ReturnType<typeof emptyHistory>): void {
+  indexed(events);
+  modelAt(events.history, null);
 }

@@ -2,6 +2,9 @@ import type { TimeMs } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
 
+/** Somebody who scrubs has moved on within this time, and reading more would only delay the next moment. */
+const lingerMs = 150;
+
 /**
  * Reads the events around one moment of a session: first those of the moment itself, then, in turn, those after and
  * before them.
@@ -30,10 +33,12 @@ export class StretchFeed implements SessionFeed {
     const isOver = () => run !== this.#run;
     try {
       if (this.#has === null) await this.#begin(isOver);
+      if (this.#has?.middle != null) await new Promise((resolve) => setTimeout(resolve, lingerMs));
       while (!isOver()) {
-        await this.#sink.rested();
         const hasMoreAfter = !isOver() && (await this.#readAfter(isOver));
+        if (hasMoreAfter) await this.#sink.rested();
         const hasMoreBefore = !isOver() && (await this.#readBefore(isOver));
+        if (hasMoreBefore) await this.#sink.rested();
         if (!hasMoreAfter && !hasMoreBefore) break;
       }
       if (!isOver()) this.#sink.progress(null);

@@ -66,6 +66,8 @@ export class Stretches {
     if (this.#coming !== null || this.#isEnough(shown, this.#looked)) return;
     if (live?.history.holds(at) === true) return this.#readings.exchange(live, this.#cursorIn(this.#looked));
     const reading = this.#begin(session, at);
+    // The rest of the part that is being left would only delay the new one.
+    if (shown !== live) shown.feed.stop();
     this.#coming = { reading, at };
     useComingPart.setState({ cancel: () => this.#cancel() });
     void reading.feed.read();
@@ -82,12 +84,15 @@ export class Stretches {
   }
 
   #cancel(): void {
-    this.#coming?.reading.feed.stop();
+    if (this.#coming === null) return;
+    this.#coming.reading.feed.stop();
     this.#endWait();
+    const shown = this.#readings.shown();
+    if (shown?.isSettled === false) void shown.feed.read();
   }
 
   #endWait(): void {
-    if (this.#coming !== null) useComingPart.setState({ cancel: null });
+    useComingPart.setState({ cancel: null });
     this.#coming = null;
   }
 
@@ -96,7 +101,7 @@ export class Stretches {
     const coming = this.#coming;
     coming?.reading.takeIn();
     if (coming !== null && coming.reading.history.size > 0) this.#arrive(coming.reading, coming.at);
-    else if (coming?.reading.loading === null) this.#endWait();
+    else if (coming?.reading.loading === null) this.#cancel();
     this.#sayEnd();
     const live = this.#readings.live();
     if (live?.isTooLong === true) void this.#shorten(live);

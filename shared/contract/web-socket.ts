@@ -6,7 +6,7 @@
  * at most, so that a restarted lab finds its window again while the person still looks at it.
  */
 import type { FrameChannel, Schedule } from "./client.ts";
-import { decodeFrame, encodeFrame } from "./codec.ts";
+import { decodeFrame, encodeFrame, eventsFromJson } from "./codec.ts";
 import type { HostFrame } from "./contract.ts";
 
 /**
@@ -48,7 +48,8 @@ export function webSocketChannel(open: () => SocketLike, schedule: Schedule): Fr
       onState?.(true);
     });
     current.addEventListener("message", ({ data }) => {
-      if (!closed && data instanceof ArrayBuffer) onFrame?.(decodeFrame(new Uint8Array(data)) as HostFrame);
+      if (!closed && data instanceof ArrayBuffer)
+        onFrame?.(eventsFromJson(decodeFrame(new Uint8Array(data)) as HostFrame));
     });
     // A "close" event follows each error. Without a listener, an error of a Node.js socket would end the process.
     current.addEventListener("error", ignore);

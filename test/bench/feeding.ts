@@ -33,7 +33,7 @@ async function withFeed(
   const sessions = new Sessions(folder, "bench", Infinity);
   const file = sessions.begin("Fed");
   const news = new EventEmitter();
-  const context = { sessions, state: () => stateOf(16, file.info()), studio: { handlers: {} } };
+  const context = { sessions, state: () => stateOf(16, file.info()), studio: {}, transfers: {} };
   const handlers = createHandlers(context as CommandContext);
   const lab: LabService = {
     dispatch: async (name, params) => handlers[name](params as never),

@@ -6,16 +6,18 @@ import setup from "../setup.ts";
 import { checkKvSound, checkKvUnsound, checkRegister } from "./check.ts";
 import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
 import { faults } from "./faults.ts";
+import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
 import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
+import { million, tenMillion } from "./recording.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
 import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
-import { eventToScreen, frames, framesSlow, openMillion, pageMemory } from "./window.ts";
+import { eventToScreen, frames, framesSlow, pageMemory } from "./window.ts";
 import { causes } from "./causes.ts";
 
 const benches: Record<string, () => Promise<void>> = {
@@ -46,7 +48,8 @@ const benches: Record<string, () => Promise<void>> = {
   "event-to-screen": eventToScreen,
   frames,
   "frames-slow": framesSlow,
-  "open-million": openMillion,
+  "open-million": million,
+  "live-5000": liveMinute,
   "check-kv-sound": checkKvSound,
   "check-kv-unsound": checkKvUnsound,
   "check-register": checkRegister,
@@ -66,6 +69,9 @@ const longBenches: Record<string, () => Promise<void>> = {
   "busy-10min": busy,
   "faults-30min": faults,
   "page-memory-10min": pageMemory,
+  "open-10-million": tenMillion,
+  "live-5000-10min": liveTenMinutes,
+  "four-hours": fourHours,
 };
 
 setup();

@@ -10,7 +10,7 @@ import { eventually } from "../../eventually.ts";
 import { WebSocket } from "ws";
 import { connectToLab, scheduleInNode } from "../../../main/web/connect.ts";
 import { startWebHost, type WebHost } from "../../../main/web/host.ts";
-import { encodeFrame } from "../../../shared/contract/codec.ts";
+import { encodeFrame, jsonEventsQuery } from "../../../shared/contract/codec.ts";
 import { webSocketChannel } from "../../../shared/contract/web-socket.ts";
 import { contractSuite } from "../../shared/contract/suite.ts";
 import { type TestLab, testLab } from "../../shared/contract/test-lab.ts";
@@ -40,24 +40,25 @@ function addressOf(host: WebHost) {
   };
 }
 
-contractSuite("a WebSocket", async (lab) => {
-  const host = await start(lab);
-  const { origin, token, lab: url } = addressOf(host);
-  let socket!: WebSocket;
-  const channel = webSocketChannel(
-    () => (socket = new WebSocket(url, ["lightcone", token], { origin })),
-    scheduleInNode,
-  );
-  return {
-    channel,
-    sendRaw: (garbage) => socket.send(encodeFrame(garbage as never)),
-    disconnect: () => socket.terminate(),
-    async close() {
-      channel.close();
-      await host.close();
-    },
-  };
-});
+for (const query of ["", jsonEventsQuery])
+  contractSuite(`a WebSocket at /lab${query}`, async (lab) => {
+    const host = await start(lab);
+    const { origin, token, lab: url } = addressOf(host);
+    let socket!: WebSocket;
+    const channel = webSocketChannel(
+      () => (socket = new WebSocket(new URL(query, url), ["lightcone", token], { origin })),
+      scheduleInNode,
+    );
+    return {
+      channel,
+      sendRaw: (garbage) => socket.send(encodeFrame(garbage as never)),
+      disconnect: () => socket.terminate(),
+      async close() {
+        channel.close();
+        await host.close();
+      },
+    };
+  });
 
 describe("the browser host", () => {
   let lab: TestLab;

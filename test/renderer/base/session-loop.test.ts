@@ -236,6 +236,7 @@ describe("the window's tie to the lab", () => {
       delete fake.answers["events.piece"];
       useToasts.getState().toasts[0]!.action!.run();
       await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+      await loop.settled();
       expect(spanShown()[0]).toBe(1);
     });
 
