@@ -17,6 +17,8 @@ import { groupsOf, leadWords } from "../../shared/trace/raft/groups.ts";
 
 /** If more directions than this are marked, only their signs are drawn. */
 const textsMax = 32;
+/** With more links than this, the map would be a grey disc. Then only those with a fault are drawn, if they are few. */
+const linksMax = 500;
 
 /** The visible map. It is hidden from screen readers, because the buttons over it say everything. */
 export function MapDrawing(props: {
@@ -35,7 +37,12 @@ export function MapDrawing(props: {
 }) {
   const { model, nodes, layout, size, settings, selection, gesture, crossed, diskFaults } = props;
   const groups = groupsOf(model);
-  const pairs = useMemo(() => pairsOf([...layout.places.keys()]), [layout]);
+  const all = useMemo(() => pairsOf([...layout.places.keys()]), [layout]);
+  const faulty = () =>
+    settings.size > linksMax
+      ? []
+      : all.filter(({ a, b }) => settings.has(pairName(a, b)) || settings.has(pairName(b, a)));
+  const pairs = all.length <= linksMax ? all : faulty();
   return (
     <svg
       className={cx(styles["svg"], layout.labels === "none" && styles["many"])}

@@ -1,4 +1,4 @@
-import { useMemo } from "react";
+import { useDeferredValue, useMemo } from "react";
 import { asKey, type NodeId } from "../../shared/ids.ts";
 import { copiesAt } from "../../shared/trace/copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
@@ -28,7 +28,7 @@ export interface Copies {
 export function useCopies(model: SessionModel): Copies {
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
-  const keys = useKeys();
+  const keys = useDeferredValue(useKeys());
   const ownersOf = useOwnersOf(model);
   const { isKnown } = useKeyPast(keys);
   return useMemo(() => {

@@ -6,7 +6,7 @@
  */
 import type { TimeMs } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { Scale } from "../../shared/trace/waits.ts";
+import { isToldInSteps, type Scale } from "../../shared/trace/waits.ts";
 import type { EngineInput } from "./engine.ts";
 import { viewAround } from "./navigate.ts";
 import type { Tracks } from "./tracks.ts";
@@ -49,6 +49,8 @@ export class Camera {
   #kept: { readonly moment: TimeMs; readonly view: View; readonly hasMoved: boolean } | null = null;
   #move: { from: View; to: View; start: number } | null = null;
   #isLaid = false;
+  /** The first view of a recording, and the end that it was made for. It grows while the rest is read. */
+  #opening: { readonly view: View; readonly end: number } | null = null;
   #clockOffset = Number.NEGATIVE_INFINITY;
 
   constructor(stage: Stage, onFollowChange: (follow: boolean) => void) {
@@ -112,7 +114,7 @@ export class Camera {
     this.#views.delete(1);
     // A view that follows the present would become narrower with each new wait.
     const isGrowing = live && follow && before.waits.length > 0 && after.waits.length > 0;
-    if (axis !== 1 || isGrowing) return;
+    if (axis !== 1 || isGrowing || this.#isUntouched) return;
     this.view = convert(this.view);
     this.#move &&= { ...this.#move, from: convert(this.#move.from), to: convert(this.#move.to) };
   }
@@ -120,6 +122,7 @@ export class Camera {
   /** Moves the view by one frame. */
   advance(time: number): void {
     if (!this.#isLaid) this.#firstView();
+    else if (this.#isUntouched && this.#opening?.end !== this.limits.to) this.#open();
     if (this.#move !== null) this.#advanceMove(time);
     if (this.#stage.input.live) this.#followNow();
   }
@@ -134,6 +137,20 @@ export class Camera {
 
   get limits(): Limits {
     return { ...this.#stage.tracks.extent(this.now), spanMin: this.#stage.input.axis === 1 ? 0.5 : 6 };
+  }
+
+  get #isUntouched(): boolean {
+    return this.view === this.#opening?.view && this.#move === null && !this.#stage.input.live;
+  }
+
+  /** Shows all of a recording. A lesson begins with its first step, and not with the forming of its cluster. */
+  #open(): void {
+    const { history } = this.#stage.input;
+    const { limits } = this;
+    const step = isToldInSteps(history) ? history.lab.find(({ name }) => name === "step") : undefined;
+    const first = Math.min(step?.at ?? history.first, this.#stage.tracks.firstRequestAt);
+    this.#setView(fitView({ ...limits, from: this.#stage.tracks.scale.placeOf(first) }));
+    this.#opening = { view: this.view, end: limits.to };
   }
 
   #firstView(): void {
@@ -155,7 +172,7 @@ export class Camera {
       this.#kept = { moment, view: this.view, hasMoved: false };
     } else if (selected !== undefined && axis !== 1)
       this.view = around(this.#stage.tracks.xOf(selected), usual);
-    else if (axis === 1) this.view = fitView(limits);
+    else if (axis === 1) this.#open();
     else this.view = clampView({ from: -1, to: usual - 1 }, limits);
   }
 

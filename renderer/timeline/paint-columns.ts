@@ -19,7 +19,7 @@ export function paintUnreadParts({ ctx, layout, tokens, unread, view }: Picture)
   const px = (place: number) => layout.gutter + pxOf(view, layout.width - layout.gutter, place);
   for (const { from, to } of unread.parts) {
     const [left, right] = [Math.max(layout.gutter, px(from)), Math.min(layout.width, px(to))];
-    paintUnread(ctx, tokens, { left, right, top: layout.top, bottom: layout.height });
+    paintUnread(ctx, tokens, { left, right, top: layout.top - tokens.size * 0.5, bottom: layout.height });
   }
 }
 
@@ -53,14 +53,15 @@ export function paintColumns(picture: Picture, dimmed: number): void {
 }
 
 /**
- * Paints the share of one operation in each column. A column with four times as many events is twice as high, so that
+ * Paints the share of one operation in each column. A column with four times as many events is about twice as high, so that
  * single events stay visible beside bursts.
  */
 function paintShares({ ctx, scene, tokens }: Picture, strip: Strip, wanted: Operation, most: number): void {
   const { row, columns, left, alpha } = strip;
+  const room = (row.stripeTop - row.top) * 0.85;
   let isSet = false;
   for (const { x, total, mix } of columns) {
-    const height = Math.max(2, Math.sqrt(total / most) * (row.stripeTop - row.top) * 0.76);
+    const height = Math.min(4, room) + Math.sqrt(total / most) * Math.max(0, room - 4);
     let y = row.y - height / 2;
     for (const share of mix) {
       const top = Math.round(y);

@@ -61,10 +61,10 @@ export function paintConeLanes(picture: Picture): void {
     const past = clampPx(bounds?.past ?? layout.gutter, layout.gutter, end);
     const future = clampPx(bounds?.future ?? end, layout.gutter, end);
     ctx.strokeStyle = tokens.surface;
-    ctx.lineWidth = tokens.stroke * 2;
+    ctx.lineWidth = Math.min(tokens.stroke * 2, layout.lane * 0.2);
     line(past + radius, future - radius, y, [radius * 0.8, radius * 0.5]);
     ctx.strokeStyle = tokens.accent;
-    ctx.lineWidth = tokens.stroke * 2.4;
+    ctx.lineWidth = Math.min(tokens.stroke * 2.4, layout.lane * 0.1);
     line(layout.gutter, past, y, []);
     line(future, end, y, [radius * 2, radius * 0.7]);
   }

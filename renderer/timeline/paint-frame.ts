@@ -46,10 +46,18 @@ export function paintGrid({ ctx, layout, ticks, tokens, view }: Picture): void {
   ctx.globalAlpha = 1;
 }
 
-/**
- * Paints the lab's actions: a pole through all lanes with a flag at its top, and the text if it does not overlap the
- * next one.
- */
+/** Paints the poles of the flags through the lanes, behind events and their texts. */
+export function paintPoles({ ctx, layout, scene, tokens }: Picture): void {
+  ctx.fillStyle = tokens.lab;
+  for (const { x, event } of scene.flags) {
+    // Many poles, or one for each step of a lesson, would look like messages.
+    ctx.globalAlpha = event.name === "step" || scene.flags.length > 8 ? 0.1 : 0.3;
+    ctx.fillRect(x - tokens.stroke / 2, layout.axisBottom, tokens.stroke, layout.height);
+  }
+  ctx.globalAlpha = 1;
+}
+
+/** Paints a flag for each of the lab's actions, with its text if that does not overlap the next one. */
 export function paintFlags(picture: Picture): void {
   const { ctx, layout, scene, tokens, selection } = picture;
   const taken = coneWords(picture);
@@ -66,7 +74,12 @@ export function paintFlags(picture: Picture): void {
     const isSelected = selection?.kind === "event" && selection.id === flag.event.id;
     ctx.fillStyle = isSelected ? tokens.accent : tokens.lab;
     ctx.globalAlpha = isSelected ? 1 : 0.3;
-    ctx.fillRect(flag.x - tokens.stroke / 2, layout.axisBottom, tokens.stroke, layout.height);
+    ctx.fillRect(
+      flag.x - tokens.stroke / 2,
+      layout.axisBottom,
+      tokens.stroke,
+      isSelected ? layout.height : layout.top - layout.axisBottom - tokens.size * 0.5,
+    );
     ctx.globalAlpha = 1;
     ctx.beginPath();
     traceGlyph(ctx, "lab", flag.x, y + r * 0.45, r);
@@ -105,6 +118,7 @@ export function paintClocksFrom({ clocksFrom, ctx, lanes, layout, tokens, tracks
 /** Paints two dashed poles where a wait is drawn shorter than it was. */
 export function paintBreaks({ ctx, layout, ticks, tokens, view }: Picture): void {
   const apart = tokens.size * 0.28;
+  ctx.globalAlpha = ticks.filter(({ isBreak }) => isBreak).length > 4 ? 0.35 : 1;
   for (const { value, isBreak } of ticks) {
     if (isBreak !== true) continue;
     const x = Math.round(layout.gutter + pxOf(view, layout.width - layout.gutter, value));
@@ -119,4 +133,5 @@ export function paintBreaks({ ctx, layout, ticks, tokens, view }: Picture): void
     ctx.stroke();
   }
   ctx.setLineDash([]);
+  ctx.globalAlpha = 1;
 }

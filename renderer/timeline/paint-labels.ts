@@ -99,7 +99,8 @@ export function paintLabels(picture: Picture): void {
     const above = new Shelves(picture, row.y - row.top, clear, -1);
     const below = new Shelves(picture, row.stripeTop - row.y, clear, 1);
     const label = (mark: Mark) => {
-      const isShown = sparse || mark.standing === "self";
+      const isShown =
+        (sparse && (row.group?.collapsed !== true || claimOf(mark) > 0)) || mark.standing === "self";
       const isAlone = isOneStep(mark) && mark.isChain !== true;
       const named = isAlone || mark.isChain === true ? mark.track.events[mark.start] : toldIn(mark);
       if (isShown && named !== undefined) above.put(nameLabel(picture, mark, named), true);

@@ -54,7 +54,7 @@ function paintPartition(picture: Picture, band: PartitionBand): void {
       ctx.globalAlpha = 1;
       if (previous !== null && previous.side !== side) {
         const left = Math.min(span[0], previous.span[0]);
-        paintCut(ctx, tokens, left, Math.max(span[1], previous.span[1]), row.top);
+        paintCut(picture, left, Math.max(span[1], previous.span[1]), row.top);
       }
       previous = { row, side, span };
     }
@@ -62,16 +62,10 @@ function paintPartition(picture: Picture, band: PartitionBand): void {
 }
 
 /** Paints the partition itself: a torn line between the sides. */
-function paintCut(
-  ctx: CanvasRenderingContext2D,
-  tokens: TimelineTokens,
-  left: number,
-  right: number,
-  y: number,
-): void {
-  const tooth = tokens.size * 0.42;
+function paintCut({ ctx, radius, tokens }: Picture, left: number, right: number, y: number): void {
+  const tooth = radius * 0.95;
   ctx.strokeStyle = tokens.cut;
-  ctx.lineWidth = tokens.stroke * 1.2;
+  ctx.lineWidth = Math.min(tokens.stroke * 1.2, radius * 0.45);
   ctx.lineJoin = "miter";
   ctx.beginPath();
   ctx.moveTo(left, y);
@@ -83,7 +77,11 @@ function paintCut(
   ctx.stroke();
 }
 
-const severity: Record<MemberStatus, number> = { alive: 0, left: 1, suspect: 2, dead: 3 };
+interface Stripe {
+  readonly status: MemberStatus;
+  readonly left: number;
+  right: number;
+}
 
 /**
  * Paints one thin line per observer. Alive is a hair line, suspect is dashed and dead is thick, so that colour is not
@@ -96,38 +94,63 @@ export function paintStripes(picture: Picture): void {
     const observers = shown.filter((node) => node !== row.node);
     if (!layout.hasAllStripes) paintWorst(picture, row, observers);
     else
-      observers.forEach((observer, index) =>
-        paintStripe(picture, row, observer, row.stripeTop + index * row.stripeStep + row.stripeStep / 2),
-      );
+      for (const [index, observer] of observers.entries())
+        for (const stripe of stripesOf(picture, row, observer)) paintStripe(picture, row, stripe, index);
   }
+  picture.ctx.setLineDash([]);
+  picture.ctx.globalAlpha = 1;
 }
 
-function paintStripe(picture: Picture, row: Row, observer: NodeId, y: number, onlyBad = false): void {
-  const { beliefs, ctx, layout, now, tokens } = picture;
+/** The beliefs of one observer that are in view. */
+function stripesOf(picture: Picture, row: Row, observer: NodeId): Stripe[] {
+  const { beliefs, layout, now } = picture;
   const changes = beliefs.of(row.node, observer);
+  const stripes: Stripe[] = [];
   for (let index = 0; index < changes.length; index++) {
     const { at, status } = changes[index]!;
     if (at > now) break;
-    if (status === null || (onlyBad && severity[status] < 2)) continue;
-    const left = pxOfTime(picture, row.node, at);
-    const right = pxOfTime(picture, row.node, Math.min(now, changes[index + 1]?.at ?? now));
-    if (right < layout.gutter || left > layout.width || right <= left) continue;
-    ctx.strokeStyle = tokens[status];
-    ctx.globalAlpha = status === "alive" ? 0.4 : 1;
-    ctx.lineWidth = status === "alive" ? 1 : Math.max(1.5, row.stripeStep * 0.72);
-    ctx.setLineDash(status === "suspect" ? [4, 2.5] : status === "left" ? [1, 2] : []);
-    ctx.beginPath();
-    ctx.moveTo(Math.max(left, layout.gutter - 10), y);
-    ctx.lineTo(Math.min(right, layout.width + 10), y);
-    ctx.stroke();
+    if (status === null || (status === "alive" && !layout.hasAllStripes)) continue;
+    const left = Math.max(layout.gutter - 10, pxOfTime(picture, row.node, at));
+    const right = Math.min(
+      layout.width + 10,
+      pxOfTime(picture, row.node, Math.min(now, changes[index + 1]?.at ?? now)),
+    );
+    if (right > left) stripes.push({ status, left, right });
   }
-  ctx.setLineDash([]);
-  ctx.globalAlpha = 1;
+  return stripes;
 }
 
+function paintStripe(
+  { ctx, tokens }: Picture,
+  row: Row,
+  { status, left, right }: Stripe,
+  index: number,
+): void {
+  const y = row.stripeTop + (index + 0.5) * row.stripeStep;
+  ctx.strokeStyle = tokens[status];
+  ctx.globalAlpha = status === "alive" ? 0.4 : 1;
+  ctx.lineWidth = status === "alive" ? 1 : Math.max(1, row.stripeStep * 0.72);
+  ctx.setLineDash(status === "suspect" ? [4, 2.5] : status === "left" ? [1, 2] : []);
+  ctx.beginPath();
+  ctx.moveTo(left, y);
+  ctx.lineTo(right, y);
+  ctx.stroke();
+}
+
+/** Overlapping stripes are joined, or the dashes of many observers would add up to a solid line. */
 function paintWorst(picture: Picture, row: Row, observers: readonly NodeId[]): void {
-  const y = row.stripeTop + row.stripeStep / 2;
-  for (const observer of observers) paintStripe(picture, row, observer, y, true);
+  const all = observers
+    .flatMap((observer) => stripesOf(picture, row, observer))
+    .sort((a, b) => a.left - b.left);
+  for (const status of ["suspect", "dead"]) {
+    const joined: Stripe[] = [];
+    for (const stripe of all.filter((each) => each.status === status)) {
+      const last = joined.at(-1);
+      if (last === undefined || last.right < stripe.left) joined.push(stripe);
+      else last.right = Math.max(last.right, stripe.right);
+    }
+    for (const stripe of joined) paintStripe(picture, row, stripe, 0);
+  }
 }
 
 export function paintLanes(picture: Picture): void {
@@ -145,9 +168,12 @@ export function paintLanes(picture: Picture): void {
     const begin = first === undefined ? layout.width : pxOfTime(picture, row.node, first.at);
     const shown = picture.ends?.find((end) => end.row === row)?.x ?? endOfLane(picture, row.node);
     const end = first === undefined ? layout.width : shown;
-    ctx.lineWidth = tokens.stroke;
+    // Lines that stand close together would outweigh the events on them.
+    const isClose = layout.lane < tokens.size * 2;
+    [ctx.lineWidth, ctx.globalAlpha] = isClose ? [1, 0.55] : [tokens.stroke, 1];
     ctx.strokeStyle = tokens.text3;
     solidParts(picture, row, own, begin, end);
+    ctx.globalAlpha = 1;
   }
 }
 
@@ -234,7 +260,7 @@ function paintDown(
   const isViolent = band.how === "killed" || band.how === "failed";
   const r = picture.radius * 1.41;
   ctx.fillStyle = tokens.dead;
-  ctx.globalAlpha = isViolent ? 0.08 : 0.04;
+  ctx.globalAlpha = (isViolent ? 0.08 : 0.04) * (picture.layout.lane < tokens.size ? 5 : 1);
   ctx.fillRect(left, row.top, right - left, row.bottom - row.top);
   ctx.globalAlpha = 1;
   ctx.strokeStyle = isViolent ? tokens.dead : tokens.left;
@@ -244,20 +270,12 @@ function paintDown(
   ctx.lineTo(left, row.y + r);
   ctx.stroke();
   const start = freeFrom(picture, row, left);
-  if (right - start < r * 2.6 || picture.layout.lane < tokens.size) return;
+  if (right - start < r * 2.6 || picture.layout.lane < tokens.size || row.group?.collapsed === true) return;
   if (isViolent) paintSkull(ctx, start + r * 1.45, row.y, r, tokens.dead, tokens.surface);
   const x = isViolent ? start + r * 2.8 : start + r * 0.6;
   // The next event stands at the end.
   const end = right - picture.radius;
-  caption(
-    ctx,
-    tokens,
-    row.group?.collapsed === true ? `${row.node} ${band.how}` : band.how,
-    x,
-    end,
-    row.y + tokens.size * 0.3,
-    isViolent ? tokens.dead : tokens.left,
-  );
+  caption(ctx, tokens, band.how, x, end, row.y + tokens.size * 0.3, isViolent ? tokens.dead : tokens.left);
 }
 
 const clockWords = {

@@ -154,7 +154,14 @@ function paintCursor({ ctx, cursor, layout, tokens }: OverlayPicture): void {
   ctx.fillStyle = tokens.accent;
   const height = cursor.isEnd ? layout.axisBottom : layout.height;
   ctx.fillRect(cursor.x - tokens.stroke * 0.75, 0, tokens.stroke * 1.5, height);
-  tag(ctx, tokens, cursor.text, cursor.x, layout.axisBottom / 2, layout);
+  // A cursor out of view has its text at the edge, which must not be read as the time there.
+  const words =
+    cursor.x < layout.gutter
+      ? `← ${cursor.text}`
+      : cursor.x > layout.width
+        ? `${cursor.text} →`
+        : cursor.text;
+  tag(ctx, tokens, words, cursor.x, layout.axisBottom / 2, layout);
 }
 
 /** Draws text on a background, inside the picture. */

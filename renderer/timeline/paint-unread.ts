@@ -25,8 +25,12 @@ interface Stretch {
 
 /** The hatching says that events are missing. If the part were empty, it would mean that nothing happened. */
 export function paintUnread(ctx: CanvasRenderingContext2D, tokens: TimelineTokens, stretch: Stretch): void {
-  const { left, right, top, bottom } = stretch;
+  const { left, right, top } = stretch;
   if (right <= left) return;
+  ctx.fillStyle = tokens.surface2;
+  ctx.fillRect(left, top, right - left, stretch.bottom - top);
+  // Only the upper edge is hatched: long slanted lines take most of a frame without a graphics card.
+  const bottom = top + tokens.size * 0.5;
   const height = bottom - top;
   const step = tokens.size * 0.6;
   ctx.save();
@@ -34,7 +38,7 @@ export function paintUnread(ctx: CanvasRenderingContext2D, tokens: TimelineToken
   ctx.rect(left, top, right - left, height);
   ctx.clip();
   ctx.strokeStyle = tokens.text3;
-  ctx.globalAlpha = 0.35;
+  ctx.globalAlpha = 0.6;
   ctx.lineWidth = tokens.stroke * 0.7;
   ctx.beginPath();
   for (let x = Math.floor((left - height) / step) * step; x < right; x += step) {

@@ -5,7 +5,7 @@ import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
 import { paintGutter } from "./paint-gutter.ts";
 import { traceArrowHead, traceCross, traceGlyph } from "../base/ui/glyphs.ts";
 import type { Layout, Row } from "./layout.ts";
-import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid } from "./paint-frame.ts";
+import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid, paintPoles } from "./paint-frame.ts";
 import { isOneStep, paintLabels } from "./paint-labels.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
@@ -61,6 +61,7 @@ export function paintScene(picture: Picture): void {
   ctx.clip();
   paintGrid(picture);
   paintUnreadParts(picture);
+  paintPoles(picture);
   paintBands(picture);
   paintCone(picture);
   paintStripes(picture);
@@ -104,7 +105,9 @@ function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
     const isCone = arrow.standing === "past" || arrow.standing === "future";
     ctx.globalAlpha = isTouched ? 1 : (isCone ? Math.max(crowd, 0.75) : crowd) * strengthOf(arrow.standing);
     ctx.lineWidth = tokens.stroke * (isTouched ? 1.9 : isCone ? 1.15 : 0.85);
-    paintArrow(ctx, arrow, tokens, radius);
+    // Lines of one pixel are the cheapest, and keep a crowd readable.
+    if (!scene.hasWords && !isTouched) ctx.lineWidth = 1;
+    paintArrow(ctx, arrow, tokens, radius, radius * (scene.arrows.length <= 20 ? 2 : 1.25));
   }
   ctx.globalAlpha = 1;
   ctx.setLineDash([]);
@@ -115,6 +118,7 @@ function paintArrow(
   arrow: Arrow,
   tokens: TimelineTokens,
   radius: number,
+  headPx: number,
 ): void {
   const { x1, y1, x2, y2, kind } = arrow;
   const angle = Math.atan2(y2 - y1, x2 - x1);
@@ -138,7 +142,7 @@ function paintArrow(
     const at = { x: x2 - Math.cos(heading) * tip, y: y2 - Math.sin(heading) * tip };
     ctx.setLineDash([]);
     ctx.beginPath();
-    traceArrowHead(ctx, at.x, at.y, heading, radius * 1.25);
+    traceArrowHead(ctx, at.x, at.y, heading, headPx);
     if (kind === "arrived") ctx.fill();
     else ctx.stroke();
   } else if (kind === "lost") {
@@ -161,7 +165,8 @@ function paintMarks(picture: Picture): void {
   }
   for (const group of groups.values()) paintGroup(picture, group);
   for (const mark of scene.marks) {
-    if (mark.standing === "past" || mark.standing === "future") paintEdge(ctx, mark, tokens, radius);
+    if (scene.hasWords && (mark.standing === "past" || mark.standing === "future"))
+      paintEdge(ctx, mark, tokens, radius);
     if (mark.isWarned) paintCorner(ctx, mark, tokens, radius);
     if (mark.isConflict) ring(ctx, mark, tokens.warning, tokens.stroke * 1.2, radius * 1.9);
     if (mark.isMatch) ring(ctx, mark, tokens.accent, tokens.stroke * 1.7, radius * 2.3);
@@ -169,45 +174,43 @@ function paintMarks(picture: Picture): void {
   }
 }
 
-/** Paints marks with the same colour and style as one path, so that thousands fit into one frame. */
-function paintGroup({ ctx, tokens, radius }: Picture, group: readonly Mark[]): void {
+/** Paints marks with the same colour and style. Many small paths are filled much faster than one that spans the view. */
+function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Mark[]): void {
   const colour = tokens[group[0]!.op];
   const isDotted = group[0]!.standing === "concurrent";
-  ctx.beginPath();
-  for (const mark of group) {
-    if (mark.x2 - mark.x1 < 1) continue;
-    // A burst has a bar behind its sign, from its first event to its last.
-    ctx.roundRect(
-      mark.x1 - radius * 0.8,
-      mark.row.y - radius * 0.5,
-      mark.x2 - mark.x1 + radius * 1.6,
-      radius,
-      radius * 0.5,
-    );
-  }
   ctx.globalAlpha = isDotted ? 0.15 : 0.38;
   ctx.fillStyle = colour;
-  ctx.fill();
-  ctx.beginPath();
-  for (const mark of group) traceGlyph(ctx, mark.op, mark.x, mark.row.y, sizeOf(mark, radius));
+  for (const { x1, x2, row } of group) {
+    if (x2 - x1 < 1) continue;
+    // A burst has a bar behind its sign, from its first event to its last.
+    ctx.beginPath();
+    ctx.roundRect(x1 - radius * 0.8, row.y - radius * 0.5, x2 - x1 + radius * 1.6, radius, radius * 0.5);
+    ctx.fill();
+  }
+  const each = (paint: "fill" | "stroke") => {
+    for (const mark of group) {
+      ctx.beginPath();
+      traceGlyph(ctx, mark.op, mark.x, mark.row.y, sizeOf(mark, radius));
+      ctx[paint]();
+    }
+  };
   ctx.globalAlpha = 1;
   ctx.lineJoin = "round";
   if (isDotted) {
     ctx.fillStyle = tokens.surface;
-    ctx.fill();
+    each("fill");
     ctx.globalAlpha = 0.62;
-    ctx.setLineDash([1.5, 2.2]);
-    ctx.lineWidth = tokens.stroke * 0.9;
+    ctx.setLineDash(scene.hasWords ? [1.5, 2.2] : []);
+    ctx.lineWidth = scene.hasWords ? tokens.stroke * 0.9 : 1;
     ctx.strokeStyle = colour;
-    ctx.stroke();
+    each("stroke");
     ctx.setLineDash([]);
   } else {
     // A border in the background colour separates signs from the lines behind them.
     ctx.strokeStyle = tokens.surface;
-    ctx.lineWidth = tokens.stroke * 1.8;
-    ctx.stroke();
-    ctx.fillStyle = colour;
-    ctx.fill();
+    ctx.lineWidth = Math.min(tokens.stroke * 1.8, radius * 0.6);
+    if (scene.hasWords) each("stroke");
+    each("fill");
   }
   ctx.globalAlpha = 1;
 }
