@@ -8,6 +8,7 @@ import { tell } from "../terminal/print.ts";
 import { nodeCommand } from "../worker/command.ts";
 import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
+import { clusterSnapshotCommand } from "./cluster-snapshot.ts";
 import { exportCommand } from "./export.ts";
 import { huntCommand } from "./hunt.ts";
 import { importCommand } from "./import.ts";
@@ -44,6 +45,7 @@ export function lightconeProgram(): Command {
     .addCommand(inspectCommand())
     .addCommand(snapshotCommand())
     .addCommand(restoreCommand())
+    .addCommand(clusterSnapshotCommand())
     .addCommand(sessionsCommand())
     .addCommand(eventsCommand())
     .addCommand(whyCommand())

@@ -106,6 +106,14 @@ export type CommandName =
   | "session.list"
   | "session.open"
   | "session.save"
+  | "snapshot.cancel"
+  | "snapshot.collect"
+  | "snapshot.delete"
+  | "snapshot.list"
+  | "snapshot.progress"
+  | "snapshot.restore"
+  | "snapshot.take"
+  | "snapshot.verify"
   | "speed.cancel"
   | "speed.start"
   | "sql.cancel"
@@ -425,6 +433,14 @@ export type CommandParams = {
   "session.open": { session: string };
   /** Saves the recording so far under a name. Recording continues. */
   "session.save": { name: string };
+  "snapshot.cancel": Record<string, never>;
+  "snapshot.collect": { id: string };
+  "snapshot.delete": { id: string };
+  "snapshot.list": Record<string, never>;
+  "snapshot.progress": Record<string, never>;
+  "snapshot.restore": { id: string };
+  "snapshot.take": Record<string, never>;
+  "snapshot.verify": { id: string };
   "speed.cancel": Record<string, never>;
   /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
   "speed.start": { nodes?: number[] | undefined; seconds?: number | undefined };
@@ -486,6 +502,7 @@ export interface CommandResults
   extends
     Record<NodeCommand, Record<string, never>>,
     AnnotationResults,
+    SnapshotResults,
     SqlResults,
     RaftResults,
     StudioResults,
@@ -551,6 +568,50 @@ export type NodeCommand =
 export type AnnotationResults = { "annotations.change": Annotations; "annotations.get": Annotations };
 
 export type Annotations = Annotations;
+
+export interface SnapshotResults {
+  "snapshot.take": SnapshotSummary;
+  /** Newest first. `unreachable`: the nodes that did not answer. */
+  "snapshot.list": {
+    readonly snapshots: readonly SnapshotSummary[];
+    readonly unreachable: readonly string[];
+  };
+  "snapshot.verify": SnapshotSummary;
+  "snapshot.collect": { readonly folder: string };
+  "snapshot.delete": { readonly unreachable: readonly string[] };
+  "snapshot.restore": RestoreProgress;
+  /** The last restore; null before the first. */
+  "snapshot.progress": { readonly restore: RestoreProgress | null };
+  "snapshot.cancel": { readonly restore: RestoreProgress | null };
+}
+
+export interface SnapshotSummary {
+  readonly id: string;
+  /** Milliseconds since 1970; null when no manifest can be read. */
+  readonly at: number | null;
+  readonly note: string;
+  /** The nodes that stored a part. */
+  readonly nodes: readonly string[];
+  /** The nodes on the ring that did not. */
+  readonly absent: readonly string[];
+  readonly bytes: number;
+  /** Why it cannot be restored now; null when all parts are in reach. Only a verification reads the parts. */
+  readonly problem: string | null;
+  /** In a lab: the folder of the collected copy. */
+  readonly folder?: string;
+}
+
+export interface RestoreProgress {
+  readonly id: string;
+  readonly phase: "verifying" | "comparing" | "writing" | "done" | "failed";
+  /** Keys and rows that were written, of `total` that differed. */
+  readonly written: number;
+  readonly total: number;
+  /** The snapshot of the data before the restore. Restoring it takes this restore back. */
+  readonly undo: string | null;
+  /** The progress, the result or the error, for people. */
+  readonly message: string;
+}
 
 export interface SqlResults {
   "sql.query": SqlAnswer;

@@ -11,6 +11,7 @@ import { compareKeys } from "./compare.ts";
 import { diskHandlers } from "./disk-commands.ts";
 import { type DataRequest, sendData } from "./data.ts";
 import type { Sessions } from "./sessions.ts";
+import { snapshotHandlers } from "./snapshots/commands.ts";
 import type { Studio } from "./studio.ts";
 import type { SqlQueries } from "./sql/queries.ts";
 import type { Transfers } from "./transfers.ts";
@@ -26,6 +27,8 @@ export interface CommandContext {
   readonly resumeCluster: (name: string) => Promise<void>;
   readonly studio: Studio;
   readonly queries: SqlQueries;
+  /** The folder for collected cluster snapshots. */
+  readonly snapshotsDir: string;
   readonly transfers: Transfers;
 }
 
@@ -45,6 +48,7 @@ export function createHandlers(context: CommandContext): Handlers {
     ...dataHandlers(context),
     ...diskHandlers(context),
     ...sessionHandlers(context),
+    ...snapshotHandlers(context),
     ...sqlHandlers(context),
     ...context.transfers.handlers,
     ...context.studio.handlers,

@@ -45,6 +45,7 @@ const hasSessions = (dataDir: string) => existsSync(join(dataDir, "sessions"));
 export class DataDir {
   readonly path: string;
   readonly sessions: string;
+  readonly snapshots: string;
   readonly clusters: Clusters;
   readonly #lock: Lock;
 
@@ -52,6 +53,7 @@ export class DataDir {
   constructor(path: string) {
     this.path = path;
     this.sessions = join(path, "sessions");
+    this.snapshots = join(path, "cluster-snapshots");
     const nodes = join(path, "nodes");
     this.clusters = new Clusters(nodes);
     try {

@@ -153,6 +153,7 @@ class RunningLab implements Lab {
       resumeCluster: (name) => this.#resumeCluster(name),
       studio: this.#studio,
       queries: this.#queries,
+      snapshotsDir: this.#dataDir.snapshots,
       transfers: this.#transfers,
     });
   }

@@ -4,6 +4,7 @@
  */
 import { lstatSync, readdirSync, rmdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { snapshotIdPattern } from "../../shared/contract/snapshots.ts";
 import { restoringFolder } from "./unfinished-restore.ts";
 import { logFolder } from "./log/segment-files.ts";
 import { setAsideFolder } from "./set-aside.ts";
@@ -13,10 +14,13 @@ import { setAsideFolder } from "./set-aside.ts";
  */
 const files = /^(node\.(db|lock)(-[a-z]+)*|log-reached)$/;
 
+export const clusterSnapshotsFolder = "cluster-snapshots";
+
 /** Folders, and the names of the files that a node puts into each. */
 const folders: Readonly<Record<string, RegExp>> = {
   [logFolder]: /^\d{8,15}\.log(\.tmp)?$/,
   snapshots: /^\d{12}\.snapshot(\.tmp)?$/,
+  [clusterSnapshotsFolder]: snapshotIdPattern,
   clocks: /\.clock\.json(\.\d+-\d+)?(\.tmp)?$/,
   // Folders named after the time at which something was set aside; their contents may be anything.
   [setAsideFolder]: /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d/,
@@ -51,7 +55,8 @@ export function deletePart(dataDir: string, name: string): void {
   if (!isStrange) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
 }
 
-function deleteWithin(folder: string, own: RegExp): void {
+/** Deletes the names that match, then the folder if nothing else is in it. */
+export function deleteWithin(folder: string, own: RegExp): void {
   for (const name of readdirSync(folder).filter((name) => own.test(name)))
     rmSync(join(folder, name), { recursive: true, force: true, maxRetries: 3 });
   deleteIfEmpty(folder);

@@ -62,7 +62,7 @@ export async function readJson(
 }
 
 /** Refuses a body above the limit: before reading it, or, if the request did not announce its length, while reading. */
-async function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
+export async function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   const tooLarge = () => {
     discard(request);
     return overLimit(bytesMax);

@@ -103,12 +103,12 @@ export function sendJson(
   send(response, status, "application/json; charset=utf-8", `${JSON.stringify(body)}\n`, headers);
 }
 
-/** Sends head and body in one write, since the body is a string. Does nothing when the client has gone. */
+/** Sends head and body in one write, when the body is a string. Does nothing when the client has gone. */
 export function send(
   response: ServerResponse,
   status: number,
   contentType: string,
-  text: string,
+  body: string | Buffer,
   headers: readonly string[] = [],
 ): void {
   if (response.destroyed) return;
@@ -116,14 +116,14 @@ export function send(
     "Content-Type",
     contentType,
     "Content-Length",
-    String(Buffer.byteLength(text)),
+    String(Buffer.byteLength(body)),
     "Cache-Control",
     "no-store",
     "X-Content-Type-Options",
     "nosniff",
     ...headers,
   ]);
-  response.end(text, "utf8");
+  response.end(body, "utf8");
 }
 
 export function sendError(response: ServerResponse, error: unknown): void {

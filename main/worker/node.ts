@@ -13,6 +13,7 @@ import { Replica } from "../../shared/replica/replica.ts";
 import { Strategies } from "../../shared/replication/strategies/behaviours.ts";
 import { builtInModules } from "../../shared/runtime/modules.ts";
 import { Schema } from "../../shared/runtime/schema.ts";
+import { isPartMessage } from "../../shared/snapshots/cutter.ts";
 import { now } from "../time.ts";
 import type { FaultyDisk } from "../storage/disk/faulty-disk.ts";
 import type { NodeStore } from "../storage/node-store.ts";
@@ -32,6 +33,7 @@ import { Replaying } from "./replaying.ts";
 import { Seeds } from "./seeds.ts";
 import { listen, serve } from "./server.ts";
 import { serviceOf } from "./service.ts";
+import { ClusterSnapshots } from "./snapshots/service.ts";
 import { SubscriptionFeed } from "./subscription-feed.ts";
 import { wallCorrection } from "./wall-time.ts";
 
@@ -143,8 +145,14 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
     {
       identity,
       secret: options.secret,
-      received: (envelope) => host.input({ kind: "message", envelope }),
-      unreachable: (to, undelivered) => host.input({ kind: "unreachable", to, undelivered }),
+      received: (envelope) => {
+        host.input({ kind: "message", envelope });
+        if (isPartMessage(envelope.body)) void snapshots.messenger.received(envelope.from, envelope.body);
+      },
+      unreachable: (to, undelivered) => {
+        host.input({ kind: "unreachable", to, undelivered });
+        snapshots.messenger.unreachable(to.node);
+      },
       lost: (envelope, to, reason, rule) => host.emit(lostEvent(envelope, to.node, reason, now(), rule)),
       counted: (seen) => callbacks.counted(seen),
       stranger: (from, reason) => {
@@ -183,7 +191,19 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
   const subject = { options, node, address, life, replica };
   const show = showing(new Strategies(options.replication.conflicts ?? {}), merges);
   const leave = () => callbacks.leave();
-  const service = serviceOf({ subject, host, peers, seeds, storage, schema, replication, show, leave });
+  const snapshots = new ClusterSnapshots(subject, host, schema);
+  const service = serviceOf({
+    subject,
+    host,
+    snapshots,
+    peers,
+    seeds,
+    storage,
+    schema,
+    replication,
+    show,
+    leave,
+  });
   serve(server, service, guard, peers, feeds);
   host.input({ kind: "tick" });
   tell(storage, host, replica, options, callbacks);

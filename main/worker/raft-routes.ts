@@ -66,7 +66,7 @@ export function askStrong(
   );
 }
 
-async function readBody<Body>(
+export async function readBody<Body>(
   request: IncomingMessage,
   schema: z.ZodType<Body>,
   example: string,

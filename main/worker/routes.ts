@@ -13,6 +13,8 @@ import { hints, keyPath, keyState } from "./key-views.ts";
 import { type Guard, HttpError, notAllowed, send, sendError, sendJson } from "./http.ts";
 import { compareNow, merkleTree } from "./merkle-routes.ts";
 import { raftRoutes, type RunStrong } from "./raft-routes.ts";
+import { snapshotRoutes } from "./snapshots/routes.ts";
+import type { ClusterSnapshots } from "./snapshots/service.ts";
 import { health, type StorageService, takeSnapshot } from "./storage-routes.ts";
 import { subscribePath } from "./subscription-query.ts";
 import {
@@ -44,6 +46,7 @@ export interface Service {
   readonly strong: RunStrong;
   readonly tables: TableService;
   readonly storage: StorageService;
+  readonly snapshots: ClusterSnapshots;
   join(address: string): void;
   leave(): void;
   /** Removes another member that will not return. */
@@ -93,6 +96,7 @@ const table: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   "/api/v1/health": { GET: ({ subject, storage }) => health(subject.node, storage) },
   "/api/v1/topology": { GET: ({ subject }) => topology(subject) },
   ...raftRoutes,
+  ...snapshotRoutes,
   "/gossip/status": { GET: ({ subject }) => gossipStatus(subject) },
   "/gossip/members": { GET: ({ subject }) => gossipMembers(subject) },
   "/gossip/rumors": { GET: ({ subject }) => gossipRumours(subject) },

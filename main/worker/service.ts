@@ -21,6 +21,7 @@ export interface ServiceParts {
   readonly seeds: Seeds;
   readonly storage: NodeStorage;
   readonly schema: Schema;
+  readonly snapshots: Service["snapshots"];
   readonly replication: ReplicationMetrics;
   readonly show: Service["data"]["show"];
   /** POST /gossip/leave. */
@@ -59,6 +60,7 @@ export function serviceOf(parts: ServiceParts): Service {
       modules: schema.modules,
     },
     storage: storageService(subject, host, storage),
+    snapshots: parts.snapshots,
     join: (address) => {
       seeds.add(address);
       host.input({ kind: "join", addresses: [address] });

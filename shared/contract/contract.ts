@@ -31,6 +31,7 @@ import {
   paces,
 } from "./state.ts";
 import { type SqlResults, sqlSchemas } from "./sql.ts";
+import { type SnapshotResults, snapshotSchemas } from "./snapshots.ts";
 import { type RaftResults, raftSchemas } from "./raft.ts";
 
 const empty = z.object({});
@@ -223,6 +224,7 @@ export const commandSchemas = {
   "events.density": z.object({ session: z.string() }),
   ...annotationSchemas,
   ...raftSchemas,
+  ...snapshotSchemas,
   ...sqlSchemas,
   ...studioSchemas,
   ...transferSchemas,
@@ -281,6 +283,7 @@ export interface CommandResults
   extends
     Record<NodeCommand, Record<string, never>>,
     AnnotationResults,
+    SnapshotResults,
     SqlResults,
     RaftResults,
     StudioResults,

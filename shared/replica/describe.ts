@@ -51,6 +51,8 @@ export function aboutMessage(body: MessageBody): About {
     case "DECLINE":
     case "OFFER":
     case "WANTED":
+    case "PART_ASK":
+    case "PART_REPLY":
     case "TELL":
     case "BROADCAST":
     case "ORDER":

@@ -6,9 +6,12 @@ import type { BroadcastEffects } from "../broadcast/broadcast.ts";
 import type { RarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import type { Destination, MembershipEffects } from "../membership/types.ts";
-import { isCounted } from "../replication/moves/records.ts";
+import { hasData, isCounted } from "../replication/moves/records.ts";
 import type { ReplicationEffects } from "../replication/types.ts";
+import { cutOf } from "../snapshots/cut.ts";
+import type { CutterEffects } from "../snapshots/cutter.ts";
 import { aboutConsensus, aboutStrongMessage } from "../strong/describe.ts";
+import type { StrongStore } from "../strong/store.ts";
 import type { StrongEffects } from "../strong/types.ts";
 import { aboutMembership, internal } from "./describe.ts";
 import type { Outbox } from "./outbox.ts";
@@ -76,6 +79,24 @@ export function applicationEffects(
     send: (to, message) => out.send(destination(to), message, internal),
     keep: (state) => out.record({ kind: "broadcast", state }),
     reached: (path) => rare.reached(path),
+  };
+}
+
+export function cutterEffects(
+  node: NodeId,
+  out: Outbox,
+  { store, hints, records }: Parts,
+  strong: StrongStore,
+): CutterEffects {
+  return {
+    picture: () => {
+      const own = records.get(node);
+      const hasItsKeys = own !== undefined && hasData(own);
+      return cutOf({ keys: store.all, hints: hints.all(), strong, clock: out.stamps.stamp, hasItsKeys });
+    },
+    mark: (epoch) => (out.cut = epoch),
+    save: (mutation) => out.record({ kind: "mutations", mutations: [mutation] }),
+    note: (detail) => out.local("snapshot-cut", internal, detail),
   };
 }
 

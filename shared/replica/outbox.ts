@@ -41,6 +41,8 @@ function added<Item>(list: Item[], item: Item): Item[] {
 
 export class Outbox {
   readonly stamps: Stamps;
+  /** The epoch of the node's last cut, which every message carries; 0 before the first. */
+  cut = 0;
   readonly #node: NodeId;
   readonly #address: string;
   readonly #messagePrefix: string;
@@ -142,7 +144,14 @@ export class Outbox {
     this.#sent += 1;
     const id = asMessageId(this.#messagePrefix + this.#sent);
     this.#message("send", body.kind, about, id, to.node, () => sentDetail(body));
-    const envelope = { id, from: this.#node, address: this.#address, clock: this.stamps.stamp, body };
+    const envelope: Mutable<Envelope> = {
+      id,
+      from: this.#node,
+      address: this.#address,
+      clock: this.stamps.stamp,
+      body,
+    };
+    if (this.cut > 0) envelope.cut = this.cut;
     this.#messages = added(this.#messages, { to, envelope });
     return id;
   }

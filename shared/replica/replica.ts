@@ -33,11 +33,19 @@ import type { Hint, OperationLogItem, ReplicationEffects } from "../replication/
 import type { Ring } from "../ring/ring.ts";
 import { belongsToRaft } from "../runtime/modules/strong.ts";
 import type { Mutation } from "../runtime/types.ts";
+import type { Cut } from "../snapshots/cut.ts";
+import { Cutter, isPartMessage } from "../snapshots/cutter.ts";
 import type { StrongStore } from "../strong/store.ts";
 import { isStrongMessage } from "../strong/types.ts";
 import type { Detail } from "../trace/event.ts";
 import { aboutMessage, internal, receivedDetail, startDetail } from "./describe.ts";
-import { applicationEffects, membershipEffects, replicationEffects, strongEffects } from "./effects.ts";
+import {
+  applicationEffects,
+  cutterEffects,
+  membershipEffects,
+  replicationEffects,
+  strongEffects,
+} from "./effects.ts";
 import { Calls } from "./calls.ts";
 import { Outbox } from "./outbox.ts";
 import { Parts } from "./parts.ts";
@@ -55,6 +63,7 @@ export class Replica {
   readonly #parts: Parts;
   readonly #application: Broadcast;
   readonly #front: StrongFront;
+  readonly #cutter: Cutter;
   /** The saved rows of Raft, until the first step has used them. */
   readonly #raftRows: Mutation[];
   readonly #rare: RarePaths;
@@ -89,6 +98,7 @@ export class Replica {
     const strong = strongEffects(config, this.#out, rare, this.#parts, (to) => this.#findDestination(to));
     this.#front = new StrongFront(config, this.#out, this.#parts, calls, strong);
     this.#raftRows = rows.get(true) ?? [];
+    this.#cutter = new Cutter(this.#raftRows, cutterEffects(node, this.#out, this.#parts, this.#front.store));
     const { coordinator, store, topology } = this.#parts;
     const destination = (to: NodeId) => this.#destination(to);
     this.#replicationEffects = replicationEffects(this.#out, rare, destination);
@@ -107,6 +117,8 @@ export class Replica {
       if (this.#start) this.#begin(this.#start);
       const { incarnation } = this.#parts.membership;
       this.#handle(input);
+      const agreed = this.#front.store.groups[0]?.machine.snapshotEpoch ?? 0;
+      if (agreed > this.#cutter.epoch) this.#cutter.cut(agreed, null, now);
       // A node refutes a claim about an incarnation it has had by raising its own by one. If others know a higher
       // incarnation, it is from a life after this disk was last written, so the node has an old disk.
       if (this.#parts.membership.incarnation > incarnation + 1) {
@@ -224,6 +236,11 @@ export class Replica {
     return [...this.#parts.store.conflicts];
   }
 
+  /** Hands over the node's data at its cut for this epoch; null when it is gone. No output depends on this. */
+  takeCut(epoch: number): Cut | null {
+    return this.#cutter.take(epoch);
+  }
+
   #nextDeadline(): TimeMs | null {
     if (this.#hasLeft) return null;
     if (this.#start) return this.#out.now;
@@ -250,6 +267,7 @@ export class Replica {
         if (gossip) this.#parts.membership.tick(now, this.#membershipEffects);
         this.#parts.tick(this.#replicationEffects);
         this.#front.store.tick();
+        this.#cutter.tick(now);
         break;
       case "message":
         this.#receive(input.envelope);
@@ -273,6 +291,11 @@ export class Replica {
       case "strong":
         this.#front.ask(input);
         break;
+      case "send": {
+        const to = this.#findDestination(input.to);
+        if (to !== undefined) this.#out.send(to, input.body, internal);
+        break;
+      }
       case "compare":
         this.#parts.antiEntropy.compare(this.#replicationEffects, input.exchange, input.peer);
         break;
@@ -314,7 +337,8 @@ export class Replica {
 
   #receive(envelope: Envelope): void {
     const { now } = this.#out;
-    const { from, body } = envelope;
+    const { from, body, cut = 0 } = envelope;
+    if (cut > this.#cutter.epoch) this.#cutter.cut(cut, from, now);
     const fx = this.#replicationEffects;
     const about = aboutMessage(body);
     this.#parts.membership.heard(now, from);
@@ -342,7 +366,7 @@ export class Replica {
       this.#application.receive(this.#applicationEffects, body);
     } else if (isStrongMessage(body)) {
       this.#front.store.receive(from, body);
-    } else if (this.#config.gossip) {
+    } else if (this.#config.gossip && !isPartMessage(body)) {
       const sender = { node: from, address: envelope.address };
       this.#parts.membership.receive(now, sender, body as MembershipMessage, this.#membershipEffects);
       const { node, seeds } = this.#config;

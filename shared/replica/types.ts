@@ -37,7 +37,9 @@ import type { ReplicationSettings } from "../replication/settings.ts";
 import type { Module } from "../runtime/module.ts";
 import type { Call, CallOutcome } from "../runtime/runtime.ts";
 import type { Mutation } from "../runtime/types.ts";
+import type { PartMessage } from "../snapshots/cutter.ts";
 import type { Order, Read, Transaction } from "../strong/operations.ts";
+import type { ReplaceRows } from "../strong/replace-rows.ts";
 import type { StrongMessage } from "../strong/types.ts";
 import type { TraceEvent } from "../trace/event.ts";
 
@@ -47,7 +49,12 @@ import type { TraceEvent } from "../trace/event.ts";
  */
 export const protocolVersion = 3;
 
-export type MessageBody = MembershipMessage | ReplicationMessage | BroadcastMessage | StrongMessage;
+export type MessageBody =
+  | MembershipMessage
+  | ReplicationMessage
+  | BroadcastMessage
+  | StrongMessage
+  | PartMessage;
 
 /** A message as it travels. `clock` is the sender's stamp of the send event. */
 export interface Envelope {
@@ -57,6 +64,8 @@ export interface Envelope {
   readonly address: string;
   readonly clock: VectorClock;
   readonly body: MessageBody;
+  /** The epoch of the sender's last cut for a cluster snapshot; absent before the first. */
+  readonly cut?: number;
 }
 
 export interface OutgoingMessage {
@@ -64,11 +73,14 @@ export interface OutgoingMessage {
   readonly envelope: Envelope;
 }
 
-/** Requests to the strong store, other than puts, gets, deletes and calls. */
+/** Requests to the strong store, other than the puts, gets, deletes and calls of clients. */
 export type StrongAsk =
   | Transaction
-  | Extract<Read, { kind: "query" }>
+  | Read
   | Order
+  | ReplaceRows
+  /** All nodes cut for a cluster snapshot. The result is its epoch. */
+  | { readonly kind: "snapshot" }
   /** The election timer of this node runs out now. */
   | { readonly kind: "campaign"; readonly group: number }
   /** This node founds the groups again, alone, with the data that it has. */
@@ -97,6 +109,8 @@ export type Input =
   | { readonly kind: "act"; readonly request: RequestId; readonly act: Act }
   /** A client's call of a reducer. On the node's own tables, the answer is in the output of the same step. */
   | ({ readonly kind: "call"; readonly request: RequestId } & TableCall)
+  /** A message to the host of another node. It is dropped when no address is known. */
+  | { readonly kind: "send"; readonly to: NodeId; readonly body: PartMessage }
   /** Answered like a call. */
   | {
       readonly kind: "strong";

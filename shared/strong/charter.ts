@@ -30,8 +30,10 @@ export interface FoundedGroup {
 export const memberName = (node: NodeId, memory: string): MemberId => `${node}/${memory}`;
 export const nodeOfMember = (member: MemberId): NodeId => asNodeId(member.slice(0, member.indexOf("/")));
 
-export const groupOfKey = ({ groups }: Charter, key: string): number =>
-  groups.findLastIndex(({ from }) => from <= key);
+export const groupOfKey = (
+  { groups }: { readonly groups: readonly Pick<FoundedGroup, "from">[] },
+  key: string,
+): number => groups.findLastIndex(({ from }) => from <= key);
 
 /** The key whose position on the ring is that of the group. */
 export const ringKeyOf = (group: number): Key => asKey(`raft/${group}`);

@@ -32,6 +32,10 @@ export function operationText(operation: Operation): string {
       return short(`${operation.module}.${operation.query}`);
     case "take-over":
       return "take over a node's own rows";
+    case "snapshot":
+      return "begin a cluster snapshot";
+    case "replace-rows":
+      return "restore the replicated tables";
     case "transfer":
       return `make ${operation.to} the leader`;
     case "voters":

@@ -27,6 +27,7 @@ import {
   type StoredRow,
   type Write,
 } from "./operations.ts";
+import { replaceRows } from "./replace-rows.ts";
 
 /** A part of a snapshot. */
 export interface Chunk {
@@ -62,6 +63,8 @@ export class Machine {
   readonly tables: Tables;
   /** The highest age of a command so far. */
   age: TimeMs;
+  /** The epoch of the newest cluster snapshot. It is also a row, but every step of the node reads it. */
+  snapshotEpoch: number;
   readonly #runtime: Runtime;
   readonly #modules: ReadonlyMap<string, Module>;
   /** The age of each row of `strong.requests`, oldest first. */
@@ -73,6 +76,7 @@ export class Machine {
     this.#modules = new Map(modules.map((module) => [module.name, module]));
     this.tables = this.#runtime.tables;
     this.age = age;
+    this.snapshotEpoch = Number(this.tables.row("strong", "facts", "snapshot") ?? 0);
     const ages = Array.from(
       this.tables.rows("strong", "requests"),
       ({ key, row }) => [key, (row as unknown as Remembered).age] as const,
@@ -142,6 +146,13 @@ export class Machine {
         return writeKey(this.tables, write, index, at);
       case "transaction":
         return transact(this.tables, write, index, at);
+      case "snapshot": {
+        const row = Math.max(this.snapshotEpoch, write.after) + 1;
+        this.snapshotEpoch = row;
+        return { result: row, mutations: [{ module: "strong", table: "facts", key: "snapshot", row }] };
+      }
+      case "replace-rows":
+        return replaceRows(this.tables, write);
       case "take-over":
         return { result: write.rows.length, mutations: write.rows.map((row) => this.#combined(row)) };
     }

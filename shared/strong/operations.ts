@@ -46,7 +46,16 @@ export type Write =
       readonly seed: number;
     }
   /** Adds a node's own rows to the replicated tables. Each `id` is decided once, for good. */
-  | { readonly kind: "take-over"; readonly id: string; readonly rows: readonly StoredRow[] };
+  | { readonly kind: "take-over"; readonly id: string; readonly rows: readonly StoredRow[] }
+  /** Begins a cluster snapshot. Its result is a new epoch above `after`, which a recovered group may have forgotten. */
+  | { readonly kind: "snapshot"; readonly after: number }
+  /** Replaces the rows of the replicated tables in a range of names. The last range has no end. */
+  | {
+      readonly kind: "replace-rows";
+      readonly after: string;
+      readonly upTo: string | null;
+      readonly rows: readonly StoredRow[];
+    };
 
 /** Operations that are answered from the state machine after a read index. */
 export type Read =

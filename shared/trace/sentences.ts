@@ -1,4 +1,5 @@
 /** Describes each event in one sentence, for reading and for screen readers. */
+import { cutSentence } from "./cuts.ts";
 import { number, text, texts } from "./detail.ts";
 import type { Detail, RecordedEvent } from "./event.ts";
 import { listed } from "../text/listed.ts";
@@ -118,6 +119,8 @@ function localSentence(event: RecordedEvent): string {
       return `${node} delivered ${said(event)} of ${text(detail?.["origin"]) ?? "another"}.`;
     case "minted":
       return `${node} gave out the number ${text(detail?.["id"]) ?? "?"}.`;
+    case "snapshot-cut":
+      return cutSentence(event);
     case "stranger":
       return `${node} refused a connection from ${text(detail?.["from"]) ?? "a stranger"}: ${text(detail?.["reason"]) ?? "no reason given"}.`;
     default:
