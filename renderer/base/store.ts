@@ -40,6 +40,7 @@ export type Overlay =
   | "restart"
   | "disk"
   | "tidy"
+  | "snapshots"
   | "speed"
   | null;
 

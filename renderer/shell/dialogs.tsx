@@ -4,6 +4,7 @@ import { showToast } from "../base/toasts.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, Input } from "../base/ui/field.tsx";
+import { SnapshotsDialog } from "../snapshots/snapshots-dialog.tsx";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
 import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
@@ -72,6 +73,7 @@ const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
   restart: RestartDialog,
   disk: DiskDialog,
   tidy: Tidy,
+  snapshots: SnapshotsDialog,
   speed: SpeedDialog,
 };
 

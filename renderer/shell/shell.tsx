@@ -13,6 +13,7 @@ import { clusterCommands } from "./cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../actions/fault-commands.ts";
 import { sessionCommands } from "../session/session-commands.ts";
 import { transferCommands } from "../transfer/commands.ts";
+import { snapshotCommands } from "../snapshots/commands.ts";
 import { viewCommands } from "./view-commands.ts";
 import { Dialogs } from "./dialogs.tsx";
 import { Frame } from "./frame.tsx";
@@ -35,6 +36,7 @@ registerCommands([
   ...scenarioCommands,
   ...sessionCommands,
   ...transferCommands,
+  ...snapshotCommands,
   ...viewCommands,
 ]);
 

@@ -85,6 +85,7 @@ const emptyScene: Scene = {
   hasWords: true,
   arrows: [],
   flags: [],
+  cuts: new Map(),
   isDense: false,
   cone: null,
 };

@@ -2,6 +2,7 @@
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
+import { type Cuts, cutsIn } from "../../shared/trace/cuts.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type Operation, type RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, programOrder } from "../../shared/trace/history.ts";
@@ -59,6 +60,7 @@ export interface Scene {
   readonly hasWords: boolean;
   readonly arrows: readonly Arrow[];
   readonly flags: readonly Flag[];
+  readonly cuts: Cuts;
   /** True when there are too many messages to draw them all. */
   readonly isDense: boolean;
   readonly cone: ReadonlyMap<NodeId, ConeBounds> | null;
@@ -155,6 +157,7 @@ export function sceneOf(input: SceneInput): Scene {
     hasWords,
     arrows,
     flags: flagsOf(input, plot),
+    cuts: cutsIn(input.history),
     isDense,
     cone,
   };

@@ -1,0 +1,22 @@
+/** Cluster snapshots in the palette and the menu. */
+import type { WindowCommand } from "../base/commands.ts";
+import { take } from "./snapshots.ts";
+
+const common = { group: "Cluster", live: true, needsLab: true } as const;
+
+export const snapshotCommands: readonly WindowCommand[] = [
+  {
+    ...common,
+    id: "snapshot.take",
+    title: "Take a cluster snapshot",
+    words: "backup consistent cut",
+    run: take,
+  },
+  {
+    ...common,
+    id: "snapshots",
+    title: "Cluster snapshots…",
+    words: "backup restore verify collect",
+    run: (state) => state.openOverlay("snapshots"),
+  },
+];
