@@ -21,6 +21,9 @@ type Answers = {
   ) => CommandResults[Name] | Promise<CommandResults[Name]>;
 };
 
+/** More events than the window asks for, because it draws after each answer, and drawing takes longer than unpacking. */
+const blocksAtOnce = 10;
+
 const blocksOf = (type: string) => [...document.querySelectorAll<HTMLScriptElement>(`[type="${type}"]`)];
 const never = () => () => undefined;
 
@@ -61,11 +64,11 @@ export async function connectPage(): Promise<{
   let annotations = parseAnnotations(storage?.getItem(key) ?? about.annotations);
 
   const answers: Answers = {
-    async "events.page"({ after, limit }) {
-      if (after >= last) return { events: [], last };
-      const skipped = after % blockEvents;
-      const columns = await unpack<Columns>(blocks[Math.floor(after / blockEvents)]);
-      return { events: fromColumns(columns, after - skipped + 1).slice(skipped, skipped + limit), last };
+    async "events.page"({ after }) {
+      const first = Math.floor(after / blockEvents);
+      const unpacked = await Promise.all(blocks.slice(first, first + blocksAtOnce).map(unpack<Columns>));
+      const events = unpacked.flatMap((columns, index) => fromColumns(columns, (first + index) * blockEvents + 1));
+      return { events: events.slice(after % blockEvents), last };
     },
     "annotations.get": () => annotations,
     "annotations.change"(change) {

@@ -4,21 +4,32 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { pageOf } from "../../main/transfer/page-file.ts";
+import type { Recording } from "../../main/transfer/recording.ts";
+import { noAnnotations } from "../../shared/contract/annotations.ts";
 import { launchBrowser } from "../browser.ts";
-import { rendererDir, stormRecording } from "../main/transfer/recordings.ts";
+import { rendererDir } from "../main/transfer/recordings.ts";
+import { SimulatedLab } from "../shared/simulation/lab.ts";
 import { median, report } from "./report.ts";
 
 const count = 100_000;
 
+/** Five simulated nodes under a load of writes and reads. */
+function recordLoad(): Recording {
+  const lab = SimulatedLab.ready(5, { seed: 1 });
+  for (let call = 0; lab.events.length < count; call++) {
+    lab.call(`node-${1 + (call % 5)}`, { op: call % 3 === 0 ? "get" : "put", key: `user:${call % 97}`, value: `value ${call}` });
+    lab.run(100);
+  }
+  const meta = { name: "A load", createdAt: Date.now(), recordedBy: "0.0.0" };
+  return { meta, events: lab.events.slice(0, count), annotations: noAnnotations };
+}
+
 export async function htmlPage(): Promise<void> {
-  const recording = stormRecording(5, 240_000);
-  const events = recording.events.slice(0, count);
-  if (events.length < count) throw new Error(`The storm has only ${events.length} events.`);
   const dir = mkdtempSync(join(tmpdir(), "lightcone-bench-"));
   const browser = await launchBrowser();
   try {
-    const path = join(dir, "storm.html");
-    writeFileSync(path, [...pageOf({ ...recording, events }, {}, rendererDir)].join(""));
+    const path = join(dir, "load.html");
+    writeFileSync(path, [...pageOf(recordLoad(), {}, rendererDir)].join(""));
     report({
       bench: "html-page-size",
       value: statSync(path).size / 1e6,

@@ -14,8 +14,8 @@ export const markup = `</title></script><img src=x onerror="document.title='run'
 export const report = (): Promise<void> => Promise.resolve();
 
 /** Its name has markup, and so has a note at its last request, during which a node is down. */
-export function stormRecording(nodes = 3, stormMs = 600): Recording {
-  const lab = storm({ seed: 7, nodes, stormMs, buggify: false });
+export function stormRecording(): Recording {
+  const lab = storm({ seed: 7, nodes: 3, stormMs: 600, buggify: false });
   lab.act({ name: "kill", value: asNodeId("node-3") });
   lab.call("node-1", { op: "put", key: "last", value: "word" });
   lab.run(200);
