@@ -2,6 +2,7 @@
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
+import { paintCuts } from "./paint-cuts.ts";
 import { paintGutter } from "./paint-gutter.ts";
 import { traceArrowHead, traceCross, traceGlyph } from "../base/ui/glyphs.ts";
 import type { Layout, Row } from "./layout.ts";
@@ -72,6 +73,7 @@ export function paintScene(picture: Picture): void {
   paintArrows(picture);
   paintBreaks(picture);
   paintEnds(picture);
+  paintCuts(picture);
   paintMarks(picture);
   paintLabels(picture);
   ctx.restore();
