@@ -6,7 +6,9 @@ import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { useOwnersOf } from "../base/use-owners.ts";
-import { type Held, heldBy } from "./held.ts";
+import { type Held, heldBy, strongHeldBy } from "./held.ts";
+import { groupOfKey } from "../../shared/trace/raft/groups.ts";
+import { strongVersions } from "../../shared/trace/raft/versions.ts";
 
 /** The keys that a lesson is about, or else the selected key. */
 function useKeys(): readonly string[] {
@@ -36,14 +38,21 @@ export function useCopies(model: SessionModel): Copies {
       keys.flatMap((key) => {
         const owners = ownersOf(key);
         const copies = copiesAt(history, asKey(key), cursor, owners);
-        return copies.writes.size === 0 ? [] : [[key, { copies, owners }]];
+        const strong = copies.writes.size > 0 ? [] : strongVersions(history, asKey(key), cursor);
+        return copies.writes.size + strong.length === 0 ? [] : [[key, { copies, owners, strong }]];
       }),
     );
     return {
       keys: [...known.keys()],
       of(node, key) {
         const told = known.get(key);
-        return told === undefined ? [] : heldBy(node, told.copies, told.owners);
+        if (told === undefined) return [];
+        if (told.strong.length === 0) return heldBy(node, told.copies, told.owners);
+        const group = groupOfKey(model.raft, key);
+        return strongHeldBy(
+          model.raft.members.find((each) => each.node === node && each.group === group),
+          told.strong,
+        );
       },
     };
     // The model is a new one whenever an event arrived or the moment changed.

@@ -102,7 +102,9 @@ function RingPanel(props: {
         )}
         <LeaderList model={model} />
         {key !== "" && isStrongKey(cluster.consistency, key) && (
-          <p>{key} is a strong key, so every node has it. The owners below serve only eventual requests.</p>
+          <p>
+            {key} is a strong key, so every node has it. Its owners on the ring serve only eventual requests.
+          </p>
         )}
         <div className={styles["fields"]}>
           <Field label="Key">

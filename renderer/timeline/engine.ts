@@ -357,6 +357,7 @@ export class Engine {
       ctx,
       tokens,
       scene: this.scene,
+      history,
       beliefs: this.#beliefs,
       ends: this.#ends(),
       ticks,

@@ -7,7 +7,7 @@ const signs: readonly (readonly [Operation, string])[] = [
   ["get", "get"],
   ["delete", "delete"],
   ["internal", "replicas among themselves"],
-  ["membership", "membership"],
+  ["membership", "membership, idle heartbeats"],
   ["consensus", "consensus"],
   ["lab", "what you did"],
 ];
@@ -42,6 +42,8 @@ export function Legend() {
           <dd>nothing happened for so long, and it is drawn shorter than it was</dd>
           <dt>×12</dt>
           <dd>so many events lie in this place: zoom in with Ctrl and the wheel</dd>
+          <dt>ribbon</dt>
+          <dd>along a lane: the node leads Raft (filled), or asks for votes (dashed)</dd>
           <dt>thin lines</dt>
           <dd>
             under each lane, what every other node thinks of it: alive, suspected (broken), dead (thick)

@@ -11,6 +11,8 @@ import type { Picture } from "./paint.ts";
 import type { Row } from "./layout.ts";
 import type { Mark } from "./scene.ts";
 import { pxOf } from "./view.ts";
+import { raftLabel } from "../../shared/trace/raft/sentences.ts";
+import { ribbonsIn } from "./paint-roles.ts";
 
 export interface ClockPart {
   readonly text: string;
@@ -55,6 +57,10 @@ export function shortName(event: RecordedEvent): string {
     const value = op === "put" ? text(detail?.["value"]) : null;
     return value === null ? `${op} ${key}` : `${op} ${key} = ${shortened(value)}`;
   }
+  const error = name === "reply" ? text(detail?.["error"]) : null;
+  if (error !== null) return `reply ✕ ${error.replaceAll("_", " ")}`;
+  const ofRaft = raftLabel(event);
+  if (ofRaft !== null) return ofRaft;
   const found = valuesFound(event);
   if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
   const said = text(detail?.["text"]) ?? (name === "minted" ? text(detail?.["id"]) : null);
@@ -108,6 +114,9 @@ export function paintLabels(picture: Picture): void {
       if (!isAlone) below.put(countLabel(picture, mark), false);
       else if (clock !== null) below.put(clock, true);
     };
+    for (const { text: words, left, right, isLeader } of ribbonsIn(picture, row))
+      if (right - left > picture.tokens.size * (isLeader ? 1 : 4))
+        above.putNotch({ text: words, left: left + 8, tone: "consensus" }, row);
     const claiming = claims.filter(({ claim }) => claim > 0).length;
     marks.slice(0, claiming).forEach(label);
     for (const notch of notchesIn(picture, row)) above.putNotch(notch, row);
@@ -134,11 +143,11 @@ function claimOf(mark: Mark): number {
   return toldIn(mark) === undefined ? 0 : 1;
 }
 
-/** Text at the place where a node restarted: what it had kept. */
+/** Text about the node itself: what it had kept at a restart, or its role in Raft. */
 interface Notch {
   readonly text: string;
   readonly left: number;
-  readonly isGood: boolean;
+  readonly tone: "ok" | "warning" | "consensus";
 }
 
 function notchesIn({ bands, layout, tokens, tracks, view }: Picture, row: Row): readonly Notch[] {
@@ -149,7 +158,7 @@ function notchesIn({ bands, layout, tokens, tracks, view }: Picture, row: Row): 
     .map((band) => ({
       text: notchText(band),
       left: layout.gutter + pxOf(view, plot, tracks.xOfTime(row.node, band.from)) + tokens.size * 0.77,
-      isGood: band.clock === "restored",
+      tone: band.clock === "restored" ? "ok" : "warning",
     }));
 }
 
@@ -186,7 +195,7 @@ class Shelves {
     if (away !== null) paintParts(this.#picture, label, left, label.mark.row.y + away);
   }
 
-  putNotch({ text: words, left: start, isGood }: Notch, row: Row): void {
+  putNotch({ text: words, left: start, tone }: Notch, row: Row): void {
     const { ctx, layout, tokens } = this.#picture;
     if (start > layout.width || start < 0) return;
     ctx.font = `600 ${smallOf(this.#picture)}px ${tokens.font}`;
@@ -200,7 +209,7 @@ class Shelves {
     ctx.lineWidth = tokens.stroke * 2.4;
     ctx.strokeStyle = tokens.surface;
     ctx.strokeText(words, left, row.y + away);
-    ctx.fillStyle = isGood ? tokens.ok : tokens.warning;
+    ctx.fillStyle = tokens[tone];
     ctx.fillText(words, left, row.y + away);
   }
 

@@ -15,7 +15,7 @@ type DownBand = Extract<Band, { kind: "down" }>;
 type RestartBand = Extract<Band, { kind: "restart" }>;
 
 /** Position in px of a moment in a lane. Null means now. */
-function pxOfTime({ layout, view, tracks, now }: Picture, node: NodeId, at: number | null): number {
+export function pxOfTime({ layout, view, tracks, now }: Picture, node: NodeId, at: number | null): number {
   return layout.gutter + pxOf(view, layout.width - layout.gutter, tracks.xOfTime(node, at ?? now));
 }
 

@@ -19,6 +19,8 @@ import type { Tick } from "./ticks.ts";
 import type { TimelineTokens } from "./tokens.ts";
 import type { Tracks } from "./tracks.ts";
 import type { TimelineSelection, View } from "./types.ts";
+import type { History } from "../../shared/trace/history.ts";
+import { paintRoles } from "./paint-roles.ts";
 
 export interface LaneEnd {
   readonly row: Row;
@@ -33,6 +35,7 @@ export interface Picture {
   readonly scene: Scene;
   readonly tracks: Tracks;
   readonly bands: readonly Band[];
+  readonly history: History;
   readonly beliefs: BeliefIndex;
   readonly ticks: readonly Tick[];
   /** The present. Lanes are drawn up to here. */
@@ -66,6 +69,7 @@ export function paintScene(picture: Picture): void {
   paintBands(picture);
   paintCone(picture);
   paintStripes(picture);
+  paintRoles(picture);
   paintLanes(picture);
   paintConeLanes(picture);
   paintStates(picture);

@@ -34,6 +34,7 @@ describe("the words beside an event", () => {
     expect(named("reply", "get", { ok: true, values: ["red", "blue"] })).toBe("reply red | blue");
     expect(named("reply", "get", { ok: true, values: [] })).toBe("reply nothing");
     expect(named("reply", "get", { ok: false })).toBe("reply");
+    expect(named("reply", "put", { ok: false, error: "timed_out" })).toBe("reply ✕ timed out");
     expect(named("reply", "put", { ok: true })).toBe("reply");
     expect(named("stored", "put", { dot: "A:1" })).toBe("stored");
   });
