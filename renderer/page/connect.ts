@@ -67,7 +67,9 @@ export async function connectPage(): Promise<{
     async "events.page"({ after }) {
       const first = Math.floor(after / blockEvents);
       const unpacked = await Promise.all(blocks.slice(first, first + blocksAtOnce).map(unpack<Columns>));
-      const events = unpacked.flatMap((columns, index) => fromColumns(columns, (first + index) * blockEvents + 1));
+      const events = unpacked.flatMap((columns, index) =>
+        fromColumns(columns, (first + index) * blockEvents + 1),
+      );
       return { events: events.slice(after % blockEvents), last };
     },
     "annotations.get": () => annotations,

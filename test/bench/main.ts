@@ -10,6 +10,7 @@ import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
 import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
+import { htmlPage } from "./page.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
 import { million, tenMillion } from "./recording.ts";
@@ -50,6 +51,7 @@ const benches: Record<string, () => Promise<void>> = {
   "frames-slow": framesSlow,
   "open-million": million,
   "live-5000": liveMinute,
+  "html-page": htmlPage,
   "check-kv-sound": checkKvSound,
   "check-kv-unsound": checkKvUnsound,
   "check-register": checkRegister,

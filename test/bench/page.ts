@@ -17,7 +17,11 @@ const count = 100_000;
 function recordLoad(): Recording {
   const lab = SimulatedLab.ready(5, { seed: 1 });
   for (let call = 0; lab.events.length < count; call++) {
-    lab.call(`node-${1 + (call % 5)}`, { op: call % 3 === 0 ? "get" : "put", key: `user:${call % 97}`, value: `value ${call}` });
+    lab.call(`node-${1 + (call % 5)}`, {
+      op: call % 3 === 0 ? "get" : "put",
+      key: `user:${call % 97}`,
+      value: `value ${call}`,
+    });
     lab.run(100);
   }
   const meta = { name: "A load", createdAt: Date.now(), recordedBy: "0.0.0" };
