@@ -17,6 +17,8 @@ export type LeaderMessage<Command, Chunk> = MessageOf<
 type Answer = RaftMessage<never, never>;
 
 export class Follower<Command, Chunk> {
+  /** True from the news that entries are missing here until the leader has sent some that fit, or a snapshot. */
+  isBehind = false;
   readonly #log: RaftLog<Command>;
   readonly #fx: RaftEffects<Command, Chunk>;
   /** The snapshot that is arriving. Chunks of two transfers are never mixed. */
@@ -29,6 +31,13 @@ export class Follower<Command, Chunk> {
 
   /** Returns the answer to the leader, if there is one. */
   receive(message: LeaderMessage<Command, Chunk>): Answer | null {
+    const answer = this.#answer(message);
+    if (message.kind === "HEARTBEAT") this.isBehind = message.commit > this.#log.commit;
+    else if (answer !== null) this.isBehind = answer.kind !== "APPEND_ACK";
+    return answer;
+  }
+
+  #answer(message: LeaderMessage<Command, Chunk>): Answer | null {
     const log = this.#log;
     const { term } = message;
     switch (message.kind) {

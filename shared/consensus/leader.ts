@@ -126,7 +126,7 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
   isUpToDate(member: MemberId): boolean {
     if (member === this.#self) return true;
     const follower = this.followers.get(member);
-    if (follower === undefined || !this.#isHeard(follower)) return false;
+    if (follower === undefined || follower.isDoubted || !this.#isHeard(follower)) return false;
     return follower.match > 0 && follower.match >= this.log.commit - lagMax;
   }
 
@@ -194,6 +194,7 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     const follower = this.followers.get(from);
     if (follower === undefined) return;
     follower.heardAt = this.fx.now;
+    follower.isDoubted = false;
     this.#noteQuorum();
     switch (message.kind) {
       case "APPEND_ACK":

@@ -49,6 +49,8 @@ export class Progress<Command, Chunk> {
   match = 0;
   /** When its latest answer arrived. */
   heardAt: TimeMs = -Infinity;
+  /** Set by an owner that has a sign that the member is gone. Its next answer refutes that. */
+  isDoubted = false;
   /** The latest round of heartbeats that it answered, and when that round left. */
   round = 0;
   roundSentAt: TimeMs = -Infinity;

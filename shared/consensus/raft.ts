@@ -100,6 +100,11 @@ export class Raft<Command, Chunk> {
     return this.#leading;
   }
 
+  /** True while this member may need a snapshot to go on. */
+  get isBehind(): boolean {
+    return this.#role === "follower" && this.#follower.isBehind;
+  }
+
   /** The length of the election timer. It is drawn again at each change of role, term, vote or leader. */
   get timeout(): TimeMs {
     return this.#timerFactor * this.timers.election;

@@ -126,8 +126,11 @@ export class Group {
       case "NOT_LEADER":
         this.raft.resigned(from, message.term);
         break;
-      default:
+      default: {
+        const { isBehind } = this.raft;
         this.raft.receive(from, message);
+        if (isBehind && !this.raft.isBehind) this.requests.wake();
+      }
     }
     this.#desk.announceCommit();
     this.#compact();

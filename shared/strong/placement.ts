@@ -24,6 +24,19 @@ export interface Surroundings {
   readonly isUpToDate: (member: MemberId) => boolean;
 }
 
+/** True when the vote of a node that has left is still to be passed on or given up. `nodes` have not left. */
+export function isVoteMoving(
+  { voters, outgoing, isPinned }: Configuration,
+  nodes: readonly NodeId[],
+): boolean {
+  if (outgoing.length > 0) return true;
+  const staying = voters.filter((voter) => nodes.includes(nodeOfMember(voter))).length;
+  const canDecide = 2 * staying > voters.length;
+  return (
+    !isPinned && canDecide && staying < voters.length && (staying < nodes.length || voters.length > votersMin)
+  );
+}
+
 /** The next configuration, or null when the present one is right. */
 export function nextConfiguration(
   present: Configuration,

@@ -169,10 +169,13 @@ export class Requests {
 
   #sendWrites(): void {
     const { raft, desk, fx, send } = this.#options;
+    // A snapshot does not say which proposals it contains, so new ones wait for it. Otherwise their outcome
+    // would be unknown.
+    const mayLeave = (write: Waiting) => (write.term === null ? !raft.isBehind : write.term === term);
     const { term, leader } = raft;
     // A node that has not caught up may get a snapshot, and then could not tell what became of its proposals.
     if (raft.log.lastTerm !== term) return;
-    const due = this.#takeDue(this.#writes.values().filter((write) => (write.term ?? term) === term));
+    const due = this.#takeDue(this.#writes.values().filter(mayLeave));
     if (due.length === 0) return;
     const proposalOf = ({ ticket: { id, operation, token } }: Waiting<Write>): Proposal => ({
       request: id,

@@ -30,7 +30,7 @@ import {
   sizeOf,
   type Versioned,
 } from "./operations.ts";
-import { nextConfiguration } from "./placement.ts";
+import { isVoteMoving, nextConfiguration } from "./placement.ts";
 import { deletionOf, isOfMember, raftRow } from "./rows.ts";
 import type { Hello, StrongEffects, StrongMessage, StrongRequest, Ticket } from "./types.ts";
 
@@ -69,6 +69,8 @@ export class StrongStore {
   #roundTrip: TimeMs = 0;
   #tickets = 0;
   #isLeaving = false;
+  /** A node among these that is not on the ring has left. Any other may only be too new for this ring. */
+  readonly #seenOnRing = new Set<NodeId>();
   /** True while the member is the one that this life found on the disk. */
   #isRestored = false;
 
@@ -92,10 +94,15 @@ export class StrongStore {
     return this.#rival !== null && this.#fx.now < this.#rival.until ? this.#rival.node : null;
   }
 
-  /** True when no client waits, and no leadership could still be handed over. */
+  /**
+   * True when no client waits, and no leadership could still be handed over. If another node has just left, the group
+   * may also need this one to replace it. Otherwise nodes that are removed in a row would take the majority along.
+   */
   get mayStop(): boolean {
+    const nodes = [...new Set([this.#fx.node, ...this.#fx.ring.nodes])];
     return (
       this.#early.length === 0 &&
+      !this.groups.some(({ raft }) => isVoteMoving(raft.log.configuration, nodes)) &&
       this.groups.every(({ requests, raft }) => requests.isIdle && raft.leading?.successor === undefined)
     );
   }
@@ -144,6 +151,7 @@ export class StrongStore {
     if (this.charter === null) return this.#search();
     const isPlacing = now >= this.#placeAt;
     if (isPlacing) this.#placeAt = now + placementInterval + this.#roundTrip;
+    if (isPlacing) for (const node of this.#fx.ring.nodes) this.#seenOnRing.add(node);
     for (const group of this.groups) {
       this.#run(group, () => {
         group.tick();
@@ -303,6 +311,9 @@ export class StrongStore {
     }
     if (this.#introduced.get(from) !== hello.member) this.#placeAt = this.#fx.now;
     this.#introduced.set(from, hello.member);
+    for (const { raft } of this.groups)
+      for (const [member, follower] of raft.leading?.followers ?? [])
+        if (nodeOfMember(member) === from && member !== hello.member) follower.isDoubted = true;
     if (this.charter === null) this.#founding.heard(from, hello, this.#timeLimit);
   }
 
@@ -373,13 +384,15 @@ export class StrongStore {
       return;
     }
     const nodes = preferenceOf(this.#fx.ring, number);
+    const hasLeft = (node: NodeId) =>
+      node !== this.#fx.node && this.#seenOnRing.has(node) && !nodes.includes(node);
     const placed = new Set(membersOf(log.configuration).map(nodeOfMember));
     for (const node of nodes) if (!placed.has(node)) this.#hello(node, { asks: "" });
     const next = nextConfiguration(log.configuration, {
       nodes,
       introduced: this.#introduced,
       votersMax: this.#options.settings.voters,
-      isUpToDate: (member) => leading.isUpToDate(member),
+      isUpToDate: (member) => leading.isUpToDate(member) && !hasLeft(nodeOfMember(member)),
     });
     if (next !== null) raft.reconfigure(next);
   }
