@@ -85,6 +85,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/page": ["shared/clock", "shared/trace", "shared/contract"],
   "shared/scenario": [
+    "shared/strong/operations.ts",
     "shared/memoise.ts",
     "shared/ids.ts",
     "shared/fields.ts",
@@ -99,6 +100,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/checks",
   ],
   "shared/simulation": [
+    "shared/strong/operations.ts",
     "shared/ids.ts",
     "shared/fields.ts",
     "shared/buggify.ts",

@@ -5,9 +5,15 @@ import type { CallAnswer, ClientCall, NodeView } from "../../shared/scenario/run
 import { type Key, type NodeId, asKey, asNodeId, asRequestId } from "../../shared/ids.ts";
 import type { KeyState } from "../../shared/clock/dotted.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
-import { actAnswered, dataAnswered, failed, harmless } from "../../shared/scenario/client-answers.ts";
+import {
+  actAnswered,
+  dataAnswered,
+  failed,
+  harmless,
+  strongAnswered,
+} from "../../shared/scenario/client-answers.ts";
 import { answerSchema, dataExchange } from "../lab/data.ts";
-import { errorSchema, exchange, type ExchangeTarget } from "../lab/exchange.ts";
+import { errorSchema, exchange, type Exchange, type ExchangeTarget } from "../lab/exchange.ts";
 
 const clock = z.record(z.string(), z.number());
 const actSchema = z.object({
@@ -15,6 +21,13 @@ const actSchema = z.object({
   id: z.string().optional(),
   request_id: z.string().transform(asRequestId),
 });
+const transactionSchema = z.object({
+  succeeded: z.boolean(),
+  results: z.array(
+    z.object({ key: z.string(), value: z.string().nullable().exactOptional(), version: z.number() }),
+  ),
+});
+const steeredSchema = z.object({ groups: z.array(z.unknown()) });
 
 /** Always resolves. `target` is null when the node does not exist. */
 export async function askNode(target: ExchangeTarget | null, call: ClientCall): Promise<CallAnswer> {
@@ -28,19 +41,47 @@ export async function askNode(target: ExchangeTarget | null, call: ClientCall): 
   }
 }
 
-function exchangeOf(request: ClientCall["request"]) {
-  if (request.kind === "act") return { method: "POST", path: "/api/v1/act", body: request.act } as const;
-  const { kind: _, quorum, session, ...asked } = request;
-  return dataExchange({ ...asked, ...quorum, ...(typeof session === "string" && { session }) });
+function exchangeOf(request: ClientCall["request"]): Exchange {
+  if (request.kind === "act") return { method: "POST", path: "/api/v1/act", body: request.act };
+  if (request.kind === "transaction") {
+    const headers = request.token === undefined ? {} : { "Idempotency-Key": request.token };
+    return { method: "POST", path: "/api/v1/transaction", body: request.body, headers };
+  }
+  if (request.kind === "steer") {
+    const { kind, ...body } = request.order;
+    return {
+      method: "POST",
+      path: `/api/v1/raft/${kind}`,
+      body: kind === "recover" ? { accept_data_loss: true } : body,
+    };
+  }
+  const { kind: _, quorum, session, expected, ...asked } = request;
+  const plain = dataExchange({ ...asked, ...quorum, ...(typeof session === "string" && { session }) });
+  return expected === undefined ? plain : { ...plain, body: { value: asked.value, if: expected } };
 }
 
 function readAnswer({ request, node }: ClientCall, body: unknown): CallAnswer {
-  const answer = request.kind === "data" ? readData(body, request.op) : readAct(body);
+  const answer = readSuccess(request, body);
   if (answer !== null) return answer;
   const refusal = errorSchema.safeParse(body);
   if (!refusal.success) return failed("internal", `${node} answered something that is not an answer.`, false);
   const { code, message, definite } = refusal.data.error;
   return failed(code, message, definite);
+}
+
+function readSuccess(request: ClientCall["request"], body: unknown): CallAnswer | null {
+  switch (request.kind) {
+    case "data":
+      return readData(body, request.op);
+    case "act":
+      return readAct(body);
+    case "steer":
+      return steeredSchema.safeParse(body).success ? strongAnswered() : null;
+    case "transaction": {
+      const parsed = transactionSchema.safeParse(body);
+      return parsed.success ? strongAnswered(parsed.data) : null;
+    }
+  }
 }
 
 function readData(body: unknown, op: string): CallAnswer | null {

@@ -67,7 +67,7 @@ export async function runScenario(options: RealRunOptions): Promise<RealRunResul
   try {
     const startedAt = performance.now();
     const world = new RealWorld({ ...options, scratch });
-    const run = new ScenarioRun(scenario, seed);
+    const run = new ScenarioRun(scenario, seed, world.groups);
     let broken: string | null;
     let final: readonly NodeView[] = [];
     try {

@@ -12,6 +12,7 @@ import type {
   StepTold,
 } from "../../shared/scenario/run.types.ts";
 import { quorumOf } from "../../shared/scenario/quorum.ts";
+import { RaftGroups } from "../../shared/scenario/raft-groups.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Cluster } from "../lab/cluster.ts";
@@ -45,6 +46,8 @@ const readyMs = 60_000;
 export class RealWorld {
   /** Everything recorded so far. */
   readonly events: RecordedEvent[] = [];
+  /** Sees the events until the run takes them over. */
+  readonly groups: RaftGroups;
   onEvents: ((events: readonly RecordedEvent[]) => void) | null = null;
   /** Receives a sentence when the cluster or its recording has failed by itself. */
   onBroken: ((why: string) => void) | null = null;
@@ -55,11 +58,13 @@ export class RealWorld {
   readonly #disks: RealDisks;
   readonly #audience: Audience | undefined;
   #broken: string | null = null;
+  #onGroupsReady: (() => void) | null = null;
   #onBrokenEarly: (() => void) | null = null;
 
   constructor({ scenario, workerEntry, version, scratch, audience }: RealWorldOptions) {
     this.#scenario = scenario;
     this.#audience = audience;
+    this.groups = new RaftGroups(scenario.cluster);
     this.#dataDir = new DataDir(scratch);
     this.#sessions = new Sessions(this.#dataDir.sessions, version);
     this.#cluster = new Cluster({
@@ -84,16 +89,23 @@ export class RealWorld {
     const giveUp = () => resolve();
     this.#onBrokenEarly = giveUp;
     signal?.addEventListener("abort", giveUp);
+    const late = setTimeout(giveUp, readyMs);
     try {
       await Promise.race([this.#cluster.start(this.#scenario.cluster.nodes), givenUp]);
+      this.#onGroupsReady = resolve;
+      if (!this.groups.isReady && this.#nodes().every(({ status }) => status === "running")) await givenUp;
     } finally {
+      clearTimeout(late);
+      this.#onGroupsReady = null;
       signal?.removeEventListener("abort", giveUp);
     }
     if (signal?.aborted === true) return "The run was cancelled.";
     const failed = this.#nodes().find(({ status }) => status === "failed");
     if (failed !== undefined) return `The cluster did not start: ${failed.state.error ?? failed.id}`;
     if (this.#broken !== null) return this.#broken;
-    return this.#cluster.isReady ? null : `The cluster was not ready after ${readyMs / 1000} s.`;
+    return this.#cluster.isReady && this.groups.isReady
+      ? null
+      : `The cluster was not ready after ${readyMs / 1000} s.`;
   }
 
   call(call: ClientCall): Promise<CallAnswer> {
@@ -169,7 +181,9 @@ export class RealWorld {
   #recorded(events: RecordedEvent[]): void {
     for (const event of events) this.events.push(event);
     this.#audience?.onRecorded(this.#cluster.recorder.file.meta.id, events);
-    this.onEvents?.(events);
+    if (this.onEvents !== null) return this.onEvents(events);
+    for (const event of events) this.groups.see(event);
+    if (this.#onGroupsReady !== null && this.groups.isReady && this.#cluster.isReady) this.#onGroupsReady();
   }
 
   #fail(why: string): void {

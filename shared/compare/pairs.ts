@@ -32,6 +32,29 @@ export const pairs: readonly Pair[] = [
     right: { title: "Siblings", scenario: "07-siblings-and-their-repair", seed: 1 },
   },
   {
+    id: "strong-eventual",
+    title: "One partition: strong against eventual",
+    about:
+      "Two guests book one room on both sides of a cut. One store refuses on the small side, the other accepts both.",
+    left: { title: "Strong", scenario: "26-one-partition-strong", seed: 1 },
+    right: { title: "Eventual", scenario: "26-one-partition", seed: 1 },
+  },
+  {
+    id: "strong-causal",
+    title: "One partition: strong against causal",
+    about: "Neither store shows a guest an outdated room, but only one prevents the double booking.",
+    left: { title: "Strong", scenario: "26-one-partition-strong", seed: 1 },
+    right: { title: "Causal", scenario: "26-one-partition-causal", seed: 1 },
+  },
+  {
+    id: "causal-eventual",
+    title: "One partition: causal against eventual",
+    about:
+      "A guest checks her booking across the cut. One store asks her to wait, the other shows a free room.",
+    left: { title: "Causal", scenario: "26-one-partition-causal", seed: 1 },
+    right: { title: "Eventual", scenario: "26-one-partition", seed: 1 },
+  },
+  {
     id: "seeds",
     title: "Two seeds",
     about:

@@ -1,6 +1,7 @@
 /** How the clients of a run interpret the answers of their node. It is the same in the simulator and over HTTP. */
 import { emptyClock, type VectorClock } from "../clock/vector-clock.ts";
 import type { RequestId } from "../ids.ts";
+import type { TransactionResult } from "../strong/operations.ts";
 import type { CallAnswer, ClientCall, ClientSession } from "./run.types.ts";
 
 export const failed = (code: string, message: string, definite: boolean): CallAnswer => ({
@@ -24,6 +25,15 @@ export const actAnswered = (minted: string | undefined, request: RequestId): Cal
   context: emptyClock,
   ...(minted !== undefined && { minted }),
   request,
+});
+
+/** The answer to a transaction, whose values are those that it read. Without one, the answer to an operator. */
+export const strongAnswered = (transaction?: TransactionResult): CallAnswer => ({
+  ok: true,
+  values: transaction?.results.flatMap(({ value }) => value ?? []) ?? [],
+  dots: [],
+  context: emptyClock,
+  ...(transaction && { transaction }),
 });
 
 export interface DataAnswered {

@@ -3,11 +3,12 @@ import type { NodeId, RequestId } from "../ids.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { EventRef, History, Operation } from "../checks/types.ts";
 import type { CallRecord, RunRecord } from "./run.types.ts";
+import { historySteps } from "./transactions.ts";
 
 const nsPerMs = 1e6;
 
 /**
- * The calls of a run in the order of their invocation: put, get and delete of a key, and mint. Other acts of the
+ * The calls of a run in the order of their invocation: put, get, delete and cas of a key, txn, and mint. Acts of the
  * application (local, tell, broadcast) are left out, because they are not operations on an object. A get that found
  * nothing has the answer null, and one that found concurrent values has a list. A write that is repeated with its token
  * is in the history once for each attempt; checkers merge them. If `events` contains the request and its reply, the
@@ -19,7 +20,8 @@ export function historyOf({ calls, events }: Pick<RunRecord, "calls" | "events">
   return [...operations]
     .sort((a, b) => a.invoked - b.invoked)
     .map((record, id): Operation => {
-      const { call, outcome, invoked, returned, invokedAt, returnedAt, answer } = record;
+      const { call, invoked, returned, invokedAt, returnedAt, answer } = record;
+      const outcome = isMismatch(record) ? "ok" : record.outcome;
       const { request, node } = call;
       const place =
         answer?.ok === true && answer.request !== undefined ? places.get(answer.request) : undefined;
@@ -28,8 +30,8 @@ export function historyOf({ calls, events }: Pick<RunRecord, "calls" | "events">
         process: call.client,
         f: functionOf(request)!,
         key: request.kind === "data" ? request.key : null,
-        input: request.kind === "data" ? (request.value ?? null) : null,
-        output: outputOf(record),
+        input: inputOf(request),
+        output: isMismatch(record) ? false : outputOf(record),
         outcome,
         invoked,
         // A write without an answer may still take effect later.
@@ -37,20 +39,38 @@ export function historyOf({ calls, events }: Pick<RunRecord, "calls" | "events">
         invokedNs: Math.round(invokedAt * nsPerMs),
         returnedNs: returnedAt === null ? null : Math.round(returnedAt * nsPerMs),
         node,
-        ...(request.kind === "data" && request.token !== undefined && { token: request.token }),
+        ...("token" in request && { token: request.token }),
         ...(place === undefined ? {} : { events: place }),
       };
     });
 }
 
 function functionOf(request: CallRecord["call"]["request"]): string | null {
-  if (request.kind === "data") return request.op;
-  return request.act.kind === "mint" ? "mint" : null;
+  if (request.kind === "data") return comparedIn(request) === undefined ? request.op : "cas";
+  if (request.kind === "transaction") return "txn";
+  return request.kind === "act" && request.act.kind === "mint" ? "mint" : null;
+}
+
+/** The value that a write expects. The models know no versions, so a write that expects a version is a plain one. */
+function comparedIn(request: CallRecord["call"]["request"]): string | null | undefined {
+  return "expected" in request && "value" in request.expected ? request.expected.value : undefined;
+}
+
+/** A cas that found another value has read the key, so its answer is checked too. */
+const isMismatch = ({ call, answer }: CallRecord): boolean =>
+  answer?.ok === false && answer.code === "compare_failed" && comparedIn(call.request) !== undefined;
+
+function inputOf(request: CallRecord["call"]["request"]): Json {
+  if (request.kind === "transaction") return historySteps(request);
+  if (request.kind !== "data") return null;
+  const [from, to = null] = [comparedIn(request), request.value];
+  return from === undefined ? to : [from, to];
 }
 
 function outputOf({ call: { request }, outcome, answer }: CallRecord): Json {
   if (outcome !== "ok" || answer?.ok !== true) return null;
-  if (request.kind === "act") return answer.minted ?? null;
+  if (request.kind === "transaction") return historySteps(request, answer.transaction);
+  if (request.kind !== "data") return answer.minted ?? null;
   if (request.op !== "get") return null;
   return answer.values.length > 1 ? answer.values : (answer.values[0] ?? null);
 }

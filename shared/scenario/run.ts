@@ -10,6 +10,7 @@
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent, TraceEvent } from "../trace/event.ts";
 import { planOf } from "./plan.ts";
+import { RaftGroups } from "./raft-groups.ts";
 import type { CallRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
 import { Acts } from "./run/acts.ts";
 import { ClusterWatch } from "./run/cluster.ts";
@@ -37,12 +38,13 @@ export class ScenarioRun {
 
   /**
    * `seed`: 0 to 2^53 - 1, for the storm and the load. The first `step` begins the run, so the cluster must be ready.
+   * `groups` has seen the events up to then.
    */
-  constructor(scenario: Scenario, seed: number) {
+  constructor(scenario: Scenario, seed: number, groups = new RaftGroups(scenario.cluster)) {
     const { nodes, gossip } = scenario.cluster;
     this.#scenario = scenario;
     const areBeliefsWanted = scenario.steps.some(({ when }) => when !== undefined && "settled" in when);
-    this.#cluster = new ClusterWatch(nodes, { gossip, areBeliefsWanted });
+    this.#cluster = new ClusterWatch(nodes, groups, { gossip, areBeliefsWanted });
     const timers = this.#timers;
     const emit = (output: RunOutput) => {
       if (this.#phase !== "looking" && this.#phase !== "over") this.#outputs.push(output);
@@ -64,7 +66,7 @@ export class ScenarioRun {
   }
 
   /** Whether events of this kind always matter to the interpreter. */
-  heeds(event: Pick<TraceEvent, "type" | "name">, node: NodeId): boolean {
+  heeds(event: Pick<TraceEvent, "type" | "op" | "name">, node: NodeId): boolean {
     return this.#cluster.heeds(event, node);
   }
 

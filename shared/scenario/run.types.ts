@@ -9,10 +9,26 @@ import type { Outcome } from "../checks/types.ts";
 import type { KeyState } from "../clock/dotted.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Claim } from "../membership/types.ts";
-import type { Consistency, DataOperation, Quorum, Session } from "../replication/types.ts";
+import type { Consistency, DataOperation, Expected, Quorum, Session } from "../replication/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { Action, Show } from "./schema.ts";
+import type { LeaderFaultName, StrongCallName, TransactionBody } from "./schema/strong.ts";
+import type { Order, TransactionResult } from "../strong/operations.ts";
+
+export interface TransactionRequest {
+  readonly kind: "transaction";
+  readonly body: TransactionBody;
+  readonly token?: string;
+  /** True when the values are lists of words, and each put adds one word. */
+  readonly isOfLists?: true;
+}
+
+/** A request of an operator under /api/v1/raft. */
+export type Steering =
+  | Order
+  | { readonly kind: "campaign"; readonly group: number }
+  | { readonly kind: "recover" };
 
 /** A request of a client, numbered from 1 in the order of invocation. The world answers it once with `returned`. */
 export interface ClientCall {
@@ -30,11 +46,14 @@ export interface ClientCall {
         readonly sloppy?: boolean;
         readonly token?: string;
         readonly consistency?: Consistency;
+        readonly expected?: Expected;
         /**
          * For a causal request: the session from the client's last answer, from any node. Absent in its first request.
          */
         readonly session?: ClientSession;
       }
+    | TransactionRequest
+    | { readonly kind: "steer"; readonly order: Steering }
     | { readonly kind: "act"; readonly act: Act };
 }
 
@@ -58,6 +77,7 @@ export type CallAnswer =
       readonly repeated?: true;
       /** The number that a mint returned. */
       readonly minted?: string;
+      readonly transaction?: TransactionResult;
       readonly request?: RequestId;
     }
   /**
@@ -84,7 +104,9 @@ export type FaultAction = Exclude<
       | "broadcast"
       | "mint"
       | "snapshot"
-      | "flap";
+      | "flap"
+      | StrongCallName
+      | LeaderFaultName;
   }
 >;
 

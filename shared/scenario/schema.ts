@@ -3,7 +3,8 @@
  * Schema, and the interpreter in this folder uses its output.
  *
  * Durations are "250ms", "5s", "2m" or a number of milliseconds. Times count from the moment when the cluster is ready:
- * every node serves and, with gossip, sees all others alive.
+ * every node serves and, with gossip, sees all others alive. With strong settings, every Raft group also has a leader
+ * and all its members.
  */
 import { z } from "zod";
 import type { NodeId } from "../ids.ts";
@@ -14,6 +15,7 @@ import { duration } from "../text/duration.ts";
 import { actionSchema } from "./schema/actions.ts";
 import { expectationSchema } from "./schema/expectations.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
+import { group, someNode } from "./schema/strong.ts";
 import { showSchema } from "./schema/show.ts";
 import {
   asked,
@@ -39,6 +41,12 @@ const conditionSchema = z.union([
   z.strictObject({ settled: z.union([z.literal(true), nodeIds]) }),
   /** No operation of a client is under way. */
   z.strictObject({ idle: z.literal(true) }),
+  /** The storm is over, and everything is healed, resumed and restarted. */
+  z.strictObject({ calm: z.literal(true) }),
+  /** This node, one of these, or with true any node leads the group, and has committed an entry of its term. */
+  z.strictObject({ leader: z.union([z.literal(true), someNode]), group }),
+  /** Every Raft group has a leader, and every running node has its whole log. */
+  z.strictObject({ "caught-up": z.literal(true) }),
 ]);
 export type Condition = z.infer<typeof conditionSchema>;
 
@@ -90,6 +98,14 @@ export const faultKinds = [
   "replace",
   "lose-node",
   "settings",
+  "disk-error",
+  "rot",
+  "kill-leader",
+  "pause-leader",
+  "isolate-leader",
+  "transfer",
+  "voters",
+  "campaign",
 ] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
@@ -121,6 +137,16 @@ const loadSchema = z.strictObject({
       get: z.number().min(0).default(1),
       delete: z.number().min(0).default(0),
       mint: z.number().min(0).default(0),
+      cas: z
+        .number()
+        .min(0)
+        .optional()
+        .describe("Reads a strong key, and writes it if it still has that value."),
+      append: z
+        .number()
+        .min(0)
+        .optional()
+        .describe("Transactions that append to two strong keys of their own, such as k1-a and k1-c."),
     })
     .prefault({}),
   stick: z.boolean().default(false).describe("Whether a client always uses the same node, or any node."),

@@ -3,6 +3,9 @@ import type { TimeMs } from "../ids.ts";
 import { listed } from "../text/listed.ts";
 import { describeMatch } from "./expectations/words.ts";
 import type { Action, Condition, Step } from "./schema.ts";
+import type { StrongCallName } from "./schema/strong.ts";
+import { transactionOf } from "./transactions.ts";
+import { keysOf } from "../strong/operations.ts";
 
 /** Most actions in the text of a step. */
 const actsMax = 3;
@@ -31,11 +34,26 @@ export function actionWords(action: Action): string {
   switch (name) {
     case "put": {
       const { node, key, value } = action.value;
-      return `put ${quoted(value)} under ${key} at ${node}`;
+      return `put ${quoted(value)} under ${key} at ${node}${ifWords(action.value.if)}`;
     }
     case "get":
+      return `get ${action.value.key} at ${action.value.node}`;
     case "delete":
-      return `${name} ${action.value.key} at ${action.value.node}`;
+      return `delete ${action.value.key} at ${action.value.node}${ifWords(action.value.if)}`;
+    case "transaction":
+      return `a transaction on ${listed([...new Set(keysOf(transactionOf(action.value)))])} at ${action.value.node}`;
+    case "append":
+      return `append ${quoted(action.value.value)} to ${listed(action.value.keys)} at ${action.value.node}`;
+    case "transfer":
+      return `make ${action.value.to} the leader${ofGroup(action.value)}`;
+    case "voters": {
+      const { nodes } = action.value;
+      return `${nodes === null ? "let the cluster choose" : `make ${listed(nodes)}`} the voters${ofGroup(action.value)}`;
+    }
+    case "campaign":
+      return `the election timer${ofGroup(action.value)} runs out at ${action.value.node}`;
+    case "recover":
+      return `recover the Raft groups from ${action.value.node}`;
     case "fill":
       return `write ${action.value.keys} keys at ${action.value.node}`;
     case "get-all":
@@ -59,7 +77,18 @@ export function actionWords(action: Action): string {
   }
 }
 
+export const ofGroup = ({ group }: { readonly group?: number | undefined }): string =>
+  group === undefined ? "" : ` of group ${group}`;
+
+function ifWords(expected: Extract<Action, { readonly name: "put" }>["value"]["if"]): string {
+  if (expected === undefined) return "";
+  if ("read" in expected) return ` if it is unchanged since ${quoted(expected.read)}`;
+  if ("version" in expected) return ` if it has version ${expected.version}`;
+  return expected.value === null ? " if it has no value" : ` if it is ${quoted(expected.value)}`;
+}
+
 type CallName =
+  | StrongCallName
   | "put"
   | "get"
   | "delete"
@@ -84,6 +113,12 @@ function faultWords(action: Fault): string {
     case "remove":
     case "isolate":
       return `${name} ${action.value}`;
+    case "kill-leader":
+    case "pause-leader":
+    case "isolate-leader": {
+      const lasting = action.value.for === undefined ? "" : ` for ${durationWords(action.value.for)}`;
+      return `${name.replace("-", " the ")}${ofGroup(action.value)}${lasting}`;
+    }
     case "wipe":
       return `wipe the disk of ${action.value}`;
     case "restart":
@@ -91,6 +126,8 @@ function faultWords(action: Fault): string {
     case "old-disk":
       return `give ${action.value.node} its disk of ${quoted(action.value.of)} back`;
     case "partition":
+      if (action.value.partial === true)
+        return `keep only the links ${listed(action.value.groups.map((side) => side.join("–")))}`;
       return `partition ${action.value.groups.map((side) => side.join(" ")).join(" | ")}`;
     case "cut":
     case "clog":
@@ -185,6 +222,12 @@ export function conditionWords(condition: Condition): string {
     return `${nth === 1 ? "" : `number ${nth} of `}${describeMatch(match)}`;
   }
   if ("idle" in condition) return "no client operation to be under way";
+  if ("calm" in condition) return "the end of the storm";
+  if ("caught-up" in condition) return "every running node to have the whole Raft log";
+  if ("leader" in condition) {
+    const who = condition.leader === true ? "a node" : [condition.leader].flat().join(" or ");
+    return `${who} to be the leader${ofGroup(condition)}`;
+  }
   const { settled } = condition;
   return settled === true
     ? "every running node to see exactly the running nodes alive"

@@ -93,6 +93,7 @@ function stepSource({ do: actions, repeat, show, ...others }: Step): Fields {
 function expectationSource(expectation: Scenario["expect"][number]): Fields {
   if ("check" in expectation) return { check: given(expectation.check, { is: "valid" }) };
   if ("spread" in expectation) return { spread: given(expectation.spread, { "s-curve": false }) };
+  if ("next-write" in expectation) return { "next-write": timed(expectation["next-write"]) };
   return expectation;
 }
 
@@ -111,6 +112,9 @@ function valueSource(action: Action): unknown {
     case "clock":
       return timed(action.value, { drift: 0 });
     case "flap":
+    case "kill-leader":
+    case "pause-leader":
+    case "isolate-leader":
     case "rule":
       return timed(action.value);
     case "disk": {

@@ -8,8 +8,11 @@ import type { NodeId, RequestId } from "../ids.ts";
 import type { OperationOutcome } from "../replication/types.ts";
 import { valuesShown } from "../replication/shown.ts";
 import { writtenDot } from "../replication/written.ts";
-import { actAnswered, dataAnswered, failed, harmless } from "../scenario/client-answers.ts";
+import { actAnswered, dataAnswered, failed, harmless, strongAnswered } from "../scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
+import { transactionOf } from "../scenario/transactions.ts";
+import type { CallOutcome } from "../runtime/runtime.ts";
+import type { TransactionResult } from "../strong/operations.ts";
 import type { SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -71,6 +74,12 @@ export class Clients {
       });
       return;
     }
+    if (request.kind !== "data") {
+      const [asked, token] =
+        request.kind === "steer" ? [request.order] : [transactionOf(request.body), request.token];
+      host.strong(asked, token, { answered: (outcome) => this.#back(call, answerToStrong(outcome)), broken });
+      return;
+    }
     const { kind: _, session, ...asked } = request;
     const isCausal = asked.consistency === "causal";
     host.request(
@@ -95,6 +104,11 @@ export class Clients {
 
 function answerToAct(answer: ActAnswer, request: RequestId): CallAnswer {
   return answer.ok ? actAnswered(answer.id, request) : failed(answer.code, answer.message, true);
+}
+
+function answerToStrong(outcome: CallOutcome): CallAnswer {
+  if (outcome.ok) return strongAnswered((outcome.result as TransactionResult | null) ?? undefined);
+  return failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true);
 }
 
 function answerToData(token: string | undefined, outcome: OperationOutcome, request: RequestId): CallAnswer {

@@ -172,6 +172,8 @@ export class SimulatedDisk {
   restore(keepsClock: boolean, recovery: Recovery): Start | string {
     if (this.isFull)
       return "node.db could not be written (the disk is full); free some space, then restart the node.";
+    // A start flushes the rows that it finds, also with sync "off".
+    if (this.#flushedTables !== null) this.#flush();
     const content = this.#content;
     const found = recovered(content.tables, content.damaged, recovery);
     if (typeof found === "string") return found;

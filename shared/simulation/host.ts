@@ -12,9 +12,10 @@ import { asRequestId } from "../ids.ts";
 import type { Act, ActAnswer } from "../broadcast/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Replica } from "../replica/replica.ts";
-import type { Emitted, Input, OutgoingMessage, Output } from "../replica/types.ts";
+import type { Emitted, Input, OutgoingMessage, Output, StrongAsk } from "../replica/types.ts";
 import type { Agreement } from "../replication/agreement.ts";
 import type { ClientRequest, OperationOutcome } from "../replication/types.ts";
+import type { CallOutcome } from "../runtime/runtime.ts";
 import type { SimulatedDisk } from "./disk.ts";
 import { Timed, usOf, type VirtualTime } from "./virtual-time.ts";
 
@@ -37,6 +38,7 @@ export interface Caller<Answer> {
 }
 type ReplyTo =
   | { readonly kind: "request"; readonly caller: Caller<OperationOutcome> }
+  | { readonly kind: "strong"; readonly caller: Caller<CallOutcome> }
   | { readonly kind: "act"; readonly caller: Caller<ActAnswer> };
 
 const nothingOf = (events: readonly Emitted[]): Output => ({
@@ -145,6 +147,12 @@ export class SimulatedHost {
     this.input({ kind: "act", request, act });
   }
 
+  strong(asked: StrongAsk, token: string | undefined, caller: Caller<CallOutcome>): void {
+    const request = this.#newRequest();
+    this.#replies.set(request, { kind: "strong", caller });
+    this.input({ kind: "strong", request, asked, token });
+  }
+
   pause(): void {
     this.#isPaused = true;
   }
@@ -249,11 +257,16 @@ export class SimulatedHost {
     const owner = this.#owner;
     for (const { events } of outputs) if (events.length > 0) owner.emitted(this, events);
     for (const { messages } of outputs) for (const message of messages) owner.send(this, message);
-    for (const { replies, answers } of outputs) {
+    for (const { replies, answers, calls } of outputs) {
       for (const { request, outcome } of replies) {
         const waiting = this.#replies.get(request);
         this.#replies.delete(request);
         if (waiting?.kind === "request") waiting.caller.answered(outcome, request);
+      }
+      for (const { request, outcome } of calls) {
+        const waiting = this.#replies.get(request);
+        this.#replies.delete(request);
+        if (waiting?.kind === "strong") waiting.caller.answered(outcome, request);
       }
       for (const { request, answer } of answers) {
         const waiting = this.#replies.get(request);

@@ -56,6 +56,9 @@ const faultNames = new Set<Action["name"]>([
   "restart",
   "resume",
   "heal",
+  "kill-leader",
+  "pause-leader",
+  "isolate-leader",
 ]);
 
 /** The storm and the load count only when they are a plan. */
@@ -95,6 +98,7 @@ export function minimise(options: MinimiseOptions): Minimised {
  * only faults are removed for such an expectation.
  */
 function isDemand(expectation: Expectation): boolean {
+  if ("next-write" in expectation || "leader" in expectation) return true;
   const range =
     "event" in expectation ? expectation.event : "operations" in expectation ? expectation.operations : null;
   if (range === null) return false;
@@ -268,7 +272,8 @@ function withSides(
       const groups = fault.do.value.groups
         .map((group) => group.filter((other) => other !== node))
         .filter((group) => group.length > 0);
-      if (groups.length > 1) faults.push({ ...fault, do: { name: "partition", value: { groups } } });
+      if (groups.length > 1)
+        faults.push({ ...fault, do: { name: "partition", value: { ...fault.do.value, groups } } });
     }
   }
   return faults;

@@ -6,8 +6,16 @@ import type { Mutant } from "./mutants/change.ts";
 import { conflicts } from "./mutants/conflicts.ts";
 import { disks } from "./mutants/disks.ts";
 import { order } from "./mutants/order.ts";
+import { raft } from "./mutants/raft.ts";
 import { replication } from "./mutants/replication.ts";
 import { storms } from "./mutants/storms.ts";
 
 export type { Mutant };
-export const mutants: readonly Mutant[] = [...order, ...conflicts, ...replication, ...disks, ...storms];
+export const mutants: readonly Mutant[] = [
+  ...order,
+  ...conflicts,
+  ...replication,
+  ...disks,
+  ...raft,
+  ...storms,
+];

@@ -1,6 +1,7 @@
 /** Demonstrations on real processes: what holds on virtual time must hold here. */
 import { expect } from "vitest";
 import { runScenario } from "../../main/scenario/real-run.ts";
+import { strongSettingsOf } from "../../shared/replication/strong-settings.ts";
 import { type Scenario, scenarioSchema } from "../../shared/scenario/schema.ts";
 import { complaints, demonstrations, sourceOf } from "./scenarios.ts";
 import { workerEntry } from "../entries.ts";
@@ -31,6 +32,20 @@ const slow: readonly string[] = [
   "15-merkle-anti-entropy.yaml",
   "17-dead-paused-or-cut-off.yaml",
   "20-gossip-spreads.yaml",
+  "25-recovery-after-failures.yaml",
+  "26-one-partition-causal.yaml",
+  "26-one-partition-strong.yaml",
+  "26-one-partition.yaml",
+  "27-stale-leader-cured.yaml",
+  "27-stale-leader.yaml",
+  "28-vote-not-durable-cured.yaml",
+  "28-vote-not-durable.yaml",
+  "29-figure-8.yaml",
+  "30-bridge.yaml",
+  "31-two-leaves-without-pre-vote.yaml",
+  "31-two-leaves.yaml",
+  "32-star-without-check-quorum.yaml",
+  "32-star.yaml",
 ];
 
 export const slowDemonstrations = demonstrations.filter((file) => slow.includes(file));
@@ -47,7 +62,21 @@ export function patient(file: string): Scenario {
     const interval = cluster.membership?.[name];
     if (typeof interval === "number") cluster.membership![name] = interval * 2;
   }
-  return scenarioSchema.parse(source);
+  return slowerRaft(scenarioSchema.parse(source));
+}
+
+/** A stall of one election timeout changes the leader. So a lesson about Raft is played in slow motion. */
+function slowerRaft(scenario: Scenario): Scenario {
+  const { cluster, steps, expect: expectations } = scenario;
+  const { replication } = cluster;
+  if (replication?.consistency !== "strong") return scenario;
+  const factor = 4;
+  replication.raft = { electionTimeout: factor * strongSettingsOf().electionTimeout, ...replication.raft };
+  // A client waits for 8 s.
+  cluster.requestTimeout = 7_000;
+  for (const { repeat } of steps) if (repeat !== undefined) repeat.every *= factor;
+  for (const one of expectations) if ("next-write" in one) one["next-write"].within = cluster.requestTimeout;
+  return scenario;
 }
 
 export async function expectToHold(scenario: Scenario): Promise<void> {

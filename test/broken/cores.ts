@@ -1,12 +1,13 @@
 /**
  * The broken cores: for each rule the one place where it is kept, and what the source says there without it. Most are
- * bugs that real systems had. Rules of parts that do not exist yet (consensus) come with those parts.
+ * bugs that real systems had.
  *
  * Where a storm would need many seeds, the rule has a scenario of its own in ./scenarios, which takes away whatever else
  * would mend what the broken rule spoils.
  */
 import { lastingCores } from "./cores/lasting.ts";
 import { memberCores } from "./cores/members.ts";
+import { raftCores } from "./cores/raft.ts";
 import { replicaCores } from "./cores/replicas.ts";
 import { treeCores } from "./cores/trees.ts";
 import type { BrokenCore } from "./cores/types.ts";
@@ -18,4 +19,5 @@ export const brokenCores: readonly BrokenCore[] = [
   ...replicaCores,
   ...memberCores,
   ...lastingCores,
+  ...raftCores,
 ];

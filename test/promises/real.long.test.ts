@@ -27,6 +27,8 @@ it.concurrent.each([
   "returns-when-all-is-forgotten.yaml",
   "taken-out-while-all-are-off.yaml",
   "all-with-other-settings.yaml",
+  "raft-requests.yaml",
+  "raft-majority-lost.yaml",
 ])("holds on real processes: %s", async (name) => {
   const text = readFileSync(join(import.meta.dirname, "scenarios", name), "utf8");
   const { verdict } = await runScenario({

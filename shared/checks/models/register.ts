@@ -156,7 +156,7 @@ export const registerCas = registerModel(
 
 export const kv = registerModel(
   "kv",
-  "Values by key, null where there is none: put(key, value), get(key) → value, delete(key); read and write mean the same.",
-  { put: "write", get: "read", delete: "delete", write: "write", read: "read" },
+  "Values by key, null where there is none: put(key, value), get(key) → value, delete(key), cas(key, [from, to]); read and write mean the same.",
+  { put: "write", get: "read", delete: "delete", cas: "cas", write: "write", read: "read" },
   true,
 );

@@ -19,6 +19,8 @@ import { text } from "../../trace/detail.ts";
 import { historyOf } from "../history.ts";
 import { quorumOf } from "../quorum.ts";
 import type { CallRecord, ExpectationResult } from "../run.types.ts";
+import { isStrongCall } from "../strong.ts";
+import { keyByKey } from "../transactions.ts";
 import { commonRing } from "./replicas.ts";
 import { result, type Judge, type Subject } from "./subject.ts";
 import { isWrite, writtenVersions } from "./writes.ts";
@@ -41,16 +43,24 @@ export function asResult(
 const isData = ({ call: { request } }: CallRecord) => request.kind === "data";
 const isMint = ({ call: { request } }: CallRecord) => request.kind === "act" && request.act.kind === "mint";
 
-export const judgeCheck: Judge<"check"> = ({ model, is }, subject) => {
-  const words = `the history is ${is} under the model ${model}`;
-  const calls = subject.record.calls.filter(isData);
+export const judgeCheck: Judge<"check"> = ({ model, is, only }, subject) => {
+  const words = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;
+  const isOfLists = model === "list-append";
+  const calls = subject.record.calls.filter((call) => {
+    const { request } = call.call;
+    if (request.kind === "transaction") return (request.isOfLists ?? false) === isOfLists;
+    return isData(call) && !isOfLists && (!only || isStrongCall(call, subject.scenario.cluster));
+  });
+  if (isOfLists && calls.length === 0)
+    return result(words, "unknown", `This model checks the action "append", and no client used it.`);
   if (!calls.some((call) => call.outcome === "ok")) {
     return result(words, "unknown", "No operation of a client succeeded, so there is nothing to check.");
   }
   try {
+    const history = historyOf({ ...subject.record, calls });
     return asResult(
       words,
-      checkModel(model, historyOf({ ...subject.record, calls }), subject.limits),
+      checkModel(model, isOfLists ? history : keyByKey(history), subject.limits),
       subject,
       is,
     );

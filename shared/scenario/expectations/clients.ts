@@ -4,8 +4,11 @@ import { operationsFound, operationWords } from "./operation-words.ts";
 import { rangeOf, verdictOn } from "./ranges.ts";
 import { result, type Judge } from "./subject.ts";
 
-const functionOf = ({ call: { request } }: CallRecord): string =>
-  request.kind === "data" ? request.op : request.act.kind;
+function functionOf({ call: { request } }: CallRecord): string {
+  if (request.kind === "data") return request.op;
+  if (request.kind === "transaction") return request.kind;
+  return request.kind === "steer" ? request.order.kind : request.act.kind;
+}
 
 const keyOf = ({ call: { request } }: CallRecord) => (request.kind === "data" ? request.key : undefined);
 
@@ -16,7 +19,7 @@ function valuesOf({ call: { request }, answer }: CallRecord): readonly string[] 
 }
 
 export const judgeOperations: Judge<"operations"> = (value, { record }) => {
-  const { f, key, node, client, outcome, value: wanted, as } = value;
+  const { f, key, node, client, outcome, error, value: wanted, as } = value;
   const range = rangeOf(value);
   const asked = record.calls.filter(
     (call) =>
@@ -29,7 +32,8 @@ export const judgeOperations: Judge<"operations"> = (value, { record }) => {
   let [sure, open] = [0, 0];
   for (const call of asked) {
     const isUnderWay = call.returnedAt === null;
-    const isOutcome = outcome === undefined || call.outcome === outcome;
+    const isError = error === undefined || (call.answer?.ok === false && call.answer.code === error);
+    const isOutcome = isError && (outcome === undefined || call.outcome === outcome);
     const values = valuesOf(call);
     const isValue = wanted === undefined || values?.includes(wanted) === true;
     if (isOutcome && isValue) sure += 1;

@@ -8,6 +8,7 @@
 import type { Limits } from "../../checks/types.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";
 import type { Expectation, Scenario } from "../schema.ts";
+import { isStrongCall } from "../strong.ts";
 import { judgeDeliveryViolations, judgeHeld } from "./broadcasts.ts";
 import {
   judgeCheck,
@@ -20,6 +21,8 @@ import {
 import { judgeOperations } from "./clients.ts";
 import { judgeEarlierByWallClock, judgeLamportWithoutCause, judgeSortedBy, judgeStamps } from "./clocks.ts";
 import { judgeExchange } from "./exchanges.ts";
+import { judgeCaughtUp, judgeLeader, judgeNewTerms, judgeNextWrite } from "./leaders.ts";
+import { judgeRaftInvariants } from "./raft-invariants.ts";
 import { judgeLostWrites, judgeStaleReads } from "./losses.ts";
 import { judgeBefore, judgeConcurrent, judgeEvent, judgeOrder, judgePast } from "./order.ts";
 import { judgeMoved, judgeState } from "./replicas.ts";
@@ -60,7 +63,23 @@ const judges: { readonly [Name in ExpectationName]: Judge<Name> } = {
   state: judgeState,
   moved: judgeMoved,
   spread: judgeSpread,
+  "raft-invariants": judgeRaftInvariants,
+  leader: judgeLeader,
+  "new-terms": judgeNewTerms,
+  "next-write": judgeNextWrite,
+  "caught-up": judgeCaughtUp,
 };
+
+/** Expectations that look at the replicas of eventual keys. They would take every strong write for lost. */
+const ofEventualKeys: ReadonlySet<ExpectationName> = new Set([
+  "no-lost-writes",
+  "lost-writes",
+  "latest-values",
+  "explained-reads",
+  "causal-sessions",
+  "converged",
+  "state",
+]);
 
 /** Expectations that can be judged without events. */
 const withoutEvents: ReadonlySet<ExpectationName> = new Set([
@@ -82,6 +101,7 @@ const withoutEvents: ReadonlySet<ExpectationName> = new Set([
 /** False when the expectation has the same result without the events of sends and receives. */
 export function readsMessages(expectation: Expectation): boolean {
   if ("event" in expectation) return expectation.event.type !== "local";
+  if ("raft-invariants" in expectation || "leader" in expectation || "caught-up" in expectation) return false;
   return !withoutEvents.has(Object.keys(expectation)[0] as ExpectationName);
 }
 
@@ -117,6 +137,7 @@ export function judgeEndedEarly({ expect }: Scenario, { results }: RunVerdict, w
 /** True when a violation of this expectation cannot be undone by later events. */
 function isForGood(expectation: Expectation): boolean {
   if ("check" in expectation) return expectation.check.is === "valid";
+  if ("raft-invariants" in expectation) return expectation["raft-invariants"] === "hold";
   return "fresh-reads" in expectation || ("unique-ids" in expectation && expectation["unique-ids"]);
 }
 
@@ -127,5 +148,13 @@ function judgeOne(expectation: Expectation, subject: Subject): ExpectationResult
   }
   // The type of the table connects each name with its judge, but TypeScript cannot follow a name that is chosen at run
   // time.
-  return (judges[name] as Judge<never>)(value, subject);
+  const judgeIt = judges[name] as Judge<never>;
+  const { scenario, record, limits } = subject;
+  const calls = ofEventualKeys.has(name)
+    ? record.calls.filter((call) => !isStrongCall(call, scenario.cluster))
+    : record.calls;
+  if (calls.length === record.calls.length) return judgeIt(value, subject);
+  if (calls.length > 0) return judgeIt(value, new Subject(scenario, { ...record, calls }, limits));
+  const found = `It judges eventual keys, and all requests were strong. Use "check: { model: kv }" or "caught-up".`;
+  return { words: name, verdict: "unknown", found, proof: [] };
 }

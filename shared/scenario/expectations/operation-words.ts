@@ -24,11 +24,12 @@ const ends = {
 
 /** `kind` is what all of them are: "get", or "operation" where they differ. */
 export function operationWords(wanted: Wanted, range: Range, kind: string): string {
-  const { key, node, client, outcome, value, as } = wanted;
+  const { key, node, client, error, outcome = error === undefined ? undefined : "fail", value, as } = wanted;
   const verb = value === undefined ? (outcome === undefined ? happens : ends[outcome]) : verbOf(kind);
   const what = [
     ...(value === undefined ? [] : [`"${value}"`]),
     ...(value === undefined || outcome === undefined || outcome === "ok" ? [] : [`and ${ends[outcome][1]}`]),
+    ...(error === undefined ? [] : [`with ${error}`]),
   ];
   const whose = [
     ...(key === undefined ? [] : [`of key ${key}`]),
@@ -49,7 +50,7 @@ export function operationsFound(
   open: number,
   kind: string,
 ): string {
-  if (wanted.outcome === undefined && wanted.value === undefined)
+  if (wanted.outcome === undefined && wanted.error === undefined && wanted.value === undefined)
     return asked.length === 1 ? "There was 1." : `There were ${asked.length}.`;
   const [only] = asked;
   if (only === undefined) return `There was no such ${kind}.`;

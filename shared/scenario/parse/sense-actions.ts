@@ -24,6 +24,10 @@ export function actionProblems(action: Action, path: Path, names: Names): Proble
     case "fill":
     case "get-all":
     case "mint":
+    case "transaction":
+    case "append":
+    case "campaign":
+    case "recover":
     case "old-disk":
     case "clock":
       return known("node", action.value.node);
@@ -39,6 +43,12 @@ export function actionProblems(action: Action, path: Path, names: Names): Proble
       if (node === peer) problems.push({ path: at("with"), message: `${node} cannot compare with itself` });
       return problems;
     }
+    case "voters":
+      return [
+        ...known("node", action.value.node),
+        ...names.unknownNodes(action.value.nodes ?? [], at("nodes")),
+      ];
+    case "transfer":
     case "tell":
       return [...known("node", action.value.node), ...known("to", action.value.to)];
     case "disk": {
@@ -72,6 +82,7 @@ export function actionProblems(action: Action, path: Path, names: Names): Proble
       return problems;
     }
     case "partition":
+      if (action.value.partial === true) return names.unknownNodes(action.value.groups.flat(), at("groups"));
       return partitionProblems(action.value.groups, at("groups"), names);
     default:
       return [];

@@ -4,6 +4,7 @@ import { problemOfSettings, replicationDefaults } from "../../replication/settin
 import { labLane } from "../../trace/event.ts";
 import { quorumOf } from "../quorum.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
+import { isStrong } from "../strong.ts";
 import { durationWords } from "../words.ts";
 import { latencyProblems } from "./sense-actions.ts";
 import { type Path, type Problem } from "./problem.ts";
@@ -26,6 +27,9 @@ const onOneNode: ReadonlySet<FaultKind> = new Set<FaultKind>([
   "lose-clock",
   "slow-disk",
   "tear",
+  "disk-error",
+  "kill-leader",
+  "pause-leader",
 ]);
 
 export function* clusterProblems(scenario: Scenario): Generator<Problem> {
@@ -120,6 +124,9 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
       message: "the mix of the load has no operation: give one a share above 0",
     };
   }
+  const consistency = load.consistency === "any" ? undefined : load.consistency;
+  if (load.mix.cas && !load.prefixes.some((prefix) => isStrong({ key: `${prefix}1`, consistency }, cluster)))
+    yield { path: ["load", "mix", "cas"], message: `"cas" needs strong keys: add "consistency: strong"` };
   const { n, r, w } = load;
   const fixed = { n, r: r === "any" ? undefined : r, w: w === "any" ? undefined : w };
   yield* quorumProblems(fixed, cluster.nodes.length, ["load"], cluster);

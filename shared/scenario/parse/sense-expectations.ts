@@ -1,5 +1,6 @@
 /** Checks whether labels and expectations refer to things that exist. */
 import { type ActionName, actionSchemas, type Expectation, type Scenario } from "../schema.ts";
+import { leaderFaultSchemas, strongCallSchemas } from "../schema/strong.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem } from "./problem.ts";
 import { type Names, undefinedName } from "./sense-names.ts";
@@ -20,7 +21,9 @@ const unlabelled: ReadonlySet<string> = new Set<ActionName>([
   "clog",
   "flap",
 ]);
-const labelled = Object.keys(actionSchemas).filter((name) => !unlabelled.has(name));
+const labelled = Object.keys(actionSchemas).filter(
+  (name) => !unlabelled.has(name) && !(name in strongCallSchemas) && !(name in leaderFaultSchemas),
+);
 
 export function* expectationProblems(scenario: Scenario, names: Names): Generator<Problem> {
   for (const [name, wanted] of Object.entries(scenario.label)) {
@@ -111,6 +114,10 @@ function* problemsOf(
     yield* names.unknownNodes([expectation.spread.about], at("about"));
     yield* names.unknownLabels([expectation.spread.after], at("after"));
   }
+  if ("leader" in expectation) yield* names.unknownNodes([expectation.leader.is].flat(), at("is"));
+  if ("new-terms" in expectation) yield* names.unknownLabels([expectation["new-terms"].after], at("after"));
+  if ("next-write" in expectation) yield* names.unknownLabels([expectation["next-write"].after], at("after"));
+  yield* names.unknownGroup(Object.values(expectation)[0], path);
   yield* rangeProblems(Object.values(expectation)[0], path);
   if ("sorted-by" in expectation) {
     yield* rangeProblems(expectation["sorted-by"].reversals, at("reversals"));

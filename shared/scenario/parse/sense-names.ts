@@ -1,4 +1,5 @@
 /** Collects the names that a scenario defines, and checks the names that it uses. */
+import { strongSettingsOf } from "../../replication/strong-settings.ts";
 import { labLane } from "../../trace/event.ts";
 import type { Action, EventMatch, Scenario } from "../schema.ts";
 import { suggestion } from "../../text/names.ts";
@@ -22,8 +23,10 @@ export class Names {
   readonly labels: ReadonlySet<string>;
   readonly snapshots: ReadonlySet<string>;
   readonly operations: ReadonlySet<string>;
+  readonly #lastGroup: number;
 
   constructor(scenario: Scenario) {
+    this.#lastGroup = strongSettingsOf(scenario.cluster.replication?.raft).splits.length;
     const nodes = new Set<string>(scenario.cluster.nodes);
     const snapshots = new Set<string>();
     const operations = new Set<string>();
@@ -51,6 +54,14 @@ export class Names {
         const choice = suggestion(node, known) || `: the nodes are ${shortList(known)}`;
         return { path, message: `${subjectOf(path)} is "${node}", and there is no such node${choice}` };
       });
+  }
+
+  /** `owner`: an action, a condition or an expectation, which may name a Raft group. */
+  unknownGroup(owner: unknown, path: Path): Problem[] {
+    const { group = 0 } = owner as { readonly group?: number };
+    if (group <= this.#lastGroup) return [];
+    const message = `there is no Raft group ${group}: the last one is ${this.#lastGroup}, and "splits" makes more`;
+    return [{ path: [...path, "group"], message }];
   }
 
   unknownLabels(labels: readonly (string | undefined)[], path: Path): Problem[] {

@@ -1,5 +1,6 @@
 /** Checks whether the steps can be played one after the other. */
 import type { Action, Scenario, Step } from "../schema.ts";
+import { isStrong } from "../strong.ts";
 import { durationWords } from "../words.ts";
 import type { Path, Problem } from "./problem.ts";
 import { actionProblems } from "./sense-actions.ts";
@@ -16,7 +17,10 @@ export function stepProblems(scenario: Scenario, names: Names): Problem[] {
     ...timeProblems(scenario.steps),
     ...scenario.steps.flatMap((step, index) => conditionProblems(step, ["steps", index], scenario, names)),
     ...orderProblems(scenario),
-    ...[...actsOf(scenario)].flatMap(({ action, path }) => actionProblems(action, path, names)),
+    ...[...actsOf(scenario)].flatMap(({ action, path }) => [
+      ...actionProblems(action, path, names),
+      ...names.unknownGroup(action.value, [...path, action.name]),
+    ]),
   ];
 }
 
@@ -47,7 +51,14 @@ function* timeProblems(steps: readonly Step[]): Generator<Problem> {
 }
 
 function conditionProblems({ when }: Step, path: Path, scenario: Scenario, names: Names): Problem[] {
-  if (when === undefined || "idle" in when) return [];
+  if (when === undefined || "idle" in when || "calm" in when || "caught-up" in when) return [];
+  if ("leader" in when) {
+    const nodes = when.leader === true ? [] : [when.leader].flat();
+    return [
+      ...names.unknownNodes(nodes, [...path, "when", "leader"]),
+      ...names.unknownGroup(when, [...path, "when"]),
+    ];
+  }
   if ("event" in when) return names.inMatch(when.event, [...path, "when", "event"]);
   const place = [...path, "when", "settled"];
   if (!scenario.cluster.gossip && scenario.cluster.nodes.length > 1) {
@@ -103,6 +114,11 @@ function* orderProblems(scenario: Scenario): Generator<Problem> {
       case "get":
       case "delete": {
         const { context } = action.value;
+        const expected = action.name === "get" ? undefined : action.value.if;
+        if (expected !== undefined && !isStrong(action.value, cluster))
+          yield { path: at("if"), message: `"if" needs a strong key: add "consistency: strong"` };
+        if (expected !== undefined && "read" in expected)
+          yield* undefinedName("operation", expected.read, operations, at("if", "read"), " before it");
         if (context !== blind)
           yield* undefinedName("operation", context, operations, at("context"), " before it");
         yield* quorumProblems(action.value, Math.max(cluster.nodes.length, present.size), at(), cluster);

@@ -11,6 +11,7 @@ import type { ConflictStrategy } from "../../replication/settings.ts";
 import type { Quorum } from "../../replication/types.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, Plan, Scenario } from "../schema.ts";
+import { isStrong } from "../strong.ts";
 import type { Draw } from "./draw.ts";
 
 type Load = NonNullable<Scenario["load"]>;
@@ -19,6 +20,8 @@ type DataAction = Extract<Action, { readonly name: "put" | "get" | "delete" }>;
 /** Average time after which a write with a token is repeated, and the largest number of repetitions. */
 const retryMeanMs = 2_000;
 const retriesMax = 3;
+/** The lists of a key are its neighbours, so they are in one Raft group. */
+const listEndings = ["-a", "-b", "-c"];
 
 /** The operations in the order of their times, except for retries. */
 export function loadOf(scenario: Scenario, draw: Draw): Plan["operations"] {
@@ -34,7 +37,7 @@ export function loadOf(scenario: Scenario, draw: Draw): Plan["operations"] {
     const client = draw.below(clients) + 1;
     const anyNode = () => (stick ? nodes[(client - 1) % nodes.length]! : draw.one(nodes));
     const node = anyNode();
-    const name = draw.weighted(mix);
+    const name = draw.weighted({ ...mix, cas: mix.cas ?? 0, append: mix.append ?? 0 });
     const prefix = prefixes.length === 1 ? prefixes[0]! : draw.one(prefixes);
     const index = draw.below(keys);
     const key = `${prefix}${index + 1}`;
@@ -45,22 +48,35 @@ export function loadOf(scenario: Scenario, draw: Draw): Plan["operations"] {
       continue;
     }
     const strategy = strategies.of(key as Key);
-    const where = { node, key, ...askedFor(name === "put" && addsTo(strategy)) };
+    const where = { node, key, ...askedFor((name === "put" || name === "cas") && addsTo(strategy)) };
     if (name === "get") {
       perform({ name, value: where });
       continue;
     }
-    const number = (written.get(client) ?? 0) + (name === "put" || isNamed(load) ? 1 : 0);
+    const number = (written.get(client) ?? 0) + (name !== "delete" || isNamed(load) ? 1 : 0);
     written.set(client, number);
     const label = `c${client}-${number}`;
-    const isBased = draws(draw, load.contexts) && !(name === "put" && addsTo(strategy));
-    if (isBased) perform({ name: "get", value: { ...where, node: anyNode(), as: label } });
-    const isOnce = isCarriedOutOnce(where, scenario);
+    if (name === "append") {
+      perform({
+        name,
+        value: { node, keys: draw.two(listEndings).map((ending) => key + ending), value: label },
+      });
+      continue;
+    }
+    const isOfRaft = isStrong(where, scenario.cluster);
+    const isCompared = name === "cas" && isOfRaft;
+    const isBased = draws(draw, load.contexts) && !isOfRaft && !(name !== "delete" && addsTo(strategy));
+    if (isBased || isCompared) perform({ name: "get", value: { ...where, node: anyNode(), as: label } });
+    const isOnce = isOfRaft || isCarriedOutOnce(where, scenario);
     const isRetried =
       draws(draw, load.retries) && mayBeNamed(index) && (isOnce || isHarmlessTwice(name, strategy));
     const isBlind = isRetried && !isOnce && strategy === "siblings";
     const context = isBased ? label : isBlind ? "blind" : undefined;
-    const extra = { ...(context && { context }), ...(isRetried && { token: label }) };
+    const extra = {
+      ...(context && { context }),
+      ...(isRetried && { token: label }),
+      ...(isCompared && { if: { read: label } }),
+    };
     const action: DataAction =
       name === "delete"
         ? { name, value: { ...where, ...extra } }
@@ -92,7 +108,7 @@ function isCarriedOutOnce(
  * Any other retry may be carried out again. Then a write that only adds counts once all the same, and one with a context
  * replaces nothing newer. Any other write would replace what was written since.
  */
-const isHarmlessTwice = (name: "put" | "delete", strategy: ConflictStrategy): boolean =>
+const isHarmlessTwice = (name: "put" | "cas" | "delete", strategy: ConflictStrategy): boolean =>
   strategy === "siblings" || (name === "put" && addsTo(strategy));
 /** Every second key has no named writes, because a deleted key is not forgotten as long as it has names of requests. */
 const mayBeNamed = (index: number): boolean => index % 2 === 0;

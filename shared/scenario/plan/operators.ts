@@ -3,6 +3,7 @@
  * stopped and started with other settings.
  */
 import type { NodeId } from "../../ids.ts";
+import { asksForRaft } from "../../replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, FaultKind, Scenario } from "../schema.ts";
 import type { Draw } from "./draw.ts";
@@ -17,7 +18,7 @@ const virtualNodesChosen = [20, 50, 150] as const;
 
 export type OperatorFault = Extract<
   FaultKind,
-  "join" | "leave" | "stop" | "stop-all" | "lose-disk" | "replace" | "lose-node" | "settings"
+  "join" | "leave" | "stop" | "stop-all" | "lose-disk" | "replace" | "lose-node" | "rot" | "settings"
 >;
 
 /** `nodes`: all nodes that were not lost for good. Returns null when there are too few. */
@@ -27,14 +28,22 @@ export function operatorFault(
   cluster: Scenario["cluster"],
   draw: Draw,
 ): Fault | null {
+  // A removed node takes its disk along, and a Raft group without a leader cannot give its vote to another first.
+  const isLoss = asksForRaft(cluster.replication?.consistency, cluster.replication?.raft);
   switch (kind) {
     case "join": {
       const joiner = `joiner-${draw.below(joinersMax) + 1}` as NodeId;
-      return ringFault(joiner, { name: "add", value: joiner }, { name: "remove", value: joiner });
+      return {
+        ...ringFault(joiner, { name: "add", value: joiner }, { name: "remove", value: joiner }),
+        isLoss,
+      };
     }
     case "leave": {
       const leaver = draw.one(nodes);
-      return ringFault(leaver, { name: "remove", value: leaver }, { name: "add", value: leaver });
+      return {
+        ...ringFault(leaver, { name: "remove", value: leaver }, { name: "add", value: leaver }),
+        isLoss,
+      };
     }
     case "stop": {
       const node = draw.one(nodes);
@@ -49,6 +58,11 @@ export function operatorFault(
     case "lose-disk":
       return disksLost(someOf(nodes, cluster, draw), (node) => [
         { name: "wipe", value: node },
+        restart(node),
+      ]);
+    case "rot":
+      return disksLost([draw.one(nodes)], (node) => [
+        { name: "disk", value: { node, rot: 1 } },
         restart(node),
       ]);
     case "replace":

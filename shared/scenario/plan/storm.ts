@@ -9,6 +9,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, FaultKind, Plan, Scenario } from "../schema.ts";
 import type { Draw } from "./draw.ts";
 import { type OperatorFault, operatorFault } from "./operators.ts";
+import { type RaftFault, raftFault } from "./raft.ts";
 
 /** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */
 export interface Fault {
@@ -23,7 +24,7 @@ export interface Fault {
   readonly isLoss?: boolean;
   /** The node that the fault removes for good. */
   readonly gone?: NodeId;
-  readonly begin: readonly Action[];
+  readonly begin: readonly Action[] | ((length: TimeMs) => readonly Action[]);
   readonly end: readonly Action[];
 }
 
@@ -49,7 +50,8 @@ export function stormOf(scenario: Scenario, draw: Draw): Plan["faults"] {
     if (fault === null || fault.places.some((place) => (takenUntil.get(place) ?? 0) > at)) continue;
     const end = Math.floor(Math.min(length, at + Math.max(fault.least ?? shortestMs, wanted)));
     if (!mending.allows(fault, at, end)) continue;
-    for (const action of fault.begin) planned.push({ at, do: action });
+    const begin = typeof fault.begin === "function" ? fault.begin(end - at) : fault.begin;
+    for (const action of begin) planned.push({ at, do: action });
     for (const action of fault.end) planned.push({ at: end, do: action });
     for (const place of fault.places) takenUntil.set(place, end + (fault.rest ?? restMs));
     nodes = nodes.filter((node) => node !== fault.gone);
@@ -100,6 +102,7 @@ function faultOf(
     case "lose-clock":
     case "tear":
     case "slow-disk":
+    case "disk-error":
     case "clock":
       return nodeFault(kind, draw.one(nodes), draw);
     case "join":
@@ -109,14 +112,22 @@ function faultOf(
     case "lose-disk":
     case "replace":
     case "lose-node":
+    case "rot":
     case "settings":
       return operatorFault(kind, nodes, cluster, draw);
+    case "kill-leader":
+    case "pause-leader":
+    case "isolate-leader":
+    case "transfer":
+    case "voters":
+    case "campaign":
+      return raftFault(kind, nodes, cluster, draw);
     default:
       return nodes.length < 2 ? null : networkFault(kind, nodes, network, draw);
   }
 }
 
-type NodeFaultKind = "kill" | "pause" | "lose-clock" | "tear" | "slow-disk" | "clock";
+type NodeFaultKind = "kill" | "pause" | "lose-clock" | "tear" | "slow-disk" | "disk-error" | "clock";
 
 function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
   const process = `process ${node}`;
@@ -147,6 +158,19 @@ function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
         begin: [{ name: "disk", value: { node, slow: draw.between(5, 100) } }],
         end: [{ name: "disk", value: { node, slow: 0 } }],
       };
+    case "disk-error": {
+      const operation = draw.one(["write", "sync", null] as const);
+      const error =
+        operation === null
+          ? { full: true }
+          : { fail: { operation, nth: draw.between(1, 5), lasts: "once" as const } };
+      return {
+        places: [process, `disk ${node}`],
+        isAway: true,
+        begin: [{ name: "disk", value: { node, ...error } }],
+        end: [{ name: "disk", value: { node, full: false } }, restart("keep")],
+      };
+    }
     case "clock": {
       const value = { node, offset: draw.between(-10_000, 10_000), drift: draw.between(-500, 500) };
       return {
@@ -158,7 +182,7 @@ function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
   }
 }
 
-type NetworkFaultKind = Exclude<FaultKind, NodeFaultKind | OperatorFault>;
+type NetworkFaultKind = Exclude<FaultKind, NodeFaultKind | OperatorFault | RaftFault>;
 
 function networkFault(
   kind: NetworkFaultKind,

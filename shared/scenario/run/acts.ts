@@ -4,11 +4,15 @@
 import type { Act } from "../../broadcast/types.ts";
 import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../ids.ts";
+import type { Expected } from "../../replication/types.ts";
 import type { ClientCall, FaultAction, NodeView, RunOutput } from "../run.types.ts";
 import type { Action } from "../schema.ts";
+import type { LeaderFaultName } from "../schema/strong.ts";
+import { listsAppended, listsRead } from "../transactions.ts";
 import { actionWords, durationWords } from "../words.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
+import { leaderFaults, steeringOf } from "./raft-acts.ts";
 import { Timers } from "./timers.ts";
 
 /** If a world has not carried out an action after this time, it never will. */
@@ -22,6 +26,7 @@ type Observed = (views: readonly NodeView[]) => void;
 type Flap = Extract<Action, { readonly name: "flap" }>["value"];
 type Fill = Extract<Action, { readonly name: "fill" }>["value"];
 type GetAll = Extract<Action, { readonly name: "get-all" }>["value"];
+type Append = Extract<Action, { readonly name: "append" }>["value"];
 type DataAction = Extract<Action, { readonly name: "put" | "get" | "delete" }>;
 
 export interface ActsOptions {
@@ -71,6 +76,25 @@ export class Acts {
         const act = { kind: action.name, ...others } as Act;
         return this.#ask({ node, client }, done, () => ({ request: { kind: "act", act } }));
       }
+      case "transaction": {
+        const { node, client: own = client, as, token, ...body } = action.value;
+        const request = { kind: "transaction", body, ...(token !== undefined && { token }) } as const;
+        return this.#ask({ node, client: own, as }, done, () => ({ request }));
+      }
+      case "append":
+        return this.#append({ client, ...action.value }, done);
+      case "transfer":
+      case "voters":
+      case "campaign":
+      case "recover": {
+        const { node, order } = steeringOf(action);
+        const who = { client: `operator-${node}`, ...action.value, node };
+        return this.#ask(who, done, () => ({ request: { kind: "steer", order } }));
+      }
+      case "kill-leader":
+      case "pause-leader":
+      case "isolate-leader":
+        return this.#hitLeader(action, done);
       case "snapshot":
         return this.observe(action.value, (views) => {
           this.snapshots.set(action.value, views);
@@ -111,24 +135,51 @@ export class Acts {
   #data({ name, value }: DataAction, by: string | undefined, done: Done): void {
     const { node, key, client = by, as, context, n, r, w, sloppy, consistency } = value;
     const quorum = { ...(n && { n }), ...(r && { r }), ...(w && { w }) };
-    const requestWith = (read: VectorClock | undefined): ClientCall["request"] => ({
+    const requestWith = (read: VectorClock | undefined, expected?: Expected): ClientCall["request"] => ({
       kind: "data",
       op: name,
       key: key as Key,
       ...("value" in value && { value: value.value }),
       ...(read && { context: read }),
+      ...(expected && { expected }),
       quorum,
       ...(sloppy !== undefined && { sloppy }),
       ...(consistency !== undefined && { consistency }),
       ...("token" in value && value.token !== undefined && { token: value.token }),
     });
     this.#ask({ node, client, as }, done, () => {
+      if (name !== "get" && value.if !== undefined) {
+        if (!("read" in value.if)) return { request: requestWith(undefined, value.if) };
+        const answer = this.calls.answered(value.if.read)?.answer;
+        if (answer?.ok !== true)
+          return `there is no answer named "${value.if.read}" whose value it could expect`;
+        return { request: requestWith(undefined, { value: answer.values[0] ?? null }) };
+      }
       if (context === undefined) return { request: requestWith(undefined) };
       if (context === "blind") return { request: requestWith(emptyClock) };
       const basis = this.calls.answered(context);
       if (basis?.answer?.ok !== true || basis.answer.context === undefined)
         return `there is no answer named "${context}" whose context it could use`;
       return { request: requestWith(basis.answer.context), basis: basis.call.id };
+    });
+  }
+
+  #append({ keys, value, as, ...who }: Append, done: Done): void {
+    const write: Wanted["returned"] = (_, answer) => {
+      if (answer?.ok !== true) return done();
+      this.#ask({ ...who, as }, done, () => ({ request: listsAppended(answer.transaction!, value) }));
+    };
+    this.#ask(who, write, () => ({ request: listsRead(keys) }));
+  }
+
+  #hitLeader({ name, value }: Extract<Action, { readonly name: LeaderFaultName }>, done: Done): void {
+    const { timers, cluster } = this.#options;
+    const leader = cluster.groups.leaderOf(value.group);
+    if (leader === undefined) return done(`Raft group ${value.group ?? 0} has no leader now.`);
+    const [begin, end] = leaderFaults[name](leader.node);
+    this.perform(begin, (error) => {
+      if (error !== undefined || value.for === undefined) done(error);
+      else timers.set(timers.now + value.for, () => this.perform(end, done));
     });
   }
 
@@ -175,7 +226,7 @@ export class Acts {
       readonly client?: string | undefined;
       readonly as?: string | undefined;
     },
-    done: Done,
+    done: Wanted["returned"],
     make: Wanted["make"],
   ): void {
     const { node, client = `client-${node}`, as = null } = who;

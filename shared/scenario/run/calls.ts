@@ -18,7 +18,7 @@ export interface Wanted {
    */
   readonly make: () => Made | string;
   /** Called once, when the answer has come or the request could not be made. */
-  readonly returned: (error?: string) => void;
+  readonly returned: (error?: string, answer?: CallAnswer) => void;
 }
 
 interface Made {
@@ -31,7 +31,7 @@ export class Calls {
   readonly #send: (call: ClientCall) => void;
   readonly #records: CallRecord[] = [];
   /** By id of the call: the function that is called with the answer. */
-  readonly #open = new Map<number, () => void>();
+  readonly #open = new Map<number, Wanted["returned"]>();
   /** Waiting requests by client. A client without a request under way has no entry. */
   readonly #queues = new Map<string, Wanted[]>();
   /** The latest answered call for each name. */
@@ -90,7 +90,7 @@ export class Calls {
     const isNewest = request.kind === "data" && request.session === this.#sessions.get(client);
     if (answer.ok && answer.session !== undefined && isNewest) this.#sessions.set(client, answer.session);
     this.#goOn(client, now);
-    told();
+    told(undefined, answer);
   }
 
   /** Drops requests that have not begun. */

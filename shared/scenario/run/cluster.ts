@@ -9,6 +9,7 @@ import type { NodeId } from "../../ids.ts";
 import { Beliefs } from "../../trace/beliefs.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../trace/event.ts";
+import { isRaftEvent, type RaftGroups } from "../raft-groups.ts";
 import type { FaultAction } from "../run.types.ts";
 
 export type NodeStatus = "running" | "paused" | "down";
@@ -26,6 +27,9 @@ const statusAfter: Readonly<Record<string, NodeStatus>> = {
 export class ClusterWatch {
   /** Every node that ever existed, in the order in which they were added. */
   readonly everyNode = new Set<NodeId>();
+  readonly groups: RaftGroups;
+  /** True until the last fault of a storm is repaired. */
+  isInStorm = false;
   readonly #status = new Map<NodeId, NodeStatus>();
   readonly #beliefs = new Beliefs();
   readonly #isBeliefWanted: boolean;
@@ -34,8 +38,10 @@ export class ClusterWatch {
   /** A run begins when all of these nodes run and, with `gossip`, see each other alive. */
   constructor(
     nodes: readonly NodeId[],
+    groups: RaftGroups,
     options: { readonly gossip: boolean; readonly areBeliefsWanted: boolean },
   ) {
+    this.groups = groups;
     this.#isBeliefWanted = options.areBeliefsWanted;
     for (const node of nodes) {
       this.everyNode.add(node);
@@ -61,6 +67,7 @@ export class ClusterWatch {
   /** An action on a process was requested. The beliefs of a process end with it. */
   begin({ name, value }: FaultAction): void {
     const node = name === "restart" ? value.node : name === "kill" || name === "stop" ? value : null;
+    if (node !== null) this.groups.forget(node);
     if (node === null || !this.#isBeliefWanted) return;
     this.#beliefs.assume(node, []);
     this.#isChanged = true;
@@ -86,13 +93,15 @@ export class ClusterWatch {
   }
 
   /** Whether `see` uses events of this kind. */
-  heeds({ type, name }: Pick<TraceEvent, "type" | "name">, node: NodeId): boolean {
-    if (node === labLane) return true;
+  heeds({ type, op, name }: Pick<TraceEvent, "type" | "op" | "name">, node: NodeId): boolean {
+    if (node === labLane || isRaftEvent({ type, op })) return true;
     return this.#isBeliefWanted && this.#beliefs.heeds({ type, name });
   }
 
   see(event: RecordedEvent): void {
     if (!this.heeds(event, event.node)) return;
+    this.groups.see(event);
+    if (isRaftEvent(event)) return;
     if (event.node === labLane) return this.#seeLab(event);
     this.#beliefs.observe(event);
     this.#isChanged = true;

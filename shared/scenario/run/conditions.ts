@@ -41,6 +41,10 @@ export class Watch {
       if (this.#seen >= wanted) return null;
       return this.#seen === 0 ? "there was none" : `there ${this.#seen === 1 ? "was" : "were"} ${this.#seen}`;
     }
+    const { groups, isInStorm } = this.#cluster;
+    if ("calm" in condition) return isInStorm ? "its faults were not all repaired" : null;
+    if ("leader" in condition) return groups.unled(condition.leader, condition.group);
+    if ("caught-up" in condition) return groups.lag(this.#cluster.in("running"));
     if ("idle" in condition) {
       const { underWay } = this.#calls;
       return underWay === 0 ? null : `${underWay} ${underWay === 1 ? "was" : "were"} under way`;

@@ -45,6 +45,7 @@ export class Planned {
     this.#faults = [...options.plan.faults].sort(byTime);
     this.#operations = [...options.plan.operations].sort(byTime);
     if (options.plan.until === undefined) this.#phase = "over";
+    else options.cluster.isInStorm = true;
   }
 
   /** True when no new operation will begin. Earlier ones may still be under way. */
@@ -138,7 +139,8 @@ export class Planned {
       for (const action of this.#whatPutsRight()) this.#perform(action);
     } else if (this.#phase === "healing") {
       this.#phase = "calm";
-      const { timers, calm } = this.#options;
+      const { timers, calm, cluster } = this.#options;
+      cluster.isInStorm = false;
       timers.set(timers.now + calm, () => {
         this.#phase = "over";
       });

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { broadcastOrders } from "../../broadcast/types.ts";
 import { duration, offset } from "../../text/duration.ts";
+import { comparisonSchema, leaderFaultSchemas, strongCallSchemas } from "./strong.ts";
 import {
   asked,
   count,
@@ -30,6 +31,7 @@ const client = {
 };
 const write = {
   ...client,
+  if: comparisonSchema.optional(),
   token: requestToken
     .optional()
     .describe("The client's name for the write. A retry with the same name is not carried out twice."),
@@ -130,6 +132,8 @@ export const actionSchemas = {
     order: z.enum(broadcastOrders).default("unordered"),
   }),
   mint: z.strictObject({ node: nodeId, client: z.string().optional(), as: label.optional() }),
+  ...strongCallSchemas,
+  ...leaderFaultSchemas,
   kill: nodeId,
   pause: nodeId,
   resume: nodeId,
@@ -142,7 +146,13 @@ export const actionSchemas = {
     .strictObject({ node: nodeId, of: label })
     .describe("Restores the disk as it was at this snapshot. The node must be down."),
   partition: z
-    .strictObject({ groups: z.array(nodeIds).min(2) })
+    .strictObject({
+      groups: z.array(nodeIds).min(2),
+      partial: z
+        .boolean()
+        .optional()
+        .describe("A node may be in several groups, and reaches the nodes of each."),
+    })
     .describe("Every link between nodes of different groups is cut, both ways."),
   isolate: nodeId,
   cut: z.strictObject({ from: nodeId, to: nodeId }).describe("One direction only."),

@@ -1,6 +1,8 @@
 /** The expectations by which a run is judged. */
 import { z } from "zod";
 import { broadcastOrders } from "../../broadcast/types.ts";
+import { duration } from "../../text/duration.ts";
+import { group, someNode } from "./strong.ts";
 import { count, eventMatchSchema, key, label, nodeId, one, share } from "./terms.ts";
 
 const modelNames = [
@@ -62,11 +64,14 @@ export const expectationSchema = z.union([
   one(
     "operations",
     z.strictObject({
-      f: z.enum(["put", "get", "delete", "mint"]).optional(),
+      f: z
+        .enum(["put", "get", "delete", "mint", "transaction", "transfer", "voters", "campaign", "recover"])
+        .optional(),
       key: key.optional(),
       node: nodeId.optional(),
       client: z.string().optional(),
       outcome: z.enum(["ok", "fail", "unknown"]).optional(),
+      error: z.string().optional().describe("The code of the error, such as compare_failed."),
       value: z.string().optional(),
       as: label.optional(),
       ...numbers,
@@ -75,8 +80,22 @@ export const expectationSchema = z.union([
   one("unique-ids", z.boolean()),
   one(
     "check",
-    z.strictObject({ model: z.enum(modelNames), is: z.enum(["valid", "invalid"]).default("valid") }),
+    z.strictObject({
+      model: z.enum(modelNames),
+      is: z.enum(["valid", "invalid"]).default("valid"),
+      only: z.literal("strong").optional().describe("Leaves eventual and causal operations out."),
+    }),
   ),
+  /** Raft's invariants, judged by the events of all members. */
+  one("raft-invariants", z.enum(["hold", "broken"])),
+  /** At the end, this node or one of these leads the group. */
+  one("leader", z.strictObject({ is: someNode, group })),
+  /** By how much the highest term of the group rises after the labelled event. */
+  one("new-terms", z.strictObject({ after: label, group, ...numbers })),
+  /** A put or delete that begins after the labelled event is acknowledged within this time from that event. */
+  one("next-write", z.strictObject({ after: label, within: duration })),
+  /** At the end, every Raft group has a leader, and every running node has its whole log. */
+  one("caught-up", z.literal(true)),
   /** Every acknowledged write is on some running replica at the end, or was causally overwritten. */
   one("no-lost-writes", z.literal(true)),
   /** Some running node holds the last value that was written to each key. `explained-reads` checks this and more. */

@@ -74,7 +74,9 @@ export const asked = {
   sloppy: z.boolean().optional().describe("Whether copies on stand-ins count for this operation."),
   consistency: consistency
     .optional()
-    .describe('"causal": the answer includes everything that the client has read or written, on any node.'),
+    .describe(
+      '"causal": the answer includes everything that the client has read or written, on any node. "strong": the operation is linearizable.',
+    ),
 };
 /** The name that a client gives to a request. */
 export const requestToken = z

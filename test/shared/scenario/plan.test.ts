@@ -135,6 +135,7 @@ describe("a plan", () => {
     const names = new Set(faults.map(({ do: { name } }) => name));
     expect([...names].sort()).toEqual([
       "add",
+      "campaign",
       "clock",
       "clog",
       "cut",
@@ -142,15 +143,20 @@ describe("a plan", () => {
       "flap",
       "heal",
       "isolate",
+      "isolate-leader",
       "kill",
+      "kill-leader",
       "link",
       "partition",
       "pause",
+      "pause-leader",
       "remove",
       "restart",
       "resume",
       "settings",
       "stop",
+      "transfer",
+      "voters",
       "wipe",
     ]);
   });

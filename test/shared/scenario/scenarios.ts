@@ -164,8 +164,10 @@ const range = fc.oneof(
   fc.record({ count: fc.nat(9) }),
   fc.record({ "at-least": fc.nat(3), "at-most": fc.integer({ min: 3, max: 9 }) }),
 );
-/** Those that every cluster can have: of three nodes each has a copy. */
-const faultKind = fc.constantFrom(...faultKinds.filter((kind) => kind !== "lose-node"));
+/** Those that every cluster can have: of three nodes each has a copy, and there may be no leader. */
+const faultKind = fc.constantFrom(
+  ...faultKinds.filter((kind) => kind !== "lose-node" && !kind.endsWith("-leader")),
+);
 
 const load = fc.record(
   {

@@ -97,7 +97,10 @@ export class ScriptedWorld {
         break;
       case "call": {
         const { id, client, node, request } = output.call;
-        const asked = request.kind === "act" ? JSON.stringify(request.act) : requestWords(request);
+        const asked =
+          request.kind === "data"
+            ? requestWords(request)
+            : JSON.stringify(request.kind === "act" ? request.act : request);
         this.#say(`call ${id} of ${client} at ${node}: ${asked}`);
         if (this.silent.has(id)) break;
         const answer = this.answers.get(id) ?? ok();

@@ -18,13 +18,13 @@ describe("an operation that is none of the model's", () => {
     ],
     [
       "kv",
-      "A cas@x 1",
-      'The model "kv" understands put, get, delete, write and read, not "cas" (operation 0).',
+      "A add@x 1",
+      'The model "kv" understands put, get, delete, cas, write and read, not "add" (operation 0).',
     ],
     [
       "kv",
       "A constructor@x",
-      'The model "kv" understands put, get, delete, write and read, not "constructor" (operation 0).',
+      'The model "kv" understands put, get, delete, cas, write and read, not "constructor" (operation 0).',
     ],
     [
       "kv-append",

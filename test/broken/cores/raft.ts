@@ -1,0 +1,166 @@
+/** Raft and the strong store. */
+import type { BrokenCore } from "./types.ts";
+
+export const raftCores: readonly BrokenCore[] = [
+  {
+    name: "raft-vote-not-durable",
+    rule: "a vote is on the disk before it is answered",
+    edits: [
+      {
+        file: "shared/strong/group.ts",
+        find: "disk.saveVote(term, vote)",
+        put: "disk.saveVote(term, null)",
+      },
+    ],
+    scenario: "storm-raft",
+    within: 50,
+  },
+  {
+    name: "raft-older-term-counted",
+    rule: "a leader commits only entries of its own term by counting",
+    edits: [
+      {
+        file: "shared/consensus/leader.ts",
+        find: "if (log.termAt(index) !== this.term) return",
+        put: "if (false) return",
+      },
+    ],
+    scenario: "29-figure-8",
+    within: 3,
+  },
+  {
+    name: "raft-read-before-commit",
+    rule: "a leader confirms reads only after a commit in its term",
+    edits: [
+      {
+        file: "shared/consensus/leader.ts",
+        find: "if (reads.length === 0 || !this.#hasCommittedInTerm) return;",
+        put: "if (reads.length === 0) return;",
+      },
+    ],
+    scenario: "raft-elections",
+    within: 200,
+  },
+  {
+    name: "raft-acknowledged-before-flush",
+    rule: "entries are flushed before they are acknowledged",
+    edits: [
+      {
+        file: "shared/simulation/host.ts",
+        find: "this.#inFlight = { outputs, clock };",
+        put: "this.#release(outputs);\nthis.#inFlight = { outputs: outputs.map((one) => ({ ...one, events: [], messages: [] })), clock };",
+      },
+    ],
+    scenario: "storm-raft",
+    within: 200,
+  },
+  {
+    name: "raft-snapshot-cuts-log",
+    rule: "a snapshot does not replace a log that goes beyond it",
+    edits: [
+      {
+        file: "shared/consensus/follower.ts",
+        find: "if (log.termAt(base.index) === base.term) log.commitTo(base.index);",
+        put: "",
+      },
+    ],
+    scenario: "raft-late-snapshot",
+    within: 3,
+  },
+  {
+    name: "raft-old-acknowledgement-counts",
+    rule: "an acknowledgement from an earlier term does not count",
+    edits: [
+      {
+        file: "shared/consensus/raft.ts",
+        find: "if (!isStale) this.#leading?.receive(from, message);",
+        put: 'if (!isStale || message.kind === "APPEND_ACK") this.#leading?.receive(from, message);',
+      },
+    ],
+    scenario: "raft-late-acknowledgement",
+    within: 3,
+  },
+  {
+    name: "raft-quorum-unsorted",
+    rule: "the commit index is taken from a sorted list",
+    edits: [
+      {
+        file: "shared/consensus/leader.ts",
+        find: "const index = this.#quorumOf(log.lastIndex, ({ match }) => match);",
+        put: "const { voters } = log.configuration;\nconst index = this.followers.get(voters[voters.length >> 1])?.match ?? log.lastIndex;",
+      },
+    ],
+    scenario: "storm-raft",
+    within: 200,
+  },
+  {
+    name: "raft-late-rejection-counts",
+    rule: "a late rejection does not move a follower's progress backwards",
+    edits: [
+      {
+        file: "shared/consensus/progress.ts",
+        find: "if (isLate || this.#snapshot !== null) return",
+        put: "if (this.#snapshot !== null) return",
+      },
+      {
+        file: "shared/consensus/progress.ts",
+        find: "this.#probeAfter(Math.max(this.match, ",
+        put: "this.#probeAfter(Math.max(0, ",
+      },
+    ],
+    scenario: "raft-late-messages",
+    within: 200,
+  },
+  {
+    name: "raft-older-acknowledgement-wins",
+    rule: "of two acknowledgements, the higher one counts and not the later one",
+    edits: [
+      {
+        file: "shared/consensus/progress.ts",
+        find: "if (match <= this.match) return;",
+        put: "",
+      },
+    ],
+    scenario: "raft-swapped-acknowledgements",
+    within: 3,
+  },
+  {
+    name: "raft-lease-never-ends",
+    rule: "a lease ends before another leader can be elected",
+    edits: [
+      {
+        file: "shared/consensus/leader.ts",
+        find: "if (isLeased) return",
+        put: "if (true) return",
+      },
+    ],
+    scenario: "raft-lease-and-wall-clock",
+    within: 3,
+  },
+  {
+    name: "raft-retry-carried-out-again",
+    rule: "a strong write with a known name is not carried out again",
+    edits: [
+      {
+        file: "shared/strong/machine.ts",
+        find: "if (token === undefined && !isForGood) return",
+        put: "if (!isForGood) return",
+      },
+    ],
+    scenario: "storm-raft",
+    within: 200,
+  },
+  {
+    name: "raft-comparison-skipped",
+    rule: "a transaction checks all its comparisons",
+    edits: [
+      {
+        file: "shared/strong/keys.ts",
+        find: "transaction.compare.every(",
+        put: "transaction.compare.slice(1).every(",
+      },
+    ],
+    scenario: "storm-raft",
+    within: 200,
+  },
+];
