@@ -184,7 +184,8 @@ export function linesOf(
   const { node, labels } = props;
   if (labels === "none") return [];
   const notes = notesOn(node, props.doubt, props.hasDiskFault, labels !== "full");
-  if (props.leads !== null) notes.unshift({ text: props.leads, tone: "note" });
+  // The map has room for one note, and the crown says enough.
+  if (props.leads !== null && notes.length === 0) notes.push({ text: props.leads, tone: "note" });
   return isNamed(props) ? [{ text: node.node, tone: "name" }, ...notes] : notes;
 }
 

@@ -8,6 +8,7 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { Track, Tracks } from "./tracks.ts";
 import type { View } from "./types.ts";
+import { requestOf } from "../../shared/trace/raft/flow.ts";
 
 export type Direction = "previous" | "next" | "cause" | "effect";
 
@@ -98,11 +99,17 @@ export function viewAround(
       const near = track.xs[Math.min(track.indexAt(x), track.placed - 1)];
       if (near !== undefined) take(near);
     }
-  for (const id of [...causality.causes(event.id), ...causality.effects(event.id)]) {
+  // A vote or an entry of Raft makes sense only with the messages of the same step.
+  const step =
+    event.op === "consensus"
+      ? history.lane(event.node).slice(...history.span(event.node, event.at, event.at))
+      : [event];
+  for (const id of step.flatMap((each) => [...causality.causes(each.id), ...causality.effects(each.id)])) {
     const other = history.event(id)!;
     if (other.node !== event.node) take(tracks.xOf(other));
   }
-  if (event.request !== undefined) {
+  const request = requestOf(event);
+  if (request !== undefined) {
     for (const track of tracks.all()) {
       const index = track.indexAt(x);
       // A request is short, so its events are near this place in each lane.
@@ -111,7 +118,7 @@ export function viewAround(
         near < Math.min(track.placed, index + requestReach);
         near++
       )
-        if (track.events[near]!.request === event.request) take(track.xs[near]!);
+        if (track.events[near]!.request === request) take(track.xs[near]!);
     }
   }
   const air = Math.max(spanMin, (to - from) * 0.8);

@@ -11,17 +11,18 @@ interface Ribbon {
   readonly text: string;
 }
 
-/** The ribbons of a lane that are in view. */
+/** The ribbons of a lane that are in view. Those of a leader come first, so that their words get room. */
 export function ribbonsIn(picture: Picture, { node }: Row): Ribbon[] {
   const { history, layout, now } = picture;
   const { hasGroups, spans } = roleSpans(history, node);
-  return spans.flatMap(({ group, role, term, from, to }) => {
+  const ribbons = spans.flatMap(({ group, role, term, from, to }) => {
     if (from > now) return [];
     const left = Math.max(layout.gutter - 4, pxOfTime(picture, node, from));
     const right = Math.min(layout.width + 4, pxOfTime(picture, node, Math.min(now, to ?? now)));
-    const text = `${role}${hasGroups ? ` of group ${group}` : ""}, term ${term}`;
+    const text = role === "leader" ? `leader${hasGroups ? ` of group ${group}` : ""}, term ${term}` : role;
     return right > left ? { left, right, isLeader: role === "leader", text } : [];
   });
+  return ribbons.sort((a, b) => Number(b.isLeader) - Number(a.isLeader));
 }
 
 /** A leader's ribbon is filled, and a candidate's is dashed. Their words are placed with the other labels. */
