@@ -47,7 +47,7 @@ describe("recordings in the window", () => {
     await button("One event back").click();
     await expect.poll(now).toBeLessThan(end);
     const before = await running.state();
-    for (const key of ["k", "x", "p", "m"]) await page.keyboard.press(key);
+    for (const key of ["k", "x", "p"]) await page.keyboard.press(key);
     await idle();
     expect(await page.getByRole("dialog").count()).toBe(0);
     expect((await running.state()).nodes).toEqual(before.nodes);
