@@ -54,10 +54,11 @@ function waitsForOf({ connected, loading }: LabStore): string | null {
  * many to be read.
  */
 function useUnread() {
-  const looked = useRef({ from: 0, to: 0 });
+  const looked = useRef<{ from: number; to: number } | null>(null);
   const [isUnread, setUnread] = useState(false);
   const isReading = useLab((state) => state.loading !== null);
   const look = useCallback(() => {
+    if (looked.current === null) return;
     const { from, to } = looked.current;
     const { following, history, loading, lookAt } = labStore.getState();
     if (!following) lookAt(from, to);

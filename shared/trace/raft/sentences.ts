@@ -150,6 +150,8 @@ export function raftLabel(event: RecordedEvent): string | null {
       return roleIn(event) === "pre-candidate"
         ? "timeout"
         : `${roleIn(event)}, term ${numberIn(event, "term")}`;
+    case "raft-log":
+      return `log ${text(detail?.["reason"]) ?? ""}`;
     case "raft-append":
     case "raft-commit":
     case "raft-apply":

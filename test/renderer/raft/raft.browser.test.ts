@@ -44,6 +44,8 @@ describe("Raft in the window", () => {
     await panel("inspector")
       .getByText(/Done after .* committed it as entry/)
       .waitFor();
+    // Another layout makes the timeline anew. That must not move the cursor away from the present.
+    await page.setViewportSize({ width: 1700, height: 800 });
     await button(`${follower}: actions`).click();
     await page.getByRole("menuitem", { name: "Make it the leader" }).click();
     await sees(`${follower} leads term`);
