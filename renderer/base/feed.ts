@@ -19,7 +19,7 @@ export interface FeedSink {
   rested(): Promise<void>;
 }
 
-/** The number of events that the page holds. An event takes about 330 bytes. */
+/** The number of events that the page holds. An event takes about 550 bytes with its indexes, on 16 nodes. */
 export interface PageMemory {
   /** Of the live session, the newest events. When there are twice as many, the older half leaves the memory. */
   readonly kept: number;

@@ -57,7 +57,9 @@ export class Stretches {
   lookAt(from: TimeMs, to: TimeMs): void {
     // While the cursor waits at the edge for its part, the view follows it there. That is not a new wish.
     if (from < to && this.#coming !== null && this.#looked?.from === this.#looked?.to) return;
-    this.#looked = { from, to };
+    // A view may reach back before the session began.
+    const { first } = labStore.getState().history;
+    this.#looked = { from: Math.max(from, first), to: Math.max(to, first) };
     const [live, shown] = [this.#live, this.#readings.shown()];
     const session = this.#recorded?.id ?? live?.session;
     if (session === undefined || shown === null) return;

@@ -1,4 +1,4 @@
-import { useDeferredValue, useMemo } from "react";
+import { useMemo } from "react";
 import { asKey, type NodeId } from "../../shared/ids.ts";
 import { copiesAt } from "../../shared/trace/copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
@@ -30,7 +30,7 @@ export interface Copies {
 export function useCopies(model: SessionModel): Copies {
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
-  const keys = useDeferredValue(useKeys());
+  const keys = useKeys();
   const ownersOf = useOwnersOf(model);
   const { isKnown } = useKeyPast(keys);
   return useMemo(() => {

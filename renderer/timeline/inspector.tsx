@@ -1,5 +1,4 @@
 import { MousePointerClick } from "lucide-react";
-import { useDeferredValue } from "react";
 import { asKey, asNodeId, type NodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
@@ -18,8 +17,7 @@ import { EventQuestions } from "../causes/event-questions.tsx";
 
 /** Explains the selected event, node, key or link. */
 export function Inspector() {
-  // The light cone on the timeline must not wait for this panel.
-  const selection = useDeferredValue(useLab((state) => state.selection));
+  const selection = useLab((state) => state.selection);
   switch (selection?.kind) {
     case "event":
       return <SelectedEvent id={selection.id} />;

@@ -1,8 +1,8 @@
 /** The whole session in one strip: the number of events over time, faults, search results and the part in view. */
-import { columnPx, mixOf } from "./clusters.ts";
+import { columnPx } from "./clusters.ts";
 import { pxOf, spanOf } from "./view.ts";
 import type { Band } from "../../shared/trace/bands.ts";
-import type { Operation } from "../../shared/trace/event.ts";
+import { type Operation, operations } from "../../shared/trace/event.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { paintUnread, type Unread, unreadColumns } from "./paint-unread.ts";
@@ -41,24 +41,29 @@ export function densityOf(tracks: Tracks, whole: View, width: number): readonly 
   const columns: DensityColumn[] = [];
   const step = (spanOf(whole) / width) * columnPx;
   const all = [...tracks.all()];
-  const starts = all.map((track) => track.indexAt(whole.from));
-  for (let x = 0; x < width; x += columnPx) {
-    const to = whole.from + (x / columnPx + 1) * step;
-    const mix = new Map<Operation, number>();
-    let total = 0;
-    all.forEach((track, index) => {
+  const ops = operations.filter((op) => all.some((track) => track.countOf(op, 0, track.shown) > 0));
+  const count = Math.ceil(width / columnPx);
+  const counts = ops.map(() => new Int32Array(count));
+  for (const track of all)
+    for (let column = 0, start = track.indexAt(whole.from); column < count && start < track.shown; column++) {
+      const to = whole.from + (column + 1) * step;
+      if (track.xs[start]! >= to) continue;
       const end = track.indexAt(to);
-      for (const [op, count] of mixOf(track, starts[index]!, end)) mix.set(op, (mix.get(op) ?? 0) + count);
-      total += end - starts[index]!;
-      starts[index] = end;
-    });
-    if (total > 0) columns.push({ x, total, mix: [...mix] });
+      for (let op = 0; op < ops.length; op++) counts[op]![column]! += track.countOf(ops[op]!, start, end);
+      start = end;
+    }
+  for (let column = 0; column < count; column++) {
+    const mix = ops
+      .map((op, index) => [op, counts[index]![column]!] as const)
+      .filter((share) => share[1] > 0);
+    const total = mix.reduce((sum, share) => sum + share[1], 0);
+    if (total > 0) columns.push({ x: column * columnPx, total, mix });
   }
   return columns;
 }
 
 /** While events arrive or the cursor moves, the backdrop is painted again only this often. */
-const backdropMs = 250;
+const backdropMs = 500;
 
 /** Keeps the backdrop of the strip on a canvas of its own, so that moving the view costs next to nothing. */
 export class Minimap {

@@ -60,7 +60,7 @@ function paintRuler({ ctx, layout, radius, ruler: { ends, text }, tokens }: Over
   const [anchor, other] = ends;
   ctx.strokeStyle = tokens.text;
   ctx.lineWidth = tokens.stroke;
-  if (anchor?.y != null) circle(ctx, anchor.x, anchor.y, radius * 2.2);
+  if (anchor?.y != null) circle(ctx, anchor.x, anchor.y, radius * 1.5);
   if (anchor === undefined || other === undefined || text === null) return;
   const y = (layout.axisBottom + layout.flagsBottom) / 2;
   const left = Math.max(layout.gutter, Math.min(anchor.x, other.x));
@@ -76,7 +76,7 @@ function paintRuler({ ctx, layout, radius, ruler: { ends, text }, tokens }: Over
   ctx.fillStyle = tokens.text;
   ctx.fillRect(left, y - tokens.stroke / 2, right - left, tokens.stroke);
   for (const end of ends)
-    ctx.fillRect(end.x - 0.5, y - 5, 1, (end.y ?? layout.height) - radius * 2.2 - y + 5);
+    ctx.fillRect(end.x - 0.5, y - 5, 1, Math.max(10, (end.y ?? layout.height) - radius * 5 - y + 5));
   tag(ctx, tokens, text, (left + right) / 2, y, layout);
 }
 

@@ -176,6 +176,13 @@ describe("the window's tie to the lab", () => {
     expect(idsShown()).toEqual([1, 2]);
   });
 
+  it("reads nothing for a view that lies before the session", async () => {
+    const { fake } = await start();
+    const { length } = fake.calls;
+    labStore.getState().lookAt(0, 0);
+    expect(fake.calls).toHaveLength(length);
+  });
+
   it("says what the lab wants known", async () => {
     const { fake } = await start();
     fake.notice({ level: "warning", text: "The disk is nearly full." });

@@ -1,5 +1,7 @@
-/** Notes and lanes in the whole window, over a real lab. */
+/** Notes, lanes and the ruler in the whole window, over a real lab. */
 import { expect, it } from "vitest";
+import { layoutLanes } from "../../../renderer/timeline/layout.ts";
+import { asNodeId } from "../../../shared/ids.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 const real = useRealWindow();
@@ -14,6 +16,21 @@ async function nameAt(row: number): Promise<{ x: number; y: number }> {
   const { height } = (await canvas().boundingBox())!;
   return { x: 30, y: 50 + ((height - 50) * (row + 0.5)) / 3 };
 }
+
+it("measures from the event that is clicked with Shift", async () => {
+  await real.running.call("data.put", { node: "node-1", key: "measured", value: "x" });
+  await expect
+    .poll(() => real.page.evaluate("window.__lightcone.events().some(({ name }) => name === 'reply')"))
+    .toBe(true);
+  for (const key of ["ArrowRight", "Enter"]) await canvas().press(key);
+  await real.idle();
+  const { width, height } = (await canvas().boundingBox())!;
+  const nodes = ["node-1", "node-2", "node-3"].map(asNodeId);
+  const { gutter, rows } = layoutLanes(nodes, { width, height, em: 13, scroll: 0, foot: 13 * 2.4 });
+  await canvas().click({ position: { x: (gutter + width) / 2, y: rows[0]!.y }, modifiers: ["Shift"] });
+  await canvas().press("ArrowDown");
+  await expect.poll(() => real.panel("timeline").textContent()).toMatch(/s · (causally ordered|concurrent)/);
+});
 
 it("arranges lanes by mouse and keys, and undoes faults and changes in their order", async () => {
   const { keyboard } = real.page;

@@ -315,6 +315,21 @@ describe("the diagram in a browser", () => {
     await page.close();
   });
 
+  it("shows all of a recording that is read page by page", async () => {
+    const events = noise(600, 100);
+    const page = await open("session=empty");
+    for (const part of [events.slice(0, 100), events.slice(100)]) {
+      await page.evaluate(
+        (all) => window.harness.history.append(JSON.parse(all) as RecordedEvent[]),
+        JSON.stringify(part),
+      );
+      await idle(page);
+    }
+    const span = await page.evaluate(() => window.harness.timeline.current!.shownSpan());
+    expect(span!.to).toBeGreaterThan(events.at(-1)!.at);
+    await page.close();
+  });
+
   it("moves at once under reduced motion", async () => {
     const page = await open("session=story", { reducedMotion: "reduce" });
     // From now on a frame takes 16 ms of the page's own time, however long it takes this machine.
