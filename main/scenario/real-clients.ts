@@ -27,7 +27,7 @@ const transactionSchema = z.object({
     z.object({ key: z.string(), value: z.string().nullable().exactOptional(), version: z.number() }),
   ),
 });
-const steeredSchema = z.object({ groups: z.array(z.unknown()) });
+const steeredSchema = z.union([z.object({ groups: z.array(z.unknown()) }), z.object({ id: z.string() })]);
 
 /** Always resolves. `target` is null when the node does not exist. */
 export async function askNode(target: ExchangeTarget | null, call: ClientCall): Promise<CallAnswer> {
@@ -51,7 +51,7 @@ function exchangeOf(request: ClientCall["request"]): Exchange {
     const { kind, ...body } = request.order;
     return {
       method: "POST",
-      path: `/api/v1/raft/${kind}`,
+      path: kind === "cluster-snapshot" ? "/api/v1/cluster-snapshots" : `/api/v1/raft/${kind}`,
       body: kind === "recover" ? { accept_data_loss: true } : body,
     };
   }

@@ -138,7 +138,7 @@ export class StrongFront {
         return this.#out.called(request, this.store.campaign(asked.group));
       case "recover":
         return this.#out.called(request, this.store.recover());
-      case "snapshot":
+      case "cluster-snapshot":
         return this.#submit(request, { kind: "snapshot", after: this.#out.cut });
       case "take-over":
         return this.#takeOver(request);

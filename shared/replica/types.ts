@@ -80,7 +80,7 @@ export type StrongAsk =
   | Order
   | ReplaceRows
   /** All nodes cut for a cluster snapshot. The result is its epoch. */
-  | { readonly kind: "snapshot" }
+  | { readonly kind: "cluster-snapshot" }
   /** The election timer of this node runs out now. */
   | { readonly kind: "campaign"; readonly group: number }
   /** This node founds the groups again, alone, with the data that it has. */

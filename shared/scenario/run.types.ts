@@ -24,11 +24,12 @@ export interface TransactionRequest {
   readonly isOfLists?: true;
 }
 
-/** A request of an operator under /api/v1/raft. */
+/** A request of an operator that goes through Raft. */
 export type Steering =
   | Order
   | { readonly kind: "campaign"; readonly group: number }
-  | { readonly kind: "recover" };
+  | { readonly kind: "recover" }
+  | { readonly kind: "cluster-snapshot" };
 
 /** A request of a client, numbered from 1 in the order of invocation. The world answers it once with `returned`. */
 export interface ClientCall {

@@ -52,6 +52,8 @@ export function actionWords(action: Action): string {
     }
     case "campaign":
       return `the election timer${ofGroup(action.value)} runs out at ${action.value.node}`;
+    case "cluster-snapshot":
+      return `ask ${action.value.node} for a cluster snapshot`;
     case "recover":
       return `recover the Raft groups from ${action.value.node}`;
     case "fill":

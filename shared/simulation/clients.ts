@@ -77,7 +77,10 @@ export class Clients {
     if (request.kind !== "data") {
       const [asked, token] =
         request.kind === "steer" ? [request.order] : [transactionOf(request.body), request.token];
-      host.strong(asked, token, { answered: (outcome) => this.#back(call, answerToStrong(outcome)), broken });
+      host.strong(asked, token, {
+        answered: (outcome) => this.#back(call, answerToStrong(outcome, request.kind === "transaction")),
+        broken,
+      });
       return;
     }
     const { kind: _, session, ...asked } = request;
@@ -106,8 +109,8 @@ function answerToAct(answer: ActAnswer, request: RequestId): CallAnswer {
   return answer.ok ? actAnswered(answer.id, request) : failed(answer.code, answer.message, true);
 }
 
-function answerToStrong(outcome: CallOutcome): CallAnswer {
-  if (outcome.ok) return strongAnswered((outcome.result as TransactionResult | null) ?? undefined);
+function answerToStrong(outcome: CallOutcome, isTransaction: boolean): CallAnswer {
+  if (outcome.ok) return strongAnswered(isTransaction ? (outcome.result as TransactionResult) : undefined);
   return failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true);
 }
 

@@ -46,6 +46,7 @@ const slow: readonly string[] = [
   "31-two-leaves.yaml",
   "32-star-without-check-quorum.yaml",
   "32-star.yaml",
+  "33-consistent-cut.yaml",
 ];
 
 export const slowDemonstrations = demonstrations.filter((file) => slow.includes(file));

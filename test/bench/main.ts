@@ -13,6 +13,7 @@ import { merkle, merkleUpdate } from "./merkle.ts";
 import { htmlPage } from "./page.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
+import { clusterSnapshot } from "./snapshots.ts";
 import { million, tenMillion } from "./recording.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
@@ -32,6 +33,7 @@ const benches: Record<string, () => Promise<void>> = {
   "raft-core": raftCore,
   "raft-failover": failover,
   "raft-split-votes": splitVotes,
+  "cluster-snapshot": clusterSnapshot,
   "size-values": sizeOfValues,
   recorder,
   causes,

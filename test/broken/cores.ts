@@ -9,6 +9,7 @@ import { lastingCores } from "./cores/lasting.ts";
 import { memberCores } from "./cores/members.ts";
 import { raftCores } from "./cores/raft.ts";
 import { replicaCores } from "./cores/replicas.ts";
+import { snapshotCores } from "./cores/snapshots.ts";
 import { treeCores } from "./cores/trees.ts";
 import type { BrokenCore } from "./cores/types.ts";
 import { versionCores } from "./cores/versions.ts";
@@ -20,4 +21,5 @@ export const brokenCores: readonly BrokenCore[] = [
   ...memberCores,
   ...lastingCores,
   ...raftCores,
+  ...snapshotCores,
 ];

@@ -40,7 +40,7 @@ async function newEpoch({ strong, subject }: Taker): Promise<number> {
     await askStrong(strong, { kind: "get", key: "" });
     const others = subject.replica.strong.charter!.groups.slice(1);
     await Promise.all(others.map(({ from }) => askStrong(strong, { kind: "get", key: from })));
-    return (await askStrong(strong, { kind: "snapshot" })).result as number;
+    return (await askStrong(strong, { kind: "cluster-snapshot" })).result as number;
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
     throw notTaken(

@@ -20,6 +20,7 @@ import {
 } from "./checkers.ts";
 import { judgeOperations } from "./clients.ts";
 import { judgeEarlierByWallClock, judgeLamportWithoutCause, judgeSortedBy, judgeStamps } from "./clocks.ts";
+import { judgeCuts } from "./cuts.ts";
 import { judgeExchange } from "./exchanges.ts";
 import { judgeCaughtUp, judgeLeader, judgeNewTerms, judgeNextWrite } from "./leaders.ts";
 import { judgeRaftInvariants } from "./raft-invariants.ts";
@@ -68,6 +69,7 @@ const judges: { readonly [Name in ExpectationName]: Judge<Name> } = {
   "new-terms": judgeNewTerms,
   "next-write": judgeNextWrite,
   "caught-up": judgeCaughtUp,
+  "consistent-cuts": judgeCuts,
 };
 
 /** Expectations that look at the replicas of eventual keys. They would take every strong write for lost. */

@@ -27,6 +27,7 @@ export function actionProblems(action: Action, path: Path, names: Names): Proble
     case "transaction":
     case "append":
     case "campaign":
+    case "cluster-snapshot":
     case "recover":
     case "old-disk":
     case "clock":

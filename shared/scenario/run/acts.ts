@@ -86,6 +86,7 @@ export class Acts {
       case "transfer":
       case "voters":
       case "campaign":
+      case "cluster-snapshot":
       case "recover": {
         const { node, order } = steeringOf(action);
         const who = { client: `operator-${node}`, ...action.value, node };

@@ -8,7 +8,7 @@ export function steeringOf({ name: kind, value }: Extract<Action, { readonly nam
   node: NodeId;
   order: Steering;
 } {
-  if (kind === "recover") return { node: value.node, order: { kind } };
+  if (kind === "recover" || kind === "cluster-snapshot") return { node: value.node, order: { kind } };
   const { group = 0 } = value;
   if (kind === "transfer") return { node: value.node ?? value.to, order: { kind, group, to: value.to } };
   return {

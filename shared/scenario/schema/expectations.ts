@@ -65,7 +65,18 @@ export const expectationSchema = z.union([
     "operations",
     z.strictObject({
       f: z
-        .enum(["put", "get", "delete", "mint", "transaction", "transfer", "voters", "campaign", "recover"])
+        .enum([
+          "put",
+          "get",
+          "delete",
+          "mint",
+          "transaction",
+          "transfer",
+          "voters",
+          "campaign",
+          "recover",
+          "cluster-snapshot",
+        ])
         .optional(),
       key: key.optional(),
       node: nodeId.optional(),
@@ -96,6 +107,8 @@ export const expectationSchema = z.union([
   one("next-write", z.strictObject({ after: label, within: duration })),
   /** At the end, every Raft group has a leader, and every running node has its whole log. */
   one("caught-up", z.literal(true)),
+  /** There is a cluster snapshot, and no message is sent after a cut and received before it. */
+  one("consistent-cuts", z.literal(true)),
   /** Every acknowledged write is on some running replica at the end, or was causally overwritten. */
   one("no-lost-writes", z.literal(true)),
   /** Some running node holds the last value that was written to each key. `explained-reads` checks this and more. */

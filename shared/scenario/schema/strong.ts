@@ -74,6 +74,9 @@ export const strongCallSchemas = {
   recover: z
     .strictObject(caller)
     .describe("The node founds all groups again, alone, with the data that it has."),
+  "cluster-snapshot": z
+    .strictObject(caller)
+    .describe("All nodes cut for a cluster snapshot. Real nodes also store their parts."),
 } as const;
 
 const leaderFault = z

@@ -161,4 +161,19 @@ export const raft: readonly Mutant[] = [
     change: withRaft({ reads: "local" }),
     violates: [2],
   },
+  {
+    file: "33-consistent-cut.yaml",
+    because: "nobody takes a snapshot",
+    change: (source) => without(source, "cluster-snapshot"),
+    violates: [1, 2, 3],
+  },
+  {
+    file: "33-consistent-cut.yaml",
+    because: "C does not cut for this epoch",
+    tamper: (record) =>
+      tampered(record, ({ node, name }) =>
+        node === "C" && name === "snapshot-cut" ? { epoch: 0 } : undefined,
+      ),
+    violates: [3],
+  },
 ];
