@@ -135,6 +135,9 @@ export function missedStrongWrite(
     );
 }
 
+const place = (event: RecordedEvent) =>
+  `entry ${numberIn(event, "index")}, in term ${numberIn(event, "term")}`;
+
 export function explainStrongStaleRead(
   inquiry: Inquiry,
   began: RecordedEvent,
@@ -147,8 +150,6 @@ export function explainStrongStaleRead(
     from: missed.at,
     to: reply.at,
   });
-  const place = (event: RecordedEvent) =>
-    `entry ${numberIn(event, "index")}, in term ${numberIn(event, "term")}`;
   return {
     question: `Why did the read of ${reply.key ?? "the key"} at ${reply.node} miss a write?`,
     answer: `The write was acknowledged as ${place(missed)}. ${reply.node} answered from its own copy, which was at ${place(reply)}.`,

@@ -126,6 +126,9 @@ class Lanes {
 
 const local = (words: string, event: RecordedEvent): StrongStep => ({ words, first: event, last: event });
 
+const covers = (ack: RecordedEvent, send: RecordedEvent) =>
+  numberIn(ack, "match") >= numberIn(send, "previousIndex") + numberIn(send, "entries");
+
 function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedEvent[], origin: NodeId): Way {
   const named = (name: string) =>
     events.filter((event) => event.name === name && (event.type === "send" || event.type === "local"));
@@ -147,8 +150,6 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
     steps.push(local(`${append.node} appends entry ${indexByTerm.get(term)} in term ${term}`, append));
   }
   const sent = named("APPEND").filter(({ at }) => at <= (decided?.at ?? Infinity));
-  const covers = (ack: RecordedEvent, send: RecordedEvent) =>
-    numberIn(ack, "match") >= numberIn(send, "previousIndex") + numberIn(send, "entries");
   for (const ofTerm of Map.groupBy(sent, (send) => numberIn(send, "term")).values())
     steps.push(...lanes.round(ofTerm, "copy to", covers, decided));
   if (decided !== undefined) steps.push(local(`${decided.node} commits it`, decided));
@@ -161,6 +162,9 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
     index: [...indexByTerm.values()].at(-1) ?? null,
   };
 }
+
+const confirms = (ack: RecordedEvent, send: RecordedEvent) =>
+  numberIn(ack, "round") >= numberIn(send, "round");
 
 function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | undefined): Way {
   const questions = [...lanes.after(began, "send", "READ_INDEX", reply)];
@@ -187,8 +191,6 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
   const atLeader = question === undefined || decided?.node === began.node ? began : lanes.arrival(question);
   if (atLeader !== undefined) {
     const heartbeats = lanes.after(atLeader, "send", "HEARTBEAT", decided ?? reply);
-    const confirms = (ack: RecordedEvent, send: RecordedEvent) =>
-      numberIn(ack, "round") >= numberIn(send, "round");
     steps.push(...lanes.round(heartbeats, "heartbeat to", confirms, decided));
   }
   if (answered !== undefined)

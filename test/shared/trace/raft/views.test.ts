@@ -119,13 +119,13 @@ describe("the events of Raft", () => {
   });
 });
 
-describe("why, for strong keys", () => {
-  const asked = (of: typeof inquiry, kind: string) =>
-    of.history.all
-      .filter(({ name }) => name === "reply")
-      .flatMap((reply) => questionsAbout(of, reply))
-      .filter((question) => question.kind === kind);
+const asked = (of: typeof inquiry, kind: string) =>
+  of.history.all
+    .filter(({ name }) => name === "reply")
+    .flatMap((reply) => questionsAbout(of, reply))
+    .filter((question) => question.kind === kind);
 
+describe("why, for strong keys", () => {
   it("names the entry that a read saw", () => {
     const { event, explain } = asked(inquiry, "origin").findLast(
       (each) => numberIn(each.event, "version") > 0,
