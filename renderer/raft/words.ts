@@ -7,7 +7,10 @@ import { plural } from "../base/words.ts";
 const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
 const names = (members: readonly string[]): string => listed(members.map(nodeOf).sort());
 
-export function groupWords({ leader, configuration: { voters, outgoing } }: RaftGroup): string {
+export function groupWords({ leader, members, configuration: { voters, outgoing } }: RaftGroup): string {
+  const leaders = members.filter(({ role, term }) => role === "leader" && term === leader?.term);
+  if (leaders.length > 1)
+    return `Election safety is broken: ${listed(leaders.map(({ node }) => node))} lead the same term.`;
   const lead =
     leader === null ? "Nobody leads, so strong requests wait." : `${leader.node} leads term ${leader.term}.`;
   if (outgoing.length > 0)
@@ -24,7 +27,7 @@ export const isVoter = ({ name, configuration }: RaftMember): boolean =>
 export function roleWords(member: RaftMember, { leader }: RaftGroup): string {
   const { role, granted, configuration, violation } = member;
   if (violation !== null) return "stopped";
-  if (role === "leader") return member === leader ? "leader" : "stale leader";
+  if (role === "leader") return member.term === leader?.term ? "leader" : "stale leader";
   if (role === "follower") return isVoter(member) ? "follower" : "learner";
   return `${role} ${granted.length}/${configuration.voters.length}`;
 }

@@ -13,6 +13,7 @@ import type { Mark } from "./scene.ts";
 import { pxOf } from "./view.ts";
 import { raftLabel } from "../../shared/trace/raft/sentences.ts";
 import { ribbonsIn } from "./paint-roles.ts";
+import { startsWithLog } from "../../shared/trace/raft/role-spans.ts";
 
 export interface ClockPart {
   readonly text: string;
@@ -150,13 +151,13 @@ interface Notch {
   readonly tone: "ok" | "warning" | "consensus";
 }
 
-function notchesIn({ bands, layout, tokens, tracks, view }: Picture, row: Row): readonly Notch[] {
+function notchesIn({ bands, history, layout, tokens, tracks, view }: Picture, row: Row): readonly Notch[] {
   const plot = layout.width - layout.gutter;
   return bands
     .filter((band) => band.kind === "restart")
     .filter((band) => band.node === row.node)
     .map((band) => ({
-      text: notchText(band),
+      text: notchText(band, startsWithLog(history, row.node, band.from)),
       left: layout.gutter + pxOf(view, plot, tracks.xOfTime(row.node, band.from)) + tokens.size * 0.77,
       tone: band.clock === "restored" ? "ok" : "warning",
     }));

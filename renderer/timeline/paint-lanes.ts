@@ -285,8 +285,9 @@ const clockWords = {
 } as const;
 
 /** The state that a node kept over a restart: "clock lost, 12 keys kept". */
-export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">): string {
-  const data = keys === 0 ? "no data" : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
+export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">, hasRaftLog = false): string {
+  const none = hasRaftLog ? "Raft log kept" : "no data";
+  const data = keys === 0 ? none : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
   return `${clockWords[clock]}, ${data}`;
 }
 

@@ -17,7 +17,7 @@ export const raftSchemas = {
   "raft.isolateLeader": ofGroup,
 } as const;
 
-export interface RaftLeader {
+interface RaftLeader {
   readonly node: string;
   readonly term: number;
 }

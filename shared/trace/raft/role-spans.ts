@@ -82,3 +82,10 @@ export function roleSpans(
   if (roles === undefined) known.set(history, (roles = new Roles(history)));
   return { spans: roles.of(node), hasGroups: roles.hasGroups };
 }
+
+/** Whether the node that started at this moment found entries of Raft on its disk. */
+export const startsWithLog = (history: History, node: NodeId, at: TimeMs): boolean =>
+  history
+    .lane(node)
+    .slice(...history.span(node, at, at))
+    .some((event) => event.name === "raft-log" && numberIn(event, "last") > 0);

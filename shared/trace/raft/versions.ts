@@ -12,6 +12,8 @@ export interface StrongVersion {
   /** Null for a deletion. */
   readonly value: string | null;
   readonly request: RequestId;
+  /** The nodes that applied it themselves, and not by a snapshot. */
+  readonly nodes: Set<string>;
   /** Where it was applied first. */
   readonly event: RecordedEvent;
 }
@@ -24,9 +26,12 @@ export function strongVersions(history: History, key: Key, at: TimeMs | null): S
     if (event.name !== "raft-apply") continue;
     const { keys, values, request, charter: founding } = event.detail ?? {};
     const [index, charter] = [numberIn(event, "index"), text(founding)];
-    if (versions.has(`${charter} ${index}`)) continue;
+    const name = `${charter} ${index} ${text(request)}`;
+    versions.get(name)?.nodes.add(event.node);
+    if (versions.has(name)) continue;
     const value = Array.isArray(values) ? text(values[texts(keys).lastIndexOf(key)]) : null;
-    versions.set(`${charter} ${index}`, {
+    versions.set(name, {
+      nodes: new Set([event.node]),
       index,
       charter,
       value,
@@ -37,11 +42,11 @@ export function strongVersions(history: History, key: Key, at: TimeMs | null): S
   return [...versions.values()];
 }
 
-/** A version from before a recovery can only be in the member's snapshot. */
-export const versionAt = (
-  member: RaftMember,
-  versions: readonly StrongVersion[],
-): StrongVersion | undefined =>
-  versions.findLast(
+export function versionAt(member: RaftMember, versions: readonly StrongVersion[]): StrongVersion | undefined {
+  // A version from before a recovery can only be in the member's snapshot.
+  const newest = versions.findLast(
     ({ index, charter }) => index <= (charter === member.charter ? member.commit : member.base),
   );
+  // Where a lesson breaks Raft, nodes apply different writes at one index.
+  return versions.findLast(({ index, nodes }) => index === newest?.index && nodes.has(member.node)) ?? newest;
+}

@@ -9,11 +9,13 @@ import { Keyframes } from "../../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { strongFlowOf } from "../../../../shared/trace/raft/flow.ts";
 import { groupsOf } from "../../../../shared/trace/raft/groups.ts";
-import { roleSpans } from "../../../../shared/trace/raft/role-spans.ts";
+import { roleSpans, startsWithLog } from "../../../../shared/trace/raft/role-spans.ts";
 import { raftMeaning, raftSentence } from "../../../../shared/trace/raft/sentences.ts";
 import { foldRaft, noRaft, numberIn, type RaftMember, termAt } from "../../../../shared/trace/raft/state.ts";
 import { strongVersions, versionAt } from "../../../../shared/trace/raft/versions.ts";
 import { stormy } from "./stormy.ts";
+import { asKey } from "../../../../shared/ids.ts";
+import { played } from "../../causes/played.ts";
 
 const inquiry = stormy();
 const { history } = inquiry;
@@ -64,6 +66,24 @@ describe("the state of Raft", () => {
       expect(versionAt(member, strongVersions(history, reply.key!, reply.at))?.value ?? undefined).toBe(
         texts(reply.detail?.["values"])[0],
       );
+  });
+
+  it("has each node's own value where a lesson breaks Raft", () => {
+    const broken = played("28-vote-not-durable").history;
+    const applied = broken.all.filter(({ name }) => name === "raft-apply");
+    const { members } = modelAt(broken, null).raft;
+    const versions = strongVersions(broken, asKey(texts(applied.at(-1)!.detail?.["keys"])[0]!), null);
+    expect(members.map((member) => versionAt(member, versions)?.value)).toEqual(
+      expect.arrayContaining(["Ann", "Bob"]),
+    );
+  });
+
+  it("tells a restart with a log from a first start", () => {
+    const starts = history.all.filter(({ name }) => name === "start");
+    expect([starts[0]!, starts.at(-1)!].map(({ node, at }) => startsWithLog(history, node, at))).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it("is the same for a window that begins at a keyframe, and so are the leaders on the lanes", () => {
