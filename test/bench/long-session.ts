@@ -90,14 +90,12 @@ export class Traffic {
   }
 }
 
-/** Writes the file into the folder and returns its path. */
-export function recordLongSession(folder: string, count: number): string {
+function recordLongSession(folder: string, count: number): void {
   const path = join(folder, "long.lightcone");
   const file = SessionFile.create(path, { id: "long", name: "Long", createdAt: start, recordedBy: "bench" });
   const traffic = new Traffic(start, usualRate);
   while (file.last < count) file.append(traffic.next(Math.min(10_000, count - file.last)));
   file.close();
-  return path;
 }
 
 /**
