@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: One partition, eventual
+name: One partition
 lesson: 26
 setting: >
   A hotel keeps its last room on three nodes. The network cuts C off. Ann books the room at A, and then checks her

@@ -23,7 +23,7 @@ steps:
   - do: { transfer: { to: A } }
     show: raft
   - do: { partition: { groups: [[A, B], [B, C, D]], partial: true } }
-  - do: { put: { node: C, key: k, value: during the cut } }
+  - do: { put: { node: C, key: k, value: new } }
 label:
   the cut: { action: partition }
 expect:

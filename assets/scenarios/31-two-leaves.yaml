@@ -22,7 +22,7 @@ steps:
   - do: { transfer: { to: A } }
     show: raft
   - do: { partition: { groups: [[A, B, C], [B, D], [A, E]], partial: true } }
-  - do: { put: { node: C, key: k, value: during the cut } }
+  - do: { put: { node: C, key: k, value: new } }
     repeat: { times: 6, every: 500ms }
 label:
   the cut: { action: partition }

@@ -23,7 +23,7 @@ steps:
   - do: { transfer: { to: A } }
     show: raft
   - do: { partition: { groups: [[A, hub], [B, hub], [C, hub], [D, hub]], partial: true } }
-  - do: { put: { node: hub, key: k, value: during the cut, as: write } }
+  - do: { put: { node: hub, key: k, value: new, as: write } }
 expect:
   - leader: { is: hub }
   - operations: { as: write, outcome: ok, count: 1 }

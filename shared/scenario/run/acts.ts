@@ -6,7 +6,8 @@ import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { Expected } from "../../replication/types.ts";
 import type { ClientCall, FaultAction, NodeView, RunOutput } from "../run.types.ts";
-import type { Action } from "../schema.ts";
+import { isStrong } from "../strong.ts";
+import type { Action, Scenario } from "../schema.ts";
 import type { LeaderFaultName } from "../schema/strong.ts";
 import { listsAppended, listsRead } from "../transactions.ts";
 import { actionWords, durationWords } from "../words.ts";
@@ -30,6 +31,7 @@ type Append = Extract<Action, { readonly name: "append" }>["value"];
 type DataAction = Extract<Action, { readonly name: "put" | "get" | "delete" }>;
 
 export interface ActsOptions {
+  readonly scenario: Scenario;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
   emit(output: RunOutput): void;
@@ -134,7 +136,14 @@ export class Acts {
   }
 
   #data({ name, value }: DataAction, by: string | undefined, done: Done): void {
-    const { node, key, client = by, as, context, n, r, w, sloppy, consistency } = value;
+    const { node, key, client = by, as, consistency } = value;
+    // Nodes refuse these options for strong keys. Without them, the same steps can be played under every consistency.
+    const { context, n, r, w, sloppy }: Partial<typeof value> = isStrong(
+      value,
+      this.#options.scenario.cluster,
+    )
+      ? {}
+      : value;
     const quorum = { ...(n && { n }), ...(r && { r }), ...(w && { w }) };
     const requestWith = (read: VectorClock | undefined, expected?: Expected): ClientCall["request"] => ({
       kind: "data",

@@ -65,6 +65,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-late-snapshot",
+    isQuick: true,
     within: 3,
   },
   {

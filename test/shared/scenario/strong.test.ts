@@ -48,6 +48,11 @@ it("writes a failed comparison and the steps of a transaction into the history",
   ]);
 });
 
+it("sends no quorum with a strong request, because a real node refuses that", () => {
+  const [read] = played("get: { node: A, key: a, r: 3, sloppy: true }").record.calls;
+  expect(read!.call.request).toEqual({ kind: "data", op: "get", key: "a", quorum: {} });
+});
+
 it("does not take a strong write for a lost eventual one", () => {
   const strong = "put: { node: A, key: a, value: x }";
   const eventual = "put: { node: A, key: b, value: x, consistency: eventual }";
