@@ -1,6 +1,7 @@
 /** Compares the nodes' beliefs about each other with what the lab knows, and with each other. */
 import type { NodeStatus } from "../../shared/contract/state.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
+import { plural } from "../base/words.ts";
 
 /**
  * - `agrees`: the belief equals what the lab knows.
@@ -48,7 +49,8 @@ export interface Doubt {
 
 /** "2 think it is dead" (short: "2 say dead"): the worst belief about a node. Null when no other node doubts it. */
 export function doubtText({ suspect, dead }: Doubt, isShort = false): string | null {
-  if (dead > 0) return isShort ? `${dead} say dead` : `${dead} think it is dead`;
-  if (suspect > 0) return isShort ? `${suspect} suspect` : `${suspect} suspect it`;
+  if (dead > 0)
+    return isShort ? `${plural(dead, "says", "say")} dead` : `${plural(dead, "thinks", "think")} it is dead`;
+  if (suspect > 0) return plural(suspect, "suspects", "suspect") + (isShort ? "" : " it");
   return null;
 }

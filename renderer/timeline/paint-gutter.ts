@@ -1,4 +1,5 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
+import { plural } from "../base/words.ts";
 import { partitionIn, type Row, scrollBarPx, sideOf } from "./layout.ts";
 import { cutToFit } from "./paint-notes.ts";
 import type { Picture } from "./paint.ts";
@@ -110,9 +111,9 @@ function paintOpinion({ beliefs, ctx, lanes, layout, now, tokens, tracks, view }
   }
   const words =
     counts.dead > 0
-      ? `${counts.dead} think it dead`
+      ? `${plural(counts.dead, "thinks", "think")} it dead`
       : counts.suspect > 0
-        ? `${counts.suspect} suspect it`
+        ? `${plural(counts.suspect, "suspects", "suspect")} it`
         : counts.alive > 0
           ? "seen alive"
           : "";

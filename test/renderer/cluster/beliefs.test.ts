@@ -32,9 +32,9 @@ describe("several observers", () => {
   });
 
   it("are counted under the node they doubt", () => {
-    expect(doubtText({ suspect: 2, dead: 1 })).toBe("1 think it is dead");
+    expect(doubtText({ suspect: 2, dead: 1 })).toBe("1 thinks it is dead");
     expect(doubtText({ suspect: 2, dead: 0 })).toBe("2 suspect it");
-    expect(doubtText({ suspect: 2, dead: 1 }, true)).toBe("1 say dead");
+    expect(doubtText({ suspect: 2, dead: 1 }, true)).toBe("1 says dead");
     expect(doubtText({ suspect: 0, dead: 0 })).toBeNull();
   });
 });

@@ -147,7 +147,7 @@ describe("cluster map", () => {
     await open("panel=map");
     await button("node-5, killed", false).waitFor();
     await button("node-3, paused", false).waitFor();
-    await button("node-1, running, 1 think it is dead").waitFor();
+    await button("node-1, running, 1 thinks it is dead").waitFor();
   });
 
   it("offers nothing that changes the past in a recording", async () => {
