@@ -34,7 +34,7 @@ export type ForwardMessage = { readonly term: number } & (
 
 export type GroupBody = RaftMessage<Command, Chunk> | ForwardMessage;
 
-export type GroupMessage = GroupBody & {
+type GroupMessage = GroupBody & {
   readonly charter: string;
   readonly group: number;
   readonly from: MemberId;

@@ -181,6 +181,19 @@ describe("lightcone cluster-snapshot", () => {
     expect(errorOf(await ask("GET", "/verify?id=1", single))).toContain("Several snapshots have the epoch 1");
   });
 
+  it("restores into a larger cluster that goes on serving its clients", async ({ onTestFinished }) => {
+    const larger = new TestCluster();
+    onTestFinished(() => larger.end());
+    const four = await larger.startMany(4, { flags });
+    const restore = { said: "" };
+    void command(four[0]!, "restore", backup).then((said) => (restore.said = said));
+    while (restore.said === "") {
+      for (const key of ["busy", "s:busy"]) expect((await four[1]!.put(key, "1")).status).toBe(200);
+    }
+    expect(restore.said).toContain(`0 Snapshot ${id} is restored`);
+    expect(await read(four[3]!)).toEqual(atFirst);
+  });
+
   it("refuses a manifest that no longer lists a part, and an upload of other bytes", async () => {
     const copy = join(cluster.root, "altered");
     cpSync(backup, copy, { recursive: true });
