@@ -262,7 +262,6 @@ export class Machines implements HostOwner {
   ): void {
     const { owner } = this.#options;
     const { process, disk, started, ended } = machine;
-    const wasStarting = machine.status === "starting";
     machine.status = status;
     machine.process = null;
     machine.started = null;
@@ -276,7 +275,7 @@ export class Machines implements HostOwner {
       owner.processEnded(process);
     }
     owner.lab("exited", { node: machine.node, ...exit });
-    if (wasStarting) started?.(error ?? `${machine.node} was ended while it was starting.`);
+    started?.(error ?? `${machine.node} was ended while it was starting.`);
     ended?.(error);
   }
 

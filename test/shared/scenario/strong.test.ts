@@ -53,6 +53,11 @@ it("sends no quorum with a strong request, because a real node refuses that", ()
   expect(read!.call.request).toEqual({ kind: "data", op: "get", key: "a", quorum: {} });
 });
 
+it("says at once that a node did not start when its first commit fails", () => {
+  const { verdict } = played("kill: A, disk: { node: A, fail: { operation: write } }, restart: A");
+  expect(verdict.broken).toContain("could not be written");
+});
+
 it("does not take a strong write for a lost eventual one", () => {
   const strong = "put: { node: A, key: a, value: x }";
   const eventual = "put: { node: A, key: b, value: x, consistency: eventual }";
