@@ -66,6 +66,10 @@ export async function huntCore(
       onProgress: () => {},
     });
     const failure = failures.find(({ verdict }) => verdict === "violated") ?? null;
+    // A core must be found by a judge or by its own assertions, and not because the replaced words are not a program.
+    if (failure !== null && /^(SyntaxError|ReferenceError|TypeError)/.test(failure.found)) {
+      throw new Error(`The broken core ${name} does not run: ${failure.found}`);
+    }
     const [small = null] = minimised.values();
     return {
       failure,

@@ -52,17 +52,9 @@ async function isFound(core: BrokenCore): Promise<boolean> {
   const size = (kind: "nodes" | "faults" | "operations") =>
     small === null ? "" : `${small.before[kind]} → ${small.after[kind]}`;
   const seeds = `${shown(all[0]!)} to ${shown(all.at(-1)!)}`;
-  rows.push([
-    name,
-    shown(all[(hunts - 1) / 2]!),
-    seeds,
-    size("nodes"),
-    size("faults"),
-    size("operations"),
-    file,
-    rule,
-  ]);
-  process.stdout.write(`${name}: ${rule}\n  ${file}, seed ${took}\n`);
+  const median = shown(all[(hunts - 1) / 2]!);
+  rows.push([name, median, seeds, size("nodes"), size("faults"), size("operations"), file, rule]);
+  process.stdout.write(`${name}: ${rule}\n  ${file}, seed ${took}, median ${median}\n`);
   if (failure !== null) process.stdout.write(`  ${failure.words}: ${failure.found}\n`);
   if (scenario !== null) process.stdout.write(`${scenario.trimEnd().replaceAll(/^/gm, "    ")}\n`);
   return failure !== null;

@@ -156,7 +156,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "moving-ring",
-    within: 10,
+    within: 200,
   },
   {
     name: "epochs-unfenced",

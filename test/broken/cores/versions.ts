@@ -27,7 +27,7 @@ export const versionCores: readonly BrokenCore[] = [
       {
         file: "shared/replication/key-store.ts",
         find: "this.#keys.set(key, state);",
-        put: "if (liveVersions(state).length === 0) this.#keys.delete(key); else this.#keys.set(key, state);",
+        put: "if (state.versions.every(({ value }) => value === null)) this.#keys.delete(key); else this.#keys.set(key, state);",
       },
     ],
     scenario: "storm-kv",
