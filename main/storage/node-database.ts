@@ -23,7 +23,7 @@ import Database from "better-sqlite3";
 import type { NodeId } from "../../shared/ids.ts";
 import { RealDisk } from "./disk/real-disk.ts";
 import { NodeStoreError } from "./node-store-error.ts";
-import { refusedAccess } from "./refused-access.ts";
+import { isFull, refusedAccess } from "./refused-access.ts";
 
 /** Raise it when an older program would read the file wrongly. */
 export const nodeFormatVersion = 4;
@@ -149,9 +149,10 @@ function padWithZeros(path: string, bytes: number): void {
   const { size } = fstatSync(file);
   try {
     for (let at = size; at < bytes;) at += writeSync(file, zeros, 0, zeros.length, at);
-  } catch {
+  } catch (error) {
     // The full size only serves speed. On a full disk the room is better kept for commits.
     ftruncateSync(file, size);
+    if (!isFull(error)) throw explain(error, path);
   } finally {
     closeSync(file);
   }
