@@ -33,6 +33,7 @@ export function EventInspector(props: EventInspectorProps) {
   const faults = faultsAt(history, event);
   const request = requestOf(event);
   const inLab = event.op === "lab";
+  const mismatch = event.clock === null ? null : props.causality.mismatch(event.id);
   return (
     <article className={styles["inspector"]} aria-label="Selected event">
       <header>
@@ -43,6 +44,7 @@ export function EventInspector(props: EventInspectorProps) {
           </span>
         </h2>
         <p>{sentenceOf(event, history)}</p>
+        {mismatch !== null && <p className={styles["warning"]}>{mismatch.sentence}</p>}
         {props.questions}
       </header>
       <dl className={styles["facts"]}>
@@ -162,7 +164,6 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
   return (
     <section>
       <h3>Clock</h3>
-      {mismatch !== null && <p className={styles["warning"]}>{mismatch.sentence}</p>}
       <p className={styles["clock"]}>
         <ClockLabel clock={event.clock} before={before} lanes={history.lanes} />
       </p>
