@@ -567,7 +567,24 @@ export type NodeCommand =
 
 export type AnnotationResults = { "annotations.change": Annotations; "annotations.get": Annotations };
 
-export type Annotations = Annotations;
+export interface Annotations {
+  /** In the order of time. */
+  readonly notes: readonly Note[];
+  readonly lanes: Lanes;
+  readonly folds: Folds;
+}
+
+export type Note = { id: string; at: number; event?: number | undefined; text: string };
+
+export type Lanes = {
+  order: string[];
+  hidden: string[];
+  pinned: string[];
+  groups: { name: string; nodes: string[]; collapsed: boolean }[];
+  fitted: boolean;
+};
+
+export type Folds = { idle: boolean | null; chains: boolean };
 
 export interface SnapshotResults {
   "snapshot.take": SnapshotSummary;
@@ -883,7 +900,17 @@ export interface SpeedState {
   readonly words: string;
 }
 
-export type SpeedRow = SpeedRow;
+export interface SpeedRow {
+  readonly nodes: number;
+  readonly consistency: MeasuredConsistency;
+  readonly medianMs: number;
+  readonly p99Ms: number;
+  readonly writesPerSecond: number;
+  /** Writes that were refused or timed out. They do not count as throughput. */
+  readonly failed: number;
+}
+
+export type MeasuredConsistency = "eventual" | "strong";
 
 /** A cluster whose data the lab keeps. Its processes may have ended. */
 export interface ClusterInfo {

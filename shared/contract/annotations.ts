@@ -59,13 +59,14 @@ const changeSchema = z.object({
 
 export type Note = z.infer<typeof noteSchema>;
 export type Lanes = z.infer<typeof lanesSchema>;
+type Folds = z.infer<typeof foldsSchema>;
 export type AnnotationChange = z.infer<typeof changeSchema>;
 
 export interface Annotations {
   /** In the order of time. */
   readonly notes: readonly Note[];
   readonly lanes: Lanes;
-  readonly folds: z.infer<typeof foldsSchema>;
+  readonly folds: Folds;
 }
 
 export const noAnnotations: Annotations = {

@@ -10,6 +10,7 @@ export const speedPlanSchema = z.object({
 export type SpeedPlan = z.output<typeof speedPlanSchema>;
 
 export const measuredConsistencies = ["eventual", "strong"] as const;
+type MeasuredConsistency = (typeof measuredConsistencies)[number];
 /** Throughput is measured with this many clients, and latency with one. */
 export const throughputClients = 32;
 
@@ -17,7 +18,7 @@ export const speedSetting = `Writes of 100 bytes, flushed before they are acknow
 
 export interface SpeedRow {
   readonly nodes: number;
-  readonly consistency: (typeof measuredConsistencies)[number];
+  readonly consistency: MeasuredConsistency;
   readonly medianMs: number;
   readonly p99Ms: number;
   readonly writesPerSecond: number;
