@@ -3,12 +3,13 @@
  * that node's part, and a collected folder has all parts. A file gets its name only when it is complete and durable.
  */
 import { randomUUID } from "node:crypto";
-import { createReadStream, existsSync, readFileSync } from "node:fs";
+import { createReadStream, existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { snapshotIdPattern } from "../../../shared/contract/snapshots.ts";
 import type { NodeId } from "../../../shared/ids.ts";
+import { readText } from "../../files/text.ts";
 import { deleteWithin, isDirectory } from "../directory-contents.ts";
 import { RealDisk } from "../disk/real-disk.ts";
 import { temporarySuffix } from "../disk/whole-file.ts";
@@ -49,7 +50,7 @@ export class SnapshotFolder {
       );
     let given: unknown;
     try {
-      given = JSON.parse(readFileSync(path, "utf8"));
+      given = JSON.parse(readText(path, { bytesMax: 2 ** 20 }));
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw cannot(`${path} cannot be read`, error);
     }

@@ -36,7 +36,7 @@ describe("lightcone tidy", () => {
     writeFileSync(join(nodes, names[0]!, "notes.txt"), "notes");
     const listed = tidy(lab.dataDir);
     expect(listed.status).toBe(0);
-    expect(listed.stdout).toMatch(/holds 3 clusters \([\d.]+ MB\) and 3 recordings/);
+    expect(listed.stdout).toMatch(/holds 3 clusters \([\d.]+ [kM]B\) and 3 recordings/);
     for (const name of names.slice(0, 2)) expect(listed.stdout).toContain(`data of ${name}, 1 node`);
     expect(listed.stdout).not.toContain(names[2]);
     expect(listed.stdout).toContain("Nothing was deleted.");
@@ -47,7 +47,7 @@ describe("lightcone tidy", () => {
     );
     expect(tidy(lab.dataDir, "--force", "--dry-run").stdout).toContain("Nothing was deleted.");
 
-    expect(tidy(lab.dataDir, "--force").stdout).toMatch(/Deleted: [\d.]+ MB\./);
+    expect(tidy(lab.dataDir, "--force").stdout).toMatch(/Deleted: [\d.]+ [kM]B\./);
     expect(new Set(readdirSync(nodes))).toEqual(new Set([names[0], names[2], "thesis.txt"]));
     expect(readdirSync(join(nodes, names[0]!))).toEqual(["notes.txt"]);
     expect(readdirSync(join(lab.dataDir, "sessions"))).toHaveLength(3);

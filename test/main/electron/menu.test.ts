@@ -6,6 +6,7 @@ import { clusterCommands } from "../../../renderer/shell/cluster-commands.ts";
 import { faultCommands } from "../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../renderer/shell/view-commands.ts";
+import { transferCommands } from "../../../renderer/transfer/commands.ts";
 
 const itemsOf = (template: MenuItemConstructorOptions[]) =>
   template.flatMap(({ submenu }) => (Array.isArray(submenu) ? submenu : []));
@@ -14,7 +15,9 @@ const roles = (isPackaged: boolean) => itemsOf(menuTemplate(vi.fn(), isPackaged)
 
 describe("the native menu", () => {
   it("names only commands that the window has", () => {
-    const known = [clusterCommands, faultCommands, sessionCommands, viewCommands].flat().map(({ id }) => id);
+    const known = [clusterCommands, faultCommands, sessionCommands, transferCommands, viewCommands]
+      .flat()
+      .map(({ id }) => id);
     const named = itemsOf(menuTemplate(vi.fn(), true)).flatMap(({ id }) => id ?? []);
     expect(named.length).toBeGreaterThan(15);
     expect(named.filter((id) => !known.includes(id))).toEqual([]);

@@ -31,7 +31,7 @@ describe("what is wrong with a request gets one clear sentence", () => {
       "a misspelt name",
       '{"value": "x", "contxt": {}}',
       400,
-      /"contxt"; it takes "value", "context" and "session"/,
+      /"contxt"; it takes "value", "context", "session" and "if"/,
     ],
     ["a context that is none", '{"value": "x", "context": {"node-1": -1}}', 400, /positive whole numbers/],
     [
