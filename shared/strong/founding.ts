@@ -70,7 +70,7 @@ export class Founding {
   }
 
   /** Asks those that have not answered. Returns the groups when this node may found them now. */
-  tick(self: MemberId): FoundedGroup[] | null {
+  tick(self: MemberId, roundTrip: TimeMs): FoundedGroup[] | null {
     const { fx, settings, nodesMin, isEager, ask } = this.#options;
     const { nodes } = fx.ring;
     const isWanted = fx.now < this.#wantedUntil;
@@ -84,6 +84,7 @@ export class Founding {
     if (!isWanted && !(this.#isFounder && fx.now >= this.#pollBegunAt + restTime)) return null;
     const silent = this.#silent;
     for (const node of silent) ask(node, this.#poll);
+    this.deadline += roundTrip;
     if (silent.length > 0 || !this.#isFounder || !fx.isServing || nodes.length < nodesMin) return null;
     return ["", ...settings.splits].map((from, group) => {
       const chosen = preferenceOf(fx.ring, group).slice(0, settings.voters).sort();

@@ -263,7 +263,7 @@ export class StrongStore {
       this.#early.shift()!.done(failure("quorum_not_met", message));
     }
     if (now < this.#founding.deadline) return;
-    const groups = this.#founding.tick(this.#self());
+    const groups = this.#founding.tick(this.#self(), this.#roundTrip);
     // Rows without a charter are on this node only, so the others must begin with a snapshot of them.
     const alone = this.#looseRows.length > 0 && { voters: [this.#self()] };
     if (groups !== null)

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../shared/ids.ts";
+import { slowMembership } from "../../../shared/membership/presets.ts";
 import { keptOnRebuild } from "../../../shared/replica/durable.ts";
 import { Tables } from "../../../shared/runtime/tables.ts";
-import { refusal, StrongCluster } from "./cluster.ts";
+import { refusal, StrongCluster, strongPut } from "./cluster.ts";
 
 const three = ["node-1", "node-2", "node-3"];
 const saying = (text: string) => ({ error: { message: expect.stringContaining(text) } });
@@ -37,6 +38,15 @@ describe("founding", () => {
     cluster.run(500);
     for (const node of three) cluster.restart(node);
     expect(["a", "h", "z"].map((key) => cluster.get("node-2", key))).toEqual(["a", "h", "z"]);
+  });
+
+  it("asks once in each round trip of slow motion", () => {
+    const cluster = new StrongCluster(2);
+    cluster.input("node-1", { kind: "retime", membership: slowMembership, rarity: 1, roundTrip: 1_600 });
+    cluster.lose("RAFT_HELLO", "node-1");
+    cluster.request("node-1", strongPut("k", "v"));
+    cluster.run(1_600);
+    expect(cluster.seen("RAFT_HELLO").filter((node) => node === "node-1")).toHaveLength(1);
   });
 
   it("names the node that it waits for, and goes on when that is taken out", () => {
