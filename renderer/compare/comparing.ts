@@ -7,7 +7,7 @@ import {
   type DifferenceKind,
   type Row,
 } from "../../shared/compare/comparison.ts";
-import type { PairedRun } from "../../shared/compare/pairs.ts";
+import type { Pair, PairedRun } from "../../shared/compare/pairs.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { History } from "../../shared/trace/history.ts";
 import { inSlices } from "../base/slices.ts";
@@ -72,7 +72,11 @@ export const closeComparison = (): void => useComparing.setState({ isOpen: false
 
 type Source = Run | Recording | PairedRun;
 
-export async function compare(title: string, sources: Both<Source>, hasBackground = false): Promise<void> {
+export async function compare(
+  title: string,
+  sources: Both<Source> & Pick<Pair, "opensWith">,
+  hasBackground = false,
+): Promise<void> {
   cancelComparing();
   const { signal } = (ending = new AbortController());
   const tell = (progress: Comparing["progress"]) => {
@@ -84,11 +88,12 @@ export async function compare(title: string, sources: Both<Source>, hasBackgroun
     const work = compareRuns({ left: runs.left.history, right: runs.right.history }, hasBackground);
     const comparison = await inSlices(work, signal, (share) => tell({ words: "Comparing…", share }));
     if (comparison === null) return;
-    const row = comparison.differences[0] ?? null;
+    const kind = sources.opensWith ?? null;
+    const row = walkedOf(comparison, kind)[0] ?? null;
     useComparing.setState({
       shown: { title, runs, comparison, hasBackground },
       row,
-      kind: null,
+      kind,
       progress: null,
     });
     openComparison();

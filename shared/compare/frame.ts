@@ -1,9 +1,12 @@
-/** The stretches of two runs that show one row in its surroundings. They are equally long, so the two share one scale. */
+/** The stretches of two runs that show one row in its surroundings. They share one scale if both can be read at it. */
 import type { TimeMs } from "../ids.ts";
 import { type Both, type Row, type Side } from "./comparison.ts";
 
 /** Rows before and after that are shown too, as far as they belong to the same step. */
 const reach = 20;
+/** A stretch is widened by at most this factor. Beside a timeout, a quick answer would otherwise shrink to a dot. */
+const wideningMax = 4;
+const shortest: TimeMs = 2;
 
 /** Null when a run has no event up to there. */
 export function frameAround(
@@ -27,5 +30,9 @@ export function frameAround(
   if (left.length < 0 || right.length < 0) return null;
   // The words of the last event stand to its right.
   const length = Math.max(left.length, right.length) * 1.2;
-  return { left: [left.from, left.from + length], right: [right.from, right.from + length] };
+  const widened = (own: typeof left): readonly [TimeMs, TimeMs] => [
+    own.from,
+    own.from + Math.min(length, wideningMax * Math.max(own.length, shortest)),
+  ];
+  return { left: widened(left), right: widened(right) };
 }

@@ -1,5 +1,5 @@
 /** The comparisons that come with Lightcone. The window and `lightcone compare --pair` offer every entry of this list. */
-import type { Both } from "./comparison.ts";
+import type { Both, DifferenceKind } from "./comparison.ts";
 
 export interface PairedRun {
   readonly title: string;
@@ -13,6 +13,8 @@ export interface Pair extends Both<PairedRun> {
   readonly title: string;
   /** What to look for. */
   readonly about: string;
+  /** The differences that the window shows first, for runs whose protocols differ from the start. */
+  readonly opensWith?: DifferenceKind;
 }
 
 export const pairs: readonly Pair[] = [
@@ -33,6 +35,7 @@ export const pairs: readonly Pair[] = [
   },
   {
     id: "strong-eventual",
+    opensWith: "answers",
     title: "One partition: strong against eventual",
     about:
       "Two guests book one room on both sides of a cut. One store refuses on the small side, the other accepts both.",
@@ -41,6 +44,7 @@ export const pairs: readonly Pair[] = [
   },
   {
     id: "strong-causal",
+    opensWith: "answers",
     title: "One partition: strong against causal",
     about: "Neither store shows a guest an outdated room, but only one prevents the double booking.",
     left: { title: "Strong", scenario: "26-one-partition-strong", seed: 1 },
