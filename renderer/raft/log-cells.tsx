@@ -80,15 +80,14 @@ function showEvent(id: number, at: number): void {
 export function CellLegend() {
   return (
     <ul className={styles["legend"]} aria-label="Legend">
-      <li>Cells show their term:</li>
+      <li>Number and colour show the term.</li>
       {Object.entries(cellWords).map(([state, words]) => (
         <li key={state}>
-          <span className={styles["cell"]} data-state={state} data-hue={state === "compacted" ? null : 1} />{" "}
-          {words}
+          <span className={styles["cell"]} data-state={state} /> {words}
         </li>
       ))}
       <li>
-        <span className={styles["cell"]} data-state="applied" data-hue={1} data-round /> new members
+        <span className={styles["cell"]} data-state="applied" data-round /> new members
       </li>
     </ul>
   );

@@ -52,6 +52,12 @@ export function sideOf(groups: readonly (readonly NodeId[])[], node: NodeId): nu
   return groups.findIndex((group) => group.includes(node));
 }
 
+/** In a partial partition, groups overlap: two nodes of different sides may still share one. */
+export function areApart(groups: readonly (readonly NodeId[])[], one: NodeId, other: NodeId): boolean {
+  const share = groups.some((group) => group.includes(one) && group.includes(other));
+  return !share && sideOf(groups, one) !== sideOf(groups, other);
+}
+
 /** The lanes in natural order, or grouped by the sides of the partition. */
 export function orderLanes(
   nodes: readonly NodeId[],

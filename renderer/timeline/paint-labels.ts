@@ -66,7 +66,7 @@ export function shortName(event: RecordedEvent): string {
   if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
   const said = text(detail?.["text"]) ?? (name === "minted" ? text(detail?.["id"]) : null);
   if (said === null || op === "lab") return name;
-  return name === "event" ? shortened(said) : `${name} ${shortened(said)}`;
+  return name === "event" || name === "raft-request" ? shortened(said) : `${name} ${shortened(said)}`;
 }
 
 const shortened = (words: string) => (words.length > textMax ? `${words.slice(0, textMax - 1)}…` : words);
@@ -94,6 +94,9 @@ interface Label {
 export function paintLabels(picture: Picture): void {
   const { scene, layout } = picture;
   const sparse = scene.hasWords;
+  // Lanes are rounded to whole pixels. With its own room, one lane could have labels while the others have none.
+  const roomAbove = Math.max(...layout.rows.map(({ y, top }) => y - top));
+  const roomBelow = Math.max(...layout.rows.map(({ y, stripeTop }) => stripeTop - y));
   for (const [index, row] of layout.rows.entries()) {
     if (layout.rows[index - 1]?.index === row.index) continue;
     const claims = scene.marks
@@ -103,8 +106,8 @@ export function paintLabels(picture: Picture): void {
     const marks = claims.map(({ mark }) => mark);
     // The ring around the selected event needs more room than a sign.
     const clear = picture.radius * (marks[0]?.standing === "self" ? 2.3 : 1.35);
-    const above = new Shelves(picture, row.y - row.top, clear, -1);
-    const below = new Shelves(picture, row.stripeTop - row.y, clear, 1);
+    const above = new Shelves(picture, roomAbove, clear, -1);
+    const below = new Shelves(picture, roomBelow, clear, 1);
     const label = (mark: Mark) => {
       const isShown =
         (sparse && (row.group?.collapsed !== true || claimOf(mark) > 0)) || mark.standing === "self";
@@ -189,6 +192,8 @@ class Shelves {
   put(label: Label, mayClimb: boolean): void {
     const { layout } = this.#picture;
     const { x } = label.mark;
+    // The text of a mark that has left the view would seem to belong to the next one.
+    if (x < layout.gutter - this.#picture.radius) return;
     // The text of a visible mark stays in view.
     const most = x > layout.width ? Number.POSITIVE_INFINITY : layout.width - label.width - 4;
     const left = Math.max(layout.gutter + 2, Math.min(x - label.width / 2, most));

@@ -6,7 +6,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import { paintSkull } from "../base/ui/glyphs.ts";
-import { type PartitionBand, type Row, sideOf } from "./layout.ts";
+import { areApart, type PartitionBand, type Row, sideOf } from "./layout.ts";
 import type { Picture } from "./paint.ts";
 import type { TimelineTokens } from "./tokens.ts";
 import { pxOf } from "./view.ts";
@@ -38,7 +38,7 @@ export function paintBands(picture: Picture): void {
 
 function paintPartition(picture: Picture, band: PartitionBand): void {
   const { ctx, layout, tokens } = picture;
-  let previous: { row: Row; side: number; span: readonly [number, number] } | null = null;
+  let previous: { row: Row; span: readonly [number, number] } | null = null;
   for (const row of layout.rows) {
     if (previous?.row.index === row.index) continue;
     const span = stretch(picture, band, row.node);
@@ -52,11 +52,11 @@ function paintPartition(picture: Picture, band: PartitionBand): void {
       if (band.to !== null)
         ctx.fillRect(span[1] - tokens.stroke, row.top, tokens.stroke, row.bottom - row.top);
       ctx.globalAlpha = 1;
-      if (previous !== null && previous.side !== side) {
+      if (previous !== null && areApart(band.groups, previous.row.node, row.node)) {
         const left = Math.min(span[0], previous.span[0]);
         paintCut(picture, left, Math.max(span[1], previous.span[1]), row.top);
       }
-      previous = { row, side, span };
+      previous = { row, span };
     }
   }
 }
@@ -286,7 +286,7 @@ const clockWords = {
 
 /** The state that a node kept over a restart: "clock lost, 12 keys kept". */
 export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">, hasRaftLog = false): string {
-  const none = hasRaftLog ? "Raft log kept" : "no data";
+  const none = hasRaftLog ? "Raft log as on disk" : "no data";
   const data = keys === 0 ? none : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
   return `${clockWords[clock]}, ${data}`;
 }
