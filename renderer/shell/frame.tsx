@@ -210,8 +210,8 @@ export function Frame() {
       content: <Drawer />,
       size: "32%",
       min: 110,
-      // The part that a lesson points at must be visible without scrolling.
-      wanted: pointedAt !== null && !isRingPointedAt ? "46%" : undefined,
+      // The part that a lesson points at must be visible without scrolling. Raft's logs need less room.
+      wanted: pointedAt === null || isRingPointedAt ? undefined : pointedAt === "raft" ? "33%" : "46%",
     });
 
   const inspector = hidden.inspector ? [] : [<InspectorPanel key="inspector" />];
