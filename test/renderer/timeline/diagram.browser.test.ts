@@ -344,18 +344,20 @@ describe("the diagram in a browser", () => {
       };
       goOn();
     });
-    const framesUntilIdle = () =>
+    const framesUntilRest = () =>
       page.evaluate(async () => {
         const sheet = document.querySelector("[data-idle]")!;
+        // It changes when the view has come to rest. Idle comes later if detail is still to be painted.
+        const before = sheet.getAttribute("data-shown");
         window.harness.timeline.current!.zoomBy(3);
         for (let frame = 1; ; frame++) {
           await new Promise((resolve) => requestAnimationFrame(resolve));
-          if (sheet.getAttribute("data-idle") === "true" && frame > 1) return frame;
+          if (sheet.getAttribute("data-shown") !== before) return frame;
         }
       });
-    expect(await framesUntilIdle()).toBeLessThanOrEqual(2);
+    expect(await framesUntilRest()).toBeLessThanOrEqual(2);
     await page.emulateMedia({ reducedMotion: "no-preference" });
-    expect(await framesUntilIdle()).toBeGreaterThan(10);
+    expect(await framesUntilRest()).toBeGreaterThan(10);
     await page.close();
   });
 
