@@ -201,7 +201,7 @@ export function cutBetween(
   const step = Math.sign(end - start);
   for (let index = start; index !== end; index += step) {
     const [here, next] = [layout.rows[index]!, layout.rows[index + step]!];
-    if (sideOf(groups, here.node) !== sideOf(groups, next.node)) return step > 0 ? here.bottom : here.top;
+    if (areApart(groups, here.node, next.node)) return step > 0 ? here.bottom : here.top;
   }
   return null;
 }
