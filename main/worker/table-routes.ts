@@ -4,6 +4,7 @@
  *
  * A query of replicated tables is linearizable. A list of their rows shows what this node has applied.
  */
+import { consistencies } from "../../shared/replication/session.ts";
 import { isInRange } from "../../shared/runtime/key-range.ts";
 import type { Module } from "../../shared/runtime/module.ts";
 import { replicatedName } from "../../shared/runtime/modules/strong.ts";
@@ -49,7 +50,7 @@ export function meansReplicated(
 ): boolean {
   const module = path.split("/").at(-2)!;
   if (modules.get(module)?.closed !== undefined || !modules.has(replicatedName(module))) return false;
-  const asked = oneOf("consistency", query.get("consistency") ?? undefined, ["eventual", "strong"] as const);
+  const asked = oneOf("consistency", query.get("consistency") ?? undefined, consistencies);
   return asked === undefined ? byDefault : asked === "strong";
 }
 

@@ -125,7 +125,7 @@ it.each([
   ["raft/transfer", 404, /no Raft group 7/, { to: "node-1", group: 7 }],
   ["raft/voters", 400, /nodes/, { nodes: [] }],
   ["raft/recover", 400, /will be lost/, {}],
-  ["call/bank/open?consistency=causal", 400, /eventual or strong/, {}],
+  ["call/bank/open?consistency=strnog", 400, /eventual or causal or strong/, {}],
 ])("%s refuses with %i %s, and writes nothing", async (path, status, message, body) => {
   expect(await post(1, path, body)).toMatchObject({
     status,
@@ -136,7 +136,7 @@ it.each([
 
 it("moves the own tables of each node into the replicated ones", async () => {
   const visits = { name: "visits" };
-  for (const index of [0, 1]) await post(index, "call/counter/add", { ...visits, by: 5 });
+  for (const index of [0, 1]) await post(index, "call/counter/add?consistency=causal", { ...visits, by: 5 });
   expect((await post(0, "query/counter/value?consistency=strong", visits)).body["result"]).toBe(0);
   for (const index of [0, 1]) expect((await post(index, "raft/take-over")).body["rows_taken_over"]).toBe(1);
   expect((await post(1, "call/counter/increment", visits)).body["result"]).toBe(11);
