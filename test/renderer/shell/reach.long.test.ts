@@ -1,8 +1,8 @@
-/** What opens over the panels, and what the lessons show, for everybody and in every theme. */
+/** The panels, what opens over them, and what the lessons show, for everybody and in every theme. */
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { Axe } from "./axe.ts";
-import { makeConflict } from "./panels.ts";
+import { drawerTabs, makeConflict, openPanel } from "./panels.ts";
 import { useRealWindow } from "./real-window.ts";
 
 const inDrawer = '[data-part="drawer"]';
@@ -16,6 +16,14 @@ describe("the window for everybody", () => {
     ({ page } = real);
     axe = new Axe(real);
     await makeConflict(real);
+  });
+
+  it("has nothing that axe finds on any panel of the drawer", async () => {
+    for (const name of await drawerTabs(page)) {
+      await openPanel(page, name);
+      await axe.look(name, inDrawer);
+    }
+    expect(axe.found.join("\n")).toBe("");
   });
 
   it("has nothing that axe finds in menus and dialogs", async () => {

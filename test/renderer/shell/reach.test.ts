@@ -1,23 +1,17 @@
-/** The window for everybody: by keyboard and by ear, in every theme. `reach.long.test.ts` has menus, cards and lessons. */
+/** The window for everybody: by keyboard and by ear, in every theme. `reach.long.test.ts` has the drawer, menus and lessons. */
 import { describe, expect, it } from "vitest";
 import { Axe } from "./axe.ts";
 import { itFitsInto } from "./fits.ts";
-import { makeConflict, drawerTabs, openPanel } from "./panels.ts";
+import { makeConflict, openPanel } from "./panels.ts";
 import { useRealWindow } from "./real-window.ts";
-
-const inDrawer = '[data-part="drawer"]';
 
 describe("the window for everybody", () => {
   const real = useRealWindow();
-  it("has nothing that axe finds on any panel, in any theme", async () => {
+  it("has nothing that axe finds on the page, the ring and the inspector, in any theme", async () => {
     const { button, page } = real;
     const axe = new Axe(real);
     await makeConflict(real);
     await axe.look("the page", "body");
-    for (const name of await drawerTabs(page)) {
-      await openPanel(page, name);
-      await axe.look(name, inDrawer);
-    }
     await openPanel(page, "ring");
     await axe.look("ring", '[data-part="left"]');
     await openPanel(page, "map");
