@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useId, useRef } from "react";
 import { IconButton } from "./button.tsx";
 import { cx } from "./cx.ts";
 import styles from "./dialog.module.css";
+import { useScrollFocus } from "./use-scroll-focus.ts";
 
 /**
  * A modal dialog of the browser. The browser keeps the focus inside, disables the rest of the page, and closes the
@@ -19,6 +20,7 @@ export function Dialog(props: {
   readonly bare?: boolean;
 }) {
   const element = useRef<HTMLDialogElement>(null);
+  const body = useScrollFocus<HTMLDivElement>();
   const titleId = useId();
   const { onClose } = props;
   useEffect(() => {
@@ -66,7 +68,9 @@ export function Dialog(props: {
             <IconButton icon={X} label="Close" onClick={onClose} />
           </header>
         )}
-        <div className={bare ? styles["bare"] : styles["body"]}>{props.children}</div>
+        <div ref={body} className={bare ? styles["bare"] : styles["body"]}>
+          {props.children}
+        </div>
         {props.actions !== undefined && <footer className={styles["actions"]}>{props.actions}</footer>}
       </div>
     </dialog>
