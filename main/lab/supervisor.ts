@@ -115,6 +115,7 @@ export class Supervisor implements NodeOwner {
   #roster = "";
   /** After this, an act that waited for its turn must not start a process: nobody would end it. */
   #isClosed = false;
+  #hasServed = false;
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
@@ -212,7 +213,8 @@ export class Supervisor implements NodeOwner {
       throw new LabError("wrong_state", `${node.id} was not started: its cluster has ended.`);
     }
     this.#tellRoster();
-    return node.start(this.#commandFor(node));
+    await node.start(this.#commandFor(node));
+    this.#hasServed = true;
   }
 
   /** Sends a message to every running node. */
@@ -353,6 +355,7 @@ export class Supervisor implements NodeOwner {
         `--port=${node.port}`,
         `--data-dir=${node.dataDir}`,
         ...seeds.map((seed) => `--seed-node=${seed.address}`),
+        ...(this.#hasServed ? ["--existing-cluster"] : []),
         `--preset=${preset}`,
         `--n=${quorum.n}`,
         `--r=${quorum.r}`,

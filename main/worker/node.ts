@@ -128,6 +128,7 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
       address,
       life,
       seeds: options.seeds,
+      isClusterExisting: options.existingCluster,
       gossip: options.gossip,
       virtualNodes: options.virtualNodes,
       membership: membershipOf(options),

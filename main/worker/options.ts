@@ -152,6 +152,7 @@ const schema = z
     advertise: address("--advertise", "10.0.0.5:8081").optional(),
     dataDir: z.string({ error: noDataDir }).min(1, { error: noDataDir }),
     seeds: z.array(address("--seed-node", "localhost:8081")).default([]),
+    existingCluster: z.boolean().default(false),
     gossip: z.boolean().default(true),
     preset: word("--preset", presets).default("lan"),
     /** Single values that replace those of the preset. */

@@ -102,6 +102,7 @@ export class Parts {
       writer,
       disk: (unique >>> 0).toString(36),
       isAlone: !config.gossip || (seeds.every((seed) => seed === address) && members.length === 0),
+      awaited: config.isClusterExisting === true ? seeds : [],
       hasServed,
       hasLost: restored.rebuild === true,
       hasForgotten: restored.rebuild === true || (restored.clock === null && hasServed),

@@ -196,6 +196,8 @@ export interface ReplicaConfig {
   /** Start time of this life in whole milliseconds. It makes message ids unique over restarts. */
   readonly life: number;
   readonly seeds: readonly string[];
+  /** True when the cluster has served before, so that nodes on empty disks should not begin a new one. */
+  readonly isClusterExisting?: boolean;
   /** False for a single node that neither probes nor gossips. */
   readonly gossip: boolean;
   readonly virtualNodes: number;

@@ -95,6 +95,7 @@ export const faultKinds = [
   "stop",
   "stop-all",
   "lose-disk",
+  "lose-owners",
   "replace",
   "lose-node",
   "settings",

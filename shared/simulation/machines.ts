@@ -231,7 +231,7 @@ export class Machines implements HostOwner {
     for (const line of found.lines) owner.lab("note", { text: `${node} ${line}.` });
     const life = disk.beginLife(Math.floor(this.time.now));
     const cluster = this.#clusterOf(node);
-    const replica = new Replica(this.#config(node, life, cluster), found.restored, this.time.now);
+    const replica = new Replica(this.#config(machine, life, cluster), found.restored, this.time.now);
     const agreement = agreementOf({ ...cluster, ...quorumOf(cluster) });
     const process = new SimulatedHost(life, replica, node, disk, this, agreement);
     machine.process = process;
@@ -279,7 +279,7 @@ export class Machines implements HostOwner {
     ended?.(error);
   }
 
-  #config(node: NodeId, life: number, cluster: Cluster): ReplicaConfig {
+  #config({ node, pid }: Machine, life: number, cluster: Cluster): ReplicaConfig {
     const { rare, streams } = this.#options;
     const { gossip, virtualNodes, preset, membership, requestTimeout, replication, clocks } = cluster;
     return {
@@ -287,6 +287,8 @@ export class Machines implements HostOwner {
       address: simulatedAddress(node),
       life,
       seeds: [...this.#machines.keys()].filter((other) => other !== node).map(simulatedAddress),
+      // The first processes are those that found the cluster.
+      isClusterExisting: pid - lastPid > cluster.nodes.length,
       gossip,
       virtualNodes,
       membership: membershipWith(preset, membership),

@@ -23,6 +23,7 @@ it.concurrent.each([
   "one-disk-dies-while-all-are-off.yaml",
   "last-one-stays-away.yaml",
   "two-wiped.yaml",
+  "empty-nodes-among-themselves.yaml",
   "wiped-and-alone.yaml",
   "returns-when-all-is-forgotten.yaml",
   "taken-out-while-all-are-off.yaml",

@@ -16,7 +16,8 @@
  * - A node that was absent while deletions were forgotten joins as if it held nothing: see ./set-aside and ./missed.
  * - If no node counts yet, all nodes begin to serve together once they know the same about each other. A node that has
  *   no other nodes to look for serves at once. A node that finds no others serves alone after a while: it cannot
- *   distinguish a wrong address from a network that is cut, and it must not refuse service for ever.
+ *   distinguish a wrong address from a network that is cut, and it must not refuse service for ever. Empty nodes
+ *   that were told that their cluster exists wait just as long for all their seeds, since one of them may have the data.
  * - So two clusters may exist side by side and meet later. A node without data then gives up its place and joins. That
  *   is safe, because no acknowledged write depends on it, while reads might miss writes if it went on to count. If both
  *   clusters have data, they become one at once, and anti-entropy sends the keys to their owners.
@@ -409,7 +410,7 @@ export class Moves implements ReplicationPart {
    * together, and the others join them. In a new cluster, all nodes begin without data.
    */
   #found(fx: ReplicationEffects): void {
-    const { node, records, audience, aside } = this.#options;
+    const { node, records, audience, aside, awaited } = this.#options;
     const own = this.#own;
     if (own?.phase !== "joining" || this.#isLeaving) return;
     const others = audience().map((each) => records.get(each));
@@ -422,7 +423,8 @@ export class Moves implements ReplicationPart {
     );
     if (!isKnown || (others.length === 0 && !this.#isAlone)) return;
     if (own.holds === undefined) {
-      if (!records.all.some(isCounted)) this.#raise(fx, "serving");
+      const hasMetAll = awaited.every((address) => records.all.some((other) => other.address === address));
+      if (!records.all.some(isCounted) && (hasMetAll || this.#isAlone)) this.#raise(fx, "serving");
       return;
     }
     aside.bringBack(fx);

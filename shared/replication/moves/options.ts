@@ -25,6 +25,8 @@ export interface MovesOptions {
   readonly disk: string;
   /** True when there are no other nodes to look for, so that the node serves at once. */
   readonly isAlone: boolean;
+  /** Addresses that may have the data of an existing cluster. Empty for the first nodes of a new one. */
+  readonly awaited: readonly string[];
   /** True when the node stored data in an earlier life. */
   readonly hasServed: boolean;
   /** True when that data is lost. */

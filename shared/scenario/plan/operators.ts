@@ -18,7 +18,16 @@ const virtualNodesChosen = [20, 50, 150] as const;
 
 export type OperatorFault = Extract<
   FaultKind,
-  "join" | "leave" | "stop" | "stop-all" | "lose-disk" | "replace" | "lose-node" | "rot" | "settings"
+  | "join"
+  | "leave"
+  | "stop"
+  | "stop-all"
+  | "lose-disk"
+  | "lose-owners"
+  | "replace"
+  | "lose-node"
+  | "rot"
+  | "settings"
 >;
 
 /** `nodes`: all nodes that were not lost for good. Returns null when there are too few. */
@@ -56,10 +65,9 @@ export function operatorFault(
         { name: "settings", value: otherSettings(cluster, nodes, draw) },
       ]);
     case "lose-disk":
-      return disksLost(someOf(nodes, cluster, draw), (node) => [
-        { name: "wipe", value: node },
-        restart(node),
-      ]);
+      return disksLost(someOf(nodes, cluster, draw), restartEmpty);
+    case "lose-owners":
+      return disksLost(draw.shuffled(nodes).slice(0, quorumOf(cluster).n), restartEmpty);
     case "rot":
       return disksLost([draw.one(nodes)], (node) => [
         { name: "disk", value: { node, rot: 1 } },
@@ -80,6 +88,8 @@ export function operatorFault(
 }
 
 const restart = (node: NodeId): Action => ({ name: "restart", value: { node, clock: "keep" } });
+
+const restartEmpty = (node: NodeId): Action[] => [{ name: "wipe", value: node }, restart(node)];
 
 /** An acknowledged write is on `w` disks, so one of these must remain. */
 function someOf(nodes: readonly NodeId[], cluster: Scenario["cluster"], draw: Draw): readonly NodeId[] {

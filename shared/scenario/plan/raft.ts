@@ -40,6 +40,7 @@ export function raftFault(
       // Only the run knows which node is hit, so the action undoes itself.
       return {
         places: kind === "isolate-leader" ? ["network"] : [],
+        spoils: kind === "kill-leader" ? nodes.map((node) => `running ${node}`) : [],
         isAway: true,
         begin: (length: TimeMs) => [{ name: kind, value: { ...aim, for: length } }],
         end: [],

@@ -14,6 +14,8 @@ import { type RaftFault, raftFault } from "./raft.ts";
 /** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */
 export interface Fault {
   readonly places: readonly string[];
+  /** Places that later faults cannot have meanwhile, although this fault does not need them. */
+  readonly spoils?: readonly string[];
   /** Pause before a place is used again; {@link restMs} when absent. */
   readonly rest?: TimeMs;
   /** Shortest duration of the fault; {@link shortestMs} when absent. */
@@ -53,7 +55,8 @@ export function stormOf(scenario: Scenario, draw: Draw): Plan["faults"] {
     const begin = typeof fault.begin === "function" ? fault.begin(end - at) : fault.begin;
     for (const action of begin) planned.push({ at, do: action });
     for (const action of fault.end) planned.push({ at: end, do: action });
-    for (const place of fault.places) takenUntil.set(place, end + (fault.rest ?? restMs));
+    for (const place of [...fault.places, ...(fault.spoils ?? [])])
+      takenUntil.set(place, Math.max(takenUntil.get(place) ?? 0, end + (fault.rest ?? restMs)));
     nodes = nodes.filter((node) => node !== fault.gone);
   }
   // The sort is stable, so faults that begin or end at the same time keep their order.
@@ -110,6 +113,7 @@ function faultOf(
     case "stop":
     case "stop-all":
     case "lose-disk":
+    case "lose-owners":
     case "replace":
     case "lose-node":
     case "rot":
@@ -165,7 +169,8 @@ function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
           ? { full: true }
           : { fail: { operation, nth: draw.between(1, 5), lasts: "once" as const } };
       return {
-        places: [process, `disk ${node}`],
+        // On a node that is down, the error would wait for its next life, and so outlast the fault.
+        places: [process, `disk ${node}`, `running ${node}`],
         isAway: true,
         begin: [{ name: "disk", value: { node, ...error } }],
         end: [{ name: "disk", value: { node, full: false } }, restart("keep")],

@@ -16,6 +16,13 @@ export const lastingCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "empty-nodes-found-anew",
+    rule: "empty nodes of an existing cluster wait for their seeds",
+    edits: [{ file: "shared/replication/moves/moves.ts", find: " && (hasMetAll || this.#isAlone)", put: "" }],
+    scenario: "empty-nodes-among-themselves",
+    within: 5,
+  },
+  {
     name: "the-gone-are-waited-for",
     rule: "who was taken out owes nothing",
     edits: [

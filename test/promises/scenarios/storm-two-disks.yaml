@@ -1,7 +1,6 @@
 name: A storm in which two owners lose their disks together
 about: >
-  Every write is on three disks, so one copy is left. The other nodes are not killed meanwhile: two empty nodes that
-  reach only each other cannot know that there is a cluster, and begin a new one.
+  Every write is on three disks, so one copy is left.
 cluster:
   nodes: 4
   n: 3
@@ -25,7 +24,7 @@ storm:
   for: 30s
   every: 1500ms
   longest: 10s
-  faults: [lose-disk, replace, stop-all]
+  faults: [lose-disk, replace, stop-all, kill]
 calm: 15s
 steps:
   - at: 44s
