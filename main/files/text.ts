@@ -179,8 +179,8 @@ const isPlain = (bytes: Buffer) =>
   isAscii(bytes) &&
   !bytes.includes(0) &&
   // With carriage returns, the first line end must decide what they mean.
-  !bytes.includes("\r") &&
-  !foreign.some((other) => begins(bytes, other.bytes));
+  !bytes.includes(0x0d) &&
+  !foreign.some((other) => other.bytes[0] === bytes[0] && begins(bytes, other.bytes));
 
 /** Decodes the bytes; `name` is used in messages. Throws TextError. */
 export function decodeText(bytes: Buffer, name: string): string {

@@ -12,7 +12,7 @@
  * SQLite does not write through the disk whose faults the lab controls. So that disk is asked before each transaction,
  * and when its power is cut, everything not yet flushed is taken back.
  */
-import { closeSync, fdatasync, openSync } from "node:fs";
+import { closeSync, fdatasync, fdatasyncSync, openSync } from "node:fs";
 import { promisify } from "node:util";
 import type Database from "better-sqlite3";
 import type { FaultyDisk } from "./disk/faulty-disk.ts";
@@ -27,6 +27,8 @@ const flushFile = promisify(fdatasync);
  * beyond the first.
  */
 const flushesChecked = 10;
+/** The way to another thread and back takes about 70 µs, which matters only beside a shorter flush than this. */
+const quickFlushMs = 1;
 
 export class NodeSql {
   readonly database: Database.Database;
@@ -41,6 +43,8 @@ export class NodeSql {
   /** Handle of the write-ahead log, for our own flushes. */
   #log: number | null = null;
   #flushing: Promise<void> | null = null;
+  /** Duration of our own last flush. */
+  #flushMs = Infinity;
   /** Another store's transaction was flushed, and this has not been noted yet. */
   #isFlushedElsewhere = false;
 
@@ -94,18 +98,24 @@ export class NodeSql {
     this.#powerCut.flushed();
   }
 
-  /** Resolves when everything committed so far is on the disk. After a failure, nothing may be relied on any more. */
-  async flush(): Promise<void> {
+  /**
+   * Resolves when everything committed so far is on the disk. After a failure, nothing may be relied on any more.
+   * `isIdle`: the thread has nothing else to do, so it may wait for a quick disk itself.
+   */
+  async flush(isIdle = false): Promise<void> {
     const { name } = this.database;
-    const reached = this.#powerCut.reached;
+    const isBlocking = isIdle && this.#flushMs < quickFlushMs;
+    const reached = isBlocking ? undefined : this.#powerCut.reached;
     this.#disk.gate("sync", name);
     this.#log ??= openSync(`${name}-wal`, "r+");
-    this.#flushing = flushFile(this.#log);
+    const began = performance.now();
     try {
-      await this.#flushing;
+      if (isBlocking) fdatasyncSync(this.#log);
+      else await (this.#flushing = flushFile(this.#log));
     } finally {
       this.#flushing = null;
     }
+    this.#flushMs = performance.now() - began;
     this.counts.flushes += 1;
     if (!this.#isClosed) this.#powerCut.flushed(reached);
   }

@@ -16,7 +16,7 @@
  * dropped the pages, and the next fsync reports success for data that is gone (Rebello et al. 2020, "Can Applications
  * Recover from fsync Failures?").
  */
-import type { VectorClock } from "../../shared/clock/vector-clock.ts";
+import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import { restoredFrom } from "../../shared/replica/durable.ts";
 import type { Restored } from "../../shared/replica/types.ts";
@@ -24,6 +24,7 @@ import type { OperationLogItem } from "../../shared/replication/types.ts";
 import type { Tables } from "../../shared/runtime/tables.ts";
 import type { Committed, Position, Transaction } from "../../shared/runtime/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
+import { ClockNote } from "./clock-note.ts";
 import { type MeasuredClockStore, measured } from "./clocks/measured.ts";
 import type { SqliteClockStore } from "./clocks/sqlite-clock-store.ts";
 import { noteDamage } from "./database-damage.ts";
@@ -66,6 +67,7 @@ export class NodeStore {
   /** The store for vector clocks in node.db, to which `commit` writes. */
   readonly clocks: MeasuredClockStore;
   readonly #ownClocks: SqliteClockStore;
+  readonly #clockNote: ClockNote;
   /** Reads events of a life after a given seq: at least those of the next commit, and about `limit` at most. */
   readonly eventsAfter: TraceReader;
   /** Number of commits, and of those that were flushed before `commit` returned. */
@@ -96,6 +98,8 @@ export class NodeStore {
   #clock: VectorClock;
   /** Id of the log, since this life began. */
   #id = "";
+  /** True when this life has put a clock into node.db. Without one, a note would not count. */
+  #isClockSaved = false;
   #state: "open" | "closed" | "failed" = "open";
 
   /**
@@ -124,6 +128,7 @@ export class NodeStore {
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;
     this.#ownClocks = opened.clocks;
+    this.#clockNote = new ClockNote(options.dataDir);
     this.clocks = measured(this.#ownClocks);
     this.eventsAfter = this.#trace.eventsAfter;
     this.#snapshotter = this.#makeSnapshotter(memory.isLogKept);
@@ -201,10 +206,11 @@ export class NodeStore {
   /**
    * Commits like `commit`, but leaves the thread free while the disk is waited for. Returns undefined when there is
    * nothing to wait for. Until the promise is settled, nothing else may be committed. It rejects with what `commit`
-   * throws.
+   * throws. `isIdle`: the thread has nothing else to do meanwhile.
    */
-  commitAside(batch: Batch): Promise<void> | undefined {
+  commitAside(batch: Batch, isIdle = false): Promise<void> | undefined {
     const { log } = this;
+    if (this.#noteClockAlone(batch)) return undefined;
     if (!(log instanceof SqliteLog) || this.#durability(batch.transactions) !== "synced") {
       this.commit(batch);
       return undefined;
@@ -216,7 +222,7 @@ export class NodeStore {
         this.#keepBeside(batch);
       });
     });
-    return this.#flush(log, batch.transactions);
+    return this.#flush(log, batch.transactions, isIdle);
   }
 
   /**
@@ -225,6 +231,19 @@ export class NodeStore {
    */
   assertInPlace(): void {
     if (this.#kept !== null) this.#write(() => undefined);
+  }
+
+  /**
+   * Moves the note of the last life's clock into node.db (./clock-note). Call it before the clock is loaded. A clock
+   * that is missing there stays missing, because somebody has removed it.
+   */
+  takeNotedClock(): void {
+    const noted = this.#clockNote.read();
+    if (noted === null) return;
+    const { node } = this.#options;
+    const saved = this.#ownClocks.peek(node);
+    if (saved !== null) this.keepClock(merge(saved, noted));
+    if (saved !== null || !this.#ownClocks.has(node)) this.#clockNote.remove();
   }
 
   /** Saves only the clock, in node.db. Durable on return. Throws like `commit`. */
@@ -261,12 +280,12 @@ export class NodeStore {
 
   /** Timestamps that the node certainly used, according to its log and trace: needed when its clock cannot be read. */
   knownClocks(): VectorClock[] {
-    const traced = this.#trace.newestClock();
-    return traced === null ? [this.#clock] : [this.#clock, traced];
+    return [this.#clock, this.#trace.newestClock(), this.#clockNote.read()].filter((clock) => clock !== null);
   }
 
   close(): void {
     if (this.#state !== "open") return;
+    if (this.#isClockSaved) this.takeNotedClock();
     // Under the policy "off" the log may not have been flushed yet.
     this.#write(() => {
       this.log.append([], "synced");
@@ -276,11 +295,17 @@ export class NodeStore {
     this.#end("closed");
   }
 
+  /** Returns true when the batch holds nothing but the clock, and that is noted now. */
+  #noteClockAlone({ transactions, events, operations, clock }: Batch): boolean {
+    if (clock === null || transactions.length + events.length + operations.length > 0) return false;
+    return this.#state === "open" && this.#isClockSaved && this.#clockNote.write(clock);
+  }
+
   /** The commit counts when it is on the disk and the files still have their names. */
-  async #flush(log: SqliteLog, transactions: readonly Transaction[]): Promise<void> {
+  async #flush(log: SqliteLog, transactions: readonly Transaction[], isIdle: boolean): Promise<void> {
     let failure: { readonly error: unknown } | null = null;
     try {
-      await this.#sql.flush();
+      await this.#sql.flush(isIdle);
     } catch (error) {
       failure = { error };
     }
@@ -337,7 +362,9 @@ export class NodeStore {
   }
 
   #saveClock(clock: VectorClock | null): void {
-    if (clock !== null) void this.clocks.save(this.#options.node, clock);
+    if (clock === null) return;
+    void this.clocks.save(this.#options.node, clock);
+    this.#isClockSaved = true;
   }
 
   /** Applies the transactions to the tables, in the same step in which they were logged. */
@@ -420,6 +447,7 @@ export class NodeStore {
   #end(state: "closed" | "failed"): void {
     this.#state = state;
     this.#reached?.close();
+    this.#clockNote.close();
     this.#snapshotter.close();
     this.#ownClocks.close();
     this.log.close();

@@ -20,15 +20,8 @@ const discardMs = 2_000;
 /** Length of the body as the request announces it. */
 export const announcedBytes = ({ headers }: IncomingMessage) => Number(headers["content-length"] ?? 0);
 
-/**
- * Reads the body as text; "" when there is none. `bytesMax` limits both the bytes that are sent and the bytes that they
- * unpack to. Throws HttpError.
- */
-async function readText(request: IncomingMessage, bytesMax: number): Promise<string> {
-  const isPacked = isGzip(request);
-  const sent = await readBytes(request, bytesMax);
-  if (sent.length === 0) return "";
-  const bytes = isPacked ? unpack(sent, bytesMax) : sent;
+/** Throws HttpError. */
+function textOf(request: IncomingMessage, bytes: Buffer): string {
   const { charset, mark } = charsetOf(request);
   if (charset !== null && !isAscii(bytes)) {
     throw new HttpError("unsupported_encoding", `The body is said to be in ${charset}: send it in UTF-8.`);
@@ -45,14 +38,18 @@ async function readText(request: IncomingMessage, bytesMax: number): Promise<str
 }
 
 /**
- * Reads the body as JSON; undefined when there is none. `expected` says what the body must look like. Throws HttpError.
+ * Reads the body as JSON; undefined when there is none. `expected` says what the body must look like. `bytesMax`
+ * limits both the bytes that are sent and the bytes that they unpack to. Throws HttpError.
  */
 export async function readJson(
   request: IncomingMessage,
   bytesMax: number,
   expected: string,
 ): Promise<unknown> {
-  const text = await readText(request, bytesMax);
+  const isPacked = isGzip(request);
+  const sent = await readBytes(request, bytesMax);
+  if (sent.length === 0) return undefined;
+  const text = textOf(request, isPacked ? unpack(sent, bytesMax) : sent);
   if (text.trim() === "") return undefined;
   try {
     return JSON.parse(text) as unknown;
@@ -62,12 +59,12 @@ export async function readJson(
 }
 
 /** Refuses a body above the limit: before reading it, or, if the request did not announce its length, while reading. */
-export async function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
+export function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   const tooLarge = () => {
     discard(request);
     return overLimit(bytesMax);
   };
-  if (announcedBytes(request) > bytesMax) throw tooLarge();
+  if (announcedBytes(request) > bytesMax) return Promise.reject(tooLarge());
   return new Promise((resolve, reject) => {
     let chunks: Buffer[] = [];
     let size = 0;
@@ -132,7 +129,8 @@ const marks: Readonly<Record<string, Buffer>> = {
 /** `charset` is one that can only be read where it agrees with UTF-8; null for all others. */
 function charsetOf({ headers }: IncomingMessage): { charset: string | null; mark: Buffer | null } {
   const [, named] = /;\s*charset\s*=\s*"?([^\s";]+)/i.exec(headers["content-type"] ?? "") ?? [];
-  const charset = named?.toLowerCase() ?? "utf-8";
+  if (named === undefined) return { charset: null, mark: null };
+  const charset = named.toLowerCase();
   const mark = Object.hasOwn(marks, charset) ? marks[charset]! : null;
   const isRead = mark !== null || ["utf-8", "utf8", "utf-16"].includes(charset);
   return { charset: isRead ? null : charset, mark };

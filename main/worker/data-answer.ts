@@ -28,37 +28,22 @@ export function sendResult(
   tokens: Tokens,
   { value, token, consistency }: DataRequest,
   result: OperationResult,
-  shown: Shown,
+  { values, mergeError }: Shown,
   request: RequestId,
 ): void {
-  const { op, key } = result;
-  const { values } = shown;
+  const { op, key, state, replicas, raft } = result;
   const session = result.session === undefined ? undefined : tokens.ofSession(result.session);
-  const sealed = tokens.ofContext(result.state.context);
-  const headers = [
-    ...(sealed.length > contextHeaderCharsMax ? [] : ["X-Lightcone-Context", sealed]),
-    ...(session === undefined ? [] : ["X-Lightcone-Session", session]),
-  ];
-  const common = {
-    ...commonFields(result, shown, request),
-    ...(session !== undefined && { session }),
-  };
-  if (op === "get" && values.length === 0) {
-    const hint = consistency === "strong" ? " Strong reads see only strong writes." : "";
-    const absent = errorBody("not_found", `There is no value under the key "${key}".${hint}`);
-    sendJson(response, 404, { ...absent, key, ...common }, headers);
-    return;
-  }
-  const own =
-    op === "get"
-      ? { value: values[0] }
-      : { ...(op === "put" ? { value } : { deleted: true }), dot: formatDot(writtenDot(result, token)) };
-  sendJson(response, 200, { key, ...own, ...common }, headers);
-}
-
-function commonFields(result: OperationResult, { values, mergeError }: Shown, request: RequestId) {
-  const { state, replicas } = result;
-  return {
+  const sealed = tokens.ofContext(state.context);
+  const headers = sealed.length > contextHeaderCharsMax ? [] : ["X-Lightcone-Context", sealed];
+  if (session !== undefined) headers.push("X-Lightcone-Session", session);
+  const isAbsent = op === "get" && values.length === 0;
+  // One literal is much faster than an object put together from parts. JSON leaves out the undefined fields.
+  const body = {
+    error: isAbsent ? notFound(key, consistency === "strong") : undefined,
+    key,
+    value: op === "get" ? values[0] : value,
+    deleted: op === "delete" || undefined,
+    dot: op === "get" ? undefined : formatDot(writtenDot(result, token)),
     responsible_node: replicas[0] ?? result.coordinator,
     replication_nodes: replicas,
     replication_result: {
@@ -76,13 +61,24 @@ function commonFields(result: OperationResult, { values, mergeError }: Shown, re
     siblings: liveVersions(state).map(({ dot, value, at }) => ({ value, dot: formatDot(dot), at })),
     /** Dots of all versions, tombstones included. */
     dots: state.versions.map(({ dot }) => formatDot(dot)),
-    ...(result.repeated && { repeated: true }),
+    repeated: result.repeated,
     /** The session was too large, so the oldest part of what the client had seen was left out. */
-    ...(result.isSessionCut && { session_cut: true }),
-    ...(mergeError !== undefined && { merge_error: mergeError }),
-    ...(result.raft && { consistency: "strong", ...result.raft }),
+    session_cut: result.isSessionCut,
+    merge_error: mergeError,
+    consistency: raft && "strong",
+    group: raft?.group,
+    term: raft?.term,
+    index: raft?.index,
+    version: raft?.version,
     request_id: request,
+    session,
   };
+  sendJson(response, isAbsent ? 404 : 200, body, headers);
+}
+
+function notFound(key: Key, isStrong: boolean): ReturnType<typeof errorBody>["error"] {
+  const hint = isStrong ? " Strong reads see only strong writes." : "";
+  return errorBody("not_found", `There is no value under the key "${key}".${hint}`).error;
 }
 
 export function sendFailure(response: ServerResponse, key: Key, error: OperationError): void {

@@ -33,11 +33,11 @@ export const dataMethods = ["GET", "PUT", "DELETE"] as const;
 export type DataRequest = Omit<ClientRequest, "id">;
 
 interface Body {
-  readonly value?: string;
-  readonly context?: VectorClock;
+  readonly value?: string | undefined;
+  readonly context?: VectorClock | undefined;
   /** The session as the client sent it, sealed. */
-  readonly session?: string;
-  readonly expected?: Expected;
+  readonly session?: string | undefined;
+  readonly expected?: Expected | undefined;
 }
 
 /** What a node adds to a request that does not say it. */
@@ -64,7 +64,7 @@ export async function readDataRequest(
   const sealedContext = headerOf(request, "x-lightcone-context");
   let context = sealedContext === undefined ? undefined : tokens.readContext(sealedContext);
   let sealed = headerOf(request, "x-lightcone-session");
-  const body = await readOwnBody(request, op);
+  const body = op === "get" ? {} : parseBody(await readJson(request, bodyBytesMax, bodyShapes[op]), op);
   context = body.context ?? context;
   sealed = body.session ?? sealed;
   const session = sealed === undefined ? undefined : tokens.readSession(sealed);
@@ -84,17 +84,14 @@ export async function readDataRequest(
     const what = body.expected === undefined ? "forward" : '"if"';
     throw new HttpError("bad_input", `${what} is for consistency=strong; ask for that, or leave it out.`);
   }
-  return {
-    ...asked,
-    op,
-    key,
-    ...(body.value !== undefined && { value: body.value }),
-    ...(context !== undefined && { context }),
-    ...(body.expected !== undefined && { expected: body.expected }),
-    ...(token !== undefined && { token }),
-    ...(consistency !== undefined && { consistency }),
-    ...(consistency === "causal" && { session: session ?? {} }),
-  };
+  const parsed: { -readonly [Name in keyof DataRequest]: DataRequest[Name] } = { op, key, ...asked };
+  if (body.value !== undefined) parsed.value = body.value;
+  if (context !== undefined) parsed.context = context;
+  if (body.expected !== undefined) parsed.expected = body.expected;
+  if (token !== undefined) parsed.token = token;
+  if (consistency !== undefined) parsed.consistency = consistency;
+  if (consistency === "causal") parsed.session = session ?? {};
+  return parsed;
 }
 
 /** The client's name for a write. Throws HttpError. */
@@ -124,21 +121,18 @@ export function keyIn(path: string, before: string): Key {
   return asKey(key);
 }
 
-/** A PUT must have a body and a DELETE may have one. The body of a GET is not read. */
-async function readOwnBody(request: IncomingMessage, op: DataOperation): Promise<Body> {
-  if (op === "get") return {};
-  const example = op === "put" ? `{"value": "text"}` : `{"context": {"node-1": 7}}, or empty`;
-  const expected = `The body must be a JSON object like ${example}.`;
-  const body = await readJson(request, bodyBytesMax, expected);
+const bodyShapes = {
+  put: `The body must be a JSON object like {"value": "text"}.`,
+  delete: `The body must be a JSON object like {"context": {"node-1": 7}}, or empty.`,
+};
+
+/** A PUT must have a body and a DELETE may have one. */
+function parseBody(body: unknown, op: "put" | "delete"): Body {
   if (op === "delete" && body === undefined) return {};
   if (typeof body !== "object" || body === null || Array.isArray(body)) {
-    throw new HttpError("bad_input", expected);
+    throw new HttpError("bad_input", bodyShapes[op]);
   }
-  return parseBody(body, op);
-}
-
-function parseBody(body: object, op: "put" | "delete"): Body {
-  const { context, session, if: expected, ...others } = body as Record<string, unknown>;
+  const { value, context, session, if: expected } = body as Record<string, unknown>;
   if (context !== undefined && !isVectorClock(context)) {
     throw new HttpError(
       "bad_input",
@@ -148,17 +142,16 @@ function parseBody(body: object, op: "put" | "delete"): Body {
   if (session !== undefined && typeof session !== "string") {
     throw new HttpError("bad_input", `"session" must be text, as an earlier answer gave it.`);
   }
-  const { value, ...strange } = others;
-  const names = Object.keys(op === "put" ? strange : others);
-  if (names.length > 0) {
+  for (const name in body) {
+    if (name === "value" ? op === "put" : ["context", "session", "if"].includes(name)) continue;
     const known = op === "put" ? `"value", "context", "session" and "if"` : `"context", "session" and "if"`;
-    throw new HttpError("bad_input", `The body has "${names[0]}"; it takes ${known}.`);
+    throw new HttpError("bad_input", `The body has "${name}"; it takes ${known}.`);
   }
   return {
-    ...(op === "put" && { value: checkValue(value) }),
-    ...(context !== undefined && { context }),
-    ...(session !== undefined && { session }),
-    ...(expected !== undefined && { expected: checkExpected(expected) }),
+    value: op === "put" ? checkValue(value) : undefined,
+    context,
+    session,
+    expected: expected === undefined ? undefined : checkExpected(expected),
   };
 }
 

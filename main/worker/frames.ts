@@ -2,8 +2,7 @@
  * Frames: how values travel over a byte stream, between nodes and between a node and its lab.
  *
  * A frame has one byte for its kind, three for its length (most significant first), then one MessagePack value, plain
- * or compressed. Every frame repeats the names of its fields: MessagePack extensions that send names only once save a
- * little, but then no frame can be read without all earlier ones.
+ * or compressed. The frequent messages between nodes are lists without field names (./compact).
  *
  * A length is checked before it is trusted. A frame above {@link frameBytesMax} ends the stream with an error instead
  * of filling the memory, and so does a short one that would unpack to more than that.
@@ -62,6 +61,8 @@ export class FrameDecoder {
   readonly #bytesMax: number;
   #chunks: Buffer[] = [];
   #size = 0;
+  /** Chunks are joined only when they have this many bytes: the next header, or its whole frame. */
+  #needed = headerBytes;
 
   /** Use a smaller limit for a peer that has not proved its identity yet. */
   constructor(bytesMax = frameBytesMax) {
@@ -78,20 +79,28 @@ export class FrameDecoder {
     this.#chunks.push(chunk);
     this.#size += chunk.length;
     const values: unknown[] = [];
-    while (this.#size >= headerBytes) {
-      const head = this.#head();
-      const [kind, length] = [head.readUInt8(0), head.readUIntBE(1, 3)];
-      if (kind !== plain && kind !== compressed) throw malformed(`begins with ${kind}, which means nothing`);
-      if (length > this.#bytesMax) throw tooLarge(length, this.#bytesMax);
-      const end = headerBytes + length;
-      if (this.#size < end) break;
-      const whole = this.#joined();
-      const body = whole.subarray(headerBytes, end);
-      values.push(decode(kind === compressed ? this.#decompress(body) : body));
-      this.#size -= end;
-      this.#chunks = this.#size > 0 ? [whole.subarray(end)] : [];
+    if (this.#size < this.#needed) return values;
+    const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks, this.#size);
+    let at = 0;
+    for (;;) {
+      this.#needed = headerBytes + (at + headerBytes > bytes.length ? 0 : this.#lengthAt(bytes, at));
+      const [start, end] = [at + headerBytes, at + this.#needed];
+      if (end > bytes.length) break;
+      const isPlain = bytes[at] === plain;
+      values.push(isPlain ? decode(bytes, start, end) : decode(this.#decompress(bytes.subarray(start, end))));
+      at = end;
     }
+    this.#size -= at;
+    this.#chunks = this.#size > 0 ? [bytes.subarray(at)] : [];
     return values;
+  }
+
+  #lengthAt(bytes: Buffer, at: number): number {
+    const kind = bytes[at]!;
+    const length = bytes.readUIntBE(at + 1, 3);
+    if (kind !== plain && kind !== compressed) throw malformed(`begins with ${kind}, which means nothing`);
+    if (length > this.#bytesMax) throw tooLarge(length, this.#bytesMax);
+    return length;
   }
 
   #decompress(body: Buffer): Buffer {
@@ -106,22 +115,11 @@ export class FrameDecoder {
       throw malformed(`cannot be decompressed (${String(error)})`);
     }
   }
-
-  /** The first bytes of the next frame. Chunks are joined only when the header itself is split. */
-  #head(): Buffer {
-    const first = this.#chunks[0]!;
-    return first.length >= headerBytes ? first : this.#joined();
-  }
-
-  #joined(): Buffer {
-    if (this.#chunks.length > 1) this.#chunks = [Buffer.concat(this.#chunks, this.#size)];
-    return this.#chunks[0]!;
-  }
 }
 
-function decode(bytes: Buffer): unknown {
+function decode(bytes: Buffer, start = 0, end = bytes.length): unknown {
   try {
-    return packr.unpack(bytes);
+    return packr.unpack(bytes, { start, end });
   } catch (error) {
     throw malformed(`is not MessagePack (${String(error)})`);
   }

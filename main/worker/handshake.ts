@@ -19,6 +19,7 @@ import { z } from "zod";
 import { isNodeId, type NodeId } from "../../shared/ids.ts";
 import { protocolVersion } from "../../shared/replica/types.ts";
 import { type Agreement, agreement, disagreement } from "../../shared/replication/agreement.ts";
+import { forms } from "./compact/forms.ts";
 
 /** The token of the HTTP upgrade that opens a peer connection. */
 export const peerUpgrade = "lightcone";
@@ -47,7 +48,13 @@ const identity = {
 };
 /** Parsed first, before all fields that may differ between versions. */
 const versioned = z.object({ protocol: z.number().int() });
-const introduction = z.object({ protocol: z.literal(protocolVersion), nonce, ...identity });
+const introduction = z.object({
+  protocol: z.literal(protocolVersion),
+  nonce,
+  /** How many forms of compact messages the node can read. */
+  forms: z.number().int().default(0),
+  ...identity,
+});
 const proof = z.object({ proof: z.string().regex(/^[0-9a-f]{64}$/) });
 const refusal = z.object({ refused: z.string().max(1000), instance: z.string().max(100).optional() });
 
@@ -73,7 +80,7 @@ export const sameName = (node: NodeId) => `it calls itself ${node}, and so does 
 export const wasMyself = "this node reached itself";
 
 export function introduce(me: Identity): Introduction {
-  return { protocol: protocolVersion, nonce: randomBytes(32).toString("hex"), ...me };
+  return { protocol: protocolVersion, nonce: randomBytes(32).toString("hex"), forms: forms.length, ...me };
 }
 
 export const refuse = (reason: string, { instance }: Identity) => ({ refused: reason, instance });

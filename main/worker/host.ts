@@ -79,6 +79,8 @@ interface Turn {
 
 /** A turn without messages and replies is committed with the next one, or after this long. */
 const lingerMs = 10;
+/** A strong write has its entry, and the key and the applied index of the write before it. */
+const mutationsOfOneWrite = 3;
 
 const newTurn = (): Turn => ({
   transactions: [],
@@ -96,6 +98,7 @@ const timerMsMax = 2 ** 31 - 1;
 export class Host {
   readonly counts = { clockSaves: 0, clockErrors: 0 };
   readonly #options: HostOptions;
+  readonly #requestPrefix: string;
   readonly #replies = new Pending<OperationOutcome>();
   readonly #answers = new Pending<ActAnswer>();
   readonly #calls = new Pending<CallOutcome>();
@@ -124,6 +127,7 @@ export class Host {
 
   constructor(options: HostOptions) {
     this.#options = options;
+    this.#requestPrefix = `${options.node}.${options.life.toString(36)}.`;
   }
 
   /** Why nothing more can be made durable; null while it can. */
@@ -263,7 +267,7 @@ export class Host {
 
   #nextRequest(): RequestId {
     this.#requests += 1;
-    return asRequestId(`${this.#options.node}.${this.#options.life.toString(36)}.${this.#requests}`);
+    return asRequestId(this.#requestPrefix + this.#requests);
   }
 
   #collect(output: Output): void {
@@ -381,9 +385,10 @@ export class Host {
   #finish(turn: Turn, clock: VectorClock | null): void {
     const { transactions, operations } = turn;
     const events = this.#options.isTraceKept ? turn.events : [];
+    const isIdle = transactions.length === 1 && transactions[0]!.mutations.length <= mutationsOfOneWrite;
     let flushed: Promise<void> | undefined;
     try {
-      flushed = this.#options.store.commitAside({ transactions, events, operations, clock });
+      flushed = this.#options.store.commitAside({ transactions, events, operations, clock }, isIdle);
     } catch (error) {
       this.#fail(error);
       return;

@@ -5,6 +5,8 @@
 import type { Duplex } from "node:stream";
 import type { Envelope } from "../../shared/replica/types.ts";
 import { isVectorClock } from "../../shared/clock/vector-clock.ts";
+import { wholeEnvelope } from "./compact/envelopes.ts";
+import { ItemReader } from "./compact/items.ts";
 import { encodeFrame, FrameDecoder } from "./frames.ts";
 import {
   checkProof,
@@ -37,6 +39,7 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
   const me = owner.identity;
   const challenge = introduce(me);
   let decoder = new FrameDecoder(handshakeFrameBytesMax);
+  const items = new ItemReader();
   let hello: Introduction | null = null;
   let proved: string | null = null;
 
@@ -52,9 +55,10 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
 
   const onFrame = (frame: unknown) => {
     if (proved !== null) {
-      if (!isEnvelopeOf(frame, proved))
+      const envelope = Array.isArray(frame) ? wholeEnvelope(items, frame) : frame;
+      if (!isEnvelopeOf(envelope, proved))
         throw new HandshakeError("it sent a malformed message, or one of another node");
-      owner.received(frame);
+      owner.received(envelope);
     } else if (hello === null) {
       hello = readIntroduction(frame, me);
       socket.write(encodeFrame(challenge));

@@ -85,6 +85,7 @@ async function startClock(
   store: NodeStore,
   clocks: MeasuredClockStore | null,
 ): Promise<ClockAtStart> {
+  store.takeNotedClock();
   const known = () => store.knownClocks();
   if (clocks !== null) {
     const former = clockStore === "file" ? store.clocks : null;

@@ -11,6 +11,8 @@ import { connect, type Socket } from "node:net";
 import type { MessageId, NodeId } from "../../shared/ids.ts";
 import type { OutgoingMessage } from "../../shared/replica/types.ts";
 import { parseAddress } from "./address.ts";
+import { compactEnvelope } from "./compact/envelopes.ts";
+import { ItemWriter } from "./compact/items.ts";
 import { encodeFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
 import {
   checkProof,
@@ -80,6 +82,10 @@ export class Outgoing {
   #unflushed: OutgoingMessage[] = [];
   /** Frames that this turn will send. */
   #frames: Buffer[] = [];
+  /** Each connection begins without known names. */
+  #items = new ItemWriter();
+  /** How many forms of compact messages the peer can read. */
+  #forms = 0;
   #redialAt = 0;
   /** Messages that never left, by receiver, reported at the end of the turn; null when there is nothing to report. */
   #undelivered: Map<NodeId | null, MessageId[]> | null = null;
@@ -167,6 +173,8 @@ export class Outgoing {
       // The peer sends nothing more on this connection. Reading is only needed to notice its end.
       socket.resume();
       done();
+      this.#items = new ItemWriter();
+      this.#forms = challenge.forms;
       this.#ready(challenge.node);
     };
     const onData = (chunk: Buffer) => {
@@ -204,7 +212,8 @@ export class Outgoing {
       this.#fail([message]);
       return;
     }
-    const frame = frameOf(message);
+    const compact = compactEnvelope(this.#items, message.envelope, this.#forms);
+    const frame = compact === null ? frameOf(message) : encodeFrame(compact);
     if (frame === null) {
       // The message is at fault and not the peer, so the peer must not be suspected for it.
       this.#owner.failed(this, [message]);

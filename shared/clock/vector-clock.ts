@@ -68,7 +68,9 @@ export const entriesText = (clock: VectorClock): string[] =>
 /** Whether the value is an object from node ids to positive safe integers. Used for clocks from stores and peers. */
 export function isVectorClock(value: unknown): value is VectorClock {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
-  return Object.entries(value).every(
-    ([node, counter]) => isNodeId(node) && Number.isSafeInteger(counter) && (counter as number) > 0,
-  );
+  for (const node in value) {
+    const counter = (value as VectorClock)[node]!;
+    if (!isNodeId(node) || !Number.isSafeInteger(counter) || counter < 1) return false;
+  }
+  return true;
 }

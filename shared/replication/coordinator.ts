@@ -229,14 +229,23 @@ export class Coordinator implements ReplicationPart {
     asked: Omit<Opening, "isSloppy" | "replyTo">,
     coordinator: NodeId | undefined,
   ): void {
-    const { request, about, placement, since } = asked;
+    const { request, about, quorum, placement, since } = asked;
     const { epoch } = placement;
     const able = ownersAble(placement, request);
     if (coordinator !== this.#node) this.#forwarder.forward(fx, request, about, able, epoch, since);
     else if (able.length > 1 && fx.rare.buggify("a request forwarded by an owner")) {
       const others = able.filter((owner) => owner !== this.#node);
       this.#forwarder.forward(fx, request, about, others, epoch, since);
-    } else this.#coordinate(fx, { ...asked, isSloppy: this.#isSloppy(request), replyTo: null });
+    } else
+      this.#coordinate(fx, {
+        request,
+        about,
+        quorum,
+        placement,
+        since,
+        isSloppy: this.#isSloppy(request),
+        replyTo: null,
+      });
   }
 
   #coordinate(fx: ReplicationEffects, opening: Opening): void {

@@ -79,7 +79,6 @@ export const openPending = (
   isSloppy: opening.isSloppy,
   replyTo: opening.replyTo,
   since: opening.since,
-  ...(opening.goOn && { goOn: opening.goOn }),
   placement: opening.placement,
   needed,
   deadline,
@@ -91,6 +90,8 @@ export const openPending = (
   state: absentKey,
   hash: "",
   repeated: false,
+  // V8 adds the fields behind a spread one by one, slowly.
+  ...(opening.goOn && { goOn: opening.goOn }),
 });
 
 /** A stand-in counts instead of an owner until the owner itself has answered. */

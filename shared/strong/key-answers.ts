@@ -14,7 +14,8 @@ const writer = asNodeId("raft");
 
 export function operationOf({ op, key, value = "", expected }: ClientRequest): Read | Write {
   if (op === "get") return { kind: op, key };
-  return { ...(op === "put" ? { kind: op, key, value } : { kind: op, key }), ...(expected && { expected }) };
+  const write = op === "put" ? { kind: op, key, value } : { kind: op, key };
+  return expected ? { ...write, expected } : write;
 }
 
 /** The leader and the voters of a key's group, under the names that they have in other answers. */

@@ -25,6 +25,9 @@ interface Origin {
   awaited: number[];
 }
 
+const commandOf = ({ request, write, at, token }: Proposal, age: TimeMs): Command =>
+  token === undefined ? { request, write, at, age } : { request, write, at, token, age };
+
 export class LeaderDesk {
   readonly #options: DeskOptions;
   readonly #origins = new Map<MemberId, Origin>();
@@ -49,7 +52,7 @@ export class LeaderDesk {
     const age = Math.max(0, Math.floor(fx.now + this.#ageOffset));
     let taken = 0;
     for (const batch of inBatches(proposals, operationSizeMax)) {
-      if (raft.propose(batch.map((proposal) => ({ ...proposal, age }))) !== null) break;
+      if (raft.propose(batch.map((proposal) => commandOf(proposal, age))) !== null) break;
       taken += batch.length;
     }
     return taken;

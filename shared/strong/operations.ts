@@ -116,7 +116,8 @@ export function sizeOf(value: unknown): number {
   if (typeof value === "string") return value.length + 2;
   if (typeof value !== "object" || value === null) return 8;
   let size = 2;
-  for (const field of Object.values(value)) size += 8 + sizeOf(field);
+  if (Array.isArray(value)) for (const item of value) size += 8 + sizeOf(item);
+  else for (const name in value) size += 8 + sizeOf((value as Record<string, unknown>)[name]);
   return size;
 }
 

@@ -6,16 +6,21 @@ import { steadyLeader } from "./raft.ts";
 import { inPairs, median, percentile, report } from "./report.ts";
 
 const value = "x".repeat(100);
-const timing = { warmUpMs: 3000, measureMs: 6000 };
+
+/** Measures seconds 3 to 9 of a load. V8 is still compiling then, so `later` is the rate of seconds 12 to 15. */
+async function measure(load: Pick<Parameters<typeof runLoad>[0], "ports" | "connections" | "request">) {
+  const first = await runLoad({ ...load, warmUpMs: 3000, measureMs: 6000 });
+  const later = load.connections === 1 ? null : await runLoad({ ...load, warmUpMs: 3000, measureMs: 3000 });
+  return { ...first, later: later?.perSecond ?? 0 };
+}
 
 const strong = ['--replication={"consistency": "strong"}'];
 
 function load(ports: readonly number[], connections: number, method: "PUT" | "GET") {
   const body = method === "PUT" ? JSON.stringify({ value }) : "";
-  return runLoad({
+  return measure({
     ports,
     connections,
-    ...timing,
     request: (n, port) => httpRequest(method, `/api/v1/data/key-${n % 1000}`, port, body),
   });
 }
@@ -70,10 +75,9 @@ async function etcd(connections: number) {
         throw error;
       }
     });
-    return runLoad({
+    return measure({
       ports: ports.slice(0, 3),
       connections,
-      ...timing,
       request: (n, port) => httpRequest("POST", "/v3/kv/put", port, putBody(n)),
     });
   });
@@ -103,6 +107,10 @@ async function put(
       failed: own.reduce((sum, { failed }) => sum + failed, 0),
       p50ms: Number(median(latencyMs).toFixed(2)),
       p99ms: Number(percentile(latencyMs, 0.99).toFixed(2)),
+      ...(connections > 1 && {
+        later: Math.round(median(own.map(({ later }) => later))),
+        peerLater: Math.round(median(peer.map(({ later }) => later))),
+      }),
     },
     ...(peer.length > 0 && { peer: { name: "etcd", value: etcdRate } }),
   });

@@ -65,6 +65,12 @@ export class SqliteClockStore implements VectorClockStore {
     throw new VectorClockStoreError("corrupt", `${what}; its row was set aside as "${aside}". ${wayOut}`);
   }
 
+  /** Like `load`, but a damaged clock is null and stays where it is. */
+  peek(node: NodeId): VectorClock | null {
+    const found = decodeStoredClock(this.#attempt(() => this.#load.get(node))?.counters ?? "");
+    return "clock" in found ? found.clock : null;
+  }
+
   has(node: NodeId): boolean {
     this.#assertOpen();
     assertNode(node);

@@ -29,8 +29,8 @@ interface Folder {
   /** Names of the files that are watched; others may come and go. */
   readonly pattern: RegExp;
   readonly files: Map<string, string>;
-  /** Identity and time of the folder when all files were last found in place. Empty when they must be checked again. */
-  seen: string;
+  /** The folder when all files were last found in place. Null when they must be checked again. */
+  seen: Stats | null;
 }
 
 /** The coarsest resolution of any file system's clock. */
@@ -42,7 +42,7 @@ export class KeptNames {
   /** Watches the files with such names from now on. The folder need not exist yet. */
   keep(dir: string, pattern: RegExp): void {
     const path = resolve(dir);
-    this.#folders.set(path, { pattern, files: new Map(), seen: "" });
+    this.#folders.set(path, { pattern, files: new Map(), seen: null });
     for (const name of namesIn(path)) this.placed(join(path, name));
   }
 
@@ -80,12 +80,12 @@ function namesIn(dir: string): string[] {
 function missingIn(dir: string, folder: Folder): string | null {
   const found = look(dir);
   if (found === null) return dir;
-  const seen = `${found.dev}:${found.ino} ${found.mtimeMs}`;
-  if (seen === folder.seen) return null;
+  const { seen } = folder;
+  if (seen?.mtimeMs === found.mtimeMs && seen.ino === found.ino && seen.dev === found.dev) return null;
   for (const [name, identity] of folder.files) {
     const path = join(dir, name);
     if (fileIdentity(path) !== identity) return path;
   }
-  folder.seen = Date.now() - found.mtimeMs > coarsestClockMs ? seen : "";
+  folder.seen = Date.now() - found.mtimeMs > coarsestClockMs ? found : null;
   return null;
 }

@@ -31,7 +31,7 @@ const backfillAttemptedAt = 128;
 
 export interface WalPosition {
   /** Salts of this use of the log: a log that is begun anew gets other ones. */
-  readonly salts: string;
+  readonly salts: bigint;
   readonly frame: number;
 }
 
@@ -104,7 +104,7 @@ export class SqlitePowerCut {
   #position(): WalPosition {
     readSync(this.#index, this.#head, 0, indexHeadBytes, 0);
     return {
-      salts: this.#head.toString("hex", saltsAt, indexHeadBytes),
+      salts: this.#head.readBigUInt64LE(saltsAt),
       frame: this.#head.readUInt32LE(lastFrameAt),
     };
   }

@@ -156,6 +156,14 @@ export class RecordWriter {
     }
   }
 
+  /** Writes a transaction that will be stored by itself, at place 0. Its bytes are valid until the next `clear`. */
+  row(transaction: Transaction, position: Position, synced: Position): Uint8Array {
+    const from = this.length;
+    this.#place = -from;
+    this.transaction(transaction, position, synced);
+    return this.#fields.bytes.subarray(from, this.length);
+  }
+
   /** Written after the transaction at `position`, and valid for all that follow. */
   versions(versions: SchemaVersions, position: Position): void {
     const at = this.#begin(recordType.versions, flag.first | flag.last, 0, position);

@@ -50,7 +50,7 @@ export class SqliteLog implements TransactionLog {
   #bytes: number | null = null;
   #fullChecks = 0;
   /** Inserted into the database, but not counted yet. */
-  #underWay: readonly Buffer[] = [];
+  #underWay: readonly Uint8Array[] = [];
 
   /** `disk` is told of the commits that the log makes by itself. */
   constructor(database: Database.Database, disk: Pick<Disk, "gate"> | null, state: SqliteLogState) {
@@ -169,21 +169,21 @@ export class SqliteLog implements TransactionLog {
     this.#standing.close();
   }
 
-  #insert(rows: readonly Buffer[]): void {
+  #insert(rows: readonly Uint8Array[]): void {
     for (let i = 0; i < rows.length; i++) this.#statements.insert.run(this.#last + 1 + i, rows[i]!);
   }
 
-  #count(rows: readonly Buffer[]): void {
+  #count(rows: readonly Uint8Array[]): void {
     this.#last += rows.length;
     for (const row of rows) if (this.#bytes !== null) this.#bytes += row.length;
   }
 
-  #encode(transactions: readonly Transaction[]): Buffer[] {
-    return transactions.map((transaction, index) => {
-      this.#writer.clear(this.#salt, 0);
-      this.#writer.transaction(transaction, this.#last + 1 + index, this.#durable);
-      return Buffer.from(this.#writer.view());
-    });
+  /** The bytes are valid until the next call. */
+  #encode(transactions: readonly Transaction[]): Uint8Array[] {
+    this.#writer.clear(this.#salt, 0);
+    return transactions.map((transaction, index) =>
+      this.#writer.row(transaction, this.#last + 1 + index, this.#durable),
+    );
   }
 
   /**

@@ -34,7 +34,9 @@ export const keptStores: readonly BrokenStore[] = [
   {
     name: "trusts-a-young-folder",
     rule: "A folder that changed a moment ago is looked through each time",
-    edits: [{ file: names, find: 'Date.now() - found.mtimeMs > coarsestClockMs ? seen : ""', put: "seen" }],
+    edits: [
+      { file: names, find: "Date.now() - found.mtimeMs > coarsestClockMs ? found : null", put: "found" },
+    ],
     foundBy: "test/main/storage/disk/kept-names.test.ts",
   },
   {

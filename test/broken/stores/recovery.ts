@@ -174,7 +174,7 @@ export const recoveryStores: readonly BrokenStore[] = [
   {
     name: "flush-not-waited-for",
     rule: "what is flushed aside counts when the flush has ended",
-    edits: [store("node-store", "await this.#sql.flush();", "void this.#sql.flush();")],
+    edits: [store("node-store", "await this.#sql.flush(isIdle);", "void this.#sql.flush(isIdle);")],
     foundBy: nodeAt("node-power-cut"),
   },
   {

@@ -2,7 +2,7 @@
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
@@ -62,6 +62,18 @@ describe("when the power goes", () => {
     const restored = openStore({ ...kinds, dataDir: afterPowerCut(disk) }).restore();
     expect(restored.clock).toEqual({ [node]: 2 });
     expect(restored.logIndex).toBe(1);
+  });
+
+  it("what an idle node has flushed in its own thread stays", async () => {
+    const disk = new FaultyDisk(new RealDisk());
+    const store = new NodeStore(storeOptions(dir, { disk }));
+    // Every disk is quick when no time passes.
+    const stillTime = vi.spyOn(performance, "now").mockReturnValue(0);
+    for (const index of [1, 2]) await store.commitAside(batch(index), true);
+    stillTime.mockRestore();
+    store.commit({ ...batch(3), transactions: [] });
+    const restored = openStore({ dataDir: afterPowerCut(disk) }).restore();
+    expect(restored).toMatchObject({ logIndex: 2, clock: { [node]: 2 } });
   });
 
   it("what was committed aside stays from the moment its promise is kept, and later commits go", async () => {

@@ -1,0 +1,71 @@
+import { readFileSync } from "node:fs";
+import { expect, it, vi } from "vitest";
+import { compactEnvelope, wholeEnvelope } from "../../../../main/worker/compact/envelopes.ts";
+import { forms } from "../../../../main/worker/compact/forms.ts";
+import { ItemReader, ItemWriter } from "../../../../main/worker/compact/items.ts";
+import { encodeFrame, FrameDecoder, FrameError } from "../../../../main/worker/frames.ts";
+import type { Envelope } from "../../../../shared/replica/types.ts";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { Machines } from "../../../../shared/simulation/machines.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+
+/** The messages that real cores send in a scenario. */
+function messagesOf(text: string): Envelope[] {
+  const sent = vi.spyOn(Machines.prototype, "send");
+  simulate({ scenario: parseScenario(text, "storm"), seed: 1, version: "test", buggify: true, hasher: null });
+  const envelopes = sent.mock.calls.map(([, { envelope }]) => envelope);
+  sent.mockRestore();
+  return envelopes;
+}
+
+const plainPuts = (consistency: string) => `
+name: puts
+cluster: { nodes: 3, replication: { consistency: ${consistency} } }
+load: { clients: 8, rate: 2000, for: 100ms, keys: 50, mix: { put: 1 } }
+expect: [{ converged: true }]`;
+
+const compact = (envelope: Envelope, known = forms.length) =>
+  compactEnvelope(new ItemWriter(), envelope, known);
+const puts = ["eventual", "strong"].flatMap((consistency) => messagesOf(plainPuts(consistency)));
+const copy = puts.find(({ body }) => body.kind === "REPLICATE")!;
+
+/** Sends all over one connection, and returns how many were compact. */
+function expectToArrive(envelopes: readonly Envelope[]): number {
+  const [writer, reader, decoder] = [new ItemWriter(), new ItemReader(), new FrameDecoder()];
+  return envelopes.filter((envelope) => {
+    const items = compactEnvelope(writer, envelope, forms.length);
+    if (items === null) return false;
+    expect(wholeEnvelope(reader, decoder.push(encodeFrame(items))[0] as unknown[])).toStrictEqual(envelope);
+    return true;
+  }).length;
+}
+
+it.each(forms.map(({ kind }) => kind))("every %s of plain puts is compact, and arrives unchanged", (kind) => {
+  const isFounding = ({ body }: Envelope) =>
+    body.kind === "APPEND" && body.entries.some(({ command }) => !command);
+  const ofKind = puts.filter((envelope) => envelope.body.kind === kind && !isFounding(envelope));
+  expect(ofKind.length).toBeGreaterThan(10);
+  expect(expectToArrive(ofKind)).toBe(ofKind.length);
+});
+
+it.each(["operators", "requests", "raft"])("loses nothing of the messages of storm-%s", (name) => {
+  const text = readFileSync(`assets/scenarios/storm-${name}.yaml`, "utf8");
+  expect(expectToArrive(messagesOf(text))).toBeGreaterThan(50);
+});
+
+it("carries the epoch of a cut, and more names than it numbers", () => {
+  const clock = Object.fromEntries(Array.from({ length: 1_500 }, (_, index) => [`n${index}`, index + 1]));
+  expect(expectToArrive([{ ...copy, clock, cut: 3 }, copy, { ...copy, clock }])).toBe(3);
+});
+
+it("leaves a message whole when it has a new field, or when the peer is of an earlier release", () => {
+  expect(compact({ ...copy, body: { ...copy.body, future: 1 } as never })).toBeNull();
+  expect(compact(copy, 0)).toBeNull();
+});
+
+it("refuses a list that is cut short, has an item of another type, or an unknown form", () => {
+  const items: unknown[] = compact(copy)!;
+  const wrong = items.flatMap((_, at) => [items.slice(0, at), items.with(at, {})]);
+  for (const list of [...wrong, items.with(0, forms.length)])
+    expect(() => wholeEnvelope(new ItemReader(), list)).toThrow(FrameError);
+});
