@@ -9,3 +9,5 @@ export const cliEntry = join(built, "cli.js");
 export const workerEntry = join(built, "worker.js");
 /** What runs simulations in threads: hunts, and scenarios in the lab. */
 export const huntWorkerEntry = join(built, "hunt-worker.js");
+/** What exports, imports and checks sessions for a window. */
+export const transferWorkerEntry = join(built, "transfer-worker.js");

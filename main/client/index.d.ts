@@ -122,6 +122,7 @@ export type CommandName =
   | "transfer.end"
   | "transfer.export"
   | "transfer.import"
+  | "transfer.open"
   | "transfer.read"
   | "transfer.wait"
   | "transfer.write"
@@ -492,6 +493,7 @@ export type CommandParams = {
       | undefined;
   };
   "transfer.import": { pattern?: string | undefined; delimiter?: string | undefined; transfer: string };
+  "transfer.open": { transfer: string; session: string };
   "transfer.read": { transfer: string; offset: number };
   "transfer.wait": { transfer: string };
   "transfer.write": { transfer: string; file: number; name: string; piece: string };
@@ -688,6 +690,7 @@ export interface TransferResults {
   "transfer.begin": { transfer: string };
   "transfer.write": Record<string, never>;
   "transfer.import": Record<string, never>;
+  "transfer.open": Record<string, never>;
   "transfer.export": Record<string, never>;
   "transfer.wait": { progress: TransferProgress; outcome: TransferOutcome | null };
   "transfer.read": { piece: string };
@@ -701,7 +704,7 @@ export interface TransferProgress {
 }
 
 export interface TransferOutcome {
-  /** The imported sessions. */
+  /** The sessions that were imported or opened. */
   readonly sessions: readonly SessionInfo[];
   /** The size of the exported file. */
   readonly bytes: number;

@@ -20,7 +20,15 @@ import type { SessionIndex } from "../../shared/trace/session-index.ts";
 import { rename } from "../files/rename.ts";
 import { endNotes, endOf, openEnd, type SessionEnd } from "./session-end.ts";
 import { type Loss, SessionPlace } from "./session-place.ts";
-import { assertSqlite, bad, columns, prove, readMeta, type SessionMeta } from "./session-proof.ts";
+import {
+  assertSqlite,
+  bad,
+  type CheckProgress,
+  columns,
+  prove,
+  readMeta,
+  type SessionMeta,
+} from "./session-proof.ts";
 import { isSealSound, seal } from "./session-seal.ts";
 
 export type { SessionMeta };
@@ -79,6 +87,8 @@ export class SessionFile {
   trouble: string | null = null;
   /** Grows with the session while a lab records it. */
   index: SessionIndex | null = null;
+  /** False when a check has found that the file is not as it was closed. */
+  isSealSound = true;
   readonly #db: Database.Database;
   readonly #insert: Database.Statement;
   readonly #page: Database.Statement<[number, number], Row>;
@@ -86,7 +96,6 @@ export class SessionFile {
   /** The place of the session that is being recorded here. */
   #place: SessionPlace | null = null;
   #end: SessionEnd = "closed";
-  #isSealSound = true;
   /** True when the checksum was removed for a change. It is written again when the file is closed. */
   #isUnsealed = false;
   #last: number;
@@ -145,19 +154,25 @@ export class SessionFile {
    * Opens a recorded session. With `check`, the whole file is checked first. Throws LabError that says what is wrong.
    * `wasChecked` is asked if the checksum shows no change. If it says yes, the rows are not checked again.
    */
-  static open(path: string, check: boolean, wasChecked?: (file: SessionFile) => boolean): SessionFile {
+  static open(
+    path: string,
+    check: boolean,
+    wasChecked?: (file: SessionFile) => boolean,
+    onProgress?: CheckProgress,
+  ): SessionFile {
     assertSqlite(path);
     let db: Database.Database | undefined;
     try {
-      const isSound = !check || isSealSound(path);
+      const isSound =
+        !check || isSealSound(path, (share) => onProgress?.({ words: "Comparing the checksum", share }));
       db = new Database(path, { fileMustExist: true, timeout: busyMs });
       db.pragma("trusted_schema = OFF");
       const { end, ...meta } = readMeta(path, db);
       const file = new SessionFile(path, db, meta);
       const isKnown =
         isSound && wasChecked?.(file) === true && db.pragma("user_version", { simple: true }) !== 0;
-      if (check && !isKnown) prove(path, db);
-      file.#isSealSound = isSound;
+      if (check && !isKnown) prove(path, db, onProgress);
+      file.isSealSound = isSound;
       file.#end = endOf(path, end, () => !file.#foldWhole());
       return file;
     } catch (error) {
@@ -181,7 +196,7 @@ export class SessionFile {
       this.meta.note,
       this.trouble,
       this.#place === null ? endNotes[this.#end] : null,
-      this.#isSealSound ? null : sealNote,
+      this.isSealSound ? null : sealNote,
     ].filter((note) => note !== null && note !== undefined);
     return notes.length === 0 ? null : notes.join(" ");
   }
@@ -216,9 +231,9 @@ export class SessionFile {
       this.#db.transaction(() => {
         writeMeta(this.#db, { annotations: JSON.stringify(annotations) });
         // A wrong checksum stays, so that a note does not hide damage.
-        if (this.#isSealSound) this.#db.pragma("user_version = 0");
+        if (this.isSealSound) this.#db.pragma("user_version = 0");
       })();
-      this.#isUnsealed = this.#isSealSound;
+      this.#isUnsealed = this.isSealSound;
     } catch (error) {
       throw new LabError(
         "refused",
@@ -324,7 +339,7 @@ export class SessionFile {
       writeMeta(copy, { id: meta.id, name: meta.name, end });
       copy.pragma("journal_mode = DELETE");
       copy.close();
-      if (this.#isSealSound) seal(unfinished);
+      if (this.isSealSound) seal(unfinished);
       rename(unfinished, path);
     } finally {
       for (const companion of ["", ...companions]) rmSync(unfinished + companion, { force: true });

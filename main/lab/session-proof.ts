@@ -7,6 +7,7 @@ import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import type Database from "better-sqlite3";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import { isNodeId } from "../../shared/ids.ts";
 import { eventTypes, operations, traceVersion } from "../../shared/trace/event.ts";
 import { foreignKind } from "../files/text.ts";
@@ -109,26 +110,33 @@ export function readMeta(path: string, db: Database.Database): StoredMeta {
 
 const quoted = (names: readonly string[]) => names.map((name) => `'${name}'`).join(", ");
 
-/** Checks that every page can be read and every row is an event. Takes about a second for a million events. */
-export function prove(path: string, db: Database.Database): void {
+export type CheckProgress = (progress: TransferProgress) => void;
+const rowsAtOnce = 50_000;
+
+/** Checks that every page can be read and every row is an event. */
+export function prove(path: string, db: Database.Database, onProgress?: CheckProgress): void {
+  onProgress?.({ words: "Checking the database", share: null });
   if (db.pragma("quick_check(1)", { simple: true }) !== "ok") throw bad(path, "it is damaged or cut short");
-  const strange = db
-    .prepare<[], number>(
-      `SELECT id FROM events WHERE typeof(node) <> 'text' OR typeof(life) <> 'integer' OR typeof(seq) <> 'integer'
-       OR typeof(at) NOT IN ('real', 'integer') OR abs(at) > ${timeMsMax} OR type NOT IN (${quoted(eventTypes)})
-       OR op NOT IN (${quoted(operations)}) OR typeof(name) <> 'text'
-       OR ${["message", "peer", "key", "request"].map((name) => `typeof(${name}) NOT IN ('text', 'null')`).join(" OR ")}
-       OR ${isNoObject("clock")} OR ${isNoObject("detail")} LIMIT 1`,
-    )
-    .pluck()
-    .get();
-  if (strange !== undefined) throw bad(path, `row ${strange} is not an event this version knows`);
   const ids = db
     .prepare("SELECT count(*), coalesce(min(id), 1), coalesce(max(id), 0) FROM events")
     .raw()
     .get();
   const [count, first, last] = ids as [number, number, number];
   if (first !== 1 || last !== count) throw bad(path, "its events are not numbered 1, 2, 3 …");
+  const firstStrange = db
+    .prepare<[number, number], number>(
+      `SELECT id FROM events WHERE id > ? AND id <= ? AND (typeof(node) <> 'text' OR typeof(life) <> 'integer' OR typeof(seq) <> 'integer'
+       OR typeof(at) NOT IN ('real', 'integer') OR abs(at) > ${timeMsMax} OR type NOT IN (${quoted(eventTypes)})
+       OR op NOT IN (${quoted(operations)}) OR typeof(name) <> 'text'
+       OR ${["message", "peer", "key", "request"].map((name) => `typeof(${name}) NOT IN ('text', 'null')`).join(" OR ")}
+       OR ${isNoObject("clock")} OR ${isNoObject("detail")}) LIMIT 1`,
+    )
+    .pluck();
+  for (let after = 0; after < last; after += rowsAtOnce) {
+    onProgress?.({ words: "Checking the events", share: after / last });
+    const strange = firstStrange.get(after, after + rowsAtOnce);
+    if (strange !== undefined) throw bad(path, `row ${strange} is not an event this version knows`);
+  }
   const names = db.prepare<[], string>("SELECT DISTINCT node FROM events").pluck().all();
   const nameless = names.find((name) => !isNodeId(name));
   if (nameless !== undefined) throw bad(path, `"${nameless}" is not the name of a node`);

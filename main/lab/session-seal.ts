@@ -11,7 +11,7 @@
  *
  * Source: "Database File Format", sqlite.org/fileformat.html, §1.3 (offset 60).
  */
-import { closeSync, openSync, readSync, writeSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readSync, writeSync } from "node:fs";
 import { crc32 } from "node:zlib";
 
 const sealAt = 60;
@@ -29,19 +29,20 @@ export function seal(path: string): void {
 }
 
 /** Returns true also when there is no checksum. Takes about a second for a gigabyte. */
-export function isSealSound(path: string): boolean {
+export function isSealSound(path: string, onProgress?: (share: number) => void): boolean {
   const file = openSync(path, "r");
   try {
     const checksum = Buffer.alloc(sealBytes);
     readSync(file, checksum, 0, sealBytes, sealAt);
     const sealed = checksum.readUInt32BE();
-    return sealed === 0 || sealed === checksumOf(file);
+    return sealed === 0 || sealed === checksumOf(file, onProgress);
   } finally {
     closeSync(file);
   }
 }
 
-function checksumOf(file: number): number {
+function checksumOf(file: number, onProgress?: (share: number) => void): number {
+  const { size } = fstatSync(file);
   const chunk = Buffer.allocUnsafe(1 << 20);
   let checksum = 0;
   for (let position = 0; ;) {
@@ -50,5 +51,6 @@ function checksumOf(file: number): number {
     if (position === 0) chunk.fill(0, sealAt, sealAt + sealBytes);
     checksum = crc32(chunk.subarray(0, read), checksum);
     position += read;
+    onProgress?.(position / size);
   }
 }

@@ -6,6 +6,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { chmodSync, copyFileSync, existsSync, readdirSync, rmSync, statSync } from "node:fs";
+import { copyFile } from "node:fs/promises";
 import { basename, isAbsolute, join } from "node:path";
 import { type AnnotationChange, type Annotations, withChange } from "../../shared/contract/annotations.ts";
 import type { CommandResults } from "../../shared/contract/contract.ts";
@@ -21,6 +22,7 @@ import { makeDirectory } from "../storage/make-directory.ts";
 import { isFull } from "../storage/refused-access.ts";
 import { IndexFile, indexSuffix, storeIndex } from "./index-file.ts";
 import type { Ending } from "./recorder.ts";
+import { type CheckedSession, stampOf } from "./session-check.ts";
 import { exportPlace } from "./session-export.ts";
 import type { SessionEnd } from "./session-end.ts";
 import { indexOf } from "./session-indexing.ts";
@@ -58,6 +60,8 @@ export class Sessions {
   readonly #live: SessionFile[] = [];
   /** Recorded sessions that were checked and are being read. Each is closed after a while without readers. */
   readonly #open = new Map<string, Opened>();
+  /** The results of checks by another process, by path. */
+  readonly #checked = new Map<string, CheckedSession>();
   readonly #longFrom: number;
 
   /** Other folders whose sessions can be read here while they are recorded. */
@@ -149,6 +153,31 @@ export class Sessions {
   open(id: string): SessionInfo {
     const file = this.#file(id);
     return { ...file.info(), id };
+  }
+
+  /** Like `open`, but has `check` do the check, if one is needed. */
+  async openAside(id: string, check: (path: string) => Promise<CheckedSession>): Promise<SessionInfo> {
+    const path = this.#pathOf(id);
+    if ((this.#liveFile(id) ?? this.#guestFile(id) ?? this.#open.get(id)) === undefined) {
+      this.#mustExist(id);
+      this.#checked.set(path, await check(path));
+    }
+    return this.open(id);
+  }
+
+  /** Like `import`, for a file that is checked already and that nobody else can change. */
+  async adopt({ path: from, isSealSound }: CheckedSession): Promise<SessionInfo> {
+    const id = newSessionId();
+    const [arriving, path] = [join(this.#dir, `${id}.arriving`), this.#pathOf(id)];
+    try {
+      await copyFile(from, arriving);
+      chmodSync(arriving, 0o600);
+      rename(arriving, path);
+    } finally {
+      removeSession(arriving);
+    }
+    this.#checked.set(path, { path, stamp: stampOf(path), isSealSound });
+    return this.open(id);
   }
 
   page(id: string, after: number, limit: number): { events: RecordedEvent[]; last: number } {
@@ -358,10 +387,14 @@ export class Sessions {
       return known.file;
     }
     let index: IndexFile | null = null;
-    const file = SessionFile.open(this.#pathOf(id), true, (opened) => {
-      index = IndexFile.of(opened, this.#recordedBy);
+    const path = this.#pathOf(id);
+    const result = this.#checked.get(path);
+    const checked = result?.stamp === stampOf(path) ? result : null;
+    const file = SessionFile.open(path, checked === null, (opened) => {
+      if (checked?.isSealSound !== false) index = IndexFile.of(opened, this.#recordedBy);
       return index !== null;
     });
+    if (checked !== null) file.isSealSound = checked.isSealSound;
     this.#open.set(id, {
       file,
       index,

@@ -1,6 +1,6 @@
 /**
- * One export or import for a window: a temporary folder, and a process that does the work. So the lab goes on meanwhile,
- * a cancel takes effect at once, and a file that fills the memory ends only that process.
+ * One export, import or check for a window: a temporary folder, and a process that does the work. So the lab goes on
+ * meanwhile, a cancel takes effect at once, and a file that fills the memory ends only that process.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { mkdtempSync } from "node:fs";
@@ -21,8 +21,10 @@ import {
 import { fileNameOf } from "../../shared/text/escape.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { nodeProgram } from "./process-host.ts";
+import type { CheckedSession } from "./session-check.ts";
 
 export type TransferJob =
+  | { readonly kind: "check"; readonly session: string; readonly version: string }
   | ({
       readonly kind: "import";
       readonly paths: readonly string[];
@@ -39,8 +41,8 @@ export type TransferJob =
     };
 
 interface JobResult {
-  /** Paths of the session files that an import has found or made. */
-  readonly sessions: readonly string[];
+  /** The file of a check, or those that an import has found or made. */
+  readonly sessions: readonly CheckedSession[];
   readonly notes: readonly string[];
 }
 

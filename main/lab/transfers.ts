@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { SessionInfo } from "../../shared/contract/state.ts";
 import { pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
 import type { Sessions } from "./sessions.ts";
 import { Transfer } from "./transfer.ts";
@@ -39,6 +40,12 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     return {};
   }
 
+  const openAside = (transfer: Transfer, id: string): Promise<SessionInfo> =>
+    sessions.openAside(id, async (session) => {
+      const checked = await transfer.run(entry, { kind: "check", session, version });
+      return checked.sessions[0]!;
+    });
+
   const handlers: Transfers["handlers"] = {
     "transfer.begin"() {
       const id = randomUUID();
@@ -63,7 +70,15 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
           version,
           ...syntax,
         });
-        return { sessions: made.sessions.map((path) => sessions.import(path)), bytes: 0, notes: [] };
+        const adopted = await Promise.all(made.sessions.map((checked) => sessions.adopt(checked)));
+        return { sessions: adopted, bytes: 0, notes: [] };
+      });
+      return {};
+    },
+    "transfer.open"({ transfer: id, session }) {
+      const transfer = find(id);
+      transfer.start(async () => {
+        return { sessions: [await openAside(transfer, session)], bytes: 0, notes: [] };
       });
       return {};
     },

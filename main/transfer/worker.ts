@@ -1,6 +1,8 @@
-/** The process that carries out one export or import for a lab. It ends with its job, or with the lab. */
+/** The process that carries out one export, import or check for a lab. It ends with its job, or with the lab. */
 import { setImmediate } from "node:timers/promises";
+import { checkSession } from "../lab/session-check.ts";
 import { SessionFile } from "../lab/session-file.ts";
+import type { CheckProgress } from "../lab/session-proof.ts";
 import type { TransferJob, TransferNews } from "../lab/transfer.ts";
 import { exportTo } from "./export.ts";
 import { asSessionFiles, readImport } from "./import.ts";
@@ -16,11 +18,17 @@ const report: Report = async (progress) => {
 
 async function work(job: TransferJob): Promise<TransferNews> {
   const notes: string[] = [];
-  if (job.kind === "import")
+  if (job.kind !== "export") {
+    const isMoving = job.kind === "import";
+    const paths = isMoving
+      ? await asSessionFiles(await readImport({ ...job, report }), job.folder, report)
+      : [job.session];
+    const onProgress: CheckProgress = (progress) => void send({ progress });
     return {
-      sessions: await asSessionFiles(await readImport({ ...job, report }), job.folder, report),
+      sessions: paths.map((path) => checkSession(path, { version: job.version, isMoving, onProgress })),
       notes,
     };
+  }
   const session = SessionFile.open(job.session, false);
   try {
     await exportTo(job.output, session, {

@@ -3,6 +3,7 @@ import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { confirm } from "../base/ask.ts";
 import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
+import { openLongSession } from "../base/transfer.ts";
 import { bytesText, dateText } from "../base/words.ts";
 
 /** The recordings and the clusters whose data the lab keeps. The recordings are null until the first answer. */
@@ -42,11 +43,19 @@ export function watchSessions(): () => void {
   });
 }
 
+/** A smaller file is checked in less time than another process needs to start. */
+const longBytes = 20e6;
+
 /** Opens a recording. The lab checks the whole file first and reports problems. */
 export async function openSession({ id }: Pick<SessionInfo, "id">): Promise<void> {
   const { run, openRecorded } = labStore.getState();
-  const session = await run("session.open", { session: id });
-  if (session !== undefined) openRecorded(session);
+  const long = useSessions.getState().sessions?.find((each) => each.id === id && each.bytes > longBytes);
+  try {
+    const session = await (long === undefined ? run("session.open", { session: id }) : openLongSession(long));
+    if (session != null) openRecorded(session);
+  } catch (error) {
+    showToast({ level: "error", text: sentenceOf(error) });
+  }
 }
 
 export async function exportSession(session: SessionInfo): Promise<void> {

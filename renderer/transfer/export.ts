@@ -6,7 +6,7 @@ import { download } from "../base/bytes.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { bytesText } from "../base/words.ts";
-import { fetchExport } from "./transfer.ts";
+import { fetchExport } from "../base/transfer.ts";
 import { shownView } from "./view.ts";
 
 export type Delivery = (file: Blob, name: string) => void | Promise<void>;

@@ -3,7 +3,7 @@ import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";
-import { sendImport } from "./transfer.ts";
+import { sendImport } from "../base/transfer.ts";
 
 export const importable =
   "Lightcone opens session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";

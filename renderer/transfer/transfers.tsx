@@ -5,7 +5,7 @@ import { ExportDialog } from "./export-dialog.tsx";
 import { ImportDialog } from "./import-dialog.tsx";
 import { importable, importFiles } from "./import.ts";
 import styles from "./transfer.module.css";
-import { endTransfer, useTransfers } from "./transfer.ts";
+import { endTransfer, useTransfers } from "../base/transfer.ts";
 
 /** Imports the files that are dropped anywhere on the window. Returns true while files are held over it. */
 function useDrop(): boolean {

@@ -72,6 +72,8 @@ export const transferSchemas = {
   "transfer.write": transfer.extend({ file: z.number().int().min(0), name: z.string(), piece: z.string() }),
   /** Starts to import the files that were written. */
   "transfer.import": transfer.extend(logSyntaxSchema.shape),
+  /** Starts to open a recorded session. Unlike with `session.open`, the lab goes on while the file is checked. */
+  "transfer.open": transfer.extend({ session: z.string() }),
   /** Starts an export. */
   "transfer.export": transfer.extend({
     session: z.string(),
@@ -94,7 +96,7 @@ export interface TransferProgress {
 }
 
 export interface TransferOutcome {
-  /** The imported sessions. */
+  /** The sessions that were imported or opened. */
   readonly sessions: readonly SessionInfo[];
   /** The size of the exported file. */
   readonly bytes: number;
@@ -106,6 +108,7 @@ export interface TransferResults {
   "transfer.begin": { transfer: string };
   "transfer.write": Record<string, never>;
   "transfer.import": Record<string, never>;
+  "transfer.open": Record<string, never>;
   "transfer.export": Record<string, never>;
   "transfer.wait": { progress: TransferProgress; outcome: TransferOutcome | null };
   "transfer.read": { piece: string };

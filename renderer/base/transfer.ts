@@ -1,4 +1,4 @@
-/** Runs exports and imports in the lab, with progress and cancel. */
+/** Runs exports, imports and checks of sessions in the lab, with progress and cancel. */
 import { create } from "zustand";
 import type { CommandParams, LabConnection } from "../../shared/contract/contract.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
@@ -9,8 +9,8 @@ import {
   type TransferProgress,
   uploadBytesMax,
 } from "../../shared/contract/transfer.ts";
-import { fromBase64, toBase64 } from "../base/bytes.ts";
-import { labStore } from "../base/store.ts";
+import { fromBase64, toBase64 } from "./bytes.ts";
+import { labStore } from "./store.ts";
 
 export interface RunningTransfer extends TransferProgress {
   readonly id: string;
@@ -69,6 +69,13 @@ async function outcomeOf({ lab, transfer, show }: Line): Promise<TransferOutcome
     if (outcome !== null) return outcome;
     show(progress);
   }
+}
+
+export function openLongSession({ id, name }: SessionInfo): Promise<SessionInfo | null> {
+  return withTransfer(`Opening ${name}`, async (line) => {
+    await line.lab.call("transfer.open", { transfer: line.transfer, session: id });
+    return (await outcomeOf(line)).sessions[0]!;
+  });
 }
 
 export type ExportWish = Omit<CommandParams<"transfer.export">, "transfer">;

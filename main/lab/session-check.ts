@@ -1,0 +1,31 @@
+/**
+ * The check of a whole session file. It takes seconds for each million events. So a window has it done in another
+ * process, and the lab relies on the result for as long as the file stays the same.
+ */
+import { statSync } from "node:fs";
+import { IndexFile } from "./index-file.ts";
+import { SessionFile } from "./session-file.ts";
+import type { CheckProgress } from "./session-proof.ts";
+
+export interface CheckedSession {
+  readonly path: string;
+  readonly stamp: string;
+  readonly isSealSound: boolean;
+}
+
+/** Changes when the file is written or replaced. */
+export function stampOf(path: string): string {
+  const found = statSync(path, { bigint: true, throwIfNoEntry: false });
+  return `${found?.ino} ${found?.size} ${found?.ctimeNs}`;
+}
+
+/** `isMoving`: the file will get another place, so it must say by itself how its recording ended. Throws LabError. */
+export function checkSession(
+  path: string,
+  { version, isMoving, onProgress }: { version: string; isMoving: boolean; onProgress: CheckProgress },
+): CheckedSession {
+  const file = SessionFile.open(path, true, (opened) => IndexFile.of(opened, version) !== null, onProgress);
+  if (isMoving && file.end !== "closed") file.keepEnd(file.end);
+  file.close();
+  return { path, stamp: stampOf(path), isSealSound: file.isSealSound };
+}

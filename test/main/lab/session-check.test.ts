@@ -1,0 +1,76 @@
+import Database from "better-sqlite3";
+import { beforeEach, expect, it, vi } from "vitest";
+import { checkSession } from "../../../main/lab/session-check.ts";
+import { SessionFile } from "../../../main/lab/session-file.ts";
+import { Sessions } from "../../../main/lab/sessions.ts";
+import { createTransfers, type Transfers } from "../../../main/lab/transfers.ts";
+import { Traffic } from "../../bench/long-session.ts";
+import { transferWorkerEntry } from "../../entries.ts";
+import { temporaryDir } from "./temporary.ts";
+
+let sessions: Sessions;
+let transfers: Transfers;
+let id: string;
+let path: string;
+beforeEach(() => {
+  sessions = new Sessions(temporaryDir(), "0.0.0");
+  transfers = createTransfers(sessions, transferWorkerEntry, "0.0.0");
+  const file = sessions.begin("Long");
+  file.append(new Traffic(0, 160).next(500));
+  ({ id, path } = file.info());
+  sessions.close();
+  return async () => {
+    vi.restoreAllMocks();
+    await transfers.close();
+    sessions.close();
+  };
+});
+
+const setLastDetail = (detail: string) =>
+  new Database(path)
+    .exec(`UPDATE events SET detail = '${detail}' WHERE id = (SELECT max(id) FROM events)`)
+    .close();
+
+async function begin(session = id) {
+  const begun = await transfers.handlers["transfer.begin"]({});
+  await transfers.handlers["transfer.open"]({ ...begun, session });
+  return begun;
+}
+
+async function open(session = id) {
+  for (const begun = await begin(session); ;) {
+    const { outcome } = await transfers.handlers["transfer.wait"](begun);
+    if (outcome !== null) return outcome.sessions[0]!;
+  }
+}
+
+it("another process checks the file, and the lab does so only when it has changed since", async () => {
+  const opens = vi.spyOn(SessionFile, "open");
+  expect(await open()).toMatchObject({ id, name: "Long" });
+  sessions.close();
+  expect(sessions.page(id, 0, 5).events).toHaveLength(5);
+  expect(opens.mock.calls.map(([, check]) => check)).toEqual([false, false]);
+  sessions.close();
+  setLastDetail("{");
+  expect(() => sessions.open(id)).toThrow("is not an event");
+});
+
+it("says what the other process has found", async () => {
+  setLastDetail("{");
+  await expect(open()).rejects.toThrow("is not an event");
+  setLastDetail('{"other":1}');
+  expect((await open()).note).toContain("not as it was closed");
+  await expect(open("../other")).rejects.toThrow("There is no session");
+});
+
+it("a check that was cancelled does not count", async () => {
+  setLastDetail("{");
+  await transfers.handlers["transfer.end"](await begin());
+  expect(() => sessions.open(id)).toThrow("is not an event");
+});
+
+it("tells its progress", () => {
+  const told = new Set<string>();
+  checkSession(path, { version: "0.0.0", isMoving: false, onProgress: ({ words }) => told.add(words) });
+  expect([...told]).toEqual(["Comparing the checksum", "Checking the database", "Checking the events"]);
+});
