@@ -22,8 +22,8 @@ export interface Viewer {
 }
 
 export const loader = `(async () => {
-  const packed = atob(document.querySelector('[type="${blockTypes.viewer}"]').text);
-  const bytes = new Uint8Array(packed.length).map((_, index) => packed.charCodeAt(index));
+  const { text } = document.querySelector('[type="${blockTypes.viewer}"]');
+  const bytes = Uint8Array.fromBase64?.(text) ?? Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
   const stream = new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"));
   const { modules, style } = await new Response(stream).json();
   document.head.append(Object.assign(document.createElement("style"), { textContent: style }));

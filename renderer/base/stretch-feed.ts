@@ -1,6 +1,7 @@
 import type { TimeMs } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
+import { gestureRested } from "./gesture-rest.ts";
 
 /** Somebody who scrubs has moved on within this time, and reading more would only delay the next moment. */
 const lingerMs = 150;
@@ -36,9 +37,9 @@ export class StretchFeed implements SessionFeed {
       if (this.#has?.middle != null) await new Promise((resolve) => setTimeout(resolve, lingerMs));
       while (!isOver()) {
         const hasMoreAfter = !isOver() && (await this.#readAfter(isOver));
-        if (hasMoreAfter) await this.#sink.rested();
+        if (hasMoreAfter) await this.#rest();
         const hasMoreBefore = !isOver() && (await this.#readBefore(isOver));
-        if (hasMoreBefore) await this.#sink.rested();
+        if (hasMoreBefore) await this.#rest();
         if (!hasMoreAfter && !hasMoreBefore) break;
       }
       if (!isOver()) this.#sink.progress(null);
@@ -56,6 +57,11 @@ export class StretchFeed implements SessionFeed {
 
   disconnected(): void {
     this.stop();
+  }
+
+  async #rest(): Promise<void> {
+    await this.#sink.rested();
+    await gestureRested();
   }
 
   async #begin(isOver: () => boolean): Promise<void> {

@@ -22,6 +22,7 @@ import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
 import { type Copies, useCopies } from "./use-copies.ts";
 import { countWords, type Spread, useNews } from "./use-news.ts";
 import { type Size, useSize } from "../base/ui/use-size.ts";
+import { useLateSelection } from "../base/use-late-selection.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 
 export function ClusterMap() {
@@ -42,7 +43,7 @@ export function ClusterMap() {
 
 function Map({ size, model }: { readonly size: Size; readonly model: SessionModel }) {
   const stage = useRef<HTMLDivElement>(null);
-  const selection = useLab((state) => state.selection);
+  const selection = useLateSelection();
   const isLive = useLab((state) => state.mode.kind === "live");
   const select = useLab((state) => state.select);
   const [entries, setEntries] = useState<readonly MenuEntry[]>([]);

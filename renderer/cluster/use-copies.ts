@@ -5,6 +5,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
+import { useLateSelection } from "../base/use-late-selection.ts";
 import { useOwnersOf } from "../base/use-owners.ts";
 import { type Held, heldBy, strongHeldBy } from "./held.ts";
 import { groupOfKey } from "../../shared/trace/raft/groups.ts";
@@ -13,7 +14,8 @@ import { strongVersions } from "../../shared/trace/raft/versions.ts";
 /** The keys that a lesson is about, or else the selected key. */
 function useKeys(): readonly string[] {
   const keys = usePointed((state) => state.keys);
-  const selected = useLab(({ selection, history }) => {
+  const selection = useLateSelection();
+  const selected = useLab(({ history }) => {
     if (selection?.kind === "key") return selection.key;
     return selection?.kind === "event" ? (history.event(selection.id)?.key ?? null) : null;
   });

@@ -67,10 +67,10 @@ export async function connectPage(): Promise<{
     async "events.page"({ after }) {
       const first = Math.floor(after / blockEvents);
       const unpacked = await Promise.all(blocks.slice(first, first + blocksAtOnce).map(unpack<Columns>));
-      const events = unpacked.flatMap((columns, index) =>
+      const [events = [], ...more] = unpacked.map((columns, index) =>
         fromColumns(columns, (first + index) * blockEvents + 1),
       );
-      return { events: events.slice(after % blockEvents), last };
+      return { events: events.slice(after % blockEvents).concat(...more), last };
     },
     "annotations.get": () => annotations,
     "annotations.change"(change) {

@@ -9,15 +9,13 @@ import { spanText } from "../base/words.ts";
 /** The controls for the time cursor. They are the same for live and recorded sessions. */
 export function Transport() {
   const history = useLab((state) => state.history);
-  useLab((state) => state.historyVersion);
-  const cursor = useLab((state) => state.cursor);
+  const empty = useLab((state) => state.history.size === 0);
+  const isAtEnd = useLab((state) => state.cursor === null);
   const setCursor = useLab((state) => state.setCursor);
   const following = useLab((state) => state.following);
   const follow = useLab((state) => state.follow);
   const isLive = useLab(isGoingOn);
   const { playing, speed, toggle, setSpeed } = useReplay();
-  const { first, last } = history;
-  const empty = history.size === 0;
   return (
     <section className={styles["transport"]} aria-label="Time">
       <IconButton
@@ -25,7 +23,7 @@ export function Transport() {
         label="Jump to the start"
         keys={isLive ? undefined : "Home"}
         disabled={empty}
-        onClick={() => setCursor(first)}
+        onClick={() => setCursor(history.first)}
       />
       <IconButton icon={StepBack} label="One event back" disabled={empty} onClick={() => step(-1)} />
       <IconButton
@@ -38,17 +36,43 @@ export function Transport() {
       <IconButton
         icon={StepForward}
         label="One event forward"
-        disabled={empty || cursor === null}
+        disabled={empty || isAtEnd}
         onClick={() => step(1)}
       />
       <IconButton
         icon={ChevronsRight}
         label={isLive ? "Follow the present" : "Jump to the end"}
-        pressed={isLive ? following : cursor === null}
+        pressed={isLive ? following : isAtEnd}
         keys={isLive ? "N" : undefined}
-        disabled={empty || (cursor === null && !isLive)}
+        disabled={empty || (isAtEnd && !isLive)}
         onClick={() => follow(!isLive || !following)}
       />
+      <Moment />
+      <Select
+        aria-label="Replay speed"
+        value={speed}
+        onChange={(event) => setSpeed(Number(event.target.value))}
+      >
+        {speeds.map((each) => (
+          <option key={each} value={each}>
+            {each}×
+          </option>
+        ))}
+      </Select>
+    </section>
+  );
+}
+
+/** The slider and its time. They change in every frame, and the buttons beside them do not. */
+function Moment() {
+  const first = useLab(({ history }) => history.first);
+  const last = useLab(({ history }) => history.last);
+  const empty = useLab(({ history }) => history.size === 0);
+  const cursor = useLab((state) => state.cursor);
+  const setCursor = useLab((state) => state.setCursor);
+  const isLive = useLab(isGoingOn);
+  return (
+    <>
       <input
         className={styles["slider"]}
         type="range"
@@ -71,17 +95,6 @@ export function Transport() {
           spanText((cursor ?? last) - first)
         )}
       </output>
-      <Select
-        aria-label="Replay speed"
-        value={speed}
-        onChange={(event) => setSpeed(Number(event.target.value))}
-      >
-        {speeds.map((each) => (
-          <option key={each} value={each}>
-            {each}×
-          </option>
-        ))}
-      </Select>
-    </section>
+    </>
   );
 }

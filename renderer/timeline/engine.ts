@@ -109,6 +109,8 @@ export class Engine {
   layout: Layout = layoutLanes([], { width: 1, height: 1, em: 13, scroll: 0 });
   scene: Scene = emptyScene;
   #hover: Hit = null;
+  /** A hit is in px, so it holds only until the picture moves. */
+  #hoveredIn: readonly number[] = [];
   #span: readonly [number, number] | null = null;
   #seenEarlier = 0;
   #isStale = true;
@@ -221,6 +223,7 @@ export class Engine {
 
   hover(hit: Hit): void {
     this.#hover = hit;
+    this.#hoveredIn = this.#position;
     this.#isOverlayStale = true;
   }
 
@@ -379,6 +382,10 @@ export class Engine {
     return this.#isUnfolding ? bandsUntil(all, this.#end) : all;
   }
 
+  get #position(): readonly number[] {
+    return [this.camera.view.from, this.camera.view.to, this.stack.scroll];
+  }
+
   get #selected(): RecordedEvent | undefined {
     const { history, selection } = this.#input;
     return selection?.kind === "event" ? history.event(selection.id) : undefined;
@@ -483,6 +490,7 @@ export class Engine {
     this.#isOverlayStale = false;
     const { cursor, history, selection, tokens } = this.#input;
     this.#paintedNowX = this.#nowX;
+    if (!shallow(this.#hoveredIn, this.#position)) this.#hover = null;
     const px = (place: number) => this.#px(place);
     const anchor = history.event(this.#input.anchor ?? 0);
     const measured = anchor === undefined ? [] : [anchor, this.#selected ?? anchor];

@@ -1,4 +1,5 @@
 /** Handles the pointer on the timeline: wheel, drag and click. Returns a function that removes the listeners. */
+import { noteGesture } from "../base/gesture-rest.ts";
 import type { Note } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Engine, Sheets } from "./engine.ts";
@@ -49,6 +50,7 @@ export function attachGestures(sheets: Sheets, engine: () => Engine, hands: () =
     "wheel",
     (event) => {
       event.preventDefault();
+      noteGesture();
       const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 24 : 1;
       if (event.ctrlKey || event.metaKey)
         engine().camera.zoomAt(Math.exp(-event.deltaY * lines * 0.0022), pointOf(event).x);
@@ -97,6 +99,7 @@ export function attachGestures(sheets: Sheets, engine: () => Engine, hands: () =
       else if (drag.kind === "scrub") hands().onCursor(engine().tracks.timeAt(engine().valueAtPx(x)));
       else {
         const [dx, dy] = [drag.x - event.clientX, drag.y - event.clientY];
+        noteGesture();
         drag.moved += Math.abs(dx) + Math.abs(dy);
         [drag.x, drag.y] = [event.clientX, event.clientY];
         if (drag.moved < clickPx) return;

@@ -12,12 +12,13 @@ import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
 import styles from "./event-inspector.module.css";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Sign } from "../base/ui/sign.tsx";
+import { useLateSelection } from "../base/use-late-selection.ts";
 import { duration, elapsed } from "../base/words.ts";
 import { EventQuestions } from "../causes/event-questions.tsx";
 
 /** Explains the selected event, node, key or link. */
 export function Inspector() {
-  const selection = useLab((state) => state.selection);
+  const selection = useLateSelection();
   switch (selection?.kind) {
     case "event":
       return <SelectedEvent id={selection.id} />;

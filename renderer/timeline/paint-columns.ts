@@ -59,7 +59,9 @@ export function paintColumns(picture: Picture, dimmed: number): void {
 function paintShares({ ctx, scene, tokens }: Picture, strip: Strip, wanted: Operation, most: number): void {
   const { row, columns, left, alpha } = strip;
   const room = (row.stripeTop - row.top) * 0.85;
-  let isSet = false;
+  if (!columns.some(({ mix }) => mix.some((share) => share[0] === wanted))) return;
+  ctx.fillStyle = tokens[wanted];
+  ctx.globalAlpha = alpha;
   for (const { x, total, mix } of columns) {
     const height = Math.min(4, room) + Math.sqrt(total / most) * Math.max(0, room - 4);
     let y = row.y - height / 2;
@@ -67,7 +69,6 @@ function paintShares({ ctx, scene, tokens }: Picture, strip: Strip, wanted: Oper
       const top = Math.round(y);
       y += (share[1] / total) * height;
       if (share[0] !== wanted || Math.round(y) === top) continue;
-      if (!isSet) [ctx.fillStyle, ctx.globalAlpha, isSet] = [tokens[wanted], alpha, true];
       // Whole pixels are painted several times faster.
       ctx.fillRect(Math.round(left + x), top, scene.columnPx - 1, Math.round(y) - top);
     }

@@ -12,6 +12,7 @@ interface Crossing {
 
 export function paintCuts(picture: Picture): void {
   const { ctx, layout, scene, tokens } = picture;
+  if (scene.cuts.size === 0) return;
   const reach = layout.lane * 0.3;
   ctx.save();
   ctx.strokeStyle = ctx.fillStyle = tokens.accent;

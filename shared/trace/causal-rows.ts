@@ -62,7 +62,7 @@ export class Lane {
     const { done } = this.withRow;
     const known = this.highest.length;
     if (stride === strideBefore && earlier === 0 && known >= this.chain.length) return;
-    const room = known >= this.chain.length ? known : Math.max(256, Math.ceil(this.chain.length * 1.25));
+    const room = known >= this.chain.length ? known : Math.max(256, Math.ceil(this.chain.length * 1.5));
     const rows = stride === strideBefore && room === known ? this.rows : new Int32Array(room * stride);
     if (stride === strideBefore) rows.set(this.rows.subarray(0, done * stride), earlier * stride);
     else
@@ -93,6 +93,11 @@ export class CausalRows {
   lanes: readonly Lane[] = [];
   readonly #byNode = new Map<NodeId, Lane>();
   #stride = 8;
+  /**
+   * The place of each event in its lane, by the lowest bits of its id. The ids of a session have no gaps, so a lookup
+   * takes constant time. Any other history falls back on a search.
+   */
+  #places = new Int32Array(1_024);
 
   /** `isCause` decides by the receive event which messages count. */
   constructor(history: History, isCause: (receive: RecordedEvent) => boolean) {
@@ -107,6 +112,7 @@ export class CausalRows {
   }
 
   catchUp(): void {
+    this.#fitPlaces();
     this.#following.catchUp();
     this.#fit();
     this.#spoil();
@@ -137,8 +143,24 @@ export class CausalRows {
   place(event: RecordedEvent): Place | null {
     const lane = this.#byNode.get(event.node);
     if (lane === undefined) return null;
+    const noted = this.#places[event.id & (this.#places.length - 1)]! - lane.base;
+    if (noted >= 0 && lane.chain[noted] === event) return { lane, position: noted };
     const position = lowerBound(lane.chain, (other) => programOrder(other, event) < 0);
     return lane.chain[position]?.id === event.id ? { lane, position } : null;
+  }
+
+  #notePlace(lane: Lane, position: number): void {
+    this.#places[lane.chain[position]!.id & (this.#places.length - 1)] = lane.base + position;
+  }
+
+  /** Doubling repeats the table, so each id still finds its entry. */
+  #fitPlaces(): void {
+    while (this.#places.length < this.#history.size) {
+      const places = new Int32Array(2 * this.#places.length);
+      places.set(this.#places);
+      places.set(this.#places, this.#places.length);
+      this.#places = places;
+    }
   }
 
   sendOf(event: RecordedEvent): RecordedEvent | undefined {
@@ -201,12 +223,14 @@ export class CausalRows {
     const lane = this.#laneOf(event.node);
     if (isCut(event) && !this.#history.isTold(event)) lane.cuts.push(event);
     const position = insertSorted(lane.chain, event, programOrder);
+    this.#notePlace(lane, position);
     spoilFrom(lane, position);
     lane.withRow.end = lane.withDepth.end = lane.chain.length;
   }
 
   /** Marks everything in the future of the new events as invalid, by following all edges forward. */
   #spoil(): void {
+    if (this.lanes.every(({ withRow, withDepth }) => withRow.done + withDepth.done === 0)) return;
     const scanned = new Map(this.lanes.map((lane) => [lane, lane.chain.length]));
     for (let isStable = false; !isStable;) {
       isStable = true;
@@ -258,8 +282,9 @@ export class CausalRows {
   #compute(lane: Lane, position: number, from: Place | null): void {
     const stride = this.#stride;
     const row = position * stride;
-    if (position === 0) lane.rows.fill(0, row, row + stride);
-    else lane.rows.copyWithin(row, row - stride, row);
+    const { rows } = lane;
+    this.#notePlace(lane, position);
+    for (let at = row; at < row + stride; at++) rows[at] = position === 0 ? 0 : rows[at - stride]!;
     if (from !== null) this.#learn(lane, row, from.lane, from.position * stride);
     lane.rows[row + lane.column] = lane.base + position + 1;
     const counter = lane.chain[position]!.clock?.[lane.node] ?? 0;

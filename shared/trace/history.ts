@@ -212,8 +212,10 @@ export class History {
   }
 
   #transmission(message: MessageId): Transmission | undefined {
-    for (const event of this.#untied) this.#tie(event, event.message!);
-    if (this.#untied.length > 0) this.#untied = [];
+    if (this.#untied.length > 0) {
+      for (const event of this.#untied) this.#tie(event, event.message!);
+      this.#untied = [];
+    }
     return this.#messages.get(message);
   }
 

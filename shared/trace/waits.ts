@@ -39,6 +39,7 @@ export class Scale {
 
   /** Places on the axis are in milliseconds too. Before the first wait they equal the times. */
   placeOf(at: TimeMs): number {
+    if (this.waits.length === 0) return at;
     const wait = this.waits[lowerBound(this.waits, ({ from }) => from <= at) - 1];
     if (wait === undefined) return at;
     const { from, to, place, end } = wait;
@@ -55,6 +56,7 @@ export class Scale {
   }
 
   timeAt(place: number): TimeMs {
+    if (this.waits.length === 0) return place;
     const wait = this.waits[lowerBound(this.waits, (each) => each.place <= place) - 1];
     if (wait === undefined) return place;
     const { from, to, end } = wait;

@@ -16,7 +16,7 @@ export function useScrollFocus<Part extends HTMLElement>(): RefObject<Part | nul
       if (isScrolled && element.querySelector(pressables) === null) element.tabIndex = 0;
       else element.removeAttribute("tabindex");
     };
-    measure();
+    // An observer also reports the first size, after the layout. Measuring here would force one more layout.
     const sizes = new ResizeObserver(measure);
     sizes.observe(element);
     return () => sizes.disconnect();
