@@ -40,9 +40,10 @@ function expectToArrive(envelopes: readonly Envelope[]): number {
   }).length;
 }
 
+const isFounding = ({ body }: Envelope) =>
+  body.kind === "APPEND" && body.entries.some(({ command }) => !command);
+
 it.each(forms.map(({ kind }) => kind))("every %s of plain puts is compact, and arrives unchanged", (kind) => {
-  const isFounding = ({ body }: Envelope) =>
-    body.kind === "APPEND" && body.entries.some(({ command }) => !command);
   const ofKind = puts.filter((envelope) => envelope.body.kind === kind && !isFounding(envelope));
   expect(ofKind.length).toBeGreaterThan(10);
   expect(expectToArrive(ofKind)).toBe(ofKind.length);
