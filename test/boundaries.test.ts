@@ -10,11 +10,12 @@ const allowed: Record<string, readonly string[]> = {
   "shared/ids.ts": [],
   "shared/fields.ts": [],
   "shared/memoise.ts": [],
+  "shared/mutable.ts": [],
   "shared/text": [],
   "shared/clock": ["shared/ids.ts"],
   "shared/ring": ["shared/ids.ts", "shared/text"],
   "shared/merkle": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
-  "shared/trace": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
+  "shared/trace": ["shared/mutable.ts", "shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
   "shared/causes": ["shared/ids.ts", "shared/text", "shared/trace", "shared/checks"],
   "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
   "shared/membership": [
@@ -26,6 +27,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/buggify.ts": [],
   "shared/replication": [
+    "shared/mutable.ts",
     "shared/memoise.ts",
     "shared/ids.ts",
     "shared/text",
@@ -61,6 +63,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/strong",
   ],
   "shared/replica": [
+    "shared/mutable.ts",
     "shared/snapshots",
     "shared/strong",
     "shared/ids.ts",
@@ -73,7 +76,14 @@ const allowed: Record<string, readonly string[]> = {
     "shared/runtime",
     "shared/buggify.ts",
   ],
-  "shared/checks": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock", "shared/trace"],
+  "shared/checks": [
+    "shared/mutable.ts",
+    "shared/memoise.ts",
+    "shared/ids.ts",
+    "shared/text",
+    "shared/clock",
+    "shared/trace",
+  ],
   "shared/export": ["shared/text", "shared/trace", "shared/checks", "shared/contract", "shared/ids.ts"],
   "shared/import": [
     "shared/ids.ts",

@@ -9,6 +9,7 @@
 import type { IncomingMessage } from "node:http";
 import { isVectorClock, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asKey, type Key, keyBytesMax, valueBytesMax } from "../../shared/ids.ts";
+import type { Mutable } from "../../shared/mutable.ts";
 import type { ClientRequest, DataOperation, Expected } from "../../shared/replication/types.ts";
 import { readJson } from "./body.ts";
 import { parseQuery } from "./data-query.ts";
@@ -84,7 +85,7 @@ export async function readDataRequest(
     const what = body.expected === undefined ? "forward" : '"if"';
     throw new HttpError("bad_input", `${what} is for consistency=strong; ask for that, or leave it out.`);
   }
-  const parsed: { -readonly [Name in keyof DataRequest]: DataRequest[Name] } = { op, key, ...asked };
+  const parsed: Mutable<DataRequest> = { op, key, ...asked };
   if (body.value !== undefined) parsed.value = body.value;
   if (context !== undefined) parsed.context = context;
   if (body.expected !== undefined) parsed.expected = body.expected;

@@ -6,15 +6,12 @@ import type { Keyframe, PieceStart } from "../../shared/trace/keyframes.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { holdingsOf } from "../../shared/trace/subjects.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
-import { drawn } from "./idle.ts";
 import { emptyHistory, type LabStore } from "./store.ts";
 
 /** A page must be decoded and indexed without a noticeable pause. */
 const pageSize = 1_000;
 /** Number of events that a piece of work between two frames takes in. */
 const stepSize = 1_000;
-/** An exported page delivers more events than this at once. They are drawn first, and indexed afterwards. */
-const largePiece = 20_000;
 
 interface Piece {
   readonly events: readonly RecordedEvent[];
@@ -54,7 +51,6 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   #loading = this.loading;
   #isWhole = false;
   #isShortening = false;
-  #isIndexDue = false;
   /** When there are twice as many events, the older half leaves the memory. */
   readonly #kept: number;
   #max: number;
@@ -121,19 +117,10 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     this.#queue = [];
     for (const { events, keyframe } of pieces) this.history.append(events, keyframe);
     // Piece by piece this is not noticed. Left to the first click on an event, it would be.
-    if (pieces.some(({ events }) => events.length > largePiece)) void this.#indexLater();
-    else if (!this.#isIndexDue) indexed(this.events);
+    indexed(this.events);
     this.events = { ...this.events, historyVersion: this.history.version };
     this.loading = this.#loading;
     for (const resolve of this.#resting.splice(0)) resolve();
-  }
-
-  async #indexLater(): Promise<void> {
-    this.#isIndexDue = true;
-    await drawn();
-    await new Promise((resolve) => setTimeout(resolve));
-    this.#isIndexDue = false;
-    indexed(this.events);
   }
 
   /** Calculates now what would otherwise be calculated when the person opens the view. */

@@ -14,6 +14,7 @@
  * Source: Bouajjani, Enea, Guerraoui, Hamza 2017, "On Verifying Causal Consistency", §2 and §4 (histories, data
  * independence).
  */
+import type { Mutable } from "../mutable.ts";
 import { canonical, isList, type Value } from "./value.ts";
 import type { History, Operation } from "./types.ts";
 
@@ -86,8 +87,6 @@ class Writes {
     return output.filter((value) => value !== null).map(canonical);
   }
 }
-
-type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 /**
  * `wholeWrites`: the writes of the whole history when `history` is only a part of it. If the write of a read is missing

@@ -7,6 +7,7 @@
  *
  * Source: the shape of a history, and the meaning of ok, fail and info, after Jepsen.
  */
+import type { Mutable } from "../mutable.ts";
 import { HistoryError } from "./history-error.ts";
 import { inOrderOf, type LineOrder } from "./line-order.ts";
 import type { EventRef, History, Operation } from "./types.ts";
@@ -32,8 +33,6 @@ export interface HistoryLine {
   readonly node?: string;
   readonly events?: readonly EventRef[];
 }
-
-type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 export interface PairingRules {
   /**

@@ -6,6 +6,7 @@
  * a "stored" event can be the dot of the stored version. An event that nobody will read is counted like any other, but
  * no object is created for it.
  */
+import type { Mutable } from "../mutable.ts";
 import type { ActAnswer } from "../broadcast/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import { asMessageId, type MessageId, type NodeId, type RequestId, type TimeMs } from "../ids.ts";
@@ -26,8 +27,6 @@ import type {
   Output,
   ReplicaConfig,
 } from "./types.ts";
-
-type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 /** All empty lists are this one, because most steps leave most lists empty. */
 const none = Object.freeze([]) as unknown as never[];

@@ -6,6 +6,7 @@
  * their errors are always definite. The error of a write is definite only when the write was refused before anything
  * was stored or sent.
  */
+import type { Mutable } from "../mutable.ts";
 import type { KeyState } from "../clock/dotted.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
@@ -22,8 +23,6 @@ import type {
   OperationResult,
   ReplicationEffects,
 } from "./types.ts";
-
-type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 /** The operation was refused before anything was sent or stored, so it certainly did not happen. */
 export function refused(pending: Pending): OperationOutcome {

@@ -90,7 +90,7 @@ export const openPending = (
   state: absentKey,
   hash: "",
   repeated: false,
-  // V8 adds the fields behind a spread one by one, slowly.
+  // The engine adds the fields behind a spread one by one, slowly.
   ...(opening.goOn && { goOn: opening.goOn }),
 });
 

@@ -17,6 +17,7 @@
  * acknowledged and whose copies are all out of reach: the retry is then carried out as a new write, and readers see one
  * of the two (see shared/clock/dotted). With last-write-wins, a retry that overlaps its first try has the later stamp.
  */
+import type { Mutable } from "../mutable.ts";
 import {
   type Dot,
   formatDot,
@@ -35,8 +36,6 @@ import { contextMet } from "./session.ts";
 import { addedBy } from "./strategies/counter.ts";
 import { isMerged } from "./strategies/behaviours.ts";
 import type { ClientRequest, OperationError, ReplicationEffects, Session } from "./types.ts";
-
-type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 export type Written =
   /**

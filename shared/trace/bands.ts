@@ -7,6 +7,7 @@
  * A stretch ends when the state that it describes ends, whichever event caused that: a partition ends when its last
  * link is opened, a slow link ends with its node.
  */
+import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, timeOrder } from "./history.ts";
@@ -69,7 +70,6 @@ export type Band =
       readonly event: number;
     };
 
-type Mutable<T> = T extends unknown ? { -readonly [Name in keyof T]: T[Name] } : never;
 type Of<Kind extends Band["kind"]> = Mutable<Extract<Band, { readonly kind: Kind }>>;
 
 /** Whether the event begins or ends a band. */
