@@ -160,7 +160,7 @@ export class Sessions {
     const path = this.#pathOf(id);
     if ((this.#liveFile(id) ?? this.#guestFile(id) ?? this.#open.get(id)) === undefined) {
       this.#mustExist(id);
-      this.#checked.set(path, await check(path));
+      if (this.#checkOf(path) === null) this.#checked.set(path, await check(path));
     }
     return this.open(id);
   }
@@ -388,8 +388,7 @@ export class Sessions {
     }
     let index: IndexFile | null = null;
     const path = this.#pathOf(id);
-    const result = this.#checked.get(path);
-    const checked = result?.stamp === stampOf(path) ? result : null;
+    const checked = this.#checkOf(path);
     const file = SessionFile.open(path, checked === null, (opened) => {
       if (checked?.isSealSound !== false) index = IndexFile.of(opened, this.#recordedBy);
       return index !== null;
@@ -402,6 +401,12 @@ export class Sessions {
       idle: setTimeout(() => this.#letGo(id), idleMs).unref(),
     });
     return file;
+  }
+
+  /** Null when the file was not checked, or has changed since. */
+  #checkOf(path: string): CheckedSession | null {
+    const checked = this.#checked.get(path);
+    return checked?.stamp === stampOf(path) ? checked : null;
   }
 
   #letGo(id: string): void {

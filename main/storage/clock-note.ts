@@ -2,7 +2,7 @@
  * Keeps the vector clock in a file beside node.db when a turn has changed nothing else.
  *
  * The answer to a write carries a stamp, which the node must not use again after a SIGKILL. A commit of SQLite for
- * that alone would add a tenth to the time of the write. The note is one system call, and just as durable: neither is
+ * that alone would delay every answer. The note is one system call, and just as durable: neither is
  * flushed. It is moved into node.db when the store is closed, or else at the next start.
  */
 import { closeSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";

@@ -285,6 +285,8 @@ export class NodeStore {
 
   close(): void {
     if (this.#state !== "open") return;
+    // The note is found by its name, which may belong to another directory by now.
+    this.assertInPlace();
     if (this.#isClockSaved) this.takeNotedClock();
     // Under the policy "off" the log may not have been flushed yet.
     this.#write(() => {

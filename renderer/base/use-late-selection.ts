@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { beforeNextFrame } from "./next-frame.ts";
 import { labStore, type Selection } from "./store.ts";
 
 /** The selection, for panels that take long to draw. A selected event reaches them after its light cone is painted. */
@@ -9,7 +10,7 @@ export function useLateSelection(): Selection | null {
     update();
     return labStore.subscribe((now, before) => {
       if (now.selection === before.selection) return;
-      if (now.selection?.kind === "event") requestAnimationFrame(() => setTimeout(update));
+      if (now.selection?.kind === "event") beforeNextFrame(() => setTimeout(update));
       else update();
     });
   }, []);

@@ -50,7 +50,7 @@ function Map({ size, model }: { readonly size: Size; readonly model: SessionMode
   const [dialog, setDialog] = useState<{ readonly from: string; readonly to: string } | null>(null);
   const nodes = shownNodes(model);
   const names = useNames(nodes);
-  const copies = useCopies(model);
+  const copies = useCopies(model, selection);
   const held = copies.keys.length;
   const news = useNews(model);
   const heard = useMemo(

@@ -3,18 +3,16 @@ import { asKey, type NodeId } from "../../shared/ids.ts";
 import { copiesAt } from "../../shared/trace/copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { usePointed } from "../base/pointed.ts";
-import { useLab } from "../base/store.ts";
+import { type Selection, useLab } from "../base/store.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
-import { useLateSelection } from "../base/use-late-selection.ts";
 import { useOwnersOf } from "../base/use-owners.ts";
 import { type Held, heldBy, strongHeldBy } from "./held.ts";
 import { groupOfKey } from "../../shared/trace/raft/groups.ts";
 import { strongVersions } from "../../shared/trace/raft/versions.ts";
 
 /** The keys that a lesson is about, or else the selected key. */
-function useKeys(): readonly string[] {
+function useKeys(selection: Selection | null): readonly string[] {
   const keys = usePointed((state) => state.keys);
-  const selection = useLateSelection();
   const selected = useLab(({ history }) => {
     if (selection?.kind === "key") return selection.key;
     return selection?.kind === "event" ? (history.event(selection.id)?.key ?? null) : null;
@@ -29,10 +27,10 @@ export interface Copies {
 }
 
 /** The versions that each node holds of these keys, at the time of the cursor. */
-export function useCopies(model: SessionModel): Copies {
+export function useCopies(model: SessionModel, selection: Selection | null): Copies {
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
-  const keys = useKeys();
+  const keys = useKeys(selection);
   const ownersOf = useOwnersOf(model);
   const { isKnown } = useKeyPast(keys);
   return useMemo(() => {

@@ -43,7 +43,7 @@ export function watchSessions(): () => void {
   });
 }
 
-/** A smaller file is checked in less time than another process needs to start. */
+/** The lab checks a smaller file itself, which saves the start of a process. */
 const longBytes = 20e6;
 
 /** Opens a recording. The lab checks the whole file first and reports problems. */

@@ -7,7 +7,7 @@ import { inPairs, median, percentile, report } from "./report.ts";
 
 const value = "x".repeat(100);
 
-/** Measures seconds 3 to 9 of a load. V8 is still compiling then, so `later` is the rate of seconds 12 to 15. */
+/** Measures seconds 3 to 9 of a load. Node is still compiling then, so `later` is the rate of seconds 12 to 15. */
 async function measure(load: Pick<Parameters<typeof runLoad>[0], "ports" | "connections" | "request">) {
   const first = await runLoad({ ...load, warmUpMs: 3000, measureMs: 6000 });
   const later = load.connections === 1 ? null : await runLoad({ ...load, warmUpMs: 3000, measureMs: 3000 });

@@ -58,7 +58,7 @@ export class ItemReader {
 
   name(): string {
     if (typeof this.#items[this.#at] === "number") return this.#names[this.number()] ?? this.refuse();
-    // V8 has one copy of each property name, and compares those by address.
+    // The engine has one copy of each property name, and compares those by address.
     const [name] = Object.keys({ [this.text()]: 0 }) as [string];
     if (this.#names.length < namesMax) this.#names.push(name);
     return name;

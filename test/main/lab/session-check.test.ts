@@ -64,9 +64,17 @@ it("says what the other process has found", async () => {
 });
 
 it("a check that was cancelled does not count", async () => {
-  setLastDetail("{");
+  const opens = vi.spyOn(SessionFile, "open");
   await transfers.handlers["transfer.end"](await begin());
-  expect(() => sessions.open(id)).toThrow("is not an event");
+  sessions.open(id);
+  expect(opens.mock.calls.map(([, check]) => check)).toEqual([true]);
+});
+
+it("a file that has not changed is not checked twice", async () => {
+  await open();
+  sessions.close();
+  const again = sessions.openAside(id, () => Promise.reject(new Error("checked again")));
+  await expect(again).resolves.toMatchObject({ id });
 });
 
 it("tells its progress", () => {

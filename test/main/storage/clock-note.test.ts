@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdtempSync, rmSync, truncateSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, truncateSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
@@ -60,4 +60,13 @@ it("a clock that was removed on purpose does not come back", () => {
 it("a note counts among the known clocks when the saved one is damaged", () => {
   edit("UPDATE clock SET counters = 'x'");
   expect(started(killed, (store) => store.knownClocks())).toContainEqual(noted);
+});
+
+it("a clock that cannot be noted is committed", async () => {
+  mkdirSync(noteIn(closed));
+  const store = new NodeStore(storeOptions(closed));
+  for (const counter of [10, 11])
+    await store.commitAside({ transactions: [], events: [], operations: [], clock: { "node-1": counter } });
+  store.close();
+  expect(clockAtStart(closed)).toEqual({ "node-1": 11 });
 });

@@ -69,7 +69,12 @@ describe("when the power goes", () => {
     const store = new NodeStore(storeOptions(dir, { disk }));
     // Every disk is quick when no time passes.
     const stillTime = vi.spyOn(performance, "now").mockReturnValue(0);
-    for (const index of [1, 2]) await store.commitAside(batch(index), true);
+    await store.commitAside(batch(1), true);
+    const flushed = store.commitAside(batch(2), true);
+    // Another thread could only answer in a later turn of the event loop.
+    await new Promise((resolve) => process.nextTick(resolve));
+    expect(store.log.durable).toBe(2);
+    await flushed;
     stillTime.mockRestore();
     store.commit({ ...batch(3), transactions: [] });
     const restored = openStore({ dataDir: afterPowerCut(disk) }).restore();

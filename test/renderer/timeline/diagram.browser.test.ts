@@ -178,6 +178,27 @@ describe("the diagram in a browser", () => {
     await page.close();
   });
 
+  it("leaves no ring behind when the view moves under a resting pointer", async () => {
+    const page = await open("session=story");
+    const { node } = await centred(page);
+    await page.evaluate(() => window.harness.select(null));
+    await idle(page);
+    const { laneY, middle } = await placesOf(page);
+    const hasInk = () =>
+      page.locator(plot).evaluate((canvas: HTMLCanvasElement) =>
+        canvas
+          .getContext("2d")!
+          .getImageData(0, 0, canvas.width, canvas.height)
+          .data.some((byte) => byte > 0),
+      );
+    await page.mouse.move(middle, laneY(node));
+    await expect.poll(hasInk).toBe(true);
+    await page.evaluate(() => window.harness.timeline.current!.panBy(0.3));
+    await idle(page);
+    expect(await hasInk()).toBe(false);
+    await page.close();
+  });
+
   it("keeps the place when the axis changes there and back", async () => {
     const page = await open("session=story");
     const { node } = await centred(page);

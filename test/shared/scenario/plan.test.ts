@@ -306,3 +306,17 @@ describe("a scenario written out", () => {
     );
   });
 });
+
+it("arms no disk error while a killed leader is down, because it would outlast the storm", () => {
+  const cluster = { nodes: 3, replication: { consistency: "strong" } } as const;
+  const { faults } = planOf(
+    scenario({ cluster, storm: { for: "10m", faults: ["kill-leader", "disk-error"] } }),
+    1,
+  );
+  const down = faults.flatMap(({ at, do: { name, value } }) =>
+    name === "kill-leader" ? [{ from: at, to: at + value.for! }] : [],
+  );
+  const armed = faults.filter(({ do: { name, value } }) => name === "disk" && value.fail !== undefined);
+  expect(Math.min(down.length, armed.length)).toBeGreaterThan(5);
+  expect(armed.filter(({ at }) => down.some(({ from, to }) => from <= at && at < to))).toEqual([]);
+});
