@@ -5,8 +5,9 @@
  * that alone would delay every answer. The note is one system call, and just as durable: neither is
  * flushed. It is moved into node.db when the store is closed, or else at the next start.
  */
-import { closeSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
+import { closeSync, openSync, rmSync, writeSync } from "node:fs";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
+import { readText } from "../files/text.ts";
 import { decodeClock, encodeClock } from "./clocks/clock-text.ts";
 import { databasePath } from "./node-database.ts";
 
@@ -36,7 +37,7 @@ export class ClockNote {
   /** Null when there is no note, or when a power cut has torn it. */
   read(): VectorClock | null {
     try {
-      const found = decodeClock(readFileSync(this.#path, "utf8").split("\n")[0]!);
+      const found = decodeClock(readText(this.#path, { bytesMax }).split("\n")[0]!);
       return "clock" in found ? found.clock : null;
     } catch {
       return null;
