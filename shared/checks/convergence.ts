@@ -3,6 +3,9 @@
  *
  * Equal means the same versions, by dot and by value. Two replicas with equal values under different dots have not
  * converged: the next write would overwrite one and not the other.
+ *
+ * Replicas do not forget a tombstone at the same instant (see replication/housekeeping). So a replica that has
+ * forgotten a tombstone agrees with one that still holds it. A replica that never got it does not.
  */
 import { type Dot, formatDot } from "../clock/dotted.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
@@ -36,6 +39,7 @@ interface FinalVersion {
 export function checkConvergence(
   states: readonly FinalState[],
   replicas?: (key: string) => readonly string[],
+  hasForgotten: (node: string, key: string, dot: Dot) => boolean = () => false,
 ): Verdict {
   const byNode = new Map(states.map(({ node, keys }) => [node, new Map(keys)]));
   const keys = new Set(states.flatMap((state) => state.keys.map(([key]) => key)));
@@ -45,8 +49,11 @@ export function checkConvergence(
     const holders = wanted.filter((node) => byNode.has(node));
     const versions = holders.map((node) => byNode.get(node)!.get(key)?.versions ?? []);
     if (holders.length > 1) compared += 1;
-    const first = fingerprint(versions[0] ?? []);
-    const other = versions.findIndex((held) => fingerprint(held) !== first);
+    const empty = holders.filter((_, index) => versions[index]!.length === 0);
+    const counts = ({ dot, value }: FinalVersion) =>
+      value !== null || !empty.some((node) => hasForgotten(node, key, dot));
+    const prints = versions.map((held) => fingerprint(held.filter(counts)));
+    const other = prints.findIndex((print) => print !== prints[0]);
     if (other < 0) continue;
     return invalid(
       checker,

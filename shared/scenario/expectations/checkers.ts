@@ -14,8 +14,9 @@ import {
 } from "../../checks/invariants/membership.ts";
 import type { Verdict } from "../../checks/types.ts";
 import { checkUniqueIds } from "../../checks/unique-ids.ts";
+import { type Dot, formatDot } from "../../clock/dotted.ts";
 import type { Key } from "../../ids.ts";
-import { text } from "../../trace/detail.ts";
+import { text, texts } from "../../trace/detail.ts";
 import { historyOf } from "../history.ts";
 import { quorumOf } from "../quorum.ts";
 import type { CallRecord, ExpectationResult } from "../run.types.ts";
@@ -153,9 +154,20 @@ export const judgeConverged: Judge<"converged"> = (_, subject) => {
   const n = replicasAtEnd(subject);
   return asResult(
     words,
-    checkConvergence(subject.running, (key) => ring.owners(key as Key, n)),
+    checkConvergence(subject.running, (key) => ring.owners(key as Key, n), forgettingIn(subject)),
     subject,
   );
+};
+
+/** A node has forgotten a version when it reaped the key after the version was first stored. */
+const forgettingIn = (subject: Subject) => (node: string, key: string, dot: Dot) => {
+  const stored = subject.inTime.find(
+    (event) => event.name === "stored" && event.key === key && event.detail?.["dot"] === formatDot(dot),
+  );
+  const reaped = subject.inTime.findLast(
+    (event) => event.name === "reaped" && event.node === node && texts(event.detail?.["keys"]).includes(key),
+  );
+  return stored !== undefined && reaped !== undefined && stored.at < reaped.at;
 };
 
 /**

@@ -8,7 +8,7 @@ const failed: Partial<CallRecord> = {
   outcome: "fail",
   answer: { ok: false, definite: true, code: "down", message: "A is down." },
 };
-const holding = (counter: number, value: string, context = { A: counter }): KeyState => ({
+const holding = (counter: number, value: string | null, context = { A: counter }): KeyState => ({
   context,
   versions: [{ dot: { node: asNodeId("A"), counter }, value, at: 0 }],
 });
@@ -129,6 +129,22 @@ describe("converged", () => {
     expect(judged(converged, { final: three(one, one) }).verdict).toBe("violated");
     const down = three(one, one, two).map((view) => (view.node === "C" ? { ...view, running: false } : view));
     expect(judged(converged, { final: down }).verdict).toBe("holds");
+  });
+
+  it.each([
+    ["holds", "a tombstone that it has forgotten", null, ["stored", "reaped"], "C"],
+    ["violated", "a tombstone newer than the one it has forgotten", null, ["reaped", "stored"], "C"],
+    ["violated", "a tombstone that only another node has forgotten", null, ["stored", "reaped"], "B"],
+    ["violated", "a value, whatever it has forgotten", "v", ["stored", "reaped"], "C"],
+  ])("says %s when an owner lacks %s", (verdict, _, value, names, reaper) => {
+    const trace = new ApplicationTrace();
+    for (const name of names) {
+      trace.now += 10;
+      if (name === "stored") trace.local("A", name, { key: asKey("k"), detail: { dot: "A:1" } });
+      else trace.local(reaper, name, { detail: { keys: ["k"] } });
+    }
+    const final = three(holding(1, value), holding(1, value));
+    expect(judged(converged, { events: trace.events, final }).verdict).toBe(verdict);
   });
 
   it("does not ask those who own nothing", () => {
