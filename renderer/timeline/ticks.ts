@@ -1,6 +1,6 @@
 /** The marks of the axis and their labels. */
 import { scaleLinear, scaleUtc } from "d3-scale";
-import { evenScale, type Scale } from "../../shared/trace/waits.ts";
+import { evenScale, type Scale, type Wait } from "../../shared/trace/waits.ts";
 import { duration, elapsed } from "../base/words.ts";
 import type { AxisKind, View } from "./types.ts";
 
@@ -22,15 +22,20 @@ export function ticksOf(
   const waits = axis === 1 ? scale.waits.filter(({ place, end }) => end > view.from && place < view.to) : [];
   // Too many breaks would hide the lanes. The uneven marks still show that time is folded.
   if (waits.length === 0 || waits.length > count * 5) return marksOf(view, axis, origin, count, scale);
+  // The break of a wait that fills half of the view may be out of sight, and there is room for the times within it.
+  const isWide = ({ place, end }: Wait) => end - place > (view.to - view.from) / 2;
   const edges = [view.from, ...waits.flatMap(({ place, end }) => [place, end]), view.to];
   const perPlace = count / (view.to - view.from);
-  const ticks: Tick[] = waits.map(({ from, to, place, end }) => ({
-    value: (place + end) / 2,
-    label: duration(to - from),
-    isBreak: true,
-  }));
-  for (let index = 0; index < edges.length; index += 2) {
-    const part = { from: edges[index]!, to: edges[index + 1]! };
+  const ticks: Tick[] = waits
+    .filter((wait) => !isWide(wait))
+    .map(({ from, to, place, end }) => ({
+      value: (place + end) / 2,
+      label: duration(to - from),
+      isBreak: true,
+    }));
+  for (let index = 0; index + 1 < edges.length; index++) {
+    if (index % 2 === 1 && !isWide(waits[index >> 1]!)) continue;
+    const part = { from: Math.max(view.from, edges[index]!), to: Math.min(view.to, edges[index + 1]!) };
     const room = Math.floor((part.to - part.from) * perPlace);
     if (room >= 1) ticks.push(...marksOf(part, axis, origin, room, scale));
   }

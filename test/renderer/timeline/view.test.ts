@@ -12,6 +12,7 @@ import {
   valueAt,
   zoomView,
 } from "../../../renderer/timeline/view.ts";
+import { Scale } from "../../../shared/trace/waits.ts";
 
 const limits = { from: 1_000, to: 61_000, spanMin: 0.5 };
 
@@ -108,6 +109,14 @@ describe("the marks of the axis", () => {
         },
       ),
     );
+  });
+
+  it("tell the times within a folded wait when the view is inside it", () => {
+    const scale = new Scale([[1_000, 11_000]], 10);
+    const within = (from: number, to: number) =>
+      ticksOf({ from, to }, 1, 0, 2, scale).map((tick) => tick.label);
+    expect(within(1_001, 1_003)).toEqual(["2 s", "3 s", "4 s"]);
+    expect(within(990, 1_020)).toEqual(["10 s"]);
   });
 
   it("count whole events on the other axes, from 1", () => {
