@@ -48,6 +48,7 @@ export function createHandlers(context: CommandContext): Handlers {
     ...dataHandlers(context),
     ...diskHandlers(context),
     ...sessionHandlers(context),
+    ...afterCheck(context, readingHandlers(context)),
     ...snapshotHandlers(context),
     ...sqlHandlers(context),
     ...context.transfers.handlers,
@@ -279,21 +280,41 @@ function dataHandlers({ cluster }: CommandContext) {
   } satisfies Partial<Handlers>;
 }
 
-function sessionHandlers({ clusters, sessions }: CommandContext) {
+function sessionHandlers({ clusters, sessions, transfers }: CommandContext) {
   return {
     "session.list": () => ({ sessions: sessions.list() }),
     "session.save": async ({ name }) => {
       const recorded = sessions.recording;
-      const saved = await sessions.save(name);
+      const saved = await sessions.save(name, transfers.checkLong);
       if (recorded !== null) clusters.sessionCopied(recorded, saved.id);
       return saved;
     },
-    "session.open": ({ session }) => sessions.open(session),
     "session.delete": ({ session }) => {
       clusters.deleteSession(session, sessions);
       return done;
     },
-    "session.import": ({ path }) => sessions.import(userPath(path)),
+    "session.import": ({ path }) => sessions.importAside(userPath(path), transfers.checkLong),
+  } satisfies Partial<Handlers>;
+}
+
+/** Each of these commands first waits for the check of its session, so that a long file does not block the lab. */
+function afterCheck<Some extends Record<string, (params: never) => unknown>>(
+  { sessions, transfers }: CommandContext,
+  handlers: Some,
+): Some {
+  const waiting = Object.entries(handlers).map(([name, handler]) => [
+    name,
+    async (params: { readonly session: string }) => {
+      await sessions.prepare(params.session, transfers.checkLong);
+      return handler(params as never);
+    },
+  ]);
+  return Object.fromEntries(waiting) as Some;
+}
+
+function readingHandlers({ sessions }: CommandContext) {
+  return {
+    "session.open": ({ session }) => sessions.open(session),
     "session.export": async ({ session, path, force }) => ({
       path: await sessions.export(session, userPath(path), force),
     }),

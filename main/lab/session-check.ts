@@ -1,5 +1,5 @@
 /**
- * The check of a whole session file. It takes seconds for each million events. So a window has it done in another
+ * The check of a whole session file. It takes seconds for each million events. So it is done in another
  * process, and the lab relies on the result for as long as the file stays the same.
  */
 import { statSync } from "node:fs";
@@ -13,19 +13,21 @@ export interface CheckedSession {
   readonly isSealSound: boolean;
 }
 
+/** Resolves to null for a file that is so short that the lab checks it itself. */
+export type CheckAside = (path: string) => Promise<CheckedSession | null>;
+
 /** Changes when the file is written or replaced. */
 export function stampOf(path: string): string {
   const found = statSync(path, { bigint: true, throwIfNoEntry: false });
   return `${found?.ino} ${found?.size} ${found?.ctimeNs}`;
 }
 
-/** `isMoving`: the file will get another place, so it must say by itself how its recording ended. Throws LabError. */
+/** Throws LabError. */
 export function checkSession(
   path: string,
-  { version, isMoving, onProgress }: { version: string; isMoving: boolean; onProgress: CheckProgress },
+  { version, onProgress }: { version: string; onProgress: CheckProgress },
 ): CheckedSession {
   const file = SessionFile.open(path, true, (opened) => IndexFile.of(opened, version) !== null, onProgress);
-  if (isMoving && file.end !== "closed") file.keepEnd(file.end);
   file.close();
   return { path, stamp: stampOf(path), isSealSound: file.isSealSound };
 }

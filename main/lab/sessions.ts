@@ -5,9 +5,8 @@
  * lead outside. Paths are used only for import and export, and an export replaces nothing but exported sessions.
  */
 import { randomBytes } from "node:crypto";
-import { chmodSync, copyFileSync, existsSync, readdirSync, rmSync, statSync } from "node:fs";
-import { copyFile } from "node:fs/promises";
-import { basename, isAbsolute, join } from "node:path";
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
 import { type AnnotationChange, type Annotations, withChange } from "../../shared/contract/annotations.ts";
 import type { CommandResults } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -17,17 +16,16 @@ import type { Key, TimeMs } from "../../shared/ids.ts";
 import type { PieceStart } from "../../shared/trace/keyframes.ts";
 import type { Density } from "../../shared/trace/density.ts";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
-import { rename } from "../files/rename.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { isFull } from "../storage/refused-access.ts";
-import { IndexFile, indexSuffix, storeIndex } from "./index-file.ts";
+import { IndexFile, storeIndex } from "./index-file.ts";
 import type { Ending } from "./recorder.ts";
-import { type CheckedSession, stampOf } from "./session-check.ts";
+import { Arrival, mustBeWhole, removeSession } from "./session-arrival.ts";
+import { type CheckAside, type CheckedSession, stampOf } from "./session-check.ts";
 import { exportPlace } from "./session-export.ts";
-import type { SessionEnd } from "./session-end.ts";
 import { indexOf } from "./session-indexing.ts";
 import { findIn, type SessionSearch } from "./session-search.ts";
-import { companions, SessionFile, type SessionMeta } from "./session-file.ts";
+import { SessionFile, type SessionMeta } from "./session-file.ts";
 
 const sessionExtension = ".lightcone";
 const pieceEventsMax = 20_000;
@@ -60,7 +58,7 @@ export class Sessions {
   readonly #live: SessionFile[] = [];
   /** Recorded sessions that were checked and are being read. Each is closed after a while without readers. */
   readonly #open = new Map<string, Opened>();
-  /** The results of checks by another process, by path. */
+  /** The results of earlier checks, by path. */
   readonly #checked = new Map<string, CheckedSession>();
   readonly #longFrom: number;
 
@@ -155,29 +153,13 @@ export class Sessions {
     return { ...file.info(), id };
   }
 
-  /** Like `open`, but has `check` do the check, if one is needed. */
-  async openAside(id: string, check: (path: string) => Promise<CheckedSession>): Promise<SessionInfo> {
+  /** Has `check` do the check of a session, if one is needed, so that reading it does not block the lab. */
+  async prepare(id: string, check: CheckAside): Promise<void> {
     const path = this.#pathOf(id);
     if ((this.#liveFile(id) ?? this.#guestFile(id) ?? this.#open.get(id)) === undefined) {
       this.#mustExist(id);
-      if (this.#checkOf(path) === null) this.#checked.set(path, await check(path));
+      if (this.#checkOf(path) === null) this.#remember(await check(path));
     }
-    return this.open(id);
-  }
-
-  /** Like `import`, for a file that is checked already and that nobody else can change. */
-  async adopt({ path: from, isSealSound }: CheckedSession): Promise<SessionInfo> {
-    const id = newSessionId();
-    const [arriving, path] = [join(this.#dir, `${id}.arriving`), this.#pathOf(id)];
-    try {
-      await copyFile(from, arriving);
-      chmodSync(arriving, 0o600);
-      rename(arriving, path);
-    } finally {
-      removeSession(arriving);
-    }
-    this.#checked.set(path, { path, stamp: stampOf(path), isSealSound });
-    return this.open(id);
   }
 
   page(id: string, after: number, limit: number): { events: RecordedEvent[]; last: number } {
@@ -262,11 +244,12 @@ export class Sessions {
   }
 
   /** Keeps everything recorded so far as a separate session. */
-  async save(name: string): Promise<SessionInfo> {
+  async save(name: string, check?: CheckAside): Promise<SessionInfo> {
     const live = this.#live.at(-1);
     if (live === undefined) throw new LabError("wrong_state", "Nothing is being recorded.");
     const meta = this.#newMeta(name);
     await live.copyTo(this.#pathOf(meta.id), meta, { own: true });
+    if (check !== undefined) await this.prepare(meta.id, check);
     return this.open(meta.id);
   }
 
@@ -284,33 +267,20 @@ export class Sessions {
 
   /** Copies the file and checks the copy, so that exactly the checked file is kept. */
   import(path: string): SessionInfo {
-    mustBeWhole(path);
-    if (!existsSync(path) || !statSync(path).isFile()) {
-      throw new LabError("bad_input", `There is no file ${path}: give the whole path of a session file.`);
-    }
-    const end = this.#endOf(path);
-    if (end === "recording") {
-      throw new LabError(
-        "wrong_state",
-        `${basename(path)} is being recorded: export it from its lab, and import that file.`,
-      );
-    }
     const id = newSessionId();
-    const arriving = join(this.#dir, `${id}.arriving`);
-    try {
-      copyFileSync(path, arriving);
-      chmodSync(arriving, 0o600);
-      if (existsSync(`${path}-wal`)) copyFileSync(`${path}-wal`, `${arriving}-wal`);
-      const copy = SessionFile.open(arriving, true);
-      if (end !== "closed") copy.keepEnd(end ?? copy.end);
-      copy.close();
-      rename(arriving, this.#pathOf(id));
-    } catch (error) {
-      throw renamed(error, basename(arriving), basename(path));
-    } finally {
-      removeSession(arriving);
-    }
+    this.#remember(new Arrival(path, this.#pathOf(id), this.#live).now());
     return this.open(id);
+  }
+
+  /** Like `import`, but has `check` do the check. */
+  async importAside(path: string, check: CheckAside): Promise<SessionInfo> {
+    const id = newSessionId();
+    this.#remember(await new Arrival(path, this.#pathOf(id), this.#live).aside(check));
+    return this.open(id);
+  }
+
+  #remember(checked: CheckedSession | null): void {
+    if (checked !== null) this.#checked.set(checked.path, checked);
   }
 
   /** Replaces only exported sessions, unless `force` is set. Returns the path of the copy. */
@@ -333,18 +303,6 @@ export class Sessions {
   close(): void {
     while (this.#live[0] !== undefined) this.end(this.#live[0]);
     for (const id of this.#open.keys()) this.#letGo(id);
-  }
-
-  /** Returns null when this cannot be determined: then the copy is checked. */
-  #endOf(path: string): SessionEnd | null {
-    if (this.#live.some((file) => isSameFile(file.path, path))) return "recording";
-    try {
-      const file = SessionFile.open(path, false);
-      file.close();
-      return file.end;
-    } catch {
-      return null;
-    }
   }
 
   #newMeta(name: string): SessionMeta {
@@ -443,22 +401,3 @@ const between = {
   gap: "events between the two were lost while the disk was full",
   damaged: "its file was damaged",
 } as const;
-
-function mustBeWhole(path: string): void {
-  if (!isAbsolute(path)) throw new LabError("bad_input", `${path} is not a whole path: begin at the root.`);
-}
-
-function isSameFile(one: string, other: string): boolean {
-  const [a, b] = [one, other].map((path) => statSync(path, { bigint: true, throwIfNoEntry: false }));
-  return a !== undefined && a.ino === b?.ino && a.dev === b.dev;
-}
-
-function removeSession(path: string): void {
-  for (const companion of ["", indexSuffix, ...companions]) rmSync(path + companion, { force: true });
-}
-
-/** Uses the file name that the person gave, and not that of our copy. */
-function renamed(error: unknown, ours: string, theirs: string): unknown {
-  if (!(error instanceof LabError)) return error;
-  return new LabError(error.code, error.message.replace(ours, theirs), error.definite);
-}

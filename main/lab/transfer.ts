@@ -46,7 +46,12 @@ interface JobResult {
   readonly notes: readonly string[];
 }
 
-export type TransferNews = JobResult | { readonly progress: TransferProgress } | { readonly error: string };
+interface JobFailure {
+  readonly error: string;
+  readonly code?: LabError["code"];
+}
+
+export type TransferNews = JobResult | JobFailure | { readonly progress: TransferProgress };
 
 const waitMs = 200;
 
@@ -89,7 +94,7 @@ export class Transfer {
       env: { ...process.env, ELECTRON_RUN_AS_NODE: "1" },
       stdio: ["ignore", "ignore", "ignore", "ipc"],
     }));
-    let last: JobResult | { readonly error: string } = {
+    let last: JobResult | JobFailure = {
       error: `The ${job.kind} ended unexpectedly, perhaps for lack of memory: try it with fewer events.`,
     };
     child.on("message", (news: TransferNews) => {
@@ -99,7 +104,7 @@ export class Transfer {
     return new Promise((resolve, reject) => {
       child.on("error", reject);
       child.once("close", () =>
-        "error" in last ? reject(new LabError("bad_input", last.error)) : resolve(last),
+        "error" in last ? reject(new LabError(last.code ?? "bad_input", last.error)) : resolve(last),
       );
       child.send(job);
     });

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { SessionInfo } from "../../shared/contract/state.ts";
-import { pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
+import { longSessionBytes, pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
+import type { CheckAside, CheckedSession } from "./session-check.ts";
 import type { Sessions } from "./sessions.ts";
 import { Transfer } from "./transfer.ts";
 
@@ -16,6 +16,8 @@ export interface Transfers {
       params: CommandParams<Name>,
     ) => TransferResults[Name] | Promise<TransferResults[Name]>;
   };
+  /** Checks a long file in another process, for commands that have no transfer. */
+  readonly checkLong: CheckAside;
   close(): Promise<unknown>;
 }
 
@@ -24,6 +26,11 @@ const idleMs = 120_000;
 /** `entry` is the built main/transfer/worker.ts. */
 export function createTransfers(sessions: Sessions, entry: string, version: string): Transfers {
   const open = new Map<string, { readonly transfer: Transfer; readonly idle: NodeJS.Timeout }>();
+  /** The checks that no window has begun, by path. */
+  const checks = new Map<
+    string,
+    { readonly transfer: Transfer; readonly checked: Promise<CheckedSession> }
+  >();
 
   function find(id: string): Transfer {
     const known = open.get(id);
@@ -40,11 +47,23 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     return {};
   }
 
-  const openAside = (transfer: Transfer, id: string): Promise<SessionInfo> =>
-    sessions.openAside(id, async (session) => {
-      const checked = await transfer.run(entry, { kind: "check", session, version });
-      return checked.sessions[0]!;
-    });
+  const checkBy =
+    (transfer: Transfer) =>
+    async (session: string): Promise<CheckedSession> =>
+      (await transfer.run(entry, { kind: "check", session, version })).sessions[0]!;
+
+  const checkLong: CheckAside = async (path) => {
+    if (statSync(path).size <= longSessionBytes) return null;
+    if (!checks.has(path)) {
+      const transfer = new Transfer();
+      const checked = checkBy(transfer)(path).finally(() => {
+        checks.delete(path);
+        return transfer.end();
+      });
+      checks.set(path, { transfer, checked });
+    }
+    return checks.get(path)!.checked;
+  };
 
   const handlers: Transfers["handlers"] = {
     "transfer.begin"() {
@@ -70,7 +89,10 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
           version,
           ...syntax,
         });
-        const adopted = await Promise.all(made.sessions.map((checked) => sessions.adopt(checked)));
+        // Nobody else can change these files, so their check holds for the copies.
+        const adopted = await Promise.all(
+          made.sessions.map((checked) => sessions.importAside(checked.path, async () => checked)),
+        );
         return { sessions: adopted, bytes: 0, notes: [] };
       });
       return {};
@@ -78,7 +100,8 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     "transfer.open"({ transfer: id, session }) {
       const transfer = find(id);
       transfer.start(async () => {
-        return { sessions: [await openAside(transfer, session)], bytes: 0, notes: [] };
+        await sessions.prepare(session, checkBy(transfer));
+        return { sessions: [sessions.open(session)], bytes: 0, notes: [] };
       });
       return {};
     },
@@ -86,6 +109,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
       const transfer = find(id);
       transfer.start(async () => {
         const { folder, output } = transfer;
+        await sessions.prepare(source, checkLong);
         // The work needs a copy, because the session may grow or be deleted meanwhile.
         const session = await sessions.export(source, join(folder, "session"));
         const { notes } = await transfer.run(entry, { kind: "export", session, output, format, part, view });
@@ -100,5 +124,10 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     },
     "transfer.end": ({ transfer }) => end(transfer),
   };
-  return { handlers, close: () => Promise.allSettled([...open.keys()].map(end)) };
+  const close = () =>
+    Promise.allSettled([
+      ...open.keys().map(end),
+      ...checks.values().flatMap(({ transfer, checked }) => [transfer.end(), checked]),
+    ]);
+  return { handlers, checkLong, close };
 }

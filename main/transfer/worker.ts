@@ -1,5 +1,6 @@
 /** The process that carries out one export, import or check for a lab. It ends with its job, or with the lab. */
 import { setImmediate } from "node:timers/promises";
+import { LabError } from "../../shared/contract/errors.ts";
 import { checkSession } from "../lab/session-check.ts";
 import { SessionFile } from "../lab/session-file.ts";
 import type { CheckProgress } from "../lab/session-proof.ts";
@@ -19,13 +20,13 @@ const report: Report = async (progress) => {
 async function work(job: TransferJob): Promise<TransferNews> {
   const notes: string[] = [];
   if (job.kind !== "export") {
-    const isMoving = job.kind === "import";
-    const paths = isMoving
-      ? await asSessionFiles(await readImport({ ...job, report }), job.folder, report)
-      : [job.session];
+    const paths =
+      job.kind === "import"
+        ? await asSessionFiles(await readImport({ ...job, report }), job.folder, report)
+        : [job.session];
     const onProgress: CheckProgress = (progress) => void send({ progress });
     return {
-      sessions: paths.map((path) => checkSession(path, { version: job.version, isMoving, onProgress })),
+      sessions: paths.map((path) => checkSession(path, { version: job.version, onProgress })),
       notes,
     };
   }
@@ -46,7 +47,10 @@ async function work(job: TransferJob): Promise<TransferNews> {
 process.once("disconnect", () => process.exit());
 process.once("message", (job: TransferJob) => {
   void work(job)
-    .catch((error: Error) => ({ error: error.message }))
+    .catch((error: Error) => ({
+      error: error.message,
+      ...(error instanceof LabError && job.kind === "check" && { code: error.code }),
+    }))
     .then(send)
     .finally(() => process.exit());
 });

@@ -1,5 +1,6 @@
 import { create } from "zustand";
 import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
+import { longSessionBytes } from "../../shared/contract/transfer.ts";
 import { confirm } from "../base/ask.ts";
 import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -43,13 +44,12 @@ export function watchSessions(): () => void {
   });
 }
 
-/** The lab checks a smaller file itself, which saves the start of a process. */
-const longBytes = 20e6;
-
 /** Opens a recording. The lab checks the whole file first and reports problems. */
 export async function openSession({ id }: Pick<SessionInfo, "id">): Promise<void> {
   const { run, openRecorded } = labStore.getState();
-  const long = useSessions.getState().sessions?.find((each) => each.id === id && each.bytes > longBytes);
+  const long = useSessions
+    .getState()
+    .sessions?.find((each) => each.id === id && each.bytes > longSessionBytes);
   try {
     const session = await (long === undefined ? run("session.open", { session: id }) : openLongSession(long));
     if (session != null) openRecorded(session);

@@ -23,6 +23,8 @@ export type ExportFormatName = (typeof exportFormatNames)[number];
 
 export const pieceBytes = 2 ** 21;
 export const uploadBytesMax = 4 * 2 ** 30;
+/** The lab checks a smaller session file itself, which saves the start of a process. */
+export const longSessionBytes = 20e6;
 
 /** The events to export: those that meet all given conditions. */
 const partSchema = z

@@ -1,9 +1,11 @@
 import Database from "better-sqlite3";
 import { beforeEach, expect, it, vi } from "vitest";
+import { type CommandContext, createHandlers } from "../../../main/lab/commands.ts";
 import { checkSession } from "../../../main/lab/session-check.ts";
 import { SessionFile } from "../../../main/lab/session-file.ts";
 import { Sessions } from "../../../main/lab/sessions.ts";
 import { createTransfers, type Transfers } from "../../../main/lab/transfers.ts";
+import { longSessionBytes } from "../../../shared/contract/transfer.ts";
 import { Traffic } from "../../bench/long-session.ts";
 import { transferWorkerEntry } from "../../entries.ts";
 import { temporaryDir } from "./temporary.ts";
@@ -73,12 +75,33 @@ it("a check that was cancelled does not count", async () => {
 it("a file that has not changed is not checked twice", async () => {
   await open();
   sessions.close();
-  const again = sessions.openAside(id, () => Promise.reject(new Error("checked again")));
-  await expect(again).resolves.toMatchObject({ id });
+  const again = sessions.prepare(id, () => Promise.reject(new Error("checked again")));
+  await expect(again).resolves.toBeUndefined();
+});
+
+it("commands without a transfer have a long file checked by another process too", async () => {
+  new Database(path)
+    .exec(`CREATE TABLE room AS SELECT zeroblob(${longSessionBytes}); DROP TABLE room`)
+    .close();
+  const handlers = createHandlers({ sessions, transfers, studio: { handlers: {} } } as CommandContext);
+  const opens = vi.spyOn(SessionFile, "open");
+  const [opened, page, imported] = await Promise.all([
+    handlers["session.open"]({ session: id }),
+    handlers["events.page"]({ session: id, after: 0, limit: 5 }),
+    handlers["session.import"]({ path }),
+  ]);
+  expect([page.events.length, imported.events]).toEqual([5, opened.events]);
+  sessions.close();
+  setLastDetail("{");
+  await expect(handlers["session.import"]({ path })).rejects.toMatchObject({
+    code: "bad_session_file",
+    message: expect.stringContaining(`${id}.lightcone`),
+  });
+  expect(opens.mock.calls.filter(([, check]) => check)).toEqual([]);
 });
 
 it("tells its progress", () => {
   const told = new Set<string>();
-  checkSession(path, { version: "0.0.0", isMoving: false, onProgress: ({ words }) => told.add(words) });
+  checkSession(path, { version: "0.0.0", onProgress: ({ words }) => told.add(words) });
   expect([...told]).toEqual(["Comparing the checksum", "Checking the database", "Checking the events"]);
 });

@@ -9,7 +9,19 @@
  * node.db lies in a real directory, for SQLite does its own writing; all else on a disk in memory, which knows what a
  * power cut may leave. Kinds "sqlite" have everything in node.db, kinds "file" only the trace and the node's life.
  */
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import {
+  closeSync,
+  copyFileSync,
+  existsSync,
+  fstatSync,
+  ftruncateSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readSync,
+  rmSync,
+  writeSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
@@ -203,8 +215,19 @@ function copyOf(dir: string): string {
 }
 
 function copyDatabase(from: string, to: string): void {
-  for (const name of ["node.db", "node.db-wal"])
-    if (existsSync(join(from, name))) copyFileSync(join(from, name), join(to, name));
+  if (existsSync(join(from, "node.db"))) copyFileSync(join(from, "node.db"), join(to, "node.db"));
+  if (existsSync(join(from, "node.db-wal"))) copyLog(join(from, "node.db-wal"), join(to, "node.db-wal"));
+}
+
+const [zeros, piece] = [Buffer.alloc(65_536), Buffer.alloc(65_536)];
+
+/** Most of a write-ahead log is padding. It becomes a hole, because copying it would take a quarter of the time. */
+function copyLog(from: string, to: string): void {
+  const [source, target] = [openSync(from, "r"), openSync(to, "w")];
+  for (let size; (size = readSync(source, piece)) > 0 && !piece.equals(zeros);)
+    writeSync(target, piece, 0, size);
+  ftruncateSync(target, fstatSync(source).size);
+  for (const file of [source, target]) closeSync(file);
 }
 
 const drop = ({ dir }: Pick<Image, "dir">) => rmSync(dir, { recursive: true, force: true });

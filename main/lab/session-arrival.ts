@@ -1,0 +1,102 @@
+/** The import of one session file. It is copied under a name that no list shows, checked there, and then renamed. */
+import { chmodSync, copyFileSync, existsSync, rmSync, statSync } from "node:fs";
+import { copyFile } from "node:fs/promises";
+import { basename, isAbsolute } from "node:path";
+import { LabError } from "../../shared/contract/errors.ts";
+import { rename } from "../files/rename.ts";
+import { indexSuffix } from "./index-file.ts";
+import { type CheckAside, type CheckedSession, stampOf } from "./session-check.ts";
+import type { SessionEnd } from "./session-end.ts";
+import { companions, SessionFile } from "./session-file.ts";
+
+export class Arrival {
+  readonly #from: string;
+  readonly #to: string;
+  readonly #copy: string;
+  /** Null when the original does not tell. Then the copy is asked. */
+  readonly #end: SessionEnd | null;
+
+  /** `live`: the sessions that this lab records. Throws LabError, as the methods do. */
+  constructor(from: string, to: string, live: readonly SessionFile[]) {
+    mustBeWhole(from);
+    if (!existsSync(from) || !statSync(from).isFile())
+      throw new LabError("bad_input", `There is no file ${from}: give the whole path of a session file.`);
+    this.#end = live.some(({ path }) => isSameFile(path, from)) ? "recording" : endOfOriginal(from);
+    if (this.#end === "recording")
+      throw new LabError(
+        "wrong_state",
+        `${basename(from)} is being recorded: export it from its lab, and import that file.`,
+      );
+    this.#from = from;
+    this.#to = to;
+    this.#copy = to.replace(/\.\w+$/, ".arriving");
+  }
+
+  now(): CheckedSession {
+    try {
+      for (const part of this.#parts()) copyFileSync(this.#from + part, this.#copy + part);
+      chmodSync(this.#copy, 0o600);
+      return this.#finish(null);
+    } catch (error) {
+      throw this.#givenUp(error);
+    }
+  }
+
+  async aside(check: CheckAside): Promise<CheckedSession> {
+    try {
+      for (const part of this.#parts()) await copyFile(this.#from + part, this.#copy + part);
+      chmodSync(this.#copy, 0o600);
+      return this.#finish(await check(this.#copy));
+    } catch (error) {
+      throw this.#givenUp(error);
+    }
+  }
+
+  #parts(): readonly string[] {
+    return existsSync(`${this.#from}-wal`) ? ["", "-wal"] : [""];
+  }
+
+  #finish(checked: CheckedSession | null): CheckedSession {
+    const copy = SessionFile.open(this.#copy, checked === null);
+    if (checked !== null) copy.isSealSound = checked.isSealSound;
+    if (this.#end !== "closed") copy.keepEnd(this.#end ?? copy.end);
+    copy.close();
+    rename(this.#copy, this.#to);
+    removeSession(this.#copy);
+    return { path: this.#to, stamp: stampOf(this.#to), isSealSound: copy.isSealSound };
+  }
+
+  /** The error names the file that the person gave, and not our copy. */
+  #givenUp(error: unknown): unknown {
+    removeSession(this.#copy);
+    if (!(error instanceof LabError)) return error;
+    return new LabError(
+      error.code,
+      error.message.replace(basename(this.#copy), () => basename(this.#from)),
+      error.definite,
+    );
+  }
+}
+
+function endOfOriginal(path: string): SessionEnd | null {
+  try {
+    const file = SessionFile.open(path, false);
+    file.close();
+    return file.end;
+  } catch {
+    return null;
+  }
+}
+
+export function mustBeWhole(path: string): void {
+  if (!isAbsolute(path)) throw new LabError("bad_input", `${path} is not a whole path: begin at the root.`);
+}
+
+function isSameFile(one: string, other: string): boolean {
+  const [a, b] = [one, other].map((path) => statSync(path, { bigint: true, throwIfNoEntry: false }));
+  return a !== undefined && a.ino === b?.ino && a.dev === b.dev;
+}
+
+export function removeSession(path: string): void {
+  for (const companion of ["", indexSuffix, ...companions]) rmSync(path + companion, { force: true });
+}
