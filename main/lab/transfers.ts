@@ -52,15 +52,19 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     async (session: string): Promise<CheckedSession> =>
       (await transfer.run(entry, { kind: "check", session, version })).sessions[0]!;
 
+  async function checkAndEnd(transfer: Transfer, path: string): Promise<CheckedSession> {
+    try {
+      return await checkBy(transfer)(path);
+    } finally {
+      await transfer.end().finally(() => checks.delete(path));
+    }
+  }
+
   const checkLong: CheckAside = async (path) => {
     if (statSync(path).size <= longSessionBytes) return null;
     if (!checks.has(path)) {
       const transfer = new Transfer();
-      const checked = checkBy(transfer)(path).finally(() => {
-        checks.delete(path);
-        return transfer.end();
-      });
-      checks.set(path, { transfer, checked });
+      checks.set(path, { transfer, checked: checkAndEnd(transfer, path) });
     }
     return checks.get(path)!.checked;
   };
