@@ -7,11 +7,16 @@ import { inPairs, median, percentile, report } from "./report.ts";
 
 const value = "x".repeat(100);
 
-/** Measures seconds 3 to 9 of a load. Node is still compiling then, so `later` is the rate of seconds 12 to 15. */
+/**
+ * Measures seconds 3 to 9 of a load. Node is still compiling then, so `later` is the rate of seconds 12 to 15. One
+ * connection would need a minute to come as far, so there 64 connections run for ten seconds in between.
+ */
 async function measure(load: Pick<Parameters<typeof runLoad>[0], "ports" | "connections" | "request">) {
   const first = await runLoad({ ...load, warmUpMs: 3000, measureMs: 6000 });
-  const later = load.connections === 1 ? null : await runLoad({ ...load, warmUpMs: 3000, measureMs: 3000 });
-  return { ...first, later: later?.perSecond ?? 0 };
+  const isAlone = load.connections === 1;
+  if (isAlone) await runLoad({ ...load, connections: 64, warmUpMs: 0, measureMs: 10_000 });
+  const later = await runLoad({ ...load, warmUpMs: isAlone ? 1000 : 3000, measureMs: 3000 });
+  return { ...first, later: later.perSecond };
 }
 
 const strong = ['--replication={"consistency": "strong"}'];
@@ -107,10 +112,8 @@ async function put(
       failed: own.reduce((sum, { failed }) => sum + failed, 0),
       p50ms: Number(median(latencyMs).toFixed(2)),
       p99ms: Number(percentile(latencyMs, 0.99).toFixed(2)),
-      ...(connections > 1 && {
-        later: Math.round(median(own.map(({ later }) => later))),
-        peerLater: Math.round(median(peer.map(({ later }) => later))),
-      }),
+      later: Math.round(median(own.map(({ later }) => later))),
+      peerLater: Math.round(median(peer.map(({ later }) => later))),
     },
     ...(peer.length > 0 && { peer: { name: "etcd", value: etcdRate } }),
   });
