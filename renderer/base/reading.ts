@@ -6,12 +6,14 @@ import type { Keyframe, PieceStart } from "../../shared/trace/keyframes.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { holdingsOf } from "../../shared/trace/subjects.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
+import { beforeNextFrame } from "./next-frame.ts";
 import { emptyHistory, type LabStore } from "./store.ts";
 
 /** A page must be decoded and indexed without a noticeable pause. */
 const pageSize = 1_000;
 /** Number of events that a piece of work between two frames takes in. */
 const stepSize = 1_000;
+const indexPauseMs = 100;
 
 interface Piece {
   readonly events: readonly RecordedEvent[];
@@ -115,9 +117,11 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   takeIn(): void {
     const pieces = this.#queue;
     this.#queue = [];
+    const isFirst = this.history.size === 0;
     for (const { events, keyframe } of pieces) this.history.append(events, keyframe);
     // Piece by piece this is not noticed. Left to the first click on an event, it would be.
-    indexed(this.events);
+    if (pieces.length > 0 && !isFirst) indexed(this.events);
+    else if (pieces.length > 0) void indexLater(this.events);
     this.events = { ...this.events, historyVersion: this.history.version };
     this.loading = this.#loading;
     for (const resolve of this.#resting.splice(0)) resolve();
@@ -169,10 +173,22 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   }
 }
 
-function indexed({ causality, dataCausality, history }: ReturnType<typeof emptyHistory>): void {
-  causality.catchUp();
-  dataCausality.catchUp();
-  holdingsOf(history);
+const indexings = ({ causality, dataCausality, history }: ReturnType<typeof emptyHistory>) => [
+  () => dataCausality.catchUp(),
+  () => causality.catchUp(),
+  () => holdingsOf(history),
+];
+
+function indexed(events: ReturnType<typeof emptyHistory>): void {
+  for (const index of indexings(events)) index();
+}
+
+/** The first events are painted before they are indexed. A view that needs an index earlier has it made at once. */
+async function indexLater(events: ReturnType<typeof emptyHistory>): Promise<void> {
+  for (const index of indexings(events)) {
+    await new Promise((resolve) => beforeNextFrame(() => setTimeout(resolve, indexPauseMs)));
+    index();
+  }
 }
 
 function prepared(events: ReturnType<typeof emptyHistory>): void {

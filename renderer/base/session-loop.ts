@@ -216,7 +216,10 @@ export function startSessionLoop(
     connection,
     files,
     skipToNow: () => void live?.feed.skipToNow(),
-    lookAt: (from, to) => stretches.lookAt(from, to),
+    lookAt(from, to) {
+      stretches.lookAt(from, to);
+      return stretches.isPartComing;
+    },
   });
   void join();
 

@@ -117,9 +117,9 @@ export interface LabStore extends Prefs {
   readonly skipToNow: () => void;
   /**
    * Reads the events between two moments, if the page does not hold them and they fit into its memory. The cursor then
-   * moves to this part of the session, unless it is there already.
+   * moves to this part of the session, unless it is there already. Returns true while such a part is on its way.
    */
-  readonly lookAt: (from: TimeMs, to: TimeMs) => void;
+  readonly lookAt: (from: TimeMs, to: TimeMs) => boolean;
   /** Opens a recorded session instead of the live one. */
   readonly openRecorded: (session: SessionInfo) => void;
   readonly backToLive: () => void;
@@ -199,12 +199,13 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   lecture: "off",
 
   skipToNow: () => undefined,
-  lookAt: () => undefined,
+  lookAt: () => false,
   openRecorded: (session) => set({ mode: { kind: "recorded", session } }),
   backToLive: () => set({ mode: { kind: "live" } }),
   select: (selection) => set({ selection, ...(selection === null && { anchor: null }) }),
   setCursor(wanted) {
-    if (wanted !== null) get().lookAt(wanted, wanted);
+    // The cursor moves when its part arrives. Showing another moment first would only delay that.
+    if (wanted !== null && get().lookAt(wanted, wanted) && get().cursor !== null) return;
     const { history } = get();
     // Until the events of that moment are here, the cursor stays at the nearest known one.
     const cursor =

@@ -54,6 +54,10 @@ export class Stretches {
     return this.#begin(id, 0);
   }
 
+  get isPartComing(): boolean {
+    return this.#coming !== null;
+  }
+
   lookAt(from: TimeMs, to: TimeMs): void {
     // While the cursor waits at the edge for its part, the view follows it there. That is not a new wish.
     if (from < to && this.#coming !== null && this.#looked?.from === this.#looked?.to) return;

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from "react";
+import { memo, type ReactNode, useEffect, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { LinkMatrix } from "../cluster/link-matrix.tsx";
@@ -81,15 +81,23 @@ function useDrawerTabs(): readonly Tab<DrawerTab>[] {
   const cardsClosed = useLab((state) => state.cardsClosed);
   const { conflicts: keys, losses } = useSteadyModel(500);
   const isPage = useLab((state) => state.isPage);
-  return drawerTabs
-    .filter((name) => !isPage || !labTabs.has(name))
-    .filter((name) => name !== "start" || !cardsClosed)
-    .map((name) => ({
-      name,
-      label: drawerTitles[name],
-      ...(name === "conflicts" ? { badge: keys.size + losses.size } : {}),
-    }));
+  const badge = keys.size + losses.size;
+  return useMemo(
+    () =>
+      drawerTabs
+        .filter((name) => !isPage || !labTabs.has(name))
+        .filter((name) => name !== "start" || !cardsClosed)
+        .map((name) => ({
+          name,
+          label: drawerTitles[name],
+          ...(name === "conflicts" ? { badge } : {}),
+        })),
+    [isPage, cardsClosed, badge],
+  );
 }
+
+/** The drawer is drawn again with each move of the cursor. Its many tabs are not. */
+const DrawerTabs = memo(Tabs<DrawerTab>);
 
 function Drawer() {
   const tab = useLab((state) => state.drawerTab);
@@ -109,7 +117,13 @@ function Drawer() {
         )
       }
       tabs={
-        <Tabs label="Drawer" controls={contentOf("drawer")} tabs={tabs} value={tab} onChange={showDrawer} />
+        <DrawerTabs
+          label="Drawer"
+          controls={contentOf("drawer")}
+          tabs={tabs}
+          value={tab}
+          onChange={showDrawer}
+        />
       }
     >
       <View />

@@ -4,10 +4,8 @@ import { labLane } from "../../shared/trace/event.ts";
 import { useAnnotations } from "../base/annotations.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
-import { behindText, usePast } from "../base/past.ts";
 import { usePointed } from "../base/pointed.ts";
 import { conesOf, isGoingOn, labStore, type LabStore, useLab } from "../base/store.ts";
-import { useComingPart } from "../base/stretches.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
 import { ConeKey } from "./cone-key.tsx";
@@ -17,6 +15,7 @@ import { laneCommands, moveLane, toggleGroup } from "./lane-commands.ts";
 import { Legend } from "./legend.tsx";
 import { laneEntries } from "./menus.tsx";
 import { commandOfNote, noteCommands, openNote, toggleBookmark, writeNote } from "./notes.ts";
+import { ReadingNotices } from "./reading-notices.tsx";
 import { shownTimeline as handle } from "./shown.ts";
 import styles from "./timeline.module.css";
 import type { TimelineTarget } from "./types.ts";
@@ -39,7 +38,7 @@ const edits: Edits = {
 };
 
 /** The store without what changes in every frame. The engine watches the events by itself. */
-function steadyPart({ historyVersion: _version, lab: _lab, ...state }: LabStore) {
+function steadyPart({ historyVersion: _version, lab: _lab, loading: _loading, ...state }: LabStore) {
   return { ...state, lanes: state.history.lanes };
 }
 
@@ -112,11 +111,8 @@ export function Timeline() {
 
   const scale = useScale(filter);
   const cones = useLab(conesOf);
-  const past = usePast();
   const { isUnread, onLook } = useUnread();
-  const cancelPart = useComingPart((state) => state.cancel);
   const density = useDensity();
-  const behind = useLab(behindText);
   const waitsFor = useLab(waitsForOf);
   const selected = selection?.kind === "event" ? selection.id : null;
   // A selected event must be visible, whether it was selected here or in another panel.
@@ -179,7 +175,6 @@ export function Timeline() {
             setTarget(at);
           }}
         />
-        {past !== null && <p className={styles["past"]}>Earlier events are being read: {past}</p>}
         {isUnread && (
           <p className={styles["unread"]}>
             This window holds a part of the session. To read the hatched part, zoom in on it, or click in the
@@ -190,16 +185,7 @@ export function Timeline() {
           history.lanes.every((node) => annotations.lanes.hidden.includes(node)) && (
             <p className={styles["unread"]}>All lanes are hidden. Shift+V shows them again.</p>
           )}
-        {cancelPart !== null && (
-          <button type="button" className={styles["coming"]} onClick={cancelPart}>
-            That part of the session is being read… Cancel
-          </button>
-        )}
-        {behind !== null && (
-          <button type="button" className={styles["behind"]} onClick={() => labStore.getState().skipToNow()}>
-            This window is {behind} behind. Skip to now
-          </button>
-        )}
+        <ReadingNotices />
         <Legend />
         {selected !== null && history.event(selected)?.node !== labLane && <ConeKey />}
       </div>

@@ -260,6 +260,18 @@ describe("the window's tie to the lab", () => {
       await expect.poll(() => labStore.getState().cursor).toBe(1_010);
     });
 
+    it("shows no other moment on the way to one that is being read", async () => {
+      await startLong();
+      labStore.getState().setCursor(1_120);
+      const shown = new Set<number | null>();
+      const stop = labStore.subscribe(({ cursor }) => shown.add(cursor));
+      labStore.getState().setCursor(1_010);
+      await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+      stop();
+      shown.delete(1_120);
+      expect([...shown]).toEqual([1_010]);
+    });
+
     it("reads what a resting view shows, unless it is more than the page can hold", async () => {
       await startLong();
       const { follow, lookAt, history } = labStore.getState();
