@@ -78,7 +78,7 @@ export class Beliefs {
 
   /**
    * Handles the claims of a full exchange: a whole view, part of which may be old. A death in it only becomes a
-   * suspicion, so that a member that is alive can refute it. An unknown member that left long ago is not added again,
+   * suspicion, so that a member that is alive can refute it. An unknown member that has left the ring is not added,
    * or two nodes would remind each other of it for ever. A newcomer does not spread what it learns: the node that
    * answered it knows all of that already, and so do the others.
    */
@@ -89,7 +89,7 @@ export class Beliefs {
       if (claim.node === this.table.selfId) this.hear(now, claim, fx);
       else if (repeats(claim, known)) continue;
       else if (!known) {
-        if (claim.status === "left" || !isSaneClaim(claim)) continue;
+        if (!isSaneClaim(claim) || (claim.status === "left" && !this.table.hasPlace(claim.node))) continue;
         this.#adopt(now, claim, known, fx);
         if (!isNewcomer) this.rumours.add(claim);
       } else if (claim.status === "dead" && isActive(known.status)) {

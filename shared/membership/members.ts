@@ -9,6 +9,7 @@ import type { Member, Random } from "./types.ts";
 type Row = { -readonly [Name in keyof Member]: Member[Name] };
 
 export class MemberTable {
+  readonly hasPlace: (node: NodeId) => boolean;
   readonly order: ProbeOrder;
   readonly #random: Random;
   readonly #self: NodeId;
@@ -23,7 +24,8 @@ export class MemberTable {
   #version = 0;
   #sorted: readonly Member[] | null = null;
 
-  constructor(self: Member, random: Random) {
+  constructor(self: Member, random: Random, hasPlace: (node: NodeId) => boolean = () => false) {
+    this.hasPlace = hasPlace;
     this.#self = self.node;
     this.#random = random;
     this.order = new ProbeOrder(random);
@@ -110,11 +112,15 @@ export class MemberTable {
     );
   }
 
-  /** Forgets members that left at least `after` ago. */
+  /** Forgets members that left at least `after` ago. Those with a place on the ring get that time again. */
   forgetLeft(now: TimeMs, after: TimeMs): void {
     for (const [node, leftAt] of this.#left) {
       if (leftAt + after > now) return;
       this.#left.delete(node);
+      if (this.hasPlace(node)) {
+        this.#left.set(node, now);
+        continue;
+      }
       this.#members.delete(node);
       this.#peers.splice(this.#peers.indexOf(node), 1);
       this.#sorted = null;

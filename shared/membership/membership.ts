@@ -52,6 +52,11 @@ export interface MembershipOptions {
   /** Members known in an earlier life. */
   readonly members: readonly Claim[];
   readonly seeds: readonly string[];
+  /**
+   * Whether a node still has a place on the ring. Until it has none, every member must know that it left, because an
+   * unknown node with a place counts as alive.
+   */
+  readonly hasPlace?: (node: NodeId) => boolean;
   readonly random: Random;
   /** `noRarePaths` when absent. */
   readonly rare?: RarePaths;
@@ -96,6 +101,7 @@ export class Membership {
         failures: 0,
       },
       random,
+      options.hasPlace,
     );
     this.#awareness = new Awareness(config.awarenessMax);
     this.#beliefs = new Beliefs({ config, table: this.#table, awareness: this.#awareness, random, rare });

@@ -66,6 +66,7 @@ export class Parts {
       incarnation: restored.incarnation,
       members,
       seeds,
+      hasPlace: (other) => this.records.hasPlace(other),
       random: createRandom(config.seed),
       rare: config.rare ?? noRarePaths,
       now,

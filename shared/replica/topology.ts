@@ -79,7 +79,6 @@ export function viewOf(
   placements: Placements,
   behind: (from: NodeId) => void,
 ): ClusterView {
-  const isAnnounced = (other: NodeId) => (records.get(other)?.phase ?? "left") !== "left";
   return {
     get ring() {
       return placements.everybody;
@@ -93,6 +92,6 @@ export function viewOf(
         .map(({ node }) => node)
         .filter((node) => (records.get(node)?.phase ?? "joining") === "joining"),
     isJoining: () => records.get(node)?.phase === "joining",
-    status: (other) => membership.member(other)?.status ?? (isAnnounced(other) ? "alive" : undefined),
+    status: (other) => membership.member(other)?.status ?? (records.hasPlace(other) ? "alive" : undefined),
   };
 }

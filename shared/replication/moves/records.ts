@@ -129,6 +129,11 @@ export class Records {
     return this.#records.get(node);
   }
 
+  /** True from the announcement of a join until the end of the leave. */
+  hasPlace(node: NodeId): boolean {
+    return (this.get(node)?.phase ?? "left") !== "left";
+  }
+
   /** All records by node name. */
   get all(): readonly TopologyRecord[] {
     return (this.#list ??= [...this.#records.values()].sort((a, b) => (a.node < b.node ? -1 : 1)));

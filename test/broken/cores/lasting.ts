@@ -23,6 +23,22 @@ export const lastingCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "leaver-never-heard-of",
+    rule: "a node that left is passed on while it has a place on the ring",
+    edits: [{ file: "shared/membership/beliefs.ts", find: "!this.table.hasPlace(claim.node)", put: "true" }],
+    scenario: "taken-out-unmet",
+    within: 5,
+    isQuick: false,
+  },
+  {
+    name: "leaver-forgotten-early",
+    rule: "a node that left is remembered while it has a place on the ring",
+    edits: [{ file: "shared/membership/members.ts", find: "this.hasPlace(node)", put: "false" }],
+    scenario: "taken-out-long-ago",
+    within: 5,
+    isQuick: false,
+  },
+  {
     name: "the-gone-are-waited-for",
     rule: "who was taken out owes nothing",
     edits: [
