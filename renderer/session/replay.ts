@@ -3,6 +3,7 @@ import type { TimeMs } from "../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { labStore, type LabStore } from "../base/store.ts";
+import { useComingPart } from "../base/stretches.ts";
 
 export const speeds = [0.1, 0.5, 1, 2, 10] as const;
 
@@ -45,6 +46,8 @@ function play(before: number): void {
       useReplay.setState({ playing: false });
       return;
     }
+    // A step now would cancel the jump to a part of the session that is still being read.
+    if (useComingPart.getState().cancel !== null) return play(now);
     const ms = (now - before) * speed;
     const led = player?.(state, ms);
     if (led === "hold") {

@@ -4,6 +4,7 @@ import type { PageMemory } from "../../../renderer/base/feed.ts";
 import { type SessionLoop, startSessionLoop } from "../../../renderer/base/session-loop.ts";
 import { type Files, labStore } from "../../../renderer/base/store.ts";
 import { useToasts } from "../../../renderer/base/toasts.ts";
+import { useReplay } from "../../../renderer/session/replay.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { createFakeLab, eventOf, sessionOf } from "../fake-lab.ts";
 
@@ -31,7 +32,9 @@ describe("the window's tie to the lab", () => {
   beforeEach(() => {
     vi.useFakeTimers({ toFake: ["setInterval"] });
     vi.stubGlobal("document", { visibilityState: "visible" });
-    vi.stubGlobal("requestAnimationFrame", (run: () => void) => setTimeout(run, 0));
+    vi.stubGlobal("requestAnimationFrame", (run: (now: number) => void) =>
+      setTimeout(() => run(performance.now()), 0),
+    );
     labStore.setState(first, true);
     useToasts.setState({ toasts: [] });
   });
@@ -270,6 +273,20 @@ describe("the window's tie to the lab", () => {
       stop();
       shown.delete(1_120);
       expect([...shown]).toEqual([1_010]);
+    });
+
+    it("plays from the beginning, although that must be read first", async () => {
+      const { fake } = await startLong();
+      const answer = Promise.withResolvers<void>();
+      const { call } = fake.connection;
+      fake.connection.call = (name, params) => answer.promise.then(() => call(name, params));
+      useReplay.setState({ speed: 0.001 });
+      useReplay.getState().toggle();
+      for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+      answer.resolve();
+      await expect.poll(() => labStore.getState().cursor).toBeLessThan(1_005);
+      useReplay.getState().toggle();
+      await new Promise(requestAnimationFrame);
     });
 
     it("reads what a resting view shows, unless it is more than the page can hold", async () => {

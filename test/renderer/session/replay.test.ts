@@ -34,7 +34,7 @@ describe("stepping through time", () => {
     const history = historyOf();
     history.goesOnUntil(100);
     const asked: number[] = [];
-    labStore.setState({ history, cursor: 40, lookAt: (from) => void asked.push(from) });
+    labStore.setState({ history, cursor: 40, lookAt: (from) => asked.push(from) > 0 });
     step(1);
     expect(asked).toEqual([41]);
     expect(labStore.getState().cursor).toBe(40);
