@@ -4,6 +4,7 @@
  *
  * Arguments: data directory, kind of log, kind of snapshots, n.
  */
+import { flushCompileCache } from "node:module";
 import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import type { DiskFile } from "../../../main/storage/disk/disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
@@ -13,6 +14,7 @@ import { storeOptions } from "./store-options.ts";
 
 const [dataDir, log, snapshots, nth] = process.argv.slice(2) as [string, LogKind, SnapshotKind, string];
 let left = Number(nth);
+flushCompileCache();
 
 function step(): void {
   left -= 1;

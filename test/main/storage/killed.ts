@@ -47,6 +47,8 @@ export async function killedAtEveryStep(
 async function diesAt(dir: string, log: LogKind, snapshots: SnapshotKind, nth: number): Promise<boolean> {
   const child = spawn(process.execPath, [script, dir, log, snapshots, String(nth)], {
     stdio: ["ignore", "ignore", "pipe"],
+    // Loading the sources takes half of the time of a start.
+    env: { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") },
   });
   let stderr = "";
   child.stderr.on("data", (chunk) => (stderr += String(chunk)));
