@@ -29,9 +29,7 @@ export function Tabs<Name extends string>(props: {
   const list = useRef<HTMLDivElement>(null);
   const isCrowded = useCrowded(list);
   // This must also run when the tabs have changed, not only when another one is chosen.
-  useEffect(() => {
-    list.current?.querySelector(`[data-tab="${value}"]`)?.scrollIntoView({ block: "nearest" });
-  });
+  useEffect(() => showChosen(list.current));
   return (
     <Radix.Root
       className={styles["tabs"]}
@@ -78,12 +76,19 @@ export function Tabs<Name extends string>(props: {
   );
 }
 
+function showChosen(list: HTMLElement | null): void {
+  list?.querySelector("[data-state=active]")?.scrollIntoView({ block: "nearest" });
+}
+
 /** True when some tabs are in a row that is not visible. */
 function useCrowded(list: { readonly current: HTMLElement | null }): boolean {
   const [isCrowded, setCrowded] = useState(false);
   useLayoutEffect(() => {
     const element = list.current!;
-    const measure = () => setCrowded(element.scrollHeight > element.clientHeight + 1);
+    const measure = () => {
+      setCrowded(element.scrollHeight > element.clientHeight + 1);
+      showChosen(element);
+    };
     const sizes = new ResizeObserver(measure);
     sizes.observe(element);
     return () => sizes.disconnect();
