@@ -100,7 +100,7 @@ export function StatusBar() {
       )}
       {session !== null && (
         <Item tip={`Begun ${dateText(session.createdAt)}, in ${session.path}`}>
-          {session.name} <b>{bytesText(session.bytes)}</b> <b>{groupedCount(session.events)}</b> events
+          {session.name} · <b>{bytesText(session.bytes)}</b> · <b>{groupedCount(session.events)}</b> events
         </Item>
       )}
       {lab !== null && <Item tip="Lightcone's version">{lab.version}</Item>}
