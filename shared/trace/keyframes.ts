@@ -72,7 +72,7 @@ export function unpack(packed: PackedState): State {
 /** An event may be recorded up to this long after a later one. */
 const usualDelayMs = 2_000;
 /** Number of events between two keyframes that are kept. A jump to any moment reads about this many. */
-const usualInterval = 2_000;
+const usualInterval = 1_000;
 /** Total number of rows in all kept states, which limits them to some hundred megabytes. */
 const rowsMax = 1_000_000;
 const rowsOf = ({ keys, losses, siblings, served }: State) =>
