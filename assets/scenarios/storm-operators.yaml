@@ -45,6 +45,6 @@ steps:
 expect:
   - operations: { f: put, outcome: ok, at-least: 20 }
   - operations: { client: reader, outcome: ok, count: 8 }
-  - explained-reads: true
+  - explained-reads: unless-lost
   - converged: true
   - settled: true

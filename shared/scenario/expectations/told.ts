@@ -17,6 +17,7 @@ import type { CallRecord, NodeView } from "../run.types.ts";
 import { labLane } from "../../trace/event.ts";
 import { quorumOf } from "../quorum.ts";
 import { asResult } from "./checkers.ts";
+import { lostKeys } from "./lost-keys.ts";
 import { type Judge, result, type Subject } from "./subject.ts";
 
 const words = "what clients read can be explained by what clients were told";
@@ -24,7 +25,7 @@ const words = "what clients read can be explained by what clients were told";
 /** The strategies whose result can be predicted from the operations of clients. */
 const kinds: ReadonlySet<string> = new Set<KeyKind>(["siblings", "last-write-wins", "counter", "set"]);
 
-export const judgeExplainedReads: Judge<"explained-reads"> = (_, subject) => {
+export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
   const { record, scenario } = subject;
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
   const calls = record.calls
@@ -33,9 +34,10 @@ export const judgeExplainedReads: Judge<"explained-reads"> = (_, subject) => {
   const operations = historyOf({ calls, events: record.events });
   const callOf = new Map(operations.map((operation, index) => [operation.id, calls[index]!] as const));
   const byKey = Map.groupBy(oneWritePerToken(operations), ({ key }) => key as Key);
+  const lost = how === true ? [] : [...lostKeys(subject.inTime, quorumOf(scenario.cluster).w)];
   const keys = [...byKey].flatMap(([key, ofKey]): ToldKey[] => {
     const kind = strategies.of(key);
-    if (!kinds.has(kind)) return [];
+    if (!kinds.has(kind) || lost.includes(key)) return [];
     return [
       {
         kind: kind as KeyKind,
@@ -44,7 +46,12 @@ export const judgeExplainedReads: Judge<"explained-reads"> = (_, subject) => {
     ];
   });
   if (keys.length === 0) return result(words, "unknown", "No client wrote a key that can be judged.");
-  return asResult(words, checkTold(keys, meetsIn(subject, callOf)), subject);
+  const judged = asResult(words, checkTold(keys, meetsIn(subject, callOf)), subject);
+  if (lost.length === 0) return judged;
+  return {
+    ...judged,
+    found: `${judged.found} Not judged, because all disks of a write were lost: ${lost.join(", ")}.`,
+  };
 };
 
 /** The operations on one key, each with the answer on which it was based. */

@@ -114,7 +114,7 @@ export const expectationSchema = z.union([
   /** Some running node holds the last value that was written to each key. `explained-reads` checks this and more. */
   one("latest-values", z.literal(true)),
   /** Everything that clients read can be explained by the answers that clients got: values, counts and elements. */
-  one("explained-reads", z.literal(true)),
+  one("explained-reads", z.literal([true, "unless-lost"])),
   /** A causal read never returns less than its session has read or written, or than came before that. */
   one("causal-sessions", z.literal(true)),
   /** A read that begins after a write was acknowledged has seen that write. That is the promise of R + W > N. */
