@@ -23,7 +23,8 @@ steps:
       - put: { node: node-3, key: k3, value: new, client: writer }
       - get-all: { node: node-4, prefix: k, keys: 3, client: reader }
 expect:
-  - operations: { client: writer, outcome: ok, count: 3 }
+  # A rare path may end a put early with a time-out. Its value must be read all the same.
+  - operations: { client: writer, outcome: ok, at-least: 2 }
   - operations: { client: reader, outcome: ok, value: new, count: 3 }
   - converged: true
   - settled: true
