@@ -278,7 +278,7 @@ describe("the window's tie to the lab", () => {
     it("plays from the beginning, although that must be read first", async () => {
       const { fake } = await startLong();
       const answer = Promise.withResolvers<void>();
-      const { call } = fake.connection;
+      const call = fake.connection.call.bind(fake.connection);
       fake.connection.call = (name, params) => answer.promise.then(() => call(name, params));
       useReplay.setState({ speed: 0.001 });
       useReplay.getState().toggle();
