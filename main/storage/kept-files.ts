@@ -31,6 +31,7 @@ const inFolders = { log: /^\d+\.log$/, snapshots: /^\d+\.snapshot$/, clocks: /\.
 const headerBytes = 100;
 /** Of these, the first ones never change: the name of the format, and the page size. */
 const lastingBytes = 18;
+const twoBytes = Buffer.alloc(2);
 
 export class KeptFiles {
   readonly #database: Database.Database;
@@ -83,9 +84,7 @@ export class KeptFiles {
   assertInPlace(): void {
     const missing = this.#names.missing();
     if (missing !== null) throw gone(missing, resolve(dirname(this.#database.name)));
-    const { size } = fstatSync(this.#wal);
-    if (size < this.#walBytes) throw overwritten(`${this.#database.name}-wal`);
-    this.#walBytes = size;
+    this.#assertWalLength();
     this.#changes = this.#changed.get()!;
     if (fstatSync(this.#file).mtimeMs === this.#modifiedAt) return;
     // SQLite may have moved commits into the file, which keeps the beginning and never makes the file shorter.
@@ -99,6 +98,17 @@ export class KeptFiles {
   close(): void {
     closeSync(this.#file);
     closeSync(this.#wal);
+  }
+
+  /**
+   * Reads at the known end of the file instead of asking for its size. After an fstat, Linux gives the next write a new
+   * timestamp, and the flush must then write the inode too: measured, 160 µs for a commit instead of 100.
+   */
+  #assertWalLength(): void {
+    if (this.#walBytes > 0 && readSync(this.#wal, twoBytes, 0, 2, this.#walBytes - 1) === 1) return;
+    const { size } = fstatSync(this.#wal);
+    if (size < this.#walBytes) throw overwritten(`${this.#database.name}-wal`);
+    this.#walBytes = size;
   }
 
   #note(): void {
