@@ -8,6 +8,9 @@
  * without messages and replies (after a late acknowledgement, for example) may wait a little for the next one: nobody
  * has seen its results, so nobody misses them after a crash.
  *
+ * A Raft leader's new entries are not claimed by anything in their turn. Such a turn leaves as soon as it is written, so
+ * that the leader and its followers flush at the same time.
+ *
  * All records of one output form one transaction of the log, so after a crash a step is there completely or not at all.
  * Under the policy "group", a turn with transactions waits some milliseconds for more of them, and so do its messages
  * and replies: there are fewer flushes and later answers, with the same promise.
@@ -20,7 +23,7 @@ import type { Act, ActAnswer } from "../../shared/broadcast/types.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
 import type { Replica } from "../../shared/replica/replica.ts";
-import { mutationsOf } from "../../shared/replica/durable.ts";
+import { claimsRecords, mutationsOf } from "../../shared/replica/durable.ts";
 import type {
   Emitted,
   Input,
@@ -75,6 +78,8 @@ interface Turn {
   readonly calls: { readonly request: RequestId; readonly outcome: CallOutcome }[];
   readonly events: TraceEvent[];
   readonly operations: OperationLogItem[];
+  /** True when messages and replies must wait for the flush of the transactions. */
+  isClaimed: boolean;
 }
 
 /** A turn without messages and replies is committed with the next one, or after this long. */
@@ -90,6 +95,7 @@ const newTurn = (): Turn => ({
   calls: [],
   events: [],
   operations: [],
+  isClaimed: false,
 });
 
 /** A longer timeout would fire at once. So the timer fires after this long, and the core is asked again. */
@@ -276,6 +282,7 @@ export class Host {
     const turn = this.#turn;
     this.#dirty = true;
     if (output.records.length > 0) turn.transactions.push(this.#transaction(output));
+    turn.isClaimed ||= claimsRecords(output);
     for (const message of output.messages) turn.messages.push(message);
     for (const reply of output.replies) turn.replies.push(reply);
     for (const answer of output.answers) turn.answers.push(answer);
@@ -383,21 +390,26 @@ export class Host {
   }
 
   #finish(turn: Turn, clock: VectorClock | null): void {
-    const { transactions, operations } = turn;
+    const { transactions, operations, isClaimed } = turn;
     const events = this.#options.isTraceKept ? turn.events : [];
     const isIdle = transactions.length === 1 && transactions[0]!.mutations.length <= mutationsOfOneWrite;
     let flushed: Promise<void> | undefined;
     try {
-      flushed = this.#options.store.commitAside({ transactions, events, operations, clock }, isIdle);
+      flushed = this.#options.store.commitAside(
+        { transactions, events, operations, clock },
+        isIdle && isClaimed,
+      );
     } catch (error) {
       this.#fail(error);
       return;
     }
-    if (flushed === undefined) this.#release(turn);
-    else {
-      const goOn = () => this.#release(turn);
-      void this.#after(flushed, goOn, (error) => this.#fail(error));
-    }
+    const goOn = () => {
+      if (isClaimed) this.#release(turn);
+      if (!this.#dirty) for (const resolve of this.#idle.splice(0)) resolve();
+    };
+    if (flushed !== undefined) void this.#after(flushed, goOn, (error) => this.#fail(error));
+    if (!isClaimed) this.#release(turn);
+    if (flushed === undefined) goOn();
   }
 
   #release(turn: Turn): void {
@@ -408,7 +420,6 @@ export class Host {
     for (const { request, answer } of turn.answers) this.#answers.settle(request, answer);
     for (const { request, outcome } of turn.calls) this.#calls.settle(request, outcome);
     if (turn.events.length > 0) for (const listener of this.#listeners) listener(turn.events);
-    if (!this.#dirty) for (const resolve of this.#idle.splice(0)) resolve();
   }
 
   #arm(): void {

@@ -20,7 +20,7 @@ import { belongsToRaft } from "../runtime/modules/strong.ts";
 import type { Tables } from "../runtime/tables.ts";
 import type { Mutation, Row } from "../runtime/types.ts";
 import { isMemberName } from "../strong/rows.ts";
-import type { DurableRecord, Restored } from "./types.ts";
+import type { DurableRecord, Output, Restored } from "./types.ts";
 
 /** The mutations in the order of the records. If a row has several, the last one counts. */
 export function mutationsOf(records: readonly DurableRecord[]): Mutation[] {
@@ -31,6 +31,10 @@ export function mutationsOf(records: readonly DurableRecord[]): Mutation[] {
   }
   return mutations;
 }
+
+/** True when nothing of the output may leave before its records are durable. */
+export const claimsRecords = ({ records }: Output): boolean =>
+  records.some((record) => record.kind !== "mutations" || record.isUnclaimed !== true);
 
 function mutationOf(record: Exclude<DurableRecord, { kind: "mutations" }>): Mutation {
   switch (record.kind) {

@@ -131,8 +131,8 @@ export function strongEffects(
       const found = to === node ? undefined : destination(to);
       if (found !== undefined) out.send(found, message, aboutStrongMessage(message));
     },
-    save: (mutations) => {
-      if (mutations.length > 0) out.record({ kind: "mutations", mutations });
+    save: (mutations, isUnclaimed = false) => {
+      if (mutations.length > 0) out.record({ kind: "mutations", mutations, isUnclaimed });
     },
     note: (name, detail) => out.local(name, aboutConsensus, detail),
   };

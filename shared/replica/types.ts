@@ -4,7 +4,8 @@
  * Duties of every host (a process, a simulator):
  * 1. Pass inputs one at a time, each with a `now` that never runs backwards within a life.
  * 2. Make an output's `records` durable, and save the clock, before any of its messages and replies leave, and before
- *    any message or reply of a later output leaves. Several outputs may share one commit.
+ *    any message or reply of a later output leaves. Several outputs may share one commit. If none of its records is
+ *    claimed (`claimsRecords`), these outputs may leave during its flush. Later outputs still wait for that flush.
  * 3. If the commit fails, stop: send nothing more, acknowledge nothing more, and never retry it.
  * 4. Number the events (life, seq) in the order in which they come, and store them before the messages leave.
  * 5. Pass a `tick` at the latest when `deadline` is reached. An early or extra tick is harmless.
@@ -167,8 +168,11 @@ export type DurableRecord =
   | { readonly kind: "members"; readonly members: readonly Claim[] }
   /** The application's clocks and counters. */
   | { readonly kind: "broadcast"; readonly state: BroadcastState }
-  /** Changes by a reducer or by Raft. They are stored together or not at all. */
-  | { readonly kind: "mutations"; readonly mutations: readonly Mutation[] }
+  /**
+   * Changes by a reducer or by Raft. They are stored together or not at all. `isUnclaimed`: no message or reply says
+   * that they are durable before another node has answered this output.
+   */
+  | { readonly kind: "mutations"; readonly mutations: readonly Mutation[]; readonly isUnclaimed?: boolean }
   | ReplicationRecord;
 
 /** Whether events with this name and operation will be read. */

@@ -4,13 +4,14 @@
  *
  * Inputs are processed and committed at once. During a flush, the process is blocked, like a real one in fsync. Inputs
  * that arrive meanwhile wait, and are then processed in one turn with one commit. The events of a turn reach the trace,
- * and its messages and replies the network, only after its commit. In a paused process, everything waits in the
+ * and its messages and replies the network, only after its commit, unless they claim none of its records. In a paused process, everything waits in the
  * sockets. When it continues, its overdue timer fires first.
  */
 import type { NodeId, RequestId } from "../ids.ts";
 import { asRequestId } from "../ids.ts";
 import type { Act, ActAnswer } from "../broadcast/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
+import { claimsRecords } from "../replica/durable.ts";
 import type { Replica } from "../replica/replica.ts";
 import type { Emitted, Input, OutgoingMessage, Output, StrongAsk } from "../replica/types.ts";
 import type { Agreement } from "../replication/agreement.ts";
@@ -223,6 +224,17 @@ export class SimulatedHost {
       this.#disk.commit(outputs, clock, false);
       return this.#release(outputs);
     }
+    if (outputs.some(claimsRecords)) return this.#flush(outputs, clock);
+    const leaving = outputs.map((output) => ({ ...output, records: [] }));
+    this.#disk.commit(leaving, clock, false);
+    this.#flush(
+      outputs.map(({ records }) => ({ ...nothingOf([]), records })),
+      clock,
+    );
+    this.#release(leaving);
+  }
+
+  #flush(outputs: readonly Output[], clock: VectorClock): void {
     this.#inFlight = { outputs, clock };
     this.#time.after(this.#disk.flushUs(), () => {
       if (this.#hasEnded) return;

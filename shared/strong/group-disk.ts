@@ -97,12 +97,13 @@ export class GroupDisk {
     this.#fx.save([raftRow("state", `vote ${this.#group}`, { term, vote })]);
   }
 
-  saveEntries(index: number, entries: readonly Entry<Command>[]): void {
+  saveEntries(index: number, entries: readonly Entry<Command>[], isUnclaimed: boolean): void {
     const lastIndex = index + entries.length - 1;
-    this.#fx.save(entries.map((entry, offset) => raftRow("log", `${this.#group} ${index + offset}`, entry)));
+    const rows = entries.map((entry, offset) => raftRow("log", `${this.#group} ${index + offset}`, entry));
+    this.#fx.save(rows, isUnclaimed);
     this.#delete("log", lastIndex + 1, this.#lastIndex);
     this.#lastIndex = lastIndex;
-    this.saveApplied();
+    this.saveApplied(sliceSize, isUnclaimed);
   }
 
   saveChunk(number: number, chunk: Chunk): boolean {
@@ -139,7 +140,7 @@ export class GroupDisk {
     this.noteApplied([], { index: this.#baseIndex, age });
   }
 
-  saveApplied(sizeMax = sliceSize): void {
+  saveApplied(sizeMax = sliceSize, isUnclaimed = false): void {
     if (this.#unsaved.length === 0) return;
     const wasUnpacking = this.isUnpacking;
     const rows: Mutation[] = [];
@@ -154,7 +155,7 @@ export class GroupDisk {
     }
     this.#unsaved.splice(0, count);
     rows.push(raftRow("state", `applied ${this.#group}`, this.applied));
-    this.#fx.save(rows);
+    this.#fx.save(rows, isUnclaimed);
     if (wasUnpacking && !this.isUnpacking) this.#deleteChunks();
     this.deadline = this.#unsaved.length === 0 ? Infinity : this.#fx.now;
   }

@@ -1,4 +1,5 @@
 /** One Raft group on this node: joins Raft with its disk, its state machine, its clients and the trace. */
+import { isQuorum } from "../consensus/quorum.ts";
 import { Raft } from "../consensus/raft.ts";
 import type { Configuration, Entry, LogBase, MemberId, RaftEffects } from "../consensus/types.ts";
 import type { TimeMs } from "../ids.ts";
@@ -180,7 +181,7 @@ export class Group {
   }
 
   #appended(index: number, entries: readonly Entry<Command>[]): void {
-    this.#disk.saveEntries(index, entries);
+    this.#disk.saveEntries(index, entries, this.#maySendWhileFlushing(entries));
     const { configuration } = this.raft.log;
     const isChanged = configuration !== this.#tracedConfiguration;
     this.#tracedConfiguration = configuration;
@@ -191,6 +192,17 @@ export class Group {
       requests: entries.flatMap(({ command }) => command?.request ?? []),
       ...(isChanged && { members: tracedMembers(configuration) }),
     }));
+  }
+
+  /**
+   * A leader flushes its clients' entries while the followers flush theirs (Ongaro 2014, §10.2.1). It counts its own copy
+   * at once. That is safe if a commit also needs a follower's answer, because whatever follows from that answer waits
+   * for the flush.
+   */
+  #maySendWhileFlushing(entries: readonly Entry<Command>[]): boolean {
+    const { role, self, log } = this.raft;
+    if (role !== "leader" || entries.some(({ command }) => command === undefined)) return false;
+    return !isQuorum(log.configuration, (member) => member === self);
   }
 
   #committed(index: number, entries: readonly Entry<Command>[]): void {

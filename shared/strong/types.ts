@@ -91,8 +91,11 @@ export interface StrongEffects {
   random(): number;
   /** A message for a node without a known address is dropped. */
   send(to: NodeId, message: StrongMessage): void;
-  /** Makes the rows durable, together with all others of this step, before anything of this step leaves. */
-  save(mutations: readonly Mutation[]): void;
+  /**
+   * Makes the rows durable, together with all others of this step, before anything of this step leaves. If they are
+   * unclaimed, only the answers to this step's messages wait for them.
+   */
+  save(mutations: readonly Mutation[], isUnclaimed?: boolean): void;
   /** `detail` is called only when somebody will read the event. */
   note<Name extends keyof RaftEventDetails>(name: Name, detail: () => RaftEventDetails[Name]): void;
 }

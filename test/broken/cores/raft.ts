@@ -164,4 +164,24 @@ export const raftCores: readonly BrokenCore[] = [
     scenario: "storm-raft",
     within: 200,
   },
+  {
+    name: "raft-only-voter-answers-early",
+    rule: "a leader that is a quorum by itself flushes before anything leaves",
+    edits: [
+      {
+        file: "shared/strong/group.ts",
+        find: "return !isQuorum(log.configuration, (member) => member === self);",
+        put: "return true;",
+      },
+    ],
+    scenario: "raft-slow-leader",
+    within: 3,
+  },
+  {
+    name: "raft-follower-answers-early",
+    rule: "only a leader sends while it flushes",
+    edits: [{ file: "shared/strong/group.ts", find: 'role !== "leader" || entries', put: "entries" }],
+    scenario: "storm-raft",
+    within: 200,
+  },
 ];

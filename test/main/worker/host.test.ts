@@ -11,6 +11,7 @@ import { asKey, asMessageId, asNodeId, asRequestId } from "../../../shared/ids.t
 import { membershipPresets } from "../../../shared/membership/presets.ts";
 import { Replica } from "../../../shared/replica/replica.ts";
 import { nothingRestored } from "../../../shared/replica/types.ts";
+import { raftRow } from "../../../shared/strong/rows.ts";
 import { storeOptions } from "../storage/store-options.ts";
 import { eventually } from "./cluster.ts";
 
@@ -134,6 +135,33 @@ describe("a turn", () => {
     await host.flushed();
     const first = ["commit of 1 outputs", "reply a ok", "events streamed"];
     expect(journal).toEqual([...first, "commit of 2 outputs", "reply b ok", "reply c ok", "events streamed"]);
+  });
+
+  it("leaves during its flush when it claims no record, and the next one waits for that flush", async () => {
+    makeHost();
+    host.input({ kind: "tick" });
+    await host.flushed();
+    journal = [];
+    const { promise, resolve } = Promise.withResolvers<void>();
+    diskIsSlow = promise;
+    const step = replica.step.bind(replica);
+    const mutations = [raftRow("log", "0 1", { term: 1 })];
+    vi.spyOn(replica, "step").mockImplementationOnce((input, at) => ({
+      ...step(input, at),
+      records: [{ kind: "mutations", mutations, isUnclaimed: true }],
+    }));
+    const get = (key: string) =>
+      host.request({ op: "get", key: asKey(key) }, () => journal.push(`read ${key}`));
+    get("a");
+    const flushed = host.flushed().then(() => journal.push("flushed"));
+    await turnOfTheLoop();
+    get("b");
+    await turnOfTheLoop();
+    expect(journal).toEqual(["read a", "events streamed"]);
+    resolve();
+    await flushed;
+    const rest = journal.slice(2).filter((line) => line !== "events streamed");
+    expect(rest).toEqual(["commit of 1 outputs", "commit of 0 outputs", "read b", "flushed"]);
   });
 
   it.each([
