@@ -8,14 +8,15 @@
  * stay, and merging a copy twice changes nothing. So it does no harm when a batch is lost, comes twice, or when
  * everything begins again after a kill.
  *
+ * A node that is being rebuilt sends its keys only to others that are rebuilt too, and once more when it has all keys.
+ *
  * Each receiver gets one batch at a time. It acknowledges the batch when it is durable, and until then the batch is
  * sent again. Keys are gone through in slices, so that a large store does not block the node.
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
-import type { Ring } from "../ring/ring.ts";
 import { takeBatch } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
-import type { Placements } from "./moves/placements.ts";
+import type { Placements, Rings } from "./moves/placements.ts";
 import { hasData, isCollecting, isTakenOut, type Records, type TopologyRecord } from "./moves/records.ts";
 import { isInReach } from "./reach.ts";
 import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
@@ -33,10 +34,10 @@ interface Queue {
 }
 
 /** The work that one move causes at this node. */
-interface Stream {
+interface Stream extends Rings {
   readonly record: TopologyRecord;
-  readonly before: Ring;
-  readonly after: Ring;
+  /** False while this node is itself being rebuilt. */
+  readonly isWhole: boolean;
   /** The keys that have not been checked yet; null when all have been. */
   search: Iterator<Key> | null;
   readonly queues: Map<NodeId, Queue>;
@@ -123,24 +124,26 @@ export class Handover implements ReplicationPart {
     if (records.revision === this.#revision) return;
     this.#revision = records.revision;
     const own = records.get(node);
-    const holdsData = own !== undefined && hasData(own);
-    const moves = new Map(
-      holdsData ? records.all.filter(isCollecting).map((each) => [each.node, each] as const) : [],
-    );
+    const isWhole = own !== undefined && hasData(own);
+    const isServed = (other: TopologyRecord) =>
+      isWhole
+        ? isCollecting(other)
+        : other !== own && own?.phase === "rebuilding" && other.phase === "rebuilding";
+    const moves = new Map(records.all.filter(isServed).map((each) => [each.node, each] as const));
     for (const mover of this.#streams.keys()) if (!moves.has(mover)) this.#streams.delete(mover);
     for (const [mover, record] of moves) {
-      const { before, after } = placements.rings(record);
+      const rings = placements.rings(record);
       const known = this.#streams.get(mover);
-      if (known?.record.version === record.version && known.before === before && known.after === after)
-        continue;
+      const isSame = known?.record.version === record.version && known.isWhole === isWhole;
+      if (isSame && known.before === rings.before && known.after === rings.after) continue;
       const search = this.#options.store.all.keys();
-      this.#streams.set(mover, { record, before, after, search, queues: new Map() });
+      this.#streams.set(mover, { ...rings, record, isWhole, search, queues: new Map() });
     }
   }
 
   #look(stream: Stream, keysAtMost: number): void {
     const { node, config } = this.#options;
-    const { before, after, record, search } = stream;
+    const { before, after, coming = [], record, search } = stream;
     for (let seen = 0; seen < keysAtMost; seen++) {
       const { done, value: key } = search!.next();
       if (done) {
@@ -151,7 +154,8 @@ export class Handover implements ReplicationPart {
       // The last copy of a write may be on a node that is not an owner: after a leave that was not completed, or when a
       // whole cluster comes back.
       if (record.phase === "rebuilding") {
-        if (owners.includes(record.node)) this.#queue(stream, record.node, key);
+        const isComing = coming.some((ring) => ring.owners(key, config.n).includes(record.node));
+        if (owners.includes(record.node) || isComing) this.#queue(stream, record.node, key);
         continue;
       }
       if (!owners.includes(node) && !isTakenOut(record)) continue;

@@ -9,6 +9,8 @@
  * meanwhile nothing is forgotten. A node that was taken out of the cluster is not a member and is not asked. If it
  * comes back with its old disk, it sets its data aside when something was forgotten without it (see moves/missed).
  *
+ * Nothing is forgotten either while so few nodes run that those which were ended could come back without them.
+ *
  * A tombstone also keeps the names of the requests that wrote the key. A retry is promised to be recognised for a day, so
  * a tombstone with such names stays that long, even if its lifetime is shorter.
  *
@@ -178,7 +180,7 @@ export class Housekeeping implements ReplicationPart {
   }
 
   #beginRound(fx: ReplicationEffects): void {
-    if (!this.#areAllAlive()) {
+    if (!this.#mayForget()) {
       fx.rare.reached("forgetting waits for a member");
       this.#endRound(fx);
       return;
@@ -252,7 +254,7 @@ export class Housekeeping implements ReplicationPart {
     if (items.length === 0) return fx.rare.reached("nothing agreed to be forgotten");
     // If a member has joined, left or become silent since the question, it was not asked or may have learned something
     // new. So nothing is forgotten.
-    if (!this.#areMembers(members) || !this.#areAllAlive()) return;
+    if (!this.#areMembers(members) || !this.#mayForget()) return;
     const go = { kind: messages[chore].go, members, items };
     for (const member of members) if (member !== this.#options.node) fx.send(member, go, internal);
     this.#carryOut(fx, chore, members, items);
@@ -331,9 +333,10 @@ export class Housekeeping implements ReplicationPart {
     return nodes.length === members.length && nodes.every((node, i) => node === members[i]);
   }
 
-  #areAllAlive(): boolean {
-    const { node, view } = this.#options;
-    return view.ring.nodes.every((member) => member === node || view.status(member) === "alive");
+  #mayForget(): boolean {
+    const { node, view, missed, config } = this.#options;
+    const areAllAlive = view.ring.nodes.every((member) => member === node || view.status(member) === "alive");
+    return areAllAlive && missed.wouldBeHeard(config);
   }
 }
 

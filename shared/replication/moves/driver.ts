@@ -6,6 +6,7 @@
  * waits for, and for which nodes, whenever that changes. So a move that does not continue says why.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
+import type { ReplicationMessage } from "../messages.ts";
 import { isInReach } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
 import type { MovesOptions } from "./options.ts";
@@ -13,15 +14,19 @@ import { agreementOf, ownersBefore } from "./needs.ts";
 import { nameOf } from "./placements.ts";
 import { internal, isAhead, type Move, type MoveProgress, notToldYet, phaseAfter } from "./progress.ts";
 import {
+  canRefill,
   hasData,
   isCollecting,
   isCounted,
   isReturning,
   isTakenOut,
   type Phase,
+  recordIn,
   type TopologyRecord,
 } from "./records.ts";
 import type { Spread } from "./spread.ts";
+
+type HandoverDone = Extract<ReplicationMessage, { kind: "HANDOVER_DONE" }>;
 
 export interface DriverOptions extends MovesOptions {
   readonly spread: Spread;
@@ -80,14 +85,14 @@ export class Driver {
     }
   }
 
-  /**
-   * Records that `from` has sent all its keys, while the nodes in `ring` counted. Returns false when this is not new or
-   * is out of date.
-   */
-  agree(fx: ReplicationEffects, from: NodeId, about: NodeId, version: number, ring: string): boolean {
+  /** Records that `from` has sent all its keys. Returns false when this is not new or is out of date. */
+  agree(fx: ReplicationEffects, from: NodeId, { about, version, ring, records }: HandoverDone): boolean {
     const move = this.#moves.get(about);
-    if (move?.record.version !== version || move.ring !== ring || move.agreed.has(from)) return false;
-    move.agreed.add(from);
+    if (move?.record.version !== version || move.ring !== ring) return false;
+    const sender = recordIn(records, from);
+    const wasWhole = sender === undefined || hasData(sender);
+    if (move.agreed.get(from) === true || move.agreed.get(from) === wasWhole) return false;
+    move.agreed.set(from, wasWhole);
     move.patientUntil = fx.now + this.#options.config.requestTimeout;
     return true;
   }
@@ -105,16 +110,19 @@ export class Driver {
   #drive(fx: ReplicationEffects, record: TopologyRecord): void {
     const { placements, config, view, node, handover } = this.#options;
     const { node: about, phase } = record;
-    const { before, after } = placements.rings(record);
+    const rings = placements.rings(record);
+    const { before, after, coming } = rings;
     const move = this.#moveOf(record);
-    if (move.ranges === null || move.ranges.before !== before || move.ranges.after !== after) {
-      move.ranges = { before, after, lists: ownersBefore(record, { before, after }, config.n) };
-    }
+    if (move.ranges?.before !== before || move.ranges.after !== after || move.ranges.coming !== coming)
+      move.ranges = { ...rings, lists: ownersBefore(record, rings, config.n) };
     const { lists } = move.ranges;
     const isCollector = isCollecting(record);
     const hasAgreed = (owner: NodeId) => {
       if (owner === node) return !isCollector || isReturning(record) || handover.isDone(record);
-      return isCollector ? move.agreed.has(owner) : this.#options.spread.knows(owner, move.epoch);
+      if (!isCollector) return this.#options.spread.knows(owner, move.epoch);
+      // An owner whose own rebuild has ended since its report has more to send.
+      const wasWhole = move.agreed.get(owner);
+      return wasWhole === false ? !hasData(this.#options.records.get(owner)!) : wasWhole === true;
     };
     const { isEnough, missing } = agreementOf(
       record,
@@ -132,7 +140,6 @@ export class Driver {
     // leave its keys.
     const isAmongNone = (phase === "joining" && before.nodes.length === 0) || after.nodes.length === 0;
     // When no counting node can refill it, a node that does not count yet may still come.
-    const canRefill = (other: TopologyRecord) => other.node !== about && hasData(other) && !isTakenOut(other);
     const isLooking =
       phase === "rebuilding" &&
       !isReturning(record) &&
@@ -179,7 +186,7 @@ export class Driver {
       record,
       ring: nameOf(placements.ring.nodes),
       epoch: records.epoch,
-      agreed: new Set(),
+      agreed: new Map(),
       told: notToldYet(record),
       ranges: null,
       patientUntil: Infinity,

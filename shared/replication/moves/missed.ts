@@ -12,7 +12,7 @@
  * joining node gets all notes, so they outlive the nodes that made them.
  */
 import { isNodeId, type NodeId } from "../../ids.ts";
-import type { ReplicationEffects } from "../types.ts";
+import type { Quorum, ReplicationEffects } from "../types.ts";
 import type { Records } from "./records.ts";
 
 export interface MissedState {
@@ -43,6 +43,16 @@ export class Missed {
   /** True when something was forgotten without this node since it got its data. */
   get isOutdated(): boolean {
     return (this.#notes.get(this.#node) ?? 0) > this.#madeUpFor;
+  }
+
+  /**
+   * Whether a note would reach the nodes that were ended in peace. When they come back, they may go on without fewer
+   * than min(R, W) others (see ./needs). So few nodes must not forget anything.
+   */
+  wouldBeHeard({ r, w }: Quorum): boolean {
+    const { all } = this.#records;
+    const gone = all.filter(({ phase }) => phase === "left");
+    return all.length - gone.length >= Math.min(r, w) || gone.every(({ node, by }) => by !== node);
   }
 
   /** Must be called in the step in which something is forgotten. */

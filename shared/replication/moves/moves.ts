@@ -37,13 +37,15 @@ import { Driver, type DriverOptions } from "./driver.ts";
 import type { MovesOptions } from "./options.ts";
 import { internal, type TopologyView } from "./progress.ts";
 import {
+  canRefill,
   hasData,
   isCounted,
   isDisks,
   isReturning,
-  isTakenOut,
   isUnfinished,
+  mayLeave,
   type Phase,
+  recordIn,
   type TopologyRecord,
 } from "./records.ts";
 import { aboutTopology, Spread } from "./spread.ts";
@@ -243,13 +245,13 @@ export class Moves implements ReplicationPart {
       case "HANDOVER_DONE": {
         this.#learn(fx, message.records, message.missed);
         const { about, version, ring } = message;
-        if (this.#driver.agree(fx, from, about, version, ring)) this.progress += 1;
+        if (this.#driver.agree(fx, from, message)) this.progress += 1;
         fx.send(from, { kind: "HANDOVER_DONE_ACK", about, version, ring, epoch: records.epoch }, internal);
         this.#spread.spoke(from, epoch);
         break;
       }
       case "HANDOVER_DONE_ACK":
-        this.#words.heard(message.about, message.version, message.ring);
+        this.#words.heard(message.about, message.version, message.ring, epoch);
         this.#spread.spoke(from, epoch);
         break;
       default:
@@ -314,6 +316,7 @@ export class Moves implements ReplicationPart {
       by,
       ...(holds && { holds }),
       ...(isOwn && known?.disks === undefined && { disks: [this.#options.disk] }),
+      ...(known !== undefined && mayLeave(known) && { wasLeaving: true }),
     });
     this.#changed(fx);
     if (isOwn && isRefilled(this.#own!)) this.#refilled(fx);
@@ -355,7 +358,7 @@ export class Moves implements ReplicationPart {
     const { records, missed } = this.#options;
     missed.learn(fx, notes);
     const before = this.#own!;
-    const told = (Array.isArray(heard) ? heard : []).find((record) => record?.node === before.node)?.disks;
+    const told = recordIn(heard, before.node)?.disks;
     const wasKnown = new Set(records.all.map(({ node }) => node));
     const news = (Array.isArray(heard) ? heard : []).filter((record) => records.learn(record));
     if (news.length > 0) this.#changed(fx);
@@ -427,6 +430,8 @@ export class Moves implements ReplicationPart {
       if (!records.all.some(isCounted) && (hasMetAll || this.#isAlone)) this.#raise(fx, "serving");
       return;
     }
+    // Old data may hold deleted keys. It counts only when no node has current data, in reach or not.
+    if (own.holds === "old" && records.all.some(canRefill)) return;
     aside.bringBack(fx);
     fx.rare.reached("a cluster that comes back");
     const { address, version } = own;
@@ -443,7 +448,7 @@ export class Moves implements ReplicationPart {
     const { records } = this.#options;
     const own = this.#own;
     if (own?.phase !== "rebuilding" || hasData(own) || this.#isLeaving) return;
-    const isLost = !records.all.some((record) => hasData(record) && !isTakenOut(record));
+    const isLost = !records.all.some(canRefill);
     if (isLost && records.all.some(({ holds }) => holds !== undefined)) this.#raise(fx, "joining");
   }
 
@@ -481,9 +486,7 @@ const isRefilled = ({ phase }: TopologyRecord) => phase === "entering" || phase 
 
 /** The disks of the sender of `records` that this node knows, if the sender itself does not know them all. */
 function forgottenDisks(known: TopologyRecord | undefined, records: unknown): { disks?: readonly string[] } {
-  const told = (Array.isArray(records) ? (records as TopologyRecord[]) : []).find(
-    (record) => record?.node === known?.node,
-  )?.disks;
+  const told = known && recordIn(records, known.node)?.disks;
   const disks = known?.disks;
   const isForgotten = disks?.some((disk) => told?.includes(disk) !== true) === true;
   return isForgotten ? { disks } : {};

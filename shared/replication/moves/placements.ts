@@ -22,8 +22,12 @@
  * joining. So it serves only when, in each O, fewer than R owners have not heard that it enters. An owner that has heard
  * of it refuses reads from nodes that have not. ./driver counts both.
  *
+ * A node that returns while it is being taken out keeps its place. But the node that carries out its leave may already
+ * have all reports, and go on before it hears of the return. So writes need both O and P until the node is rebuilt.
+ *
  * Not covered: requests with R + W ≤ N; two moves that begin so closely together that neither node has heard of the
- * other when it enters (see ./driver); the loss of more nodes than a quorum may miss.
+ * other when it enters (see ./driver); a leave that ends after the whole rebuild of the returned node, because the node
+ * that carries it out heard nothing meanwhile; the loss of more nodes than a quorum may miss.
  *
  * Source: Ongaro, Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", §6 (joint majorities);
  * Cassandra's pending ranges (CASSANDRA-833), which count the same way.
@@ -31,15 +35,17 @@
 import type { Key, NodeId } from "../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import type { Placement } from "../types.ts";
-import { isCounted, isMoving, isTakenOut, type Records, type TopologyRecord } from "./records.ts";
+import { isCounted, isMoving, isTakenOut, mayLeave, type Records, type TopologyRecord } from "./records.ts";
 
 const nobody: readonly NodeId[] = Object.freeze([]);
 /** Number of keys whose placements are cached, for each number of replicas. */
 const keptMax = 10_000;
 
-interface Rings {
+export interface Rings {
   readonly before: Ring;
   readonly after: Ring;
+  /** For a rebuild, the rings to which other moves lead. The lost disk may have held keys that were sent for them. */
+  readonly coming?: readonly Ring[];
 }
 
 export class Placements {
@@ -93,6 +99,7 @@ export class Placements {
   /** The rings before and after a move. They are the same when a node is rebuilt at its place. */
   rings(record: TopologyRecord): Rings {
     const { ring } = this;
+    if (record.phase === "rebuilding") return { before: ring, after: ring, coming: this.#others };
     const other = toggled(ring, record);
     const isAhead = record.phase === "joining" || record.phase === "leaving";
     return isAhead ? { before: ring, after: other } : { before: other, after: ring };
@@ -133,7 +140,8 @@ export class Placements {
     this.#ring = Ring.of(nodes, this.#virtualNodes);
     const present = all.filter(({ phase }) => phase !== "left").map(({ node }) => node);
     this.#everybody = Ring.of(present, this.#virtualNodes);
-    this.#others = all.filter(isMoving).map((record) => toggled(this.#ring, record));
+    const moving = all.filter((record) => isMoving(record) || mayLeave(record));
+    this.#others = moving.map((record) => toggled(this.#ring, record));
     // A node whose leave another one carries out is gone, or was not refilled before it left.
     const lost = all.filter((record) => record.phase === "rebuilding" || isTakenOut(record));
     this.#rebuilding = new Set(lost.map(({ node }) => node));
@@ -148,6 +156,7 @@ function toggled(ring: Ring, { node, phase }: TopologyRecord): Ring {
       return ring.with(node);
     case "entering":
     case "leaving":
+    case "rebuilding":
       return ring.without(node);
     default:
       return ring;

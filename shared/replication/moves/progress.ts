@@ -1,7 +1,7 @@
 /** The progress of a move, for the nodes that carry it out and for people. */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { Ring } from "../../ring/ring.ts";
 import type { About } from "../types.ts";
+import type { Rings } from "./placements.ts";
 import { isUnfinished, type Phase, type TopologyRecord } from "./records.ts";
 
 export const internal: About = { op: "internal" };
@@ -26,11 +26,11 @@ export interface Move {
   ring: string;
   /** Nodes that have acknowledged this epoch know the present phase. */
   readonly epoch: number;
-  /** Owners that have sent all their keys. */
-  readonly agreed: Set<NodeId>;
+  /** Owners that have sent all their keys. False for one that was itself being rebuilt, and had only some. */
+  readonly agreed: Map<NodeId, boolean>;
   told: MoveProgress;
   /** The lists of owners that must agree, calculated for these rings. */
-  ranges: { readonly before: Ring; readonly after: Ring; readonly lists: OwnerLists } | null;
+  ranges: (Rings & { readonly lists: OwnerLists }) | null;
   /** Until this time, the move also waits for owners beyond those that are enough. */
   patientUntil: TimeMs;
   /** Nodes that have acknowledged this epoch know that the move has ended. Null before the end. */

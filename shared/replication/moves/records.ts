@@ -43,6 +43,11 @@ export interface TopologyRecord {
    * this out.
    */
   readonly disks?: readonly string[];
+  /**
+   * For a node that is rebuilt: it came back while it was being taken out. The node that carries out that move may not
+   * have heard of the return, and may still end it. Nodes of an older version leave this out.
+   */
+  readonly wasLeaving?: true;
 }
 
 const addressCharactersMax = 300;
@@ -72,7 +77,15 @@ export const hasData = (record: TopologyRecord) =>
 /** True when an operator has said that the node will not come back, so that nobody waits for it. */
 export const isTakenOut = ({ node, by, phase }: TopologyRecord) =>
   by !== node && (phase === "leaving" || phase === "exiting");
+/** True when others can expect to get current data from the node. */
+export const canRefill = (record: TopologyRecord) => hasData(record) && !isTakenOut(record);
+/** True when a leave of the node may still end, so that its successors must get every write. */
+export const mayLeave = ({ phase, wasLeaving }: TopologyRecord) => phase === "leaving" || wasLeaving === true;
 export const isUnfinished = (record: TopologyRecord) => isMoving(record) || record.phase === "rebuilding";
+
+/** The record of `node` among those that another process has sent. */
+export const recordIn = (heard: unknown, node: NodeId): TopologyRecord | undefined =>
+  (Array.isArray(heard) ? (heard as TopologyRecord[]) : []).find((record) => record?.node === node);
 
 /** Checks a record, because it comes from another process. Invalid records are dropped. */
 function isSane({ node, address, phase, version, by, holds, disks }: TopologyRecord): boolean {
@@ -159,6 +172,7 @@ export class Records {
       by,
       ...(holds && { holds }),
       ...(disks.length > 0 && { disks }),
+      ...(phase === "rebuilding" && mayLeave(record) && { wasLeaving: true }),
     });
     this.#epoch += version - (known?.version ?? 0);
     this.#list = null;

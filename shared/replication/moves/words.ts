@@ -15,6 +15,8 @@ interface Word {
   readonly version: number;
   /** The nodes that counted when this node went through its keys. */
   readonly ring: string;
+  /** An acknowledgement with a lower epoch belongs to an earlier message, from before this node was rebuilt. */
+  readonly epoch: number;
   /** Infinity after the acknowledgement. */
   retryAt: TimeMs;
 }
@@ -45,9 +47,9 @@ export class Words {
     for (const [about, word] of this.#words) if (records.get(about)?.by === mover) word.retryAt = 0;
   }
 
-  heard(about: NodeId, version: number, ring: string): void {
+  heard(about: NodeId, version: number, ring: string, epoch: number): void {
     const word = this.#words.get(about);
-    if (word?.version === version && word.ring === ring) word.retryAt = Infinity;
+    if (word?.version === version && word.ring === ring && epoch >= word.epoch) word.retryAt = Infinity;
   }
 
   /** Sends all messages that are due. */
@@ -68,7 +70,7 @@ export class Words {
       }
       let word = this.#words.get(about);
       if (word?.version !== version || word.ring !== ring)
-        this.#words.set(about, (word = { version, ring, retryAt: 0 }));
+        this.#words.set(about, (word = { version, ring, epoch: records.epoch, retryAt: 0 }));
       if (word.retryAt > fx.now) continue;
       const canHear = isInReach(view, node, by);
       word.retryAt = canHear ? fx.now + config.requestTimeout : Infinity;

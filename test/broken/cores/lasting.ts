@@ -44,8 +44,8 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/replication/moves/needs.ts",
-        find: "if (isTakenOut(other)) return false;",
-        put: "",
+        find: "return other === undefined || !isTakenOut(other);",
+        put: "return true;",
       },
     ],
     scenario: "two-of-three-gone",
@@ -232,5 +232,52 @@ export const lastingCores: readonly BrokenCore[] = [
     ],
     scenario: "last-copy-beside-the-owners",
     within: 5,
+  },
+  {
+    name: "successor-not-refilled",
+    rule: "a rebuilt node also gets the keys that it is about to own",
+    edits: [{ file: "shared/replication/handover.ts", find: " || isComing", put: "" }],
+    scenario: "successor-loses-its-disk",
+    within: 3,
+  },
+  {
+    name: "rebuilt-nodes-not-asked",
+    rule: "a rebuild waits for the writes that other rebuilt nodes have acknowledged",
+    edits: [
+      {
+        file: "shared/replication/moves/needs.ts",
+        find: "all.filter(mayAnswer)",
+        put: "all.filter(mayAnswer).filter(isWhole)",
+      },
+    ],
+    scenario: "written-during-a-rebuild",
+    within: 3,
+  },
+  {
+    name: "old-data-founds",
+    rule: "old data is taken back only when no node has current data",
+    edits: [
+      {
+        file: "shared/replication/moves/moves.ts",
+        find: 'own.holds === "old" && records.all.some(canRefill)',
+        put: "false",
+      },
+    ],
+    scenario: "two-old-disks-meet-first",
+    within: 3,
+  },
+  {
+    name: "return-ends-the-leave",
+    rule: "the successors of a node that returns get every write until it is rebuilt",
+    edits: [{ file: "shared/replication/moves/placements.ts", find: " || mayLeave(record)", put: "" }],
+    scenario: "back-while-taken-out",
+    within: 3,
+  },
+  {
+    name: "last-one-forgets",
+    rule: "nothing is forgotten by so few nodes that the others may go on without them",
+    edits: [{ file: "shared/replication/housekeeping.ts", find: " && missed.wouldBeHeard(config)", put: "" }],
+    scenario: "last-one-runs-alone",
+    within: 3,
   },
 ];

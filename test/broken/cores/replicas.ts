@@ -125,7 +125,7 @@ export const replicaCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/replication/moves/placements.ts",
-        find: "this.#others = all.filter(isMoving).map((record) => toggled(this.#ring, record));",
+        find: "this.#others = moving.map((record) => toggled(this.#ring, record));",
         put: "this.#others = [];",
       },
     ],
