@@ -120,7 +120,8 @@ export function fromColumns(columns: Columns, firstId: number): RecordedEvent[] 
     }
     const seq = (past.seqs.get(node) ?? 0) + columns.seq[index]!;
     const at = typeof time === "string" ? Number(time) : past.at + time / ticksPerMs;
-    const event: Record<string, unknown> = {
+    // All events get all fields. With one shape, every later loop over them is faster.
+    const event: Record<keyof RecordedEvent, unknown> = {
       id: firstId + index,
       node,
       life,
@@ -130,12 +131,12 @@ export function fromColumns(columns: Columns, firstId: number): RecordedEvent[] 
       op,
       name,
       clock,
+      message: send?.message ?? message ?? undefined,
+      peer: peer ?? undefined,
+      key: columns.key[index] ?? undefined,
+      request: columns.request[index] ?? undefined,
+      detail: columns.detail[index] ?? undefined,
     };
-    if (message !== null) event["message"] = send?.message ?? message;
-    if (peer !== null) event["peer"] = peer;
-    if (columns.key[index] !== null) event["key"] = columns.key[index];
-    if (columns.request[index] !== null) event["request"] = columns.request[index];
-    if (columns.detail[index] !== null) event["detail"] = columns.detail[index];
     events.push(event as unknown as RecordedEvent);
     past.take(events[index]!);
   }
