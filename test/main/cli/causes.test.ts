@@ -1,6 +1,6 @@
 /** `why`, `compare`, `sql` and the filter of `events`, with the examples of the manual. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -8,7 +8,9 @@ import { cliEntry } from "../../entries.ts";
 import { shellLines, textOfFile, wordsOf } from "../../guides/guide.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lightcone-causes-"));
-symlinkSync(join(import.meta.dirname, "../../../assets"), join(cwd, "assets"), "junction");
+cpSync(join(import.meta.dirname, "../../../assets/scenarios"), join(cwd, "assets/scenarios"), {
+  recursive: true,
+});
 afterAll(() => rmSync(cwd, { recursive: true, force: true, maxRetries: 5 }));
 
 function run(line: string): [number | null, string] {
