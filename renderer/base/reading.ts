@@ -6,6 +6,7 @@ import type { Keyframe, PieceStart } from "../../shared/trace/keyframes.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { holdingsOf } from "../../shared/trace/subjects.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
+import { beforeNextFrame } from "./next-frame.ts";
 import { emptyHistory, type LabStore } from "./store.ts";
 
 /** A page must be decoded and indexed without a noticeable pause. */
@@ -184,6 +185,7 @@ function indexed(events: ReturnType<typeof emptyHistory>): void {
 
 /** The first events are painted before they are indexed. A view that needs an index earlier has it made at once. */
 async function indexLater(events: ReturnType<typeof emptyHistory>): Promise<void> {
+  await new Promise<void>(beforeNextFrame);
   for (const index of indexings(events)) {
     await new Promise((resolve) => setTimeout(resolve, indexPauseMs));
     index();

@@ -14,7 +14,7 @@ import { descends, type VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
 import { CausalRows, type Place } from "./causal-rows.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import { type History, lowerBound, programOrder } from "./history.ts";
 import { behind, type Mismatch, reused, withoutPruned } from "./mismatch.ts";
 
 export type Relation = "before" | "after" | "concurrent" | "same";
@@ -96,15 +96,14 @@ export class Causality {
 
   /** Direct causes: the event before it in its lane, and the send for a receive. */
   causes(id: number): readonly number[] {
-    return this.#causes(this.#known(id)).map((event) => event.id);
+    const event = this.#event(id);
+    return [this.#beside(event, -1), this.#rows.sendOf(event)].flatMap((cause) => cause?.id ?? []);
   }
 
   /** Direct effects: the next event of its lane, and for a send its receives or its loss. */
   effects(id: number): readonly number[] {
-    const event = this.#known(id);
-    if (event.type === "lost") return [];
-    const place = this.#rows.place(event);
-    const next = place?.lane.chain[place.position + 1];
+    const event = this.#event(id);
+    const next = this.#beside(event, 1);
     const effects = next === undefined ? [] : [next.id];
     if (event.type === "send" && event.message !== undefined) {
       for (const receive of this.#history.receives(event.message)) effects.push(receive.id);
@@ -188,8 +187,8 @@ export class Causality {
     const counter = event.clock[event.node] ?? 0;
     const highest = position === 0 ? 0 : lane.highest[position - 1]!;
     if (counter <= highest) return reused(event, counter, highest);
-    for (const cause of this.#causes(event)) {
-      if (cause.clock === null || descends(event.clock, cause.clock)) continue;
+    for (const cause of [lane.chain[position - 1], this.#rows.sendOf(event)]) {
+      if (cause?.clock == null || descends(event.clock, cause.clock)) continue;
       const expected = withoutPruned(cause.clock, event, lane.cuts);
       if (descends(event.clock, expected)) continue;
       return behind(event, event.clock, cause, expected);
@@ -197,16 +196,13 @@ export class Causality {
     return null;
   }
 
-  #causes(event: RecordedEvent): RecordedEvent[] {
-    const causes: RecordedEvent[] = [];
-    if (event.type !== "lost") {
-      const place = this.#rows.place(event);
-      const before = place?.lane.chain[place.position - 1];
-      if (before !== undefined) causes.push(before);
-    }
-    const send = this.#rows.sendOf(event);
-    if (send !== undefined) causes.push(send);
-    return causes;
+  /** The neighbour in program order. It is found without the rows, so a table of events need not wait for them. */
+  #beside(event: RecordedEvent, step: 1 | -1): RecordedEvent | undefined {
+    if (event.type === "lost") return undefined;
+    const lane = this.#history.lane(event.node);
+    let position = lowerBound(lane, (other) => programOrder(other, event) < 0) + step;
+    while (lane[position]?.type === "lost") position += step;
+    return lane[position];
   }
 
   #precedes({ place }: Standing, { witness }: Standing): boolean {
@@ -235,6 +231,10 @@ export class Causality {
 
   #known(id: number): RecordedEvent {
     this.catchUp();
+    return this.#event(id);
+  }
+
+  #event(id: number): RecordedEvent {
     const event = this.#history.event(id);
     if (event === undefined)
       throw new RangeError(`no event ${id} among ${this.#history.size} in the history`);
