@@ -107,7 +107,7 @@ function Badge({
   readonly radius: number;
   readonly em: number;
 }) {
-  const [Icon, x, y] = kind === "disk" ? [HardDrive, 0.75, 0.75] : [Crown, -1.1, -0.5];
+  const [Icon, x, y] = kind === "disk" ? [HardDrive, 0.75, 0.75] : [Crown, -1.3, -0.6];
   const side = Math.max(em * 1.1, radius * 0.75);
   return (
     <g className={styles[kind]} transform={`translate(${radius * x},${radius * y})`}>
