@@ -4,8 +4,8 @@
  *
  * Inputs are processed and committed at once. During a flush, the process is blocked, like a real one in fsync. Inputs
  * that arrive meanwhile wait, and are then processed in one turn with one commit. The events of a turn reach the trace,
- * and its messages and replies the network, only after its commit, unless they claim none of its records. In a paused process, everything waits in the
- * sockets. When it continues, its overdue timer fires first.
+ * and its messages and replies the network, only after its commit, unless they claim none of its records. In a paused
+ * process, everything waits in the sockets. When it continues, its overdue timer fires first.
  */
 import type { NodeId, RequestId } from "../ids.ts";
 import { asRequestId } from "../ids.ts";
