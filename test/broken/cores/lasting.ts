@@ -154,8 +154,8 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/replication/moves/missed.ts",
-        find: 'filter(({ phase }) => phase === "left")',
-        put: "slice(this.#records.all.length)",
+        find: '#records.all.filter(({ phase }) => phase === "left")',
+        put: "#records.all.slice(this.#records.all.length)",
       },
     ],
     scenario: "returns-when-all-is-forgotten",

@@ -44,8 +44,8 @@ export const versionCores: readonly BrokenCore[] = [
       },
       {
         file: "shared/replication/housekeeping.ts",
-        find: 'return view.ring.nodes.every((member) => member === node || view.status(member) === "alive");',
-        put: "return view.ring.nodes.includes(node);",
+        find: 'view.ring.nodes.every((member) => member === node || view.status(member) === "alive");',
+        put: "view.ring.nodes.includes(node);",
       },
     ],
     scenario: "long-absence",
