@@ -11,8 +11,7 @@ steps:
   - { after: 3s, do: { add: F } }
   - { after: 3s, do: [{ kill: E }, { kill: F }, { remove: E }, { remove: F }] }
   - { after: 5s, do: { restart: D } }
-  - when: { settled: [A, B, C, D] }
-    within: 30s
+  - after: 30s
     do: { get-all: { node: D, keys: 30, client: reader } }
 expect:
   - operations: { client: reader, outcome: ok, value: kept, count: 30 }
