@@ -35,6 +35,9 @@ export interface Provenance {
  */
 export type KeyWatcher = (key: Key, state: KeyState, at: TimeMs) => void;
 
+/** Called with both states of a key when one replaces the other. */
+export type ReplacementWatcher = (key: Key, before: KeyState, state: KeyState, from: Provenance) => void;
+
 interface KeyStoreOptions {
   /** Strategies by key prefix. */
   readonly conflicts?: Readonly<Record<string, ConflictStrategy>>;
@@ -53,6 +56,7 @@ export class KeyStore {
   readonly #losses = new Losses();
   readonly #forgotten: Forgotten;
   readonly #watchers: KeyWatcher[] = [];
+  readonly #replacementWatchers: ReplacementWatcher[] = [];
   readonly #conflicts = new Set<Key>();
   readonly #tombstones: boolean;
 
@@ -108,6 +112,10 @@ export class KeyStore {
   /** The watcher is called in the step that changes a key, so its own changes are durable together with that. */
   watch(watcher: KeyWatcher): void {
     this.#watchers.push(watcher);
+  }
+
+  watchReplacements(watcher: ReplacementWatcher): void {
+    this.#replacementWatchers.push(watcher);
   }
 
   /** Removes a key and its log entries. Only for keys that every member has agreed to forget. */
@@ -196,6 +204,7 @@ export class KeyStore {
     }
     const { op, origin, replicas, term = 0 } = from;
     fx.append({ term, op, key, state, origin, replicas });
+    for (const watcher of this.#replacementWatchers) watcher(key, before, state, from);
     this.#changed(key, state, fx.now);
     if (!this.#tombstones && state.versions.every(({ value }) => value === null)) this.forget(fx, key);
   }

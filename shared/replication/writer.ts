@@ -7,15 +7,17 @@
  * one, or drop a sibling because of it. So a node that has lost data writes under a new name from then on:
  * `node-1._k3x9a2`. Most nodes always keep their first name, which is their id.
  *
- * A node on an empty disk does not know that there was an earlier disk until other nodes tell it. Its writes up to then
- * have names that mean other writes elsewhere, so they are written again under the new name.
+ * A node on an empty disk does not know that there was an earlier disk until other nodes tell it. If it was told that
+ * its cluster exists, it takes a new name before it serves without that cluster. Otherwise its writes up to then have
+ * names that mean other writes elsewhere, so they are written again under the new name. Copies of those other writes
+ * may arrive first. They have this node's name too, but they must stay as they are.
  *
  * Source: Riak's kv679 ("lost clock, lost writes") and its solution, actor epochs.
  */
 import { formatDot, type KeyState, type Version } from "../clock/dotted.ts";
 import { emptyClock } from "../clock/vector-clock.ts";
 import type { Key, NodeId } from "../ids.ts";
-import type { KeyStore } from "./key-store.ts";
+import type { KeyStore, Provenance } from "./key-store.ts";
 import type { ReplicationEffects } from "./types.ts";
 
 const nameLengthMax = 63;
@@ -31,15 +33,25 @@ export interface WriterOptions {
   readonly counter: number;
 }
 
+/** Writes of a key that have this node's name, but came from other nodes. A lost memory has made them. */
+interface Earlier {
+  /** The highest of their counters. */
+  readonly counter: number;
+  /** The versions that this life had written before. The copies may have hidden them. */
+  readonly own: readonly Version[];
+}
+
 export class Writer {
   readonly #options: WriterOptions;
   #name: NodeId;
   /** True when the node has already taken a new name in this life. */
   #isNew = false;
+  readonly #earlier = new Map<Key, Earlier>();
 
   constructor(options: WriterOptions) {
     this.#options = options;
     this.#name = options.restored ?? options.node;
+    options.store.watchReplacements((key, before, state, from) => this.#replaced(key, before, state, from));
   }
 
   get name(): NodeId {
@@ -51,7 +63,7 @@ export class Writer {
    * again.
    */
   forgot(fx: ReplicationEffects): void {
-    const { node, unique, store, counter } = this.#options;
+    const { node, unique, store } = this.#options;
     const name = `${node}._${(unique >>> 0).toString(36).padStart(7, "0")}` as NodeId;
     if (this.#isNew || name.length > nameLengthMax) return;
     const former = this.#name;
@@ -60,22 +72,44 @@ export class Writer {
     fx.rare.reached("a node that writes under a new name");
     fx.record({ kind: "writer", name });
     for (const [key, state] of store.all) {
-      const doubtful = state.versions.filter(({ dot }) => dot.node === former && dot.counter > counter);
-      if (doubtful.length > 0) this.#writeAnew(fx, key, state, doubtful);
+      const own = this.#ownVersions(key, state, former);
+      if (own.length > 0) this.#writeAnew(fx, key, state, own);
     }
+    this.#earlier.clear();
+  }
+
+  #replaced(key: Key, before: KeyState, state: KeyState, { op, origin }: Provenance): void {
+    const isOwnWrite = origin === this.#options.node && (op === "put" || op === "delete");
+    if (this.#isNew || isOwnWrite) return;
+    const counter = state.context[this.#name] ?? 0;
+    if (counter <= Math.max(before.context[this.#name] ?? 0, this.#options.counter)) return;
+    this.#earlier.set(key, { counter, own: this.#ownVersions(key, before, this.#name) });
+  }
+
+  /** The writes of `key` under this node's name are from earlier lives up to this counter. */
+  #earlierUpTo(key: Key): number {
+    return this.#earlier.get(key)?.counter ?? this.#options.counter;
+  }
+
+  /** The versions of a key that this life has written under `name`. */
+  #ownVersions(key: Key, { versions }: KeyState, name: NodeId): readonly Version[] {
+    const upTo = this.#earlierUpTo(key);
+    const later = versions.filter(({ dot }) => dot.node === name && dot.counter > upTo);
+    return [...(this.#earlier.get(key)?.own ?? []), ...later];
   }
 
   /** They are written again as blind writes, so they stand beside all other versions of the key. */
-  #writeAnew(fx: ReplicationEffects, key: Key, known: KeyState, doubtful: readonly Version[]): void {
-    const { node, store, counter } = this.#options;
-    const former = doubtful[0]!.dot.node;
-    const versions = known.versions.filter((version) => !doubtful.includes(version));
-    // Under its former name, this node has only seen the writes from before this life, because the higher numbers mean
-    // other writes elsewhere.
+  #writeAnew(fx: ReplicationEffects, key: Key, known: KeyState, own: readonly Version[]): void {
+    const { node, store } = this.#options;
+    const former = own[0]!.dot.node;
+    const versions = known.versions.filter((version) => !own.includes(version));
+    // Under its former name, this node has only seen writes of earlier lives, because the higher numbers mean other
+    // writes elsewhere.
+    const upTo = this.#earlierUpTo(key);
     const { [former]: _, ...others } = known.context;
-    const context = counter > 0 ? { ...others, [former]: counter } : others;
+    const context = upTo > 0 ? { ...others, [former]: upTo } : others;
     let state: KeyState = { ...known, context, versions };
-    for (const { value, at, tick, dot } of doubtful) {
+    for (const { value, at, tick, dot } of own) {
       const anew = { node: this.#name, counter: fx.nextCounter(0) };
       fx.local("renamed", { op: "internal", key }, { dot: formatDot(anew), was: formatDot(dot) });
       const version = { dot: anew, value, at, ...(tick !== undefined && { tick }) };

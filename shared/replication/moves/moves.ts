@@ -413,7 +413,7 @@ export class Moves implements ReplicationPart {
    * together, and the others join them. In a new cluster, all nodes begin without data.
    */
   #found(fx: ReplicationEffects): void {
-    const { node, records, audience, aside, awaited } = this.#options;
+    const { node, records, audience, aside, awaited, writer } = this.#options;
     const own = this.#own;
     if (own?.phase !== "joining" || this.#isLeaving) return;
     const others = audience().map((each) => records.get(each));
@@ -427,8 +427,11 @@ export class Moves implements ReplicationPart {
     if (!isKnown || (others.length === 0 && !this.#isAlone)) return;
     if (own.holds === undefined) {
       const hasMetAll = awaited.every((address) => records.all.some((other) => other.address === address));
-      if (!records.all.some(isCounted) && (hasMetAll || this.#isAlone)) this.#raise(fx, "serving");
-      return;
+      const mayBegin = !records.all.some(isCounted) && (hasMetAll || this.#isAlone);
+      if (!mayBegin) return;
+      // The existing cluster may know writes under this node's name, and nobody is there to say so.
+      if (awaited.length > 0) writer.forgot(fx);
+      return this.#raise(fx, "serving");
     }
     // Old data may hold deleted keys. It counts only when no node has current data, in reach or not.
     if (own.holds === "old" && records.all.some(canRefill)) return;

@@ -16,6 +16,26 @@ export const lastingCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "founders-keep-their-name",
+    rule: "an empty node of an existing cluster takes a new name before it serves without that cluster",
+    edits: [
+      {
+        file: "shared/replication/moves/moves.ts",
+        find: "if (awaited.length > 0) writer.forgot(fx);",
+        put: "",
+      },
+    ],
+    scenario: "alone-and-killed-again",
+    within: 5,
+  },
+  {
+    name: "copies-are-renamed",
+    rule: "only the writes of this life are repeated under a new name",
+    edits: [{ file: "shared/replication/writer.ts", find: "this.#isNew || isOwnWrite", put: "true" }],
+    scenario: "meets-its-own-write",
+    within: 5,
+  },
+  {
     name: "empty-nodes-found-anew",
     rule: "empty nodes of an existing cluster wait for their seeds",
     edits: [{ file: "shared/replication/moves/moves.ts", find: " && (hasMetAll || this.#isAlone)", put: "" }],

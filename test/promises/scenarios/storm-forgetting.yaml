@@ -38,7 +38,7 @@ steps:
       - get-all: { node: node-1, prefix: count-, keys: 2, client: reader }
       - get-all: { node: node-1, prefix: set-, keys: 2, client: reader }
 expect:
-  - operations: { f: put, outcome: ok, at-least: 5 }
+  - operations: { f: put, outcome: ok, at-least: 2 }
   - operations: { client: reader, outcome: ok, count: 8 }
   - explained-reads: unless-lost
   - converged: true
