@@ -35,7 +35,8 @@ async function measure(
     ports,
     connections,
     warmUpMs: 4_000,
-    measureMs: 4_000,
+    // Long enough for a snapshot and the time until the next one.
+    measureMs: Math.max(4_000, keys / 16),
     request,
   });
   return { size, usPerPut: Math.round(1e6 / perSecond), failed };

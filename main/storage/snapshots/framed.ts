@@ -48,6 +48,10 @@ export class FramedWriter implements SnapshotWriter {
     this.#attempt(() => place.write(this.#encoder.begin(owner, head)));
   }
 
+  get plainBytes(): number {
+    return this.#encoder.plainBytes;
+  }
+
   add(rows: readonly Mutation[]): void {
     this.#attempt(() => {
       for (const frame of this.#encoder.add(rows)) this.#place.write(frame);

@@ -72,6 +72,8 @@ export interface Foot {
 
 /** Makes the bytes of one snapshot, piece by piece. */
 export class FrameEncoder {
+  /** Size of the rows in the frames so far, before compression. */
+  plainBytes = 0;
   #crc = 0;
   #headCrc = 0;
   #bytes = 0;
@@ -131,6 +133,7 @@ export class FrameEncoder {
     this.#waitingLetters = 0;
     this.#rows += count;
     this.#frames += 1;
+    this.plainBytes += plain.length;
     this.#bytes += frame.length;
     return frame;
   }

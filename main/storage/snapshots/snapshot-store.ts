@@ -37,6 +37,8 @@ export interface SnapshotInfo extends SnapshotHead {
 
 /** A snapshot that is being written. When a call throws, nothing of the snapshot remains. */
 export interface SnapshotWriter {
+  /** Size of the rows that were added, before compression. */
+  readonly plainBytes: number;
   /** Adds rows, in any order, each once. May be called many times. */
   add(rows: readonly Mutation[]): void;
   /** On return the snapshot is listed and survives a power cut. It replaces an earlier one at the same position. */

@@ -2,8 +2,9 @@
  * Takes snapshots while the node goes on working.
  *
  * A start reads the newest snapshot and the log after it, so its time depends on how long that log may get. The log may
- * grow as long as the snapshot itself. So writing snapshots never costs more than writing the log, however much the
- * node holds, and a small node does not take one after every few commits.
+ * grow as long as the snapshot itself, or half as long as its rows before compression: similar rows take little room,
+ * but as much time as any. So the share of snapshots in the cost of a write does not grow with what the node holds,
+ * and a small node does not take one after every few commits.
  *
  * A picture of the tables is taken at once and costs nothing (shared/runtime/layered-rows). Its rows are then written
  * in slices of a millisecond or two, with the event loop's other work in between. The snapshot shows the moment of the
@@ -196,7 +197,7 @@ export class Snapshotter {
     this.#running = null;
     this.#failures = 0;
     this.#notBefore = 0;
-    this.#lastBytes = info.bytes;
+    this.#lastBytes = Math.max(info.bytes, running.writer.plainBytes / 2);
     this.#coveredBytes = running.logBytes;
     this.#drop();
     running.resolve(info);

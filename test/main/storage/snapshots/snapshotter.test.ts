@@ -165,6 +165,18 @@ describe("when one is due", () => {
     await idle();
   });
 
+  it("is not decided by how well its rows compress, because each of them must be encoded", async () => {
+    commit(5_000);
+    await idle();
+    const { bytes, position } = await snapshotter.take();
+    const before = log.bytes;
+    commit(1_000);
+    expect(log.bytes - before).toBeGreaterThan(2 * Math.max(bytes, 10_000));
+    expect(snapshotter.progress).toBeNull();
+    commit(2_000);
+    expect(snapshotter.progress?.position).toBeGreaterThan(position);
+  });
+
   it("goes on counting after a restart", async () => {
     commit(60);
     await snapshotter.take();
