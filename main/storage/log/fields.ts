@@ -11,6 +11,9 @@ import { LogError } from "./transaction-log.ts";
 const shortLetters = 24;
 const utf8BytesPerLetterMax = 3;
 const varintBytesMax = 8;
+/** A name of up to this many letters fits into two words of 32 bits, with its length. */
+const wordLetters = 7;
+const usualMax = 256;
 
 /** Like `Buffer.readUInt32LE`, without the checks of arguments that take longer than the read. */
 export const u32At = (bytes: Uint8Array, at: number): number =>
@@ -24,22 +27,36 @@ export function putU32(bytes: Uint8Array, at: number, value: number): void {
   bytes[at + 3] = value >>> 24;
 }
 
+const viewOf = ({ buffer, byteOffset, length }: Buffer) => new DataView(buffer, byteOffset, length);
+
 /** A buffer that grows as it is written to. */
 export class FieldWriter {
   bytes: Buffer;
   length = 0;
+  #view: DataView;
+  #room: number;
+  /** The names that {@link usualName} wrote last, by their places, and their bytes. */
+  readonly #usual: (string | null)[] = Array.from({ length: usualMax }, () => null);
+  readonly #usualWords = new Int32Array(2 * usualMax);
 
   constructor(bytes = 64 * 1024) {
     this.bytes = Buffer.allocUnsafe(bytes);
+    this.#view = viewOf(this.bytes);
+    this.#room = bytes;
   }
 
   /** Makes room for this many more bytes. */
   reserve(more: number): void {
     const needed = this.length + more;
-    if (needed <= this.bytes.length) return;
+    if (needed > this.#room) this.#grow(needed);
+  }
+
+  #grow(needed: number): void {
     const larger = Buffer.allocUnsafe(Math.max(needed, this.bytes.length * 2));
     this.bytes.copy(larger, 0, 0, this.length);
     this.bytes = larger;
+    this.#view = viewOf(larger);
+    this.#room = larger.length;
   }
 
   /** The bytes written so far; valid until more are written. */
@@ -64,7 +81,8 @@ export class FieldWriter {
 
   f64(value: number): void {
     this.reserve(8);
-    this.length = this.bytes.writeDoubleLE(value, this.length);
+    this.#view.setFloat64(this.length, value, true);
+    this.length += 8;
   }
 
   varint(value: number, what: string): void {
@@ -94,6 +112,24 @@ export class FieldWriter {
     }
     this.varint(Buffer.byteLength(text), what);
     this.text(text);
+  }
+
+  /** Writes like {@link name}, but faster if the name is the same as the last one with this `place`. */
+  usualName(place: number, text: string, what: string): void {
+    const slot = place % usualMax;
+    const at = this.length;
+    this.reserve(wordLetters + 1);
+    if (this.#usual[slot] === text) {
+      this.#view.setInt32(at, this.#usualWords[2 * slot]!, true);
+      this.#view.setInt32(at + 4, this.#usualWords[2 * slot + 1]!, true);
+      this.length = at + 1 + text.length;
+      return;
+    }
+    this.name(text, what);
+    if (text.length > wordLetters || this.length !== at + 1 + text.length) return;
+    this.#usual[slot] = text;
+    this.#usualWords[2 * slot] = this.#view.getInt32(at, true);
+    this.#usualWords[2 * slot + 1] = this.#view.getInt32(at + 4, true);
   }
 
   /** Writes UTF-8 without its length, for a text that reaches to the end of a record. */

@@ -114,7 +114,7 @@ export class FileLog implements TransactionLog {
     this.#standing.assertOpen();
     const chunks = transactions.length === 0 ? [] : this.#plan(transactions);
     this.#write(() => {
-      for (const chunk of chunks) this.#take(chunk);
+      for (const chunk of chunks) this.#take(chunk, durability);
       if (durability === "synced") this.#flush();
     });
     return this.#last;
@@ -241,7 +241,7 @@ export class FileLog implements TransactionLog {
     if (this.#versions !== null) this.#writer.versions(this.#versions, head.first - 1);
   }
 
-  #take({ head, bytes, last }: Chunk): void {
+  #take({ head, bytes, last }: Chunk, durability: Durability = "synced"): void {
     if (head === null) {
       if (bytes.length > 0) this.#file.write(bytes, this.#at);
       this.#newest.index.note({ at: this.#at, after: this.#last, versions: this.#versions });
@@ -249,7 +249,7 @@ export class FileLog implements TransactionLog {
       this.#isFlushed = this.#isFlushed && bytes.length === 0;
     } else {
       this.#seal();
-      makeSegment(this.#options.disk, this.#options.dir, head, bytes);
+      makeSegment(this.#options.disk, this.#options.dir, head, bytes, durability);
       this.#segments.push(this.#readable(head, null));
       this.#file = this.#options.disk.open(this.#newest.path, "write");
       this.#at = headBytes + bytes.length;

@@ -98,6 +98,8 @@ export class RecordWriter {
   readonly #fields: FieldWriter;
   #salt = 0;
   #place = 0;
+  /** Counts the names of a transaction. */
+  #names = 0;
 
   /** `bytes` is the initial size of the buffer. */
   constructor(bytes?: number) {
@@ -212,18 +214,17 @@ export class RecordWriter {
     const fields = this.#fields;
     fields.f64(at);
     fields.varint(unsynced, "The distance to what was flushed");
-    let count = 0;
-    for (const _ in clock) count += 1;
-    fields.varint(count, "The number of a clock's entries");
+    fields.varint(Object.keys(clock).length, "The number of a clock's entries");
+    this.#names = 0;
     for (const node in clock) {
-      fields.name(node, "The node");
+      this.#name(node, "The node");
       fields.varint(clock[node]!, "A clock's entry");
     }
   }
 
   #mutation({ module, table, key, row, from }: Mutation): void {
-    this.#fields.name(module, "The module");
-    this.#fields.name(table, "The table");
+    this.#name(module, "The module");
+    this.#name(table, "The table");
     this.#fields.name(key, "The key");
     if (from !== undefined) this.#provenance(from);
     if (row === undefined) return;
@@ -238,10 +239,15 @@ export class RecordWriter {
     const fields = this.#fields;
     fields.varint(from.index, "The index of an entry");
     fields.varint(from.term, "The term of an entry");
-    fields.name(from.op, "The operation");
-    fields.name(from.origin, "The origin");
+    this.#name(from.op, "The operation");
+    this.#name(from.origin, "The origin");
     fields.varint(from.replicas.length, "The number of replicas");
-    for (const replica of from.replicas) fields.name(replica, "A replica");
+    for (const replica of from.replicas) this.#name(replica, "A replica");
+  }
+
+  /** Modules, tables, nodes and operations are mostly the same as in the transaction before. */
+  #name(text: string, what: string): void {
+    this.#fields.usualName(this.#names++, text, what);
   }
 }
 

@@ -4,13 +4,14 @@
  * Before the first record goes into a segment, the file has its full size (its head, then zeros), is flushed, and has
  * its name. So an append changes no length, and fdatasync only has to write the record: measured, that costs half of a
  * flush that makes a file longer. A segment that is shorter than its head says was cut off from outside, and one that
- * still has its temporary name was never used.
+ * still has its temporary name was never used. A log that is not flushed gains nothing from written zeros, so its
+ * segments only get their length.
  */
 import { join } from "node:path";
-import type { Disk } from "../disk/disk.ts";
+import type { Disk, DiskFile } from "../disk/disk.ts";
 import { temporarySuffix } from "../disk/whole-file.ts";
 import { decodeHead, encodeHead, headBytes, logFormat, type SegmentHead } from "./segment-head.ts";
-import { LogError, type LogOwner } from "./transaction-log.ts";
+import { type Durability, LogError, type LogOwner } from "./transaction-log.ts";
 
 export const logFolder = "log";
 const zerosBytes = 1024 * 1024;
@@ -39,23 +40,34 @@ export function removeUnfinished(disk: Disk, dir: string): void {
 }
 
 /** Makes a new segment, complete, durable and under its name on return. `records` are written at its beginning. */
-export function makeSegment(disk: Disk, dir: string, head: SegmentHead, records: Uint8Array): void {
+export function makeSegment(
+  disk: Disk,
+  dir: string,
+  head: SegmentHead,
+  records: Uint8Array,
+  appends: Durability = "synced",
+): void {
   const path = join(dir, segmentName(head.number));
   const temporary = path + temporarySuffix;
   disk.remove(temporary);
   const file = disk.open(temporary, "create");
   try {
     file.write(Buffer.concat([encodeHead(head), records]), 0);
-    const zeros = Buffer.alloc(Math.min(zerosBytes, head.bytes));
-    for (let at = headBytes + records.length; at < head.bytes; at += zeros.length) {
-      file.write(zeros.subarray(0, Math.min(zeros.length, head.bytes - at)), at);
-    }
+    if (appends === "synced") fillWithZeros(file, headBytes + records.length, head.bytes);
+    else file.truncate(head.bytes);
     file.sync();
   } finally {
     file.close();
   }
   disk.rename(temporary, path);
   disk.syncDirectory(dir);
+}
+
+function fillWithZeros(file: DiskFile, from: number, to: number): void {
+  const zeros = Buffer.alloc(Math.min(zerosBytes, to));
+  for (let at = from; at < to; at += zeros.length) {
+    file.write(zeros.subarray(0, Math.min(zeros.length, to - at)), at);
+  }
 }
 
 /** Reads a segment as a whole, or up to `bytesMax`. */
