@@ -114,8 +114,8 @@ export const logWritingStores: readonly BrokenStore[] = [
     edits: [
       log(
         "segment-files",
-        "for (let at = headBytes + records.length; at < head.bytes; at += zeros.length) {",
-        "for (let at = headBytes + records.length; at < 0; at += zeros.length) {",
+        'if (appends === "synced") fillWithZeros(file, headBytes + records.length, head.bytes);',
+        "if (appends.length > 0) void fillWithZeros;",
       ),
     ],
     foundBy: at("file-log"),
