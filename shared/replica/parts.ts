@@ -40,6 +40,7 @@ export class Parts {
   readonly placements: Placements;
   readonly handover: Handover;
   readonly moves: Moves;
+  readonly missed: Missed;
   readonly housekeeping: Housekeeping;
   readonly formerMembers: FormerMembers;
   readonly antiEntropy: AntiEntropy;
@@ -92,6 +93,7 @@ export class Parts {
     });
     this.coordinator = new Coordinator({ ...common, writer, operations: this.operations, hints: this.hints });
     const missed = new Missed(node, this.records, restored.missed);
+    this.missed = missed;
     const ring = { ...common, address, records: this.records, placements: this.placements };
     this.handover = new Handover(ring);
     const aside = new SetAside({ ...common, hints: this.hints, restored: restored.setAside ?? null });

@@ -354,6 +354,8 @@ export class Replica {
     const { progress } = this.#parts.moves;
     if (body.kind === "READ" && !this.#parts.moves.mayAnswer(body.epoch)) {
       this.#rare.reached("a read not answered for want of data");
+    } else if (this.#parts.missed.bringsOldKeys(from, body.kind)) {
+      this.#rare.reached("old keys of a node that had left");
     } else if (part) {
       part.receive(fx, from, body as ReplicationMessage, about);
       if (part === this.#parts.handover) this.#parts.moves.tick(fx);

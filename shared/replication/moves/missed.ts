@@ -6,12 +6,14 @@
  * length of its absence does not tell whether that happened, and its own clock may be wrong. So the remaining nodes
  * remember it: each time they forget something, they note the record's version for every node that has left. A node
  * that comes back gets these notes, and sets its data aside if there is one for it. If nothing was forgotten without
- * it, it keeps its data, however long it was absent.
+ * it, it keeps its data, however long it was absent. A node that does not know that it has left may send keys before it
+ * gets its note, so the others take none from it until it joins again.
  *
  * A note is never deleted, because it may arrive late. The node itself remembers which notes it has already handled. A
  * joining node gets all notes, so they outlive the nodes that made them.
  */
 import { isNodeId, type NodeId } from "../../ids.ts";
+import type { ReplicationMessage } from "../messages.ts";
 import type { Quorum, ReplicationEffects } from "../types.ts";
 import type { Records } from "./records.ts";
 
@@ -21,6 +23,15 @@ export interface MissedState {
   /** The version of this node's own note that it has already handled. */
   readonly madeUpFor: number;
 }
+
+/** Messages that bring states of keys without having been asked for. */
+const kindsWithKeys: ReadonlySet<string> = new Set<ReplicationMessage["kind"]>([
+  "REPLICATE",
+  "HINTS",
+  "HANDOVER",
+  "REPAIR",
+  "CATCH_UP",
+]);
 
 export class Missed {
   readonly #node: NodeId;
@@ -43,6 +54,13 @@ export class Missed {
   /** True when something was forgotten without this node since it got its data. */
   get isOutdated(): boolean {
     return (this.#notes.get(this.#node) ?? 0) > this.#madeUpFor;
+  }
+
+  /** True when the message has keys of a node that has not set its old data aside yet. */
+  bringsOldKeys(from: NodeId, kind: string): boolean {
+    const note = this.#notes.get(from);
+    if (note === undefined || !kindsWithKeys.has(kind)) return false;
+    return note >= (this.#records.get(from)?.version ?? Infinity);
   }
 
   /**

@@ -169,6 +169,13 @@ export const lastingCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "old-keys-taken",
+    rule: "nobody takes keys from a node that has left and missed a deletion",
+    edits: [{ file: "shared/replication/moves/missed.ts", find: "!kindsWithKeys.has(kind)", put: "true" }],
+    scenario: "returns-in-the-middle-of-a-move",
+    within: 5,
+  },
+  {
     name: "absence-unnoted",
     rule: "those who stay note of whom something was forgotten without a word",
     edits: [
