@@ -169,6 +169,33 @@ export const lastingCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "early-reports-count",
+    rule: "an owner that reported during its own rebuild reports again when it has all keys",
+    edits: [
+      {
+        file: "shared/replication/moves/driver.ts",
+        find: "sender === undefined || hasData(sender)",
+        put: "sender !== null",
+      },
+    ],
+    scenario: "refilled-one-after-the-other",
+    within: 5,
+  },
+  {
+    name: "refilled-keys-stay",
+    rule: "an owner whose rebuild has ended goes through its keys again",
+    edits: [{ file: "shared/replication/handover.ts", find: " && known.isWhole === isWhole", put: "" }],
+    scenario: "late-answer-to-a-report",
+    within: 5,
+  },
+  {
+    name: "late-answers-count",
+    rule: "the answer to an early report does not stand for the second one",
+    edits: [{ file: "shared/replication/moves/words.ts", find: " && epoch >= word.epoch", put: "" }],
+    scenario: "late-answer-to-a-report",
+    within: 5,
+  },
+  {
     name: "old-keys-taken",
     rule: "nobody takes keys from a node that has left and missed a deletion",
     edits: [{ file: "shared/replication/moves/missed.ts", find: "!kindsWithKeys.has(kind)", put: "true" }],
