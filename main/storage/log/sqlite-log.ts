@@ -142,7 +142,9 @@ export class SqliteLog implements TransactionLog {
     this.#standing.assertOpen();
     const first = Math.min(this.#holds.limit(position), this.#last + 1);
     if (first <= this.#first) return this.#first;
+    let dropped = 0;
     const drop = () => {
+      dropped = this.#statements.bytesBefore.get(first)!.bytes;
       this.#statements.drop.run(first);
       this.#statements.dropVersions.run(first);
       this.#statements.setFirst.run(first);
@@ -150,7 +152,7 @@ export class SqliteLog implements TransactionLog {
     if (this.#database.inTransaction) this.#commit("written", drop);
     else this.#dropAlone(drop);
     this.#first = first;
-    this.#bytes = null;
+    if (this.#bytes !== null) this.#bytes -= dropped;
     return first;
   }
 

@@ -45,6 +45,9 @@ export function prepareLog(database: Database.Database) {
     ),
     last: database.prepare<[], { last: Position | null }>(`SELECT max(position) AS last FROM ${logTable}`),
     bytes: database.prepare<[], { bytes: number }>(`SELECT total(length(records)) AS bytes FROM ${logTable}`),
+    bytesBefore: database.prepare<[Position], { bytes: number }>(
+      `SELECT total(length(records)) AS bytes FROM ${logTable} WHERE position < ?`,
+    ),
     drop: database.prepare<[Position], never>(`DELETE FROM ${logTable} WHERE position < ?`),
     versions: database.prepare<[], { after: Position; records: Buffer }>(
       `SELECT after, records FROM ${versionsTable} ORDER BY after`,

@@ -12,7 +12,7 @@
  *
  * The log is dropped up to the oldest snapshot that is kept, not to the newest: if the newest turns out to be damaged,
  * the one before it and the log lead to the same rows. Nothing is dropped until there are as many snapshots as are to
- * be kept.
+ * be kept. A long log is dropped in slices too, because SQLite needs a second to delete 400,000 rows.
  *
  * A snapshot that fails, on a full disk for example, leaves nothing behind and is retried later. Until then the log is
  * longer, but nothing is lost.
@@ -68,6 +68,7 @@ const retryMsDefault = 10_000;
 const retryMsMax = 3_600_000;
 /** Number of rows taken from the picture between two looks at the clock. */
 const rowsAtOnce = 64;
+const droppedAtOnce = 2_000;
 
 interface Running {
   readonly position: Position;
@@ -84,6 +85,8 @@ interface Running {
 export class Snapshotter {
   readonly #options: SnapshotterOptions;
   #running: Running | null = null;
+  /** The part of the log that is still to be dropped. */
+  #dropping: { from: Position; readonly before: Position } | null = null;
   #next: NodeJS.Immediate | undefined;
   /** Number of bytes of the log that a snapshot covers. */
   #coveredBytes: number;
@@ -145,6 +148,8 @@ export class Snapshotter {
   /** Abandons the snapshot that is being written. Closes nothing else. */
   close(): void {
     this.#isClosed = true;
+    this.#dropping = null;
+    clearImmediate(this.#next);
     this.#fail(stopped());
   }
 
@@ -168,7 +173,9 @@ export class Snapshotter {
 
   #goOn(): void {
     clearImmediate(this.#next);
-    if (this.#running !== null && !this.#isPaused) this.#next = setImmediate(() => this.#slice());
+    if (this.#isPaused) return;
+    if (this.#running !== null) this.#next = setImmediate(() => this.#slice());
+    else if (this.#dropping !== null) this.#next = setImmediate(() => this.#dropSlice());
   }
 
   #slice(): void {
@@ -210,14 +217,33 @@ export class Snapshotter {
       snapshots.prune(keep);
       const kept = snapshots.list();
       if (kept.length < keep || isLogKept) return;
-      const before = log.bytes;
-      log.dropBefore(kept.at(-1)!.position + 1);
-      this.#coveredBytes = Math.max(0, this.#coveredBytes - (before - log.bytes));
+      this.#dropping = { from: log.first, before: kept.at(-1)!.position + 1 };
+      this.#dropSlice();
     } catch (error) {
-      this.#options.report(
-        `A snapshot was taken, but older snapshots or log entries could not be deleted: ${sentenceOf(error)}`,
-      );
+      this.#notDropped(error);
     }
+  }
+
+  #dropSlice(): void {
+    const { log } = this.#options;
+    const dropping = this.#dropping!;
+    dropping.from = Math.min(dropping.from + droppedAtOnce, dropping.before);
+    if (dropping.from === dropping.before) this.#dropping = null;
+    try {
+      const { bytes } = log;
+      log.dropBefore(dropping.from);
+      this.#coveredBytes = Math.max(0, this.#coveredBytes - (bytes - log.bytes));
+      this.#goOn();
+    } catch (error) {
+      this.#notDropped(error);
+    }
+  }
+
+  #notDropped(error: unknown): void {
+    this.#dropping = null;
+    this.#options.report(
+      `A snapshot was taken, but older snapshots or log entries could not be deleted: ${sentenceOf(error)}`,
+    );
   }
 
   #fail(error: unknown): void {

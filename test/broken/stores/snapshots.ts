@@ -200,13 +200,7 @@ export const snapshotStores: readonly BrokenStore[] = [
   {
     name: "log-dropped-to-newest",
     rule: "the log is kept back to the oldest snapshot that is kept",
-    edits: [
-      of(
-        "snapshotter",
-        "log.dropBefore(kept.at(-1)!.position + 1);",
-        "log.dropBefore(kept[0]!.position + 1);",
-      ),
-    ],
+    edits: [of("snapshotter", "before: kept.at(-1)!.position + 1", "before: kept[0]!.position + 1")],
     foundBy: at("snapshotter"),
   },
   {

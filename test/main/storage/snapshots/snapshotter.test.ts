@@ -108,6 +108,20 @@ describe("a snapshot that is asked for", () => {
     expect((await newer).position).toBe(1_000);
   });
 
+  it("is followed by a drop of the log in slices, which wait during a pause", async () => {
+    commit(20_000);
+    await snapshotter.take();
+    commit(1);
+    await snapshotter.take();
+    snapshotter.pause();
+    const { first } = log;
+    expect(first).toBeLessThan(10_000);
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(log.first).toBe(first);
+    snapshotter.resume();
+    await expect.poll(() => log.first).toBe(20_001);
+  });
+
   it("waits while the node is paused, so that its files can be copied", async () => {
     commit(20_000);
     snapshotter.pause();
