@@ -71,6 +71,8 @@ export class Moves implements ReplicationPart {
    * latest.
    */
   #isUnconfirmed = false;
+  /** True when this life has exchanged records with another node. */
+  #hasExchanged = false;
   /** Counts everything that brings a move nearer to its end. */
   progress = 0;
 
@@ -199,6 +201,9 @@ export class Moves implements ReplicationPart {
     const own = this.#own;
     this.#isLeaving = true;
     if (own === undefined || this.#successors().length === 0) return;
+    // A node that is cut off would raise its record with each stop and start, until it is above the one that says that
+    // it was taken out. It would then count again with its old data.
+    if (isCounted(own) && !this.#hasExchanged) return;
     if (!isCounted(own)) this.#raise(fx, "left");
     else if (!hasData(own)) this.#raise(fx, "leaving", this.#successors()[0]);
     else if (own.phase !== "leaving") this.#raise(fx, "leaving");
@@ -224,6 +229,7 @@ export class Moves implements ReplicationPart {
         this.#learn(fx, message.records, message.missed);
         this.#spread.heard(from, epoch);
         this.#words.repeat(from);
+        this.#exchanged(fx);
         fx.send(
           from,
           {
@@ -241,6 +247,7 @@ export class Moves implements ReplicationPart {
         this.#hearOfDisks(fx, message.disks);
         this.#spread.acknowledged(from, message.of, epoch);
         if (epoch <= records.epoch) this.#confirmLife(fx);
+        this.#exchanged(fx);
         break;
       case "HANDOVER_DONE": {
         this.#learn(fx, message.records, message.missed);
@@ -406,6 +413,13 @@ export class Moves implements ReplicationPart {
     if (!this.#isUnconfirmed) return;
     this.#isUnconfirmed = false;
     if (this.#own?.phase === "serving") this.#raise(fx, "serving");
+  }
+
+  /** A leave that has waited for the first exchange of records begins now. */
+  #exchanged(fx: ReplicationEffects): void {
+    if (this.#hasExchanged) return;
+    this.#hasExchanged = true;
+    if (this.#isLeaving && isCounted(this.#own!)) this.leave(fx);
   }
 
   /**

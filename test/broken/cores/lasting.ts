@@ -196,6 +196,19 @@ export const lastingCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "leaves-unheard",
+    rule: "a node announces its leave only after it has exchanged records with another",
+    edits: [
+      {
+        file: "shared/replication/moves/moves.ts",
+        find: "if (isCounted(own) && !this.#hasExchanged) return;",
+        put: "",
+      },
+    ],
+    scenario: "restarts-while-nobody-hears",
+    within: 5,
+  },
+  {
     name: "old-keys-taken",
     rule: "nobody takes keys from a node that has left and missed a deletion",
     edits: [{ file: "shared/replication/moves/missed.ts", find: "!kindsWithKeys.has(kind)", put: "true" }],
