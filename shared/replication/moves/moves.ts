@@ -227,7 +227,8 @@ export class Moves implements ReplicationPart {
     switch (message.kind) {
       case "TOPOLOGY":
         this.#learn(fx, message.records, message.missed);
-        this.#spread.heard(from, epoch);
+        if (records.winsTie(message.records)) this.#spread.ask(from);
+        else this.#spread.heard(from, epoch);
         this.#words.repeat(from);
         this.#exchanged(fx);
         fx.send(

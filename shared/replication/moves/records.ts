@@ -8,7 +8,7 @@
  * records, comparing epochs shows at least one of them that it is behind.
  *
  * Two nodes may raise the same record to the same version, for example when both take out a third node. Then the later
- * phase counts, and after that the name, so that all nodes choose the same record.
+ * phase counts, and after that the name, so that all nodes choose the same record. Their epochs are equal all the same.
  */
 import { isNodeId, type NodeId } from "../../ids.ts";
 
@@ -155,6 +155,17 @@ export class Records {
   /** The records of nodes that are moving or being rebuilt; normally empty. */
   get unfinished(): readonly TopologyRecord[] {
     return (this.#unfinished ??= this.all.filter(isUnfinished));
+  }
+
+  /**
+   * True when one of the records that another process has sent has the same version as this node's, but does not count.
+   * Epochs do not show that the sender is behind then.
+   */
+  winsTie(heard: unknown): boolean {
+    return this.all.some((known) => {
+      const other = recordIn(heard, known.node);
+      return other?.version === known.version && replaces(known, other);
+    });
   }
 
   /** Returns false when the record is not new. */

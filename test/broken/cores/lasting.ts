@@ -209,6 +209,15 @@ export const lastingCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "equal-epochs-agree",
+    rule: "a node whose record has lost a tie gets the one that counts",
+    edits: [
+      { file: "shared/replication/moves/moves.ts", find: "records.winsTie(message.records)", put: "false" },
+    ],
+    scenario: "taken-out-by-two",
+    within: 5,
+  },
+  {
     name: "old-keys-taken",
     rule: "nobody takes keys from a node that has left and missed a deletion",
     edits: [{ file: "shared/replication/moves/missed.ts", find: "!kindsWithKeys.has(kind)", put: "true" }],
