@@ -34,7 +34,6 @@ export class FieldWriter {
   bytes: Buffer;
   length = 0;
   #view: DataView;
-  #room: number;
   /** The names that {@link usualName} wrote last, by their places, and their bytes. */
   readonly #usual: (string | null)[] = Array.from({ length: usualMax }, () => null);
   readonly #usualWords = new Int32Array(2 * usualMax);
@@ -42,21 +41,16 @@ export class FieldWriter {
   constructor(bytes = 64 * 1024) {
     this.bytes = Buffer.allocUnsafe(bytes);
     this.#view = viewOf(this.bytes);
-    this.#room = bytes;
   }
 
   /** Makes room for this many more bytes. */
   reserve(more: number): void {
     const needed = this.length + more;
-    if (needed > this.#room) this.#grow(needed);
-  }
-
-  #grow(needed: number): void {
+    if (needed <= this.bytes.length) return;
     const larger = Buffer.allocUnsafe(Math.max(needed, this.bytes.length * 2));
     this.bytes.copy(larger, 0, 0, this.length);
     this.bytes = larger;
     this.#view = viewOf(larger);
-    this.#room = larger.length;
   }
 
   /** The bytes written so far; valid until more are written. */

@@ -83,9 +83,11 @@ export const canRefill = (record: TopologyRecord) => hasData(record) && !isTaken
 export const mayLeave = ({ phase, wasLeaving }: TopologyRecord) => phase === "leaving" || wasLeaving === true;
 export const isUnfinished = (record: TopologyRecord) => isMoving(record) || record.phase === "rebuilding";
 
+const listOf = (heard: unknown): readonly TopologyRecord[] => (Array.isArray(heard) ? heard : []);
+
 /** The record of `node` among those that another process has sent. */
 export const recordIn = (heard: unknown, node: NodeId): TopologyRecord | undefined =>
-  (Array.isArray(heard) ? (heard as TopologyRecord[]) : []).find((record) => record?.node === node);
+  listOf(heard).find((record) => record?.node === node);
 
 /** Checks a record, because it comes from another process. Invalid records are dropped. */
 function isSane({ node, address, phase, version, by, holds, disks }: TopologyRecord): boolean {
@@ -162,9 +164,9 @@ export class Records {
    * Epochs do not show that the sender is behind then.
    */
   winsTie(heard: unknown): boolean {
-    return this.all.some((known) => {
-      const other = recordIn(heard, known.node);
-      return other?.version === known.version && replaces(known, other);
+    return listOf(heard).some((other) => {
+      const known = this.#records.get(other?.node);
+      return known !== undefined && known.version === other.version && replaces(known, other);
     });
   }
 

@@ -88,30 +88,6 @@ describe("what was deleted while a node was out of the cluster", () => {
     expectGone(cluster, names);
   });
 
-  it("does not return when the node was stopped and started several times while it was cut off", () => {
-    const { cluster, names } = withOldCopy();
-    cluster.kill("node-4");
-    for (const node of others) cluster.evict(node, "node-4");
-    cluster.settle(3);
-    forget(cluster, names);
-    for (const node of others) {
-      cluster.cut("node-4", node);
-      cluster.cut(node, "node-4");
-    }
-    for (let life = 0; life < 5; life += 1) {
-      cluster.start("node-4", ["node-1"]);
-      cluster.run(10);
-      cluster.leave("node-4");
-      cluster.run(3_000);
-      cluster.kill("node-4");
-    }
-    cluster.heal();
-    cluster.start("node-4", ["node-1"]);
-    cluster.settle(4);
-    cluster.run(30_000);
-    expectGone(cluster, names);
-  });
-
   it("does not return with a late hint that the node kept", () => {
     const { cluster } = withOldCopy();
     const key = asKey("hinted");

@@ -28,6 +28,14 @@ const damageOf = (database: Database.Database) =>
     .scan(0)
     .damage.map(({ kind, file, offset, after, before }) => [kind, file, offset, after, before]);
 
+it("has the same size after a drop as when it is opened again", () => {
+  const { database, log } = logOf(10);
+  const { bytes } = log;
+  log.dropBefore(5);
+  expect(log.bytes).toBeLessThan(bytes);
+  expect(log.bytes).toBe(sourceOf(database).open(4).log.bytes);
+});
+
 describe("rows that are not what was written", () => {
   it("are found by position, and the others are read", () => {
     const { database, log } = logOf(10);
