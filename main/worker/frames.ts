@@ -2,7 +2,8 @@
  * Frames: how values travel over a byte stream, between nodes and between a node and its lab.
  *
  * A frame has one byte for its kind, three for its length (most significant first), then one MessagePack value, plain
- * or compressed. The frequent messages between nodes are lists without field names (./compact).
+ * or compressed, or JSON. The frequent messages between nodes are flat lists (./compact), and travel as JSON: the
+ * engine's own code reads and writes those faster than any library, and needs no time to warm up.
  *
  * A length is checked before it is trusted. A frame above {@link frameBytesMax} ends the stream with an error instead
  * of filling the memory, and so does a short one that would unpack to more than that.
@@ -17,7 +18,7 @@ import { compress, compressAboveBytes, decompress } from "../storage/compression
 export const frameBytesMax = (16 * 1024 - 64) * 1024;
 const headerBytes = 4;
 /** The first byte of the header. */
-const [plain, compressed] = [0, 1];
+const [plain, compressed, json] = [0, 1, 2];
 
 export class FrameError extends Error {
   readonly kind: "too_large" | "malformed";
@@ -46,6 +47,12 @@ export function encodeShortFrame(value: unknown): Buffer {
   if (short === null) return frame;
   return headed(Buffer.concat([frame.subarray(0, headerBytes), short]), compressed);
 }
+
+/** Encodes one frame of numbers and texts. Throws FrameError "too_large". */
+export const encodeJsonFrame = (items: readonly unknown[]): Buffer =>
+  headed(Buffer.from(headerRoom + JSON.stringify(items)), json);
+
+const headerRoom = " ".repeat(headerBytes);
 
 /** Fills in the header, for which the frame has left room. */
 function headed(frame: Buffer, kind: number): Buffer {
@@ -86,8 +93,9 @@ export class FrameDecoder {
       this.#needed = headerBytes + (at + headerBytes > bytes.length ? 0 : this.#lengthAt(bytes, at));
       const [start, end] = [at + headerBytes, at + this.#needed];
       if (end > bytes.length) break;
-      const isPlain = bytes[at] === plain;
-      values.push(isPlain ? decode(bytes, start, end) : decode(this.#decompress(bytes.subarray(start, end))));
+      if (bytes[at] === json) values.push(decodeJson(bytes.toString("utf8", start, end)));
+      else if (bytes[at] === plain) values.push(decode(bytes, start, end));
+      else values.push(decode(this.#decompress(bytes.subarray(start, end))));
       at = end;
     }
     this.#size -= at;
@@ -98,7 +106,7 @@ export class FrameDecoder {
   #lengthAt(bytes: Buffer, at: number): number {
     const kind = bytes[at]!;
     const length = bytes.readUIntBE(at + 1, 3);
-    if (kind !== plain && kind !== compressed) throw malformed(`begins with ${kind}, which means nothing`);
+    if (kind > json) throw malformed(`begins with ${kind}, which means nothing`);
     if (length > this.#bytesMax) throw tooLarge(length, this.#bytesMax);
     return length;
   }
@@ -122,6 +130,14 @@ function decode(bytes: Buffer, start = 0, end = bytes.length): unknown {
     return packr.unpack(bytes, { start, end });
   } catch (error) {
     throw malformed(`is not MessagePack (${String(error)})`);
+  }
+}
+
+function decodeJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw malformed(`is not JSON (${String(error)})`);
   }
 }
 

@@ -51,8 +51,8 @@ const versioned = z.object({ protocol: z.number().int() });
 const introduction = z.object({
   protocol: z.literal(protocolVersion),
   nonce,
-  /** How many forms of compact messages the node can read. */
-  forms: z.number().int().default(0),
+  /** How many forms of compact messages the node can read. Not `forms`: earlier releases mean another encoding by that. */
+  jsonForms: z.number().int().default(0),
   ...identity,
 });
 const proof = z.object({ proof: z.string().regex(/^[0-9a-f]{64}$/) });
@@ -80,7 +80,12 @@ export const sameName = (node: NodeId) => `it calls itself ${node}, and so does 
 export const wasMyself = "this node reached itself";
 
 export function introduce(me: Identity): Introduction {
-  return { protocol: protocolVersion, nonce: randomBytes(32).toString("hex"), forms: forms.length, ...me };
+  return {
+    protocol: protocolVersion,
+    nonce: randomBytes(32).toString("hex"),
+    jsonForms: forms.length,
+    ...me,
+  };
 }
 
 export const refuse = (reason: string, { instance }: Identity) => ({ refused: reason, instance });

@@ -5,7 +5,7 @@
 import type { Duplex } from "node:stream";
 import type { Envelope } from "../../shared/replica/types.ts";
 import { isVectorClock } from "../../shared/clock/vector-clock.ts";
-import { wholeEnvelope } from "./compact/envelopes.ts";
+import { readEnvelopes } from "./compact/envelopes.ts";
 import { ItemReader } from "./compact/items.ts";
 import { encodeFrame, FrameDecoder } from "./frames.ts";
 import {
@@ -55,10 +55,11 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
 
   const onFrame = (frame: unknown) => {
     if (proved !== null) {
-      const envelope = Array.isArray(frame) ? wholeEnvelope(items, frame) : frame;
-      if (!isEnvelopeOf(envelope, proved))
-        throw new HandshakeError("it sent a malformed message, or one of another node");
-      owner.received(envelope);
+      for (const envelope of Array.isArray(frame) ? readEnvelopes(items, frame) : [frame]) {
+        if (!isEnvelopeOf(envelope, proved))
+          throw new HandshakeError("it sent a malformed message, or one of another node");
+        owner.received(envelope);
+      }
     } else if (hello === null) {
       hello = readIntroduction(frame, me);
       socket.write(encodeFrame(challenge));

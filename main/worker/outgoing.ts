@@ -11,9 +11,9 @@ import { connect, type Socket } from "node:net";
 import type { MessageId, NodeId } from "../../shared/ids.ts";
 import type { OutgoingMessage } from "../../shared/replica/types.ts";
 import { parseAddress } from "./address.ts";
-import { compactEnvelope } from "./compact/envelopes.ts";
+import { writeEnvelope } from "./compact/envelopes.ts";
 import { ItemWriter } from "./compact/items.ts";
-import { encodeFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
+import { encodeFrame, encodeJsonFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
 import {
   checkProof,
   HandshakeError,
@@ -82,7 +82,7 @@ export class Outgoing {
   #unflushed: OutgoingMessage[] = [];
   /** Frames that this turn will send. */
   #frames: Buffer[] = [];
-  /** Each connection begins without known names. */
+  /** Compact messages that follow those frames. Each connection begins without known names. */
   #items = new ItemWriter();
   /** How many forms of compact messages the peer can read. */
   #forms = 0;
@@ -108,6 +108,7 @@ export class Outgoing {
 
   /** Sends everything of this turn in one system call. */
   flush(): void {
+    this.#frameItems();
     const frames = this.#frames;
     if (frames.length === 0 || this.#socket === null) return;
     this.#frames = [];
@@ -174,7 +175,7 @@ export class Outgoing {
       socket.resume();
       done();
       this.#items = new ItemWriter();
-      this.#forms = challenge.forms;
+      this.#forms = challenge.jsonForms;
       this.#ready(challenge.node);
     };
     const onData = (chunk: Buffer) => {
@@ -212,15 +213,23 @@ export class Outgoing {
       this.#fail([message]);
       return;
     }
-    const compact = compactEnvelope(this.#items, message.envelope, this.#forms);
-    const frame = compact === null ? frameOf(message) : encodeFrame(compact);
-    if (frame === null) {
+    if (this.#items.isFull) this.#frameItems();
+    if (!writeEnvelope(this.#items, message.envelope, this.#forms)) {
+      const frame = frameOf(message);
       // The message is at fault and not the peer, so the peer must not be suspected for it.
-      this.#owner.failed(this, [message]);
-      return;
+      if (frame === null) return this.#owner.failed(this, [message]);
+      this.#frameItems();
+      this.#add(frame);
     }
-    this.#frames.push(frame);
     this.#unflushed.push(message);
+  }
+
+  #frameItems(): void {
+    if (this.#items.items.length > 0) this.#add(encodeJsonFrame(this.#items.take()));
+  }
+
+  #add(frame: Buffer): void {
+    this.#frames.push(frame);
     this.#owner.wrote(frame.length);
   }
 
@@ -230,6 +239,7 @@ export class Outgoing {
     this.#state = "idle";
     this.#socket = null;
     this.#frames = [];
+    this.#items.take();
     this.#queue = [];
     this.#unflushed = [];
     this.#owner.failed(this, perhaps);

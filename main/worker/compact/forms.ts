@@ -32,6 +32,8 @@ const isPlainPut = (write: Write): boolean =>
 
 /** With more siblings, a state is worth compressing. */
 const versionsMax = 8;
+/** So is a message with more writes of Raft. */
+const writesMax = 128;
 
 const replicate: Form<Body<"REPLICATE">> = {
   kind: "REPLICATE",
@@ -126,6 +128,7 @@ const propose: Form<Body<"PROPOSE">> = {
   kind: "PROPOSE",
   fits: (body) =>
     fieldsOf(body) === 9 &&
+    body.proposals.length <= writesMax &&
     body.proposals.every(([, proposal]) => fieldsOf(proposal) === 3 && isPlainPut(proposal.write)),
   write(out, body) {
     for (const [number, proposal] of body.proposals) {
@@ -151,7 +154,8 @@ const isPlainEntry = (entry: Entry<Command>): boolean =>
 
 const append: Form<Body<"APPEND">> = {
   kind: "APPEND",
-  fits: (body) => fieldsOf(body) === 10 && body.entries.every(isPlainEntry),
+  fits: (body) =>
+    fieldsOf(body) === 10 && body.entries.length <= writesMax && body.entries.every(isPlainEntry),
   write(out, body) {
     for (const { term, command } of body.entries) {
       writeProposal(out, command!);

@@ -1,5 +1,5 @@
 /**
- * A message as a flat list of numbers and texts.
+ * Messages as one flat list of numbers and texts.
  *
  * Names (of nodes, members and operations) come again in every message. So each is sent once on a connection, and then
  * as its number. Writer and reader count alike, so every list that was written must be read, in order.
@@ -11,10 +11,24 @@ export type Item = string | number | null;
 
 /** Clients can make up the names in a context. Names beyond this number are sent as text each time. */
 const namesMax = 1_000;
+/** With this many items and one more message, a list fits into a frame even if JSON escapes every letter. */
+const itemsMax = 1_024;
 
 export class ItemWriter {
   items: Item[] = [];
   readonly #numbers = new Map<string, number>();
+
+  /** True when the list must be sent before more is added. */
+  get isFull(): boolean {
+    return this.items.length >= itemsMax;
+  }
+
+  /** Returns the list, and begins a new one. */
+  take(): Item[] {
+    const { items } = this;
+    this.items = [];
+    return items;
+  }
 
   name(name: string): void {
     const number = this.#numbers.get(name);
@@ -44,6 +58,10 @@ export class ItemReader {
   begin(items: readonly unknown[]): void {
     this.#items = items;
     this.#at = 0;
+  }
+
+  get isAtEnd(): boolean {
+    return this.#at >= this.#items.length;
   }
 
   number(): number {

@@ -53,7 +53,8 @@ describe("frames", () => {
   });
 
   it("that begin with an unknown byte end the stream with an error, and so does what speaks another language", () => {
-    expect(() => new FrameDecoder().push(Buffer.from([2, 0, 0, 1, 0xc0]))).toThrow(/begins with 2/);
+    expect(() => new FrameDecoder().push(Buffer.from([3, 0, 0, 1, 0xc0]))).toThrow(/begins with 3/);
+    expect(() => new FrameDecoder().push(Buffer.from([2, 0, 0, 1, 0xc0]))).toThrow(/is not JSON/);
     expect(() => new FrameDecoder().push(Buffer.from("GET / HTTP/1.1"))).toThrow(FrameError);
   });
 });

@@ -85,6 +85,20 @@ it("a message too large for a frame is lost, and says nothing of the peer: one k
   expect(unreachable).toEqual([]);
 });
 
+it("compact and whole messages of one turn arrive in their order", async () => {
+  connection.send(message("first", "x"));
+  await eventually("the first message", () => received.includes("first"));
+  const ids = Array.from({ length: 500 }, (_, index) => String(index));
+  for (const id of ids) {
+    const { to, envelope } = message(id, "x");
+    const body = { kind: "REPLICATE_ACK", request: id, op: "put", key: "k" } as Envelope["body"];
+    connection.send({ to, envelope: id.endsWith("00") ? envelope : { ...envelope, body } });
+  }
+  connection.flush();
+  await eventually("all messages", () => received.length > ids.length);
+  expect(received).toEqual(["first", ...ids]);
+});
+
 it("messages for a node whose address another one has taken over say nothing of that one", async () => {
   connection.send(message("for two", "x"));
   await eventually("the first message", () => received.includes("for two"));

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
-import { compactEnvelope, wholeEnvelope } from "../../../../main/worker/compact/envelopes.ts";
+import { readEnvelopes, writeEnvelope } from "../../../../main/worker/compact/envelopes.ts";
 import { forms } from "../../../../main/worker/compact/forms.ts";
 import { ItemReader, ItemWriter } from "../../../../main/worker/compact/items.ts";
-import { encodeFrame, FrameDecoder, FrameError } from "../../../../main/worker/frames.ts";
+import { encodeJsonFrame, FrameDecoder, FrameError } from "../../../../main/worker/frames.ts";
 import type { Envelope } from "../../../../shared/replica/types.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { Machines } from "../../../../shared/simulation/machines.ts";
@@ -24,20 +24,27 @@ cluster: { nodes: 3, replication: { consistency: ${consistency} } }
 load: { clients: 8, rate: 2000, for: 100ms, keys: 50, mix: { put: 1 } }
 expect: [{ converged: true }]`;
 
-const compact = (envelope: Envelope, known = forms.length) =>
-  compactEnvelope(new ItemWriter(), envelope, known);
+function compact(envelope: Envelope, known = forms.length) {
+  const writer = new ItemWriter();
+  return writeEnvelope(writer, envelope, known) ? writer.take() : null;
+}
+
 const puts = ["eventual", "strong"].flatMap((consistency) => messagesOf(plainPuts(consistency)));
 const copy = puts.find(({ body }) => body.kind === "REPLICATE")!;
 
 /** Sends all over one connection, and returns how many were compact. */
 function expectToArrive(envelopes: readonly Envelope[]): number {
   const [writer, reader, decoder] = [new ItemWriter(), new ItemReader(), new FrameDecoder()];
-  return envelopes.filter((envelope) => {
-    const items = compactEnvelope(writer, envelope, forms.length);
-    if (items === null) return false;
-    expect(wholeEnvelope(reader, decoder.push(encodeFrame(items))[0] as unknown[])).toStrictEqual(envelope);
-    return true;
-  }).length;
+  const arrived: Envelope[] = [];
+  const send = () =>
+    arrived.push(...readEnvelopes(reader, decoder.push(encodeJsonFrame(writer.take()))[0] as unknown[]));
+  const sent = envelopes.filter((envelope) => {
+    if (writer.isFull) send();
+    return writeEnvelope(writer, envelope, forms.length);
+  });
+  if (writer.items.length > 0) send();
+  expect(arrived).toStrictEqual(sent);
+  return sent.length;
 }
 
 const isFounding = ({ body }: Envelope) =>
@@ -59,6 +66,16 @@ it("carries the epoch of a cut, and more names than it numbers", () => {
   expect(expectToArrive([{ ...copy, clock, cut: 3 }, copy, { ...copy, clock }])).toBe(3);
 });
 
+it("fits the longest messages into frames, although JSON escapes each of their letters", () => {
+  const propose = puts.find(({ body }) => body.kind === "PROPOSE")!;
+  const write = { kind: "put", key: "\u0001".repeat(1_024), value: "\u0001".repeat(4_095) };
+  const of = (count: number) => {
+    const proposals = Array.from({ length: count }, (_, at) => [at, { request: "r", write, at }]);
+    return { ...propose, body: { ...propose.body, proposals } as never };
+  };
+  expect(expectToArrive([of(128), of(72), of(128), of(128), of(128), of(1_000)])).toBe(5);
+});
+
 it("leaves a message whole when it has a new field, or when the peer is of an earlier release", () => {
   expect(compact({ ...copy, body: { ...copy.body, future: 1 } as never })).toBeNull();
   expect(compact(copy, 0)).toBeNull();
@@ -68,5 +85,5 @@ it("refuses a list that is cut short, has an item of another type, or an unknown
   const items: unknown[] = compact(copy)!;
   const wrong = items.flatMap((_, at) => [items.slice(0, at), items.with(at, {})]);
   for (const list of [...wrong, items.with(0, forms.length)])
-    expect(() => wholeEnvelope(new ItemReader(), list)).toThrow(FrameError);
+    expect(() => readEnvelopes(new ItemReader(), list)).toThrow(FrameError);
 });
