@@ -25,7 +25,10 @@ export function readAuthority(text: string): Authority | null {
 const absoluteTarget = /^https?:\/\/([^/?#]*)/i;
 
 /** All hosts that a request names: one, unless its target and its header name different ones. */
-export function hostsNamedBy({ url = "", headers: { host } }: IncomingMessage): string[] {
+export function hostsNamedBy({
+  url = "",
+  headers: { host },
+}: Pick<IncomingMessage, "url" | "headers">): string[] {
   const inTarget = url.startsWith("/") ? undefined : absoluteTarget.exec(url)?.[1];
   return [inTarget, host].filter((name) => name !== undefined);
 }

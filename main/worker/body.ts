@@ -9,7 +9,7 @@ import { isAscii } from "node:buffer";
 import type { IncomingMessage } from "node:http";
 import { gunzipSync } from "node:zlib";
 import { decodeText, TextError } from "../files/text.ts";
-import { HttpError } from "./http.ts";
+import { HttpError, type RequestHead } from "./http.ts";
 
 /**
  * After a body was refused, how long the rest of it is read and thrown away, so that the client sees the answer before
@@ -21,7 +21,7 @@ const discardMs = 2_000;
 export const announcedBytes = ({ headers }: IncomingMessage) => Number(headers["content-length"] ?? 0);
 
 /** Throws HttpError. */
-function textOf(request: IncomingMessage, bytes: Buffer): string {
+function textOf(request: RequestHead, bytes: Buffer): string {
   const { charset, mark } = charsetOf(request);
   if (charset !== null && !isAscii(bytes)) {
     throw new HttpError("unsupported_encoding", `The body is said to be in ${charset}: send it in UTF-8.`);
@@ -48,8 +48,13 @@ export async function readJson(
 ): Promise<unknown> {
   const isPacked = isGzip(request);
   const sent = await readBytes(request, bytesMax);
-  if (sent.length === 0) return undefined;
-  const text = textOf(request, isPacked ? unpack(sent, bytesMax) : sent);
+  return decodeJson(request, isPacked && sent.length > 0 ? unpack(sent, bytesMax) : sent, expected);
+}
+
+/** Like `readJson`, for a body that has arrived and is not packed. */
+export function decodeJson(request: RequestHead, bytes: Buffer, expected: string): unknown {
+  if (bytes.length === 0) return undefined;
+  const text = textOf(request, bytes);
   if (text.trim() === "") return undefined;
   try {
     return JSON.parse(text) as unknown;
@@ -127,7 +132,7 @@ const marks: Readonly<Record<string, Buffer>> = {
 };
 
 /** `charset` is one that can only be read where it agrees with UTF-8; null for all others. */
-function charsetOf({ headers }: IncomingMessage): { charset: string | null; mark: Buffer | null } {
+function charsetOf({ headers }: RequestHead): { charset: string | null; mark: Buffer | null } {
   const [, named] = /;\s*charset\s*=\s*"?([^\s";]+)/i.exec(headers["content-type"] ?? "") ?? [];
   if (named === undefined) return { charset: null, mark: null };
   const charset = named.toLowerCase();

@@ -4,13 +4,12 @@
  * `values` holds what the key's conflict strategy shows to a reader. `siblings` always holds the stored versions, each
  * with its dot, so that every answer can be traced back to writes.
  */
-import type { ServerResponse } from "node:http";
 import { formatDot, liveVersions } from "../../shared/clock/dotted.ts";
 import type { Key, RequestId } from "../../shared/ids.ts";
 import type { OperationError, OperationResult } from "../../shared/replication/types.ts";
 import { writtenDot } from "../../shared/replication/written.ts";
 import type { DataRequest } from "./data-request.ts";
-import { errorBody, sendJson, statusOf } from "./http.ts";
+import { errorBody, type Responder, sendJson, statusOf } from "./http.ts";
 import type { Tokens } from "./tokens.ts";
 
 /** A longer context is only in the body: many clients refuse answers with more than 16 KiB of headers. */
@@ -24,7 +23,7 @@ export interface Shown {
 }
 
 export function sendResult(
-  response: ServerResponse,
+  response: Responder,
   tokens: Tokens,
   { value, token, consistency }: DataRequest,
   result: OperationResult,
@@ -81,7 +80,7 @@ function notFound(key: Key, isStrong: boolean): ReturnType<typeof errorBody>["er
   return errorBody("not_found", `There is no value under the key "${key}".${hint}`).error;
 }
 
-export function sendFailure(response: ServerResponse, key: Key, error: OperationError): void {
+export function sendFailure(response: Responder, key: Key, error: OperationError): void {
   sendJson(response, statusOf[error.code], {
     ...errorBody(error.code, error.message, error.definite),
     key,

@@ -13,7 +13,7 @@ import type { Mutable } from "../../shared/mutable.ts";
 import type { ClientRequest, DataOperation, Expected } from "../../shared/replication/types.ts";
 import { readJson } from "./body.ts";
 import { parseQuery } from "./data-query.ts";
-import { HttpError, notAllowed } from "./http.ts";
+import { HttpError, notAllowed, type RequestHead } from "./http.ts";
 import type { Tokens } from "./tokens.ts";
 
 export const dataPath = "/api/v1/data/";
@@ -49,12 +49,43 @@ export interface RequestDefaults {
   readonly isStrong: (key: Key) => boolean;
 }
 
-/** Throws HttpError. */
+type Target = { readonly path: string; readonly query: string };
+
+/** A mistake in the head is refused before the body is read. Throws HttpError. */
 export async function readDataRequest(
-  { path, query }: { readonly path: string; readonly query: string },
+  target: Target,
   request: IncomingMessage,
-  { tokens, replicas, isStrong }: RequestDefaults,
+  defaults: RequestDefaults,
 ): Promise<DataRequest> {
+  const head = parseHead(target, request, defaults);
+  const { op } = head;
+  const json = op === "get" ? undefined : await readJson(request, bodyBytesMax, bodyShapes[op]);
+  return withBody(head, json, defaults);
+}
+
+/** Like `readDataRequest`, when the body has been read already. */
+export const parseDataRequest = (
+  target: Target,
+  request: RequestHead,
+  json: unknown,
+  defaults: RequestDefaults,
+): DataRequest => withBody(parseHead(target, request, defaults), json, defaults);
+
+interface Head {
+  readonly op: DataOperation;
+  readonly key: Key;
+  readonly asked: ReturnType<typeof parseQuery>;
+  readonly token: string | undefined;
+  readonly context: VectorClock | undefined;
+  /** The session, sealed. */
+  readonly sealed: string | undefined;
+}
+
+function parseHead(
+  { path, query }: Target,
+  request: RequestHead,
+  { tokens, replicas }: RequestDefaults,
+): Head {
   const key = keyIn(path, dataPath);
   const op = operationOfMethod[request.method!];
   if (op === undefined) {
@@ -63,11 +94,15 @@ export async function readDataRequest(
   const asked = query === "" ? {} : parseQuery(query, replicas);
   const token = op === "get" ? undefined : tokenOf(request);
   const sealedContext = headerOf(request, "x-lightcone-context");
-  let context = sealedContext === undefined ? undefined : tokens.readContext(sealedContext);
-  let sealed = headerOf(request, "x-lightcone-session");
-  const body = op === "get" ? {} : parseBody(await readJson(request, bodyBytesMax, bodyShapes[op]), op);
-  context = body.context ?? context;
-  sealed = body.session ?? sealed;
+  const context = sealedContext === undefined ? undefined : tokens.readContext(sealedContext);
+  return { op, key, asked, token, context, sealed: headerOf(request, "x-lightcone-session") };
+}
+
+function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaults): DataRequest {
+  const { op, key, asked, token } = head;
+  const body = op === "get" ? {} : parseBody(json, op);
+  const context = body.context ?? head.context;
+  const sealed = body.session ?? head.sealed;
   const session = sealed === undefined ? undefined : tokens.readSession(sealed);
   const consistency = asked.consistency ?? (session === undefined ? undefined : "causal");
   if (consistency !== "causal" && (session !== undefined || asked.waitFor !== undefined)) {
@@ -96,13 +131,13 @@ export async function readDataRequest(
 }
 
 /** The client's name for a write. Throws HttpError. */
-export function tokenOf(request: IncomingMessage): string | undefined {
+export function tokenOf(request: RequestHead): string | undefined {
   const token = headerOf(request, "idempotency-key");
   if (token === undefined || tokenPattern.test(token)) return token;
   throw new HttpError("bad_input", "Idempotency-Key must be 1 to 100 visible ASCII characters.");
 }
 
-function headerOf(request: IncomingMessage, name: string): string | undefined {
+function headerOf(request: RequestHead, name: string): string | undefined {
   const header = request.headers[name];
   return typeof header === "string" ? header : undefined;
 }

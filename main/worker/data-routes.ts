@@ -11,7 +11,7 @@ import { valuesShown } from "../../shared/replication/shown.ts";
 import type { OperationOutcome, OperationResult } from "../../shared/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
 import { type DataRequest, readDataRequest, type RequestDefaults } from "./data-request.ts";
-import { sendError } from "./http.ts";
+import { type Responder, sendError } from "./http.ts";
 
 export interface DataService extends RequestDefaults {
   readonly run: RunOperation;
@@ -31,8 +31,11 @@ export async function handleData(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const { tokens, run, show } = service;
-  const asked = await readDataRequest(target, request, service);
+  runData(service, await readDataRequest(target, request, service), response);
+}
+
+/** Carries out a request that was found correct, and answers it. */
+export function runData({ tokens, run, show }: DataService, asked: DataRequest, response: Responder): void {
   run(asked, (outcome, id) => {
     if (!outcome.ok) {
       sendFailure(response, asked.key, outcome.error);

@@ -5,11 +5,21 @@
  * page that has pointed its own name to this machine is recognised by that name (Host). Programs such as curl send no
  * Origin and are not affected.
  */
-import type { IncomingMessage, ServerResponse } from "node:http";
+import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { hostsNamedBy, isFrom, readAuthority } from "../http/addressed.ts";
 import { allowing } from "../http/methods.ts";
 import { isLoopback } from "./address.ts";
+
+/** What is known of a request before its body is read. */
+export type RequestHead = Pick<IncomingMessage, "method" | "url" | "headers" | "socket">;
+
+/** The part of a ServerResponse that an answer in one piece needs. */
+export interface Responder<Body = string> {
+  readonly destroyed: boolean;
+  writeHead(status: number, headers: string[]): unknown;
+  end(body: Body, encoding: "utf8"): unknown;
+}
 
 export type ErrorCode =
   | "bad_input"
@@ -95,7 +105,7 @@ export const errorBody = (code: string, message: string, definite = true) => ({
 });
 
 export function sendJson(
-  response: ServerResponse,
+  response: Responder,
   status: number,
   body: unknown,
   headers: readonly string[] = [],
@@ -104,11 +114,11 @@ export function sendJson(
 }
 
 /** Sends head and body in one write, when the body is a string. Does nothing when the client has gone. */
-export function send(
-  response: ServerResponse,
+export function send<Body extends string | Buffer>(
+  response: Responder<Body>,
   status: number,
   contentType: string,
-  body: string | Buffer,
+  body: Body,
   headers: readonly string[] = [],
 ): void {
   if (response.destroyed) return;
@@ -126,7 +136,7 @@ export function send(
   response.end(body, "utf8");
 }
 
-export function sendError(response: ServerResponse, error: unknown): void {
+export function sendError(response: Responder, error: unknown): void {
   if (error instanceof HttpError) {
     sendJson(
       response,
@@ -155,7 +165,7 @@ export class Guard {
   }
 
   /** Throws HttpError "forbidden". */
-  check(request: IncomingMessage): void {
+  check(request: RequestHead): void {
     const { origin } = request.headers;
     if (!this.#isPublic && !isLoopback(request.socket.remoteAddress ?? "")) {
       throw new HttpError(

@@ -18,6 +18,7 @@ import { now } from "../time.ts";
 import type { FaultyDisk } from "../storage/disk/faulty-disk.ts";
 import type { NodeStore } from "../storage/node-store.ts";
 import { formatAddress, parseAddress } from "./address.ts";
+import { addFastPath } from "./fast-path/fast-path.ts";
 import { Host } from "./host.ts";
 import { Guard } from "./http.ts";
 import { LiveFeed } from "./live-feed.ts";
@@ -206,6 +207,7 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
     leave,
   });
   serve(server, service, guard, peers, feeds);
+  const closeFastPath = addFastPath(server, service, guard);
   host.input({ kind: "tick" });
   tell(storage, host, replica, options, callbacks);
   const looking = setInterval(() => host.checkFiles(), fileCheckIntervalMs);
@@ -218,6 +220,7 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
     peers.close();
     server.close();
     server.closeAllConnections();
+    closeFastPath();
     merges.close();
     await storage.close();
   };

@@ -10,7 +10,7 @@ import { callPath, handleCall, readArguments, type RunCall } from "./call-route.
 import { dataMethods, dataPath, keyIn } from "./data-request.ts";
 import { type DataService, handleData } from "./data-routes.ts";
 import { hints, keyPath, keyState } from "./key-views.ts";
-import { type Guard, HttpError, notAllowed, send, sendError, sendJson } from "./http.ts";
+import { type Guard, HttpError, notAllowed, type RequestHead, send, sendError, sendJson } from "./http.ts";
 import { compareNow, merkleTree } from "./merkle-routes.ts";
 import { raftRoutes, type RunStrong } from "./raft-routes.ts";
 import { snapshotRoutes } from "./snapshots/routes.ts";
@@ -186,7 +186,7 @@ export interface Target {
 /** Paths that end with a key, which may contain slashes. */
 const keyPaths: readonly string[] = [dataPath, keyPath];
 
-export function targetOf({ url = "" }: IncomingMessage): Target {
+export function targetOf({ url = "" }: RequestHead): Target {
   const target = originForm(url);
   const queryAt = target.indexOf("?");
   const path = queryAt === -1 ? target : target.slice(0, queryAt);

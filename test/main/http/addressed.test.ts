@@ -1,4 +1,3 @@
-import type { IncomingMessage } from "node:http";
 import { describe, expect, it } from "vitest";
 import { hostsNamedBy, isFrom, originForm, readAuthority, tidyPath } from "../../../main/http/addressed.ts";
 
@@ -45,7 +44,7 @@ describe("a page is from here", () => {
   ])("and not: %s at %s", (origin, host) => expect(isFrom(origin, host)).toBe(false));
 });
 
-const named = (url: string, host?: string) => hostsNamedBy({ url, headers: { host } } as IncomingMessage);
+const named = (url: string, host?: string) => hostsNamedBy({ url, headers: { host } });
 
 it("a target with a host names it beside the header's", () => {
   expect(named("/a", "one")).toEqual(["one"]);

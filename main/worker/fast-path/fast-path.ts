@@ -1,0 +1,61 @@
+/**
+ * The fast path: answers plain requests for keys without Node's HTTP server.
+ *
+ * That server makes two streams and a dozen events for each request, which takes longer than the replication of a put.
+ * So each connection begins here, and stays as long as its requests are plain and correct. At the first other request
+ * it goes to Node's server for good. Both ways share the guard, the checks of a request and the text of its answer, so
+ * a client cannot tell them apart.
+ */
+import type { Server } from "node:http";
+import type { Socket } from "node:net";
+import { decodeJson } from "../body.ts";
+import { parseDataRequest } from "../data-request.ts";
+import { runData } from "../data-routes.ts";
+import { type Guard, HttpError } from "../http.ts";
+import { type Service, targetOf } from "../routes.ts";
+import { Connection, type ConnectionOwner } from "./connection.ts";
+
+type Served = Pick<Service, "data" | "awake">;
+
+/** Takes the new connections of the server. The returned function closes those that are still on the fast path. */
+export function addFastPath(server: Server, service: Served, guard: Guard): () => void {
+  const listeners = server.listeners("connection") as ((socket: Socket) => void)[];
+  const sockets = new Set<Socket>();
+  /** A connection is announced again after each offer to upgrade that was ignored (../../http/upgrades). */
+  const handedOver = new WeakSet<Socket>();
+  const serve = (socket: Socket) => listeners.forEach((listener) => listener.call(server, socket));
+  const owner: ConnectionOwner = {
+    idleMs: server.keepAliveTimeout,
+    take(socket, { method, url, headers }, body, responder) {
+      if (service.awake() !== undefined) return false;
+      const request = { method, url, headers, socket };
+      let asked;
+      try {
+        guard.check(request);
+        const json = method === "GET" ? undefined : decodeJson(request, body, "");
+        asked = parseDataRequest(targetOf(request), request, json, service.data);
+      } catch (error) {
+        if (error instanceof HttpError) return false;
+        throw error;
+      }
+      runData(service.data, asked, responder);
+      return true;
+    },
+    handOver(socket) {
+      sockets.delete(socket);
+      handedOver.add(socket);
+      serve(socket);
+      socket.resume();
+    },
+    cutShort: (socket) => server.emit("clientError", new Error("The request ended early."), socket),
+  };
+  server.removeAllListeners("connection").on("connection", (socket: Socket) => {
+    if (handedOver.has(socket)) return serve(socket);
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket));
+    void new Connection(socket, owner);
+  });
+  return () => {
+    for (const socket of sockets) socket.destroy();
+  };
+}
