@@ -210,19 +210,21 @@ export class NodeStore {
    */
   commitAside(batch: Batch, isIdle = false): Promise<void> | undefined {
     const { log } = this;
-    if (this.#noteClockAlone(batch)) return undefined;
-    if (!(log instanceof SqliteLog) || this.#durability(batch.transactions) !== "synced") {
+    const { transactions, events, operations, clock } = batch;
+    const isClockAlone = clock !== null && transactions.length + events.length + operations.length === 0;
+    if (isClockAlone && this.noteClock(clock)) return undefined;
+    if (!(log instanceof SqliteLog) || this.#durability(transactions) !== "synced") {
       this.commit(batch);
       return undefined;
     }
     this.#attempt(() => {
       this.#kept?.assertUntouched();
       this.#sql.transact(false, () => {
-        log.put(batch.transactions);
+        log.put(transactions);
         this.#keepBeside(batch);
       });
     });
-    return this.#flush(log, batch.transactions, isIdle);
+    return this.#flush(log, transactions, isIdle);
   }
 
   /**
@@ -244,6 +246,11 @@ export class NodeStore {
     const saved = this.#ownClocks.peek(node);
     if (saved !== null) this.keepClock(merge(saved, noted));
     if (saved !== null || !this.#ownClocks.has(node)) this.#clockNote.remove();
+  }
+
+  /** Saves only the clock, beside node.db, even during a flush. Returns false when it must be committed instead. */
+  noteClock(clock: VectorClock): boolean {
+    return this.#state === "open" && this.#isClockSaved && this.#clockNote.write(clock);
   }
 
   /** Saves only the clock, in node.db. Durable on return. Throws like `commit`. */
@@ -295,12 +302,6 @@ export class NodeStore {
       this.#reached?.note(this.log.durable);
     });
     this.#end("closed");
-  }
-
-  /** Returns true when the batch holds nothing but the clock, and that is noted now. */
-  #noteClockAlone({ transactions, events, operations, clock }: Batch): boolean {
-    if (clock === null || transactions.length + events.length + operations.length > 0) return false;
-    return this.#state === "open" && this.#isClockSaved && this.#clockNote.write(clock);
   }
 
   /** The commit counts when it is on the disk and the files still have their names. */

@@ -11,6 +11,9 @@
  * A Raft leader's new entries are not claimed by anything in their turn. Such a turn leaves as soon as it is written, so
  * that the leader and its followers flush at the same time.
  *
+ * The reply to a write whose copies are all durable does not wait for the flush of its turn, which holds the writes of
+ * other clients. That needs a clock that can be saved at any time, and no lab: a lab must find the reply's event.
+ *
  * All records of one output form one transaction of the log, so after a crash a step is there completely or not at all.
  * Under the policy "group", a turn with transactions waits some milliseconds for more of them, and so do its messages
  * and replies: there are fewer flushes and later answers, with the same promise.
@@ -29,6 +32,7 @@ import type {
   Input,
   OutgoingMessage,
   Output,
+  Reply,
   StrongAsk,
   TableCall,
 } from "../../shared/replica/types.ts";
@@ -73,7 +77,9 @@ export interface HostOptions {
 interface Turn {
   readonly transactions: Transaction[];
   readonly messages: OutgoingMessage[];
-  readonly replies: { readonly request: RequestId; readonly outcome: OperationOutcome }[];
+  readonly replies: Reply[];
+  /** Replies that leave at once, if the clock can be noted. Otherwise they leave with the others. */
+  overtaking: Reply[];
   readonly answers: { readonly request: RequestId; readonly answer: ActAnswer }[];
   readonly calls: { readonly request: RequestId; readonly outcome: CallOutcome }[];
   readonly events: TraceEvent[];
@@ -91,6 +97,7 @@ const newTurn = (): Turn => ({
   transactions: [],
   messages: [],
   replies: [],
+  overtaking: [],
   answers: [],
   calls: [],
   events: [],
@@ -277,14 +284,17 @@ export class Host {
   }
 
   #collect(output: Output): void {
-    const { node, replica } = this.#options;
+    const { node, replica, isTraceKept, clocks } = this.#options;
     if (replica.namesakeAt !== null) return this.#fail(new NamesakeError(node, replica.namesakeAt));
     const turn = this.#turn;
     this.#dirty = true;
     if (output.records.length > 0) turn.transactions.push(this.#transaction(output));
     turn.isClaimed ||= claimsRecords(output);
     for (const message of output.messages) turn.messages.push(message);
-    for (const reply of output.replies) turn.replies.push(reply);
+    for (const reply of output.replies) {
+      const isEarly = reply.mayOvertake === true && !isTraceKept && clocks === null;
+      (isEarly ? turn.overtaking : turn.replies).push(reply);
+    }
     for (const answer of output.answers) turn.answers.push(answer);
     for (const call of output.calls) turn.calls.push(call);
     for (const item of output.operations) turn.operations.push(item);
@@ -306,18 +316,28 @@ export class Host {
   }
 
   #schedule(): void {
-    if (this.#scheduled || this.#saving || this.#stopped) return;
+    if (this.#scheduled || this.#stopped || (this.#saving && this.#turn.overtaking.length === 0)) return;
     this.#scheduled = true;
     setImmediate(() => {
-      this.#tickIfDue();
+      this.#overtake();
+      if (!this.#saving) this.#tickIfDue();
       this.#scheduled = false;
-      if (this.#stopped || this.#frozen !== null) return;
+      if (this.#saving || this.#stopped || this.#frozen !== null) return;
       this.#arm();
       if (!this.#dirty && this.#idle.length === 0) return;
       const wait = this.#patience();
       if (wait === 0) this.#flush();
       else this.#lingerFor(wait);
     });
+  }
+
+  #overtake(): void {
+    const turn = this.#turn;
+    const { overtaking } = turn;
+    if (overtaking.length === 0 || this.#stopped || this.#frozen !== null) return;
+    turn.overtaking = [];
+    if (!this.#options.store.noteClock(this.#options.replica.clock)) turn.replies.push(...overtaking);
+    else for (const { request, outcome } of overtaking) this.#replies.settle(request, outcome);
   }
 
   /** Raft collects the requests of a turn, and asks for a tick to send them together. It must not wait for a timer. */
@@ -352,6 +372,7 @@ export class Host {
   #flush(): void {
     this.#stopLingering();
     if (this.#saving || this.#stopped) return;
+    this.#overtake();
     const { clocks, node, replica } = this.#options;
     const turn = this.#turn;
     this.#turn = newTurn();

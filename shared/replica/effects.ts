@@ -57,7 +57,7 @@ export function replicationEffects(
     append: (entry) => out.append(entry),
     record: (record) => out.record(record),
     send: (to, message, about) => out.send(destination(to), message, about),
-    reply: (request, about, outcome) => out.reply(request, about, outcome),
+    reply: (request, about, outcome, mayOvertake) => out.reply(request, about, outcome, mayOvertake),
     logged: (item) => out.logged(item),
   };
 }

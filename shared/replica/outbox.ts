@@ -26,6 +26,7 @@ import type {
   OutgoingMessage,
   Output,
   ReplicaConfig,
+  Reply,
 } from "./types.ts";
 
 /** All empty lists are this one, because most steps leave most lists empty. */
@@ -52,7 +53,7 @@ export class Outbox {
   #logIndex: number;
   #records: DurableRecord[] = none;
   #messages: OutgoingMessage[] = none;
-  #replies: Output["replies"][number][] = none;
+  #replies: Reply[] = none;
   #answers: Output["answers"][number][] = none;
   #calls: Output["calls"][number][] = none;
   #events: Emitted[] = none;
@@ -155,9 +156,10 @@ export class Outbox {
     return id;
   }
 
-  reply(request: RequestId, about: About, outcome: OperationOutcome): void {
+  reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake = false): void {
     this.local("reply", about, () => replyDetail(outcome));
-    this.#replies = added(this.#replies, { request, outcome });
+    const reply = mayOvertake ? { request, outcome, mayOvertake } : { request, outcome };
+    this.#replies = added(this.#replies, reply);
   }
 
   answer(request: RequestId, answer: ActAnswer): void {

@@ -6,6 +6,7 @@
  * 2. Make an output's `records` durable, and save the clock, before any of its messages and replies leave, and before
  *    any message or reply of a later output leaves. Several outputs may share one commit. If none of its records is
  *    claimed (`claimsRecords`), these outputs may leave during its flush. Later outputs still wait for that flush.
+ *    A reply that `mayOvertake` needs only the clock to be saved.
  * 3. If the commit fails, stop: send nothing more, acknowledge nothing more, and never retry it.
  * 4. Number the events (life, seq) in the order in which they come, and store them before the messages leave.
  * 5. Pass a `tick` at the latest when `deadline` is reached. An early or extra tick is harmless.
@@ -181,10 +182,17 @@ export type IsSeen = (name: string, op: TraceEvent["op"]) => boolean;
 /** An event without its place in a lane, which the host adds. */
 export type Emitted = Omit<TraceEvent, "node" | "life" | "seq">;
 
+export interface Reply {
+  readonly request: RequestId;
+  readonly outcome: OperationOutcome;
+  /** The records on which it relies are durable already, so it may leave before those of earlier outputs are. */
+  readonly mayOvertake?: true;
+}
+
 export interface Output {
   readonly records: readonly DurableRecord[];
   readonly messages: readonly OutgoingMessage[];
-  readonly replies: readonly { readonly request: RequestId; readonly outcome: OperationOutcome }[];
+  readonly replies: readonly Reply[];
   /** Answers to the application's clients. They leave like replies. */
   readonly answers: readonly { readonly request: RequestId; readonly answer: ActAnswer }[];
   /** Results of reducer calls. They leave like replies. */

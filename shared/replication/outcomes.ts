@@ -114,10 +114,15 @@ export function success(
 }
 
 /** Answers the client, or the node that forwarded the request. */
-export function answer(fx: ReplicationEffects, pending: Pending, outcome: OperationOutcome): void {
+export function answer(
+  fx: ReplicationEffects,
+  pending: Pending,
+  outcome: OperationOutcome,
+  mayOvertake = false,
+): void {
   pending.replied = true;
   const { replyTo, request, about } = pending;
-  if (replyTo === null) fx.reply(request.id, about, outcome);
+  if (replyTo === null) fx.reply(request.id, about, outcome, mayOvertake);
   else relay(fx, replyTo, request, about, outcome);
 }
 

@@ -295,8 +295,8 @@ export interface ReplicationEffects {
   /** Makes this record durable before anything else of this step leaves. */
   record(record: ReplicationRecord): void;
   send(to: NodeId, message: ReplicationMessage, about: About): MessageId;
-  /** Answers a client of this node and emits "reply". */
-  reply(request: RequestId, about: About, outcome: OperationOutcome): void;
+  /** Answers a client of this node and emits "reply". `mayOvertake`: the answer relies on durable records only. */
+  reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake?: boolean): void;
   readonly rare: RarePaths;
   /** Adds a line to this node's operation log. */
   logged(item: OperationLogItem): void;

@@ -265,7 +265,9 @@ export class WritePath {
   }
 
   #succeed(fx: ReplicationEffects, write: Pending): void {
-    answer(fx, write, success(write, write.state, this.#at, fx.clock));
+    // If another owner has answered, the copies have left, so this node's own is durable. A hint may be newer.
+    const isDurable = write.successful.length > 1 && write.standIns.length === 0;
+    answer(fx, write, success(write, write.state, this.#at, fx.clock), isDurable);
   }
 
   /** Owners and new owners that have not acknowledged the write. */

@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Host, type HostOptions } from "../../../main/worker/host.ts";
+import { ClockNote } from "../../../main/storage/clock-note.ts";
+import { MemoryClockStore } from "../../../main/storage/clocks/memory-clock-store.ts";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import type { VectorClockStore } from "../../../main/storage/clocks/vector-clock-store.ts";
 import { absentKey, write } from "../../../shared/clock/dotted.ts";
@@ -181,6 +183,59 @@ describe("a turn", () => {
     await host.flushed();
     expect(journal).toEqual([]);
     expect(failures.map(String)).toEqual(["Error: disk on fire"]);
+  });
+});
+
+/** The reply to a read is marked so, while the write of "a" waits for the disk. */
+async function overtakeAtSlowDisk() {
+  host.input({ kind: "tick" });
+  await host.flushed();
+  journal = [];
+  const { promise, resolve } = Promise.withResolvers<void>();
+  diskIsSlow = promise;
+  put("a");
+  await turnOfTheLoop();
+  put("b");
+  const step = replica.step.bind(replica);
+  vi.spyOn(replica, "step").mockImplementationOnce((input, at) => {
+    const output = step(input, at);
+    return { ...output, replies: output.replies.map((reply) => ({ ...reply, mayOvertake: true })) };
+  });
+  host.request({ op: "get", key: asKey("c") }, () => journal.push("overtook"));
+  await turnOfTheLoop();
+  const early = { journal: [...journal], noted: new ClockNote(dir).read() };
+  resolve();
+  await host.flushed();
+  return early;
+}
+
+describe("a reply that may overtake", () => {
+  it("leaves once, during the flush of an earlier turn, and its stamp survives SIGKILL", async () => {
+    makeHost(null, { isTraceKept: false });
+    expect(await overtakeAtSlowDisk()).toEqual({ journal: ["overtook"], noted: replica.clock });
+    expect(journal.slice(1)).toEqual([
+      "commit of 1 outputs",
+      "reply a ok",
+      "commit of 1 outputs",
+      "reply b ok",
+    ]);
+    expect(store.clocks.load(node), "the flushed clock covers the flushed dots").toEqual(replica.clock);
+  });
+
+  it.each([
+    ["a lab reads the trace", () => makeHost()],
+    ["the clock has a store of its own", () => makeHost(new MemoryClockStore(), { isTraceKept: false })],
+    [
+      "the clock cannot be noted",
+      () => {
+        makeHost(null, { isTraceKept: false });
+        vi.spyOn(store, "noteClock").mockReturnValue(false);
+      },
+    ],
+  ])("waits for its turn when %s", async (_, make) => {
+    make();
+    expect((await overtakeAtSlowDisk()).journal).toEqual([]);
+    expect(journal.indexOf("overtook")).toBeGreaterThan(journal.indexOf("reply b ok"));
   });
 });
 
