@@ -30,7 +30,7 @@ const workerBundle: Plugin = {
       logLevel: "error",
       ssr: { noExternal: true, external: ["better-sqlite3"] },
       build: {
-        ssr: at("main", "worker", "command.ts"),
+        ssr: at("main", "worker", "bundle.ts"),
         write: false,
         target: "node24",
         rolldownOptions: {
