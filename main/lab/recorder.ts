@@ -19,7 +19,7 @@ import type { LabEventDetails } from "../../shared/trace/names.ts";
 import type { SessionFile } from "./session-file.ts";
 import type { Loss } from "./session-place.ts";
 
-/** An event waits at most this long before it is written and pushed. */
+/** Events are written and pushed at most this often. After a quiet time, the first ones do not wait for others. */
 const batchMs = 10;
 const batchEventsMax = 1000;
 /** How often the recorder checks its file, and retries failed writes. */
@@ -69,6 +69,7 @@ export class Recorder {
   /** Events that were accepted but not written yet. */
   #waiting: TraceEvent[] = [];
   #timer: NodeJS.Timeout | null = null;
+  #flushedAt = Number.NEGATIVE_INFINITY;
   /** While this is set, nothing is written. */
   #isHeld = false;
   /** Why the session has ended for good, until there is a new one. */
@@ -144,6 +145,7 @@ export class Recorder {
   flush(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
+    this.#flushedAt = performance.now();
     if (!this.#isHeld && !this.#hasStopped) this.#write();
   }
 
@@ -177,7 +179,11 @@ export class Recorder {
     this.#waiting.push(event);
     if (this.#isHeld) return;
     if (this.#waiting.length >= batchEventsMax) this.flush();
-    else this.#timer ??= setTimeout(() => this.flush(), batchMs);
+    else
+      this.#timer ??= setTimeout(
+        () => this.flush(),
+        Math.max(0, this.#flushedAt + batchMs - performance.now()),
+      );
   }
 
   #leaveOut(node: string, life: number, seq: number): void {

@@ -48,7 +48,7 @@ export const withLab = (
 export async function eventToScreen(): Promise<void> {
   const samples: number[] = [];
   await withLab([], async (page, lab) => {
-    for (let round = 0; round < 40; round++) {
+    for (let round = 0; round < 200; round++) {
       const key = `bench-${round}`;
       const drawn = page.evaluate(async (wanted) => {
         for (const end = performance.now() + 10_000; performance.now() < end;) {

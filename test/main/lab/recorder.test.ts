@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import * as fc from "fast-check";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { Recorder } from "../../../main/lab/recorder.ts";
 import { SessionFile } from "../../../main/lab/session-file.ts";
 import type { RecordedEvent, TraceEvent } from "../../../shared/trace/event.ts";
@@ -40,6 +40,19 @@ describe("the recorder", () => {
     const { recorder, pushed, file } = setUp();
     recorder.accept(eventsOf("node-1", 7, 1, 3));
     await eventually(() => expect(pushed.map(({ id }) => id)).toEqual([1, 2, 3]));
+    file.close();
+  });
+
+  it("does not keep the first events after a quiet time waiting, and collects those that follow", () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { recorder, pushed, file } = setUp();
+    const pushedAfter = (seq: number, ms: number) => {
+      recorder.accept(eventsOf("node-1", 7, seq, seq));
+      vi.advanceTimersByTime(ms);
+      return pushed.length;
+    };
+    expect([pushedAfter(1, 1), pushedAfter(2, 5), pushedAfter(3, 5)]).toEqual([1, 1, 3]);
     file.close();
   });
 
