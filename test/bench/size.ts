@@ -10,6 +10,8 @@ import { report } from "./report.ts";
 interface Point {
   readonly size: number;
   readonly usPerPut: number;
+  /** Of all nodes together. The fewer puts a node gets at a time, the fewer share a flush. */
+  readonly flushesPerPut: number;
   readonly failed: number;
 }
 
@@ -30,7 +32,9 @@ async function measure(
   keys: number,
 ): Promise<Point> {
   // Steps of a prime spread the puts over all keys.
-  const request = puts(valueBytes, (n) => (n * 7_919) % keys);
+  let sent = 0;
+  const request = puts(valueBytes, () => (sent++ * 7_919) % keys);
+  const before = await flushesAt(ports);
   const { perSecond, failed } = await runLoad({
     ports,
     connections,
@@ -39,7 +43,17 @@ async function measure(
     measureMs: Math.max(4_000, keys / 16),
     request,
   });
-  return { size, usPerPut: Math.round(1e6 / perSecond), failed };
+  const flushesPerPut = Number((((await flushesAt(ports)) - before) / sent).toFixed(2));
+  return { size, usPerPut: Math.round(1e6 / perSecond), flushesPerPut, failed };
+}
+
+async function flushesAt(ports: readonly number[]): Promise<number> {
+  let flushes = 0;
+  for (const port of ports) {
+    const metrics = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    flushes += Number(/^lightcone_fsyncs_total (\d+)$/m.exec(metrics)![1]);
+  }
+  return flushes;
 }
 
 function reportCurve(
