@@ -3,7 +3,7 @@
  *
  * A frame has one byte for its kind, three for its length (most significant first), then one MessagePack value, plain
  * or compressed, or JSON. The frequent messages between nodes are flat lists (./compact), and travel as JSON: the
- * engine's own code reads and writes those faster than any library, and needs no time to warm up.
+ * engine's own code reads and writes those faster than the library, and needs no time to warm up.
  *
  * A length is checked before it is trusted. A frame above {@link frameBytesMax} ends the stream with an error instead
  * of filling the memory, and so does a short one that would unpack to more than that.

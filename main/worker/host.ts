@@ -11,7 +11,7 @@
  * A Raft leader's new entries are not claimed by anything in their turn. Such a turn leaves as soon as it is written, so
  * that the leader and its followers flush at the same time.
  *
- * The reply to a write whose copies are all durable does not wait for the flush of its turn, which holds the writes of
+ * The reply to a write that is durable already does not wait for the flush of its turn, which holds the writes of
  * other clients. That needs a clock that can be saved at any time, and no lab: a lab must find the reply's event.
  *
  * All records of one output form one transaction of the log, so after a crash a step is there completely or not at all.

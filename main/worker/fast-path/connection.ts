@@ -59,6 +59,7 @@ export class Connection implements Responder {
   }
 
   readonly #received = (chunk: Buffer): void => {
+    if (this.destroyed) return;
     if (this.#isBusy) return this.#putBack(chunk);
     const bytes = this.#begun === null ? chunk : Buffer.concat([this.#begun, chunk]);
     this.#begun = null;

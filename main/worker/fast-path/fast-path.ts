@@ -9,9 +9,9 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import { decodeJson } from "../body.ts";
-import { parseDataRequest } from "../data-request.ts";
+import { type DataRequest, parseDataRequest } from "../data-request.ts";
 import { runData } from "../data-routes.ts";
-import { type Guard, HttpError } from "../http.ts";
+import { type Guard, sendError } from "../http.ts";
 import { type Service, targetOf } from "../routes.ts";
 import { Connection, type ConnectionOwner } from "./connection.ts";
 
@@ -29,16 +29,21 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
     take(socket, { method, url, headers }, body, responder) {
       if (service.awake() !== undefined) return false;
       const request = { method, url, headers, socket };
-      let asked;
+      let asked: DataRequest;
       try {
         guard.check(request);
         const json = method === "GET" ? undefined : decodeJson(request, body, "");
         asked = parseDataRequest(targetOf(request), request, json, service.data);
-      } catch (error) {
-        if (error instanceof HttpError) return false;
-        throw error;
+      } catch {
+        return false; // Node's server meets the same error, and answers it.
       }
-      runData(service.data, asked, responder);
+      try {
+        runData(service.data, asked, responder);
+      } catch (error) {
+        sendError(responder, error);
+        // An answer that still comes must not be taken for that of the next request.
+        socket.destroySoon();
+      }
       return true;
     },
     handOver(socket) {

@@ -6,7 +6,7 @@
  */
 import { dataPath } from "../data-request.ts";
 
-export type PlainHeaders = Readonly<Record<string, string>>;
+type PlainHeaders = Readonly<Record<string, string>>;
 
 export interface PlainRequest {
   readonly method: string;
@@ -41,7 +41,7 @@ export class PlainRequests {
     const headEnd = text.indexOf("\r\n\r\n");
     if (line === null || headEnd === -1) return null;
     const lines = text.slice(line[0].length, headEnd);
-    if (lines !== this.#lines) this.#headers = headersIn(lines);
+    if (lines !== this.#lines) this.#headers = headersIn(lines, bytes, line[0].length);
     this.#lines = lines;
     const headers = this.#headers;
     if (headers === null) return null;
@@ -51,14 +51,19 @@ export class PlainRequests {
   }
 }
 
-function headersIn(lines: string): PlainHeaders | null {
+/** The lines begin at `from` in the bytes. */
+function headersIn(lines: string, bytes: Buffer, from: number): PlainHeaders | null {
   const headers: Record<string, string> = {};
+  let at = from;
   for (const line of lines.split("\r\n")) {
     const found = headerLine.exec(line);
     if (found === null) return null;
     const name = found[1]!.toLowerCase();
     if (name in headers || unusual.includes(name)) return null;
-    headers[name] = found[2]!;
+    const end = at + line.length;
+    // A part of the text would keep the whole request in memory, and an Idempotency-Key stays with its key.
+    headers[name] = bytes.toString("latin1", end - found[2]!.length, end);
+    at = end + 2;
   }
   const { host, connection = "keep-alive", "content-length": length = "0" } = headers;
   const isShort = /^\d{1,5}$/.test(length) && Number(length) <= bodyBytesMax;

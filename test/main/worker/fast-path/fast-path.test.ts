@@ -33,6 +33,7 @@ async function start({ keepAliveTimeout = 60_000, isPaused = false, padding = ""
     show: () => ({ values: [] }),
     run: ({ key, value }, reply) => {
       taken.push(key);
+      if (key === "fails") throw new Error("<a bug>");
       const error = {
         code: "unavailable",
         message: `<fast ${key} ${value}>${padding}`,
@@ -99,6 +100,13 @@ it.each([
   socket.end(request);
   expect(await answersAt(socket)).toEqual([expect.stringMatching(/^<node/)]);
   expect(taken).toEqual([]);
+});
+
+it("answers a failure of the node, and takes nothing more on that connection", async () => {
+  const { socket, taken } = await start();
+  socket.write(put("fails") + put("b"));
+  expect(await text(socket)).toMatch(/^HTTP\/1.1 500 .*<a bug>.*"definite":false\}\}\n$/s);
+  expect(taken).toEqual(["fails"]);
 });
 
 it("leaves the requests of a paused node to Node's server", async () => {
