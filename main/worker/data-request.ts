@@ -13,7 +13,7 @@ import type { Mutable } from "../../shared/mutable.ts";
 import type { ClientRequest, DataOperation, Expected } from "../../shared/replication/types.ts";
 import { readJson } from "./body.ts";
 import { parseQuery } from "./data-query.ts";
-import { HttpError, notAllowed, type RequestHead } from "./http.ts";
+import { HttpError, notAllowed, type RequestHead, type Target } from "./http.ts";
 import type { Tokens } from "./tokens.ts";
 
 export const dataPath = "/api/v1/data/";
@@ -48,8 +48,6 @@ export interface RequestDefaults {
   readonly replicas: number;
   readonly isStrong: (key: Key) => boolean;
 }
-
-type Target = { readonly path: string; readonly query: string };
 
 /** A mistake in the head is refused before the body is read. Throws HttpError. */
 export async function readDataRequest(

@@ -11,7 +11,7 @@ import { valuesShown } from "../../shared/replication/shown.ts";
 import type { OperationOutcome, OperationResult } from "../../shared/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
 import { type DataRequest, readDataRequest, type RequestDefaults } from "./data-request.ts";
-import { type Responder, sendError } from "./http.ts";
+import { type Responder, sendError, type Target } from "./http.ts";
 
 export interface DataService extends RequestDefaults {
   readonly run: RunOperation;
@@ -27,7 +27,7 @@ type RunOperation = (
 /** Answers every request below `dataPath`. Throws HttpError when something is wrong with the request. */
 export async function handleData(
   service: DataService,
-  target: { readonly path: string; readonly query: string },
+  target: Target,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

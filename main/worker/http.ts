@@ -14,6 +14,13 @@ import { isLoopback } from "./address.ts";
 /** What is known of a request before its body is read. */
 export type RequestHead = Pick<IncomingMessage, "method" | "url" | "headers" | "socket">;
 
+/** What a request asks for. */
+export interface Target {
+  readonly path: string;
+  /** The part after the question mark. */
+  readonly query: string;
+}
+
 /** The part of a ServerResponse that an answer in one piece needs. */
 export interface Responder<Body = string> {
   readonly destroyed: boolean;

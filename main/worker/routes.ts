@@ -10,7 +10,16 @@ import { callPath, handleCall, readArguments, type RunCall } from "./call-route.
 import { dataMethods, dataPath, keyIn } from "./data-request.ts";
 import { type DataService, handleData } from "./data-routes.ts";
 import { hints, keyPath, keyState } from "./key-views.ts";
-import { type Guard, HttpError, notAllowed, type RequestHead, send, sendError, sendJson } from "./http.ts";
+import {
+  type Guard,
+  HttpError,
+  notAllowed,
+  type RequestHead,
+  send,
+  sendError,
+  sendJson,
+  type Target,
+} from "./http.ts";
 import { compareNow, merkleTree } from "./merkle-routes.ts";
 import { raftRoutes, type RunStrong } from "./raft-routes.ts";
 import { snapshotRoutes } from "./snapshots/routes.ts";
@@ -174,13 +183,6 @@ export async function handle(
   } catch (error) {
     sendError(response, error);
   }
-}
-
-/** What a request asks for. */
-export interface Target {
-  readonly path: string;
-  /** The part after the question mark. */
-  readonly query: string;
 }
 
 /** Paths that end with a key, which may contain slashes. */

@@ -95,6 +95,16 @@ const put = (key: string) =>
     journal.push(`reply ${key} ${outcome.ok ? "ok" : outcome.error.code}`);
   });
 
+/** Starts the host. No later flush ends before the returned function is called. */
+async function startWithSlowDisk() {
+  host.input({ kind: "tick" });
+  await host.flushed();
+  journal = [];
+  const { promise, resolve } = Promise.withResolvers<void>();
+  diskIsSlow = promise;
+  return resolve;
+}
+
 describe("a turn", () => {
   it("is committed once, however many requests it has, and then answered and streamed", async () => {
     makeHost();
@@ -121,11 +131,7 @@ describe("a turn", () => {
 
   it("fills up while the one before is being flushed, and nothing of it leaves before that has", async () => {
     makeHost();
-    host.input({ kind: "tick" });
-    await host.flushed();
-    journal = [];
-    const { promise, resolve } = Promise.withResolvers<void>();
-    diskIsSlow = promise;
+    const resolve = await startWithSlowDisk();
     put("a");
     await turnOfTheLoop();
     for (const key of ["b", "c"]) {
@@ -141,11 +147,7 @@ describe("a turn", () => {
 
   it("leaves during its flush when it claims no record, and the next one waits for that flush", async () => {
     makeHost();
-    host.input({ kind: "tick" });
-    await host.flushed();
-    journal = [];
-    const { promise, resolve } = Promise.withResolvers<void>();
-    diskIsSlow = promise;
+    const resolve = await startWithSlowDisk();
     const step = replica.step.bind(replica);
     const mutations = [raftRow("log", "0 1", { term: 1 })];
     vi.spyOn(replica, "step").mockImplementationOnce((input, at) => ({
@@ -188,11 +190,7 @@ describe("a turn", () => {
 
 /** The reply to a read is marked so, while the write of "a" waits for the disk. */
 async function overtakeAtSlowDisk() {
-  host.input({ kind: "tick" });
-  await host.flushed();
-  journal = [];
-  const { promise, resolve } = Promise.withResolvers<void>();
-  diskIsSlow = promise;
+  const resolve = await startWithSlowDisk();
   put("a");
   await turnOfTheLoop();
   put("b");
