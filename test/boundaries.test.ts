@@ -17,6 +17,7 @@ const allowed: Record<string, readonly string[]> = {
   "shared/merkle": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
   "shared/trace": ["shared/mutable.ts", "shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
   "shared/causes": ["shared/ids.ts", "shared/text", "shared/trace", "shared/checks"],
+  "shared/story": ["shared/ids.ts", "shared/text", "shared/clock", "shared/trace"],
   "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
   "shared/membership": [
     "shared/ids.ts",
@@ -199,6 +200,13 @@ const allowed: Record<string, readonly string[]> = {
   "renderer/session": ["shared", "renderer/base", "renderer/actions"],
   "renderer/storage": ["shared", "renderer/base", "renderer/actions"],
   "renderer/timeline": ["shared", "renderer/base", "renderer/actions", "renderer/causes"],
+  "renderer/inspector": [
+    "shared",
+    "renderer/base",
+    "renderer/actions",
+    "renderer/causes",
+    "renderer/timeline",
+  ],
   "renderer/causes": ["shared", "renderer/base"],
   "renderer/compare": ["shared", "renderer/base", "renderer/timeline", "renderer/scenarios"],
   "renderer/snapshots": ["shared", "renderer/base"],

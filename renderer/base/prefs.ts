@@ -3,6 +3,10 @@ import { z } from "zod";
 export const themes = ["system", "light", "dark", "projector"] as const;
 export type Theme = (typeof themes)[number];
 
+/** How much the timeline draws: what happened to the data, each data message, or each recorded event. */
+export const details = ["story", "messages", "everything"] as const;
+export type Detail = (typeof details)[number];
+
 /** The panels that can be hidden. */
 export const sidePanels = ["drawer", "left", "inspector"] as const;
 export type SidePanel = (typeof sidePanels)[number];
@@ -34,7 +38,7 @@ const sizesSchema = z.record(z.string(), z.number().min(0).max(100));
 
 const prefsSchema = z.object({
   theme: z.enum(themes),
-  membershipShown: z.boolean(),
+  detail: z.enum(details),
   /** Which messages count as causes: only those that carry data, or all. */
   causes: z.enum(["data", "everything"]),
   axis: z.union([z.literal(1), z.literal(2), z.literal(3)]),
@@ -51,7 +55,7 @@ export type Prefs = z.infer<typeof prefsSchema>;
 
 export const firstPrefs: Prefs = {
   theme: "system",
-  membershipShown: false,
+  detail: "story",
   causes: "data",
   axis: 1,
   hidden: { left: false, inspector: false, drawer: false },

@@ -29,13 +29,13 @@ export async function showEvent(id: number, at?: TimeMs): Promise<void> {
 
 /** Marks these events, and shows them together. */
 export function showEvents(ids: readonly number[]): void {
-  const { history, membershipShown } = labStore.getState();
+  const { history, detail } = labStore.getState();
   const hasGossip = ids.some((id) => history.event(id)?.op === "membership");
   labStore.setState({
     search: "",
     marked: new Set(ids),
     unfolding: false,
-    membershipShown: membershipShown || hasGossip,
+    detail: hasGossip ? "everything" : detail,
   });
   runCommand("timeline.marked");
 }

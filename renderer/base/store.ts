@@ -137,7 +137,7 @@ export interface LabStore extends Prefs {
   readonly countClocksFrom: (moment: TimeMs | null) => void;
   readonly setAxis: (axis: 1 | 2 | 3) => void;
   readonly setTheme: (theme: Theme) => void;
-  readonly toggleMembership: () => void;
+  readonly setDetail: (detail: Prefs["detail"]) => void;
   readonly togglePanel: (panel: SidePanel, hidden?: boolean) => void;
   readonly setFull: (panel: PanelName | null) => void;
   readonly showBeside: (panel: SidePanel) => void;
@@ -157,6 +157,9 @@ export interface LabStore extends Prefs {
 /** The causal order that the timeline uses for light cones. */
 export const conesOf = ({ causes, causality, dataCausality }: LabStore): Causality =>
   causes === "data" ? dataCausality : causality;
+
+/** Gossip and probes are shown only at the finest level of detail. */
+export const showsMembership = ({ detail }: Pick<LabStore, "detail">): boolean => detail === "everything";
 
 export const emptyHistory = (opening: Opening | null = null) => {
   const history = new History(opening);
@@ -226,7 +229,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   countClocksFrom: (clocksFrom) => set({ clocksFrom }),
   setAxis: (axis) => set({ axis }),
   setTheme: (theme) => set({ theme }),
-  toggleMembership: () => set({ membershipShown: !get().membershipShown }),
+  setDetail: (detail) => set({ detail }),
   togglePanel: (panel, hidden) =>
     set(({ hidden: before, full, beside }) => {
       const isHidden = hidden ?? !before[panel];

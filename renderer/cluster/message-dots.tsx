@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { isGoingOn, labStore } from "../base/store.ts";
+import { isGoingOn, labStore, showsMembership } from "../base/store.ts";
 import styles from "./cluster-map.module.css";
 import { between, trimmed } from "./geometry.ts";
 import type { MapLayout } from "./map-layout.ts";
@@ -59,7 +59,7 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
       seen = newestIn(history);
       const start = performance.now();
       for (const event of fresh) {
-        const dot = dotOf(event, state.membershipShown, start);
+        const dot = dotOf(event, showsMembership(state), start);
         if (dot !== null && dots.length < dotsMax) dots.push(dot);
       }
       if (dots.length > 0 && frame === 0) frame = requestAnimationFrame(draw);

@@ -10,7 +10,7 @@ import {
   useState,
 } from "react";
 import { operations } from "../../shared/trace/event.ts";
-import { conesOf, labStore, useLab } from "../base/store.ts";
+import { conesOf, labStore, useLab, showsMembership } from "../base/store.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -72,7 +72,7 @@ function Log() {
 /** Filters the session's events as they arrive, without blocking a frame. */
 function useFilter(terms: FilterTerms): EventFilter {
   const history = useLab((state) => state.history);
-  const membership = useLab((state) => state.membershipShown);
+  const membership = useLab(showsMembership);
   const text = useLab((state) => state.search);
   const cones = useLab(conesOf);
   const [, redraw] = useReducer((count: number) => count + 1, 0);

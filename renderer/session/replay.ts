@@ -2,7 +2,7 @@ import { create } from "zustand";
 import type { TimeMs } from "../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { labStore, type LabStore } from "../base/store.ts";
+import { labStore, type LabStore, showsMembership } from "../base/store.ts";
 import { useComingPart } from "../base/stretches.ts";
 
 export const speeds = [0.1, 0.5, 1, 2, 10] as const;
@@ -88,10 +88,10 @@ export function neighbourMoment(
 }
 
 export function step(direction: 1 | -1): void {
-  const { history, cursor, setCursor, membershipShown } = labStore.getState();
+  const { history, cursor, setCursor, detail } = labStore.getState();
   useReplay.setState({ playing: false });
   const from = cursor ?? (direction === -1 ? history.last + 1 : history.last);
-  const moment = neighbourMoment(history, from, direction, membershipShown);
+  const moment = neighbourMoment(history, from, direction, showsMembership({ detail }));
   // Beyond the events that the window holds, the next part is read.
   const edge = direction === 1 ? history.wholeTo : history.wholeFrom;
   if (moment !== null) setCursor(moment);

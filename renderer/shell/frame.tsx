@@ -24,7 +24,7 @@ import { type Tab, Tabs } from "../base/ui/tabs.tsx";
 import { drawerTitles, labTabs } from "./view-commands.ts";
 import { InspectorPanel } from "./inspector-panel.tsx";
 import { SessionsPanel } from "../session/sessions-panel.tsx";
-import { Inspector } from "../timeline/inspector.tsx";
+import { Inspector } from "../inspector/inspector.tsx";
 import { type Part, Split } from "./split.tsx";
 import { TimelinePanel } from "./timeline-panel.tsx";
 import { useRoom } from "./use-room.ts";

@@ -1,5 +1,5 @@
 import { Panel } from "../base/ui/panel.tsx";
-import { Inspector } from "../timeline/inspector.tsx";
+import { Inspector } from "../inspector/inspector.tsx";
 
 export function InspectorPanel() {
   return (

@@ -1,7 +1,7 @@
 import { Eye, EyeOff, FilterX } from "lucide-react";
 import { runCommand } from "../base/commands.ts";
 import { usePointed } from "../base/pointed.ts";
-import { useLab } from "../base/store.ts";
+import { useLab, showsMembership } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
@@ -20,7 +20,7 @@ const axisLabels = { "1": "Time", "2": "Events", "3": "Depth" } as const;
 function Tools() {
   const axis = useLab((state) => state.axis);
   const setAxis = useLab((state) => state.setAxis);
-  const membershipShown = useLab((state) => state.membershipShown);
+  const membershipShown = useLab(showsMembership);
   const only = usePointed((state) => state.only);
   return (
     <>

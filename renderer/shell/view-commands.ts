@@ -1,6 +1,6 @@
 import type { WindowCommand } from "../base/commands.ts";
 import { type DrawerTab, drawerTabs, themes } from "../base/prefs.ts";
-import type { LabStore, PanelName } from "../base/store.ts";
+import { type LabStore, type PanelName, showsMembership } from "../base/store.ts";
 
 export const drawerTitles = {
   start: "Start here",
@@ -111,11 +111,11 @@ export const viewCommands: readonly WindowCommand[] = [
   })),
   {
     id: "membership",
-    title: (state) => (state.membershipShown ? "Hide membership chatter" : "Show membership chatter"),
+    title: (state) => (showsMembership(state) ? "Hide membership chatter" : "Show membership chatter"),
     group: "Timeline",
     keys: ["G"],
     words: "gossip swim ping raft heartbeats",
-    run: (state) => state.toggleMembership(),
+    run: (state) => state.setDetail(showsMembership(state) ? "story" : "everything"),
   },
   {
     id: "selection.clear",

@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { ClockLabel } from "./clock-label.tsx";
 import { reasonOf, sentenceOf } from "../../shared/trace/sentences.ts";
-import styles from "./event-inspector.module.css";
+import styles from "../base/ui/inspector.module.css";
 import { Fact, Link } from "../base/ui/event-parts.tsx";
 import { shortName } from "./paint-labels.ts";
 import { RequestFlowSection } from "./request-flow.tsx";

@@ -5,7 +5,7 @@ import { useAnnotations } from "../base/annotations.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import { usePointed } from "../base/pointed.ts";
-import { conesOf, isGoingOn, labStore, type LabStore, useLab } from "../base/store.ts";
+import { conesOf, isGoingOn, labStore, type LabStore, useLab, showsMembership } from "../base/store.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
 import { ConeKey } from "./cone-key.tsx";
@@ -98,7 +98,7 @@ export function Timeline() {
     anchor,
   } = useLab(useShallow(steadyPart));
   const annotations = useAnnotations();
-  const membershipShown = useLab((state) => state.membershipShown);
+  const membershipShown = useLab(showsMembership);
   const frame = useLab((state) => state.frame);
   const unfolding = useLab((state) => state.unfolding);
   const isHappening = useLab(isGoingOn);

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { type ExportFormatName, exportFormatNames } from "../../shared/contract/transfer.ts";
 import { formats } from "../../shared/export/formats.ts";
-import { labStore } from "../base/store.ts";
+import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
@@ -32,7 +32,7 @@ export function ExportDialog(request: ExportRequest) {
   const isDiagram = diagrams.has(format);
   const index = chosen ?? (isDiagram ? 0 : parts.length - 1);
   const membership =
-    withMembership ?? (!isDiagram || "events" in parts[index]!.part || labStore.getState().membershipShown);
+    withMembership ?? (!isDiagram || "events" in parts[index]!.part || showsMembership(labStore.getState()));
   const part = { ...parts[index]!.part, membership };
   const viewer = /^https?:\/\//.test(address) ? URL.parse(address) : null;
   return (

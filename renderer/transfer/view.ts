@@ -7,15 +7,7 @@ import { shownTimeline } from "../timeline/shown.ts";
 /** The time that is shown before and after a linked moment. */
 const aroundMs = 1_000;
 
-export function shownView({
-  selection,
-  cursor,
-  marked,
-  search,
-  axis,
-  membershipShown,
-  history,
-}: LabStore): PageView {
+export function shownView({ selection, cursor, marked, search, axis, detail, history }: LabStore): PageView {
   const span = shownTimeline.current?.shownSpan() ?? null;
   return {
     ...(selection?.kind === "event" && { event: selection.id }),
@@ -26,7 +18,7 @@ export function shownView({
     marked: [...marked],
     search,
     axis,
-    membership: membershipShown,
+    membership: detail === "everything",
   };
 }
 
@@ -45,7 +37,7 @@ export function showView(view: PageView): void {
     search,
     axis,
     marked: new Set(marked),
-    membershipShown: membership || event?.op === "membership",
+    detail: membership || event?.op === "membership" ? "everything" : "story",
   });
   setCursor(at === undefined ? null : Math.min(history.first + at, history.last));
   const around = event === undefined ? (at ?? Number.NaN) : Number.NaN;

@@ -92,6 +92,15 @@ describe.each(["light", "dark", "projector"])("theme %s", (theme) => {
     }
   });
 
+  it("a node's name is readable on its colour, and a value on its band", () => {
+    for (let node = 1; node <= 8; node++)
+      expect(contrast(tokens["on-node"]!, tokens[`node-${node}`]!), `node ${node}`).toBeGreaterThanOrEqual(
+        4.5,
+      );
+    for (const value of ["value-1", "value-2", "value-3", "value-4", "value-old"])
+      expect(contrast(tokens[value]!, tokens[`${value}-soft`]!), value).toBeGreaterThanOrEqual(4.5);
+  });
+
   it("the edges of controls stand out", () => {
     expect(contrast(tokens["line-strong"]!, tokens["surface"]!)).toBeGreaterThanOrEqual(3);
   });

@@ -3,13 +3,13 @@ import { asKey, asNodeId, type NodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { conesOf, useLab, useModel } from "../base/store.ts";
+import { conesOf, useLab, useModel, showsMembership } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { openKey } from "../base/chosen-key.ts";
 import { showStorage } from "../actions/disk-commands.ts";
-import { EventInspector } from "./event-inspector.tsx";
+import { EventInspector } from "../timeline/event-inspector.tsx";
 import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
-import styles from "./event-inspector.module.css";
+import styles from "../base/ui/inspector.module.css";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { useLateSelection } from "../base/use-late-selection.ts";
@@ -66,7 +66,7 @@ function NodeInspector({ node }: { readonly node: NodeId }) {
   const model = useModel();
   const history = useLab((state) => state.history);
   const select = useLab((state) => state.select);
-  const membershipShown = useLab((state) => state.membershipShown);
+  const membershipShown = useLab(showsMembership);
   const known = model.nodes.get(node);
   const lane = history.lane(node);
   return (
