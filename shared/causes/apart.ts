@@ -1,0 +1,38 @@
+/** Names the fault that kept two concurrent events from knowing of each other. */
+import { carriesData } from "../trace/data-messages.ts";
+import { text } from "../trace/detail.ts";
+import { labLane, type RecordedEvent } from "../trace/event.ts";
+import { type History, timeOrder } from "../trace/history.ts";
+import { placeOf } from "./explanation.ts";
+import { faultOn } from "./hindrance.ts";
+
+/** A node passes news on at once, so only this many of its later events are searched for the message. */
+const searchedMax = 200;
+
+/**
+ * A sentence without a full stop, so that ", so …" can follow: "The network was cut between them". Null when no fault
+ * kept the news of the earlier event from the node of the later one.
+ */
+export function whyApart(history: History, a: RecordedEvent, b: RecordedEvent): string | null {
+  if (a.node === b.node || a.node === labLane || b.node === labLane) return null;
+  const [first, second] = timeOrder(a, b) <= 0 ? [a, b] : [b, a];
+  const start = placeOf(history, first);
+  const news = history
+    .lane(first.node)
+    .slice(start, start + searchedMax)
+    .find((each) => each.type === "send" && each.peer === second.node && carriesData(each));
+  const lost = news?.message === undefined ? undefined : history.lost(news.message);
+  const isLost = lost !== undefined && lost.at <= second.at;
+  const way = { sender: first.node, receiver: second.node, from: first.at, to: isLost ? lost.at : first.at };
+  const fault = faultOn(history, way);
+  if (fault?.kind === "partition") return "The network was cut between them";
+  if (fault?.kind === "down") return `${fault.node} was down when ${first.node} could have told it`;
+  if (fault?.kind === "paused") return `${fault.node} was paused when ${first.node} could have told it`;
+  const link = `from ${first.node} to ${second.node}`;
+  if (fault?.kind === "link" && fault.isBlocked) return `The link ${link} was blocked`;
+  if (isLost)
+    return `The message ${link} was ${text(lost.detail?.["reason"]) === "rule" ? "dropped" : "lost"}`;
+  const [arrival] = news?.message === undefined ? [] : history.receives(news.message);
+  const isUnderWay = news !== undefined && news.at <= second.at && (arrival?.at ?? Infinity) > second.at;
+  return fault !== undefined && isUnderWay ? `The link ${link} held the message up` : null;
+}
