@@ -17,7 +17,14 @@ const allowed: Record<string, readonly string[]> = {
   "shared/merkle": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
   "shared/trace": ["shared/mutable.ts", "shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
   "shared/causes": ["shared/ids.ts", "shared/text", "shared/trace", "shared/checks"],
-  "shared/story": ["shared/ids.ts", "shared/text", "shared/clock", "shared/trace"],
+  "shared/story": [
+    "shared/memoise.ts",
+    "shared/mutable.ts",
+    "shared/ids.ts",
+    "shared/text",
+    "shared/clock",
+    "shared/trace",
+  ],
   "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
   "shared/membership": [
     "shared/ids.ts",
