@@ -192,8 +192,8 @@ function parseLine(json: string): Line | null {
 function sameHunt(path: string, there: HuntIdentity, wanted: HuntIdentity): void {
   const differs = (why: string) =>
     new LabError("bad_input", `${path} is of another hunt (${why}): name another folder with --out.`);
-  if (there.scenario !== wanted.scenario) throw differs("the scenario has changed");
   if (there.version !== wanted.version) throw differs(`Lightcone ${there.version} began it`);
+  if (there.scenario !== wanted.scenario) throw differs("the scenario has changed");
   if (there.shard.index !== wanted.shard.index || there.shard.of !== wanted.shard.of)
     throw differs(`shard ${there.shard.index}/${there.shard.of}`);
   if (there.from !== wanted.from || there.to !== wanted.to) throw differs(`seeds ${there.from}..${there.to}`);

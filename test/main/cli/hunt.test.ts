@@ -1,7 +1,7 @@
 /** `lightcone hunt` as a person types it: words, exit codes, what a kill leaves, and the way to run a find again. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -130,6 +130,21 @@ describe("lightcone hunt", () => {
       expect(other.stderr).toMatch(/is of another hunt \(the scenario has changed\): name another folder/);
     },
   );
+
+  it("does not resume a hunt of version 0.1.0, whose failures still open", () => {
+    cpSync(join(import.meta.dirname, "..", "hunt", "old", "hunt"), join(dir, "old"), { recursive: true });
+    const ledger = () => readFileSync(join(dir, "old", "ledger.jsonl"), "utf8");
+    const before = ledger();
+    const found = join("old", "seed-1");
+    const again = join(found, "scenario.yaml");
+    const resumed = lightcone("hunt", again, "--seeds", "1..3", "--out", "old", "--resume");
+    expect(resumed.stderr).toContain("is of another hunt (Lightcone 0.1.0 began it)");
+    expect(resumed.status).toBe(2);
+    expect(ledger()).toBe(before);
+    expect(lightcone("export", found, "--format", "jsonl", "--key", "k").stdout).toContain('"request"');
+    const compared = lightcone("simulate", again, "--out", "again", "--compare", found, "--json");
+    expect(JSON.parse(compared.stdout)).toMatchObject({ verdict: { verdict: "violated" } });
+  });
 
   it.skipIf(skipped(process.platform === "win32", "there is no ulimit"))(
     "keeps what it has when the disk is full",

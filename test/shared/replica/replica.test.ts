@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
@@ -129,11 +128,6 @@ describe("a cluster", () => {
 
   it("does the same, byte for byte, when given the same", () => {
     expect(run()).toBe(run());
-  });
-
-  it("does what it always did: a change of this hash is a change of what every seed means", () => {
-    const hash = createHash("sha256").update(run()).digest("hex");
-    expect(hash).toBe("b4791735a52a8166e02d28b5320b517bf30f4945c88f19b50407adeca03e6413");
   });
 
   it("keeps the ring of dead members and forgets it of those that left", () => {

@@ -1,0 +1,73 @@
+/**
+ * Scenario, seed and version determine a run. So a known seed may change its trace only together with the version.
+ *
+ * Each version has a file with the hashes of the traces. The scenarios are written here, and never change.
+ */
+import { spawnSync } from "node:child_process";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { nativeHasher } from "../../main/scenario/native-hasher.ts";
+import { parseScenario } from "../../shared/scenario/parse.ts";
+import { simulate } from "../../shared/simulation/simulate.ts";
+import { skipped } from "../skipped.ts";
+
+const scenarios = {
+  eventual: `
+cluster: { nodes: 4, virtualNodes: 8, replication: { antiEntropyInterval: 700ms } }
+load: { for: 3s, mix: { put: 3, get: 2, delete: 1 }, contexts: 0.3, retries: 0.3, w: any, consistency: causal }
+storm: { for: 3s, every: 300ms, faults: [kill, pause, partition, one-way, loss, tear, lose-clock] }
+calm: 2s`,
+  strong: `
+cluster: { nodes: 3, virtualNodes: 8, replication: { consistency: strong, raft: { keptEntries: 4 } } }
+load: { for: 3s, mix: { put: 3, get: 3, cas: 1, append: 1 } }
+storm: { for: 3s, every: 400ms, faults: [kill-leader, isolate-leader, transfer, kill, reorder] }
+calm: 2s`,
+  membership: `
+cluster: { nodes: 5, virtualNodes: 8 }
+load: { for: 4s, rate: 5 }
+storm: { for: 4s, every: 500ms, faults: [join, leave, kill, pause, isolate, flap, lose-disk] }
+calm: 3s`,
+};
+const seeds = [1, 2, 3, 4];
+
+const folder = join(import.meta.dirname, "known-seeds");
+const read = (path: string) => JSON.parse(readFileSync(path, "utf8")) as Record<string, string>;
+const version = read(join(import.meta.dirname, "..", "..", "package.json"))["version"]!;
+const advice = "see “When the version must change” in docs/releasing.md";
+
+function hashes(): Record<string, string> {
+  const entries = Object.entries(scenarios).flatMap(([name, text]) => {
+    const scenario = parseScenario(`name: ${name}${text}`, name);
+    return seeds.map((seed) => {
+      const options = { scenario, seed, version, buggify: true, hasher: nativeHasher(), keepEvents: false };
+      return [`${name} ${seed}`, simulate(options).traceSha256] as const;
+    });
+  });
+  return Object.fromEntries(entries);
+}
+
+it("known seeds give the traces that are recorded for this version", () => {
+  const path = join(folder, `${version}.json`);
+  const now = hashes();
+  if (process.env["UPDATE"] && !existsSync(path)) writeFileSync(path, `${JSON.stringify(now, null, 2)}\n`);
+  expect(existsSync(path), `No traces are recorded for ${version}: ${advice}`).toBe(true);
+  expect(now, `A seed gives another trace, so ${version} must be raised: ${advice}`).toEqual(read(path));
+});
+
+const git = (...words: string[]) => spawnSync("git", words, { cwd: folder, encoding: "utf8" });
+
+it.skipIf(skipped(git("rev-parse", "HEAD").status !== 0, "there is no git history to compare hashes with"))(
+  "the hashes of a version are those that were first committed for it",
+  () => {
+    const files = readdirSync(folder);
+    expect(files).toContain(`${version}.json`);
+    for (const file of files) {
+      const added = git("log", "--diff-filter=A", "--format=%H", "--", file).stdout.trim().split("\n");
+      const first = added.at(-1)!;
+      if (first === "") continue;
+      const committed: unknown = JSON.parse(git("show", `${first}:./${file}`).stdout);
+      expect(read(join(folder, file)), `${file} was rewritten: ${advice}`).toEqual(committed);
+    }
+  },
+);
