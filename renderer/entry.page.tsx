@@ -7,4 +7,3 @@ const { connection, session, view } = await connectPage();
 labStore.setState({ isPage: true, mode: { kind: "recorded", session } });
 followAddress(view);
 startWindow(connection, null);
-labStore.setState({ drawerTab: "log" });

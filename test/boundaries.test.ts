@@ -191,7 +191,7 @@ const allowed: Record<string, readonly string[]> = {
   "renderer/actions": ["shared", "renderer/base"],
   "renderer/cluster": ["shared", "renderer/base", "renderer/actions"],
   "renderer/data": ["shared", "renderer/base", "renderer/actions"],
-  "renderer/key": ["shared", "renderer/base", "renderer/actions", "renderer/causes"],
+  "renderer/key": ["shared", "renderer/base", "renderer/actions", "renderer/causes", "renderer/data"],
   "renderer/lessons": ["shared", "renderer/base", "renderer/actions", "renderer/key"],
   "renderer/merkle": ["shared", "renderer/base", "renderer/actions"],
   "renderer/raft": ["shared", "renderer/base", "renderer/actions"],

@@ -58,7 +58,7 @@ export function menuTemplate(
       submenu: [
         item("Command palette…", "palette"),
         item("Membership chatter", "membership"),
-        item("Cluster map", "show.map"),
+        item("Cluster", "show.cluster"),
         item("Ring", "show.ring"),
         separator,
         item("Light", "theme.light"),

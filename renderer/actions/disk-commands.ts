@@ -12,10 +12,10 @@ function select(node: string): void {
   labStore.getState().select({ kind: "node", node });
 }
 
-/** Shows a node's storage in the drawer. */
+/** Shows a node's storage below the timeline. */
 export function showStorage(node: string): void {
   select(node);
-  labStore.getState().showDrawer("storage");
+  labStore.getState().openView("storage");
 }
 
 /** Opens one of the forms about a node's disk. */

@@ -24,7 +24,7 @@ export function openWhy(key: string): void {
 
 /** Selects a key and opens the panel with all its replicas. */
 export function openKey(key: string): void {
-  const { select, showDrawer } = labStore.getState();
+  const { select, openView } = labStore.getState();
   select({ kind: "key", key });
-  showDrawer("key");
+  openView("keys");
 }

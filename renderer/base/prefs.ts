@@ -7,32 +7,8 @@ export type Theme = (typeof themes)[number];
 export const details = ["story", "messages", "everything"] as const;
 export type Detail = (typeof details)[number];
 
-/** The panels that can be hidden. */
-export const sidePanels = ["drawer", "left", "inspector"] as const;
-export type SidePanel = (typeof sidePanels)[number];
-const leftTabs = ["map", "ring"] as const;
-export type LeftTab = (typeof leftTabs)[number];
-/** The tabs of the drawer. "start" has the three lessons. It exists until it is closed. */
-export const drawerTabs = [
-  "start",
-  "data",
-  "conflicts",
-  "why",
-  "key",
-  "raft",
-  "merkle",
-  "storage",
-  "members",
-  "links",
-  "statistics",
-  "log",
-  "scenarios",
-  "hunt",
-  "sessions",
-  "compare",
-  "sql",
-] as const;
-export type DrawerTab = (typeof drawerTabs)[number];
+/** Earlier versions remembered other panels. */
+const isHidden = z.boolean().default(false);
 
 const sizesSchema = z.record(z.string(), z.number().min(0).max(100));
 
@@ -42,12 +18,10 @@ const prefsSchema = z.object({
   /** Which messages count as causes: only those that carry data, or all. */
   causes: z.enum(["data", "everything"]),
   axis: z.union([z.literal(1), z.literal(2), z.literal(3)]),
-  hidden: z.object({ left: z.boolean(), inspector: z.boolean(), drawer: z.boolean() }),
-  leftTab: z.enum(leftTabs),
-  drawerTab: z.enum(drawerTabs),
+  /** "views" is everything below the timeline. */
+  hidden: z.object({ cluster: isHidden, views: isHidden, inspector: isHidden }),
   /** Panel sizes in per cent, by group of panels. */
   sizes: z.record(z.string(), sizesSchema),
-  cardsClosed: z.boolean(),
 });
 
 /** Settings of the window that are remembered over restarts. */
@@ -58,11 +32,8 @@ export const firstPrefs: Prefs = {
   detail: "story",
   causes: "data",
   axis: 1,
-  hidden: { left: false, inspector: false, drawer: false },
-  leftTab: "map",
-  drawerTab: "start",
+  hidden: { cluster: false, views: false, inspector: false },
   sizes: {},
-  cardsClosed: false,
 };
 
 const prefNames = Object.keys(firstPrefs) as (keyof Prefs)[];

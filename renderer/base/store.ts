@@ -12,7 +12,8 @@ import { Causality } from "../../shared/trace/causality.ts";
 import { carriesData } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
-import { type DrawerTab, firstPrefs, type LeftTab, type Prefs, type SidePanel, type Theme } from "./prefs.ts";
+import type { Place, ViewId } from "./places.ts";
+import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
 import { showToast } from "./toasts.ts";
 
 export type Selection =
@@ -29,7 +30,6 @@ interface Frame {
   readonly span: { readonly from: TimeMs; readonly to: TimeMs } | null;
 }
 
-export type PanelName = SidePanel | "timeline";
 export type Overlay =
   | "palette"
   | "keys"
@@ -102,10 +102,13 @@ export interface LabStore extends Prefs {
   readonly marked: ReadonlySet<number>;
   /** The timeline goes to this range whenever it is set. */
   readonly frame: Frame | null;
-  /** The panel that fills the window; null for none. */
-  readonly full: PanelName | null;
-  /** The panel that a small window shows besides the timeline. */
-  readonly beside: SidePanel;
+  readonly place: Place;
+  /** The view that stands below the timeline instead of the usual ones; null for none. */
+  readonly view: ViewId | null;
+  /** What has the room of the others as well: the open view, the timeline or the inspector. */
+  readonly enlarged: "view" | "timeline" | "inspector" | null;
+  /** True while the inspector shows the answer to a "why", or the events that call for one. */
+  readonly isAsking: boolean;
   readonly overlay: Overlay;
   /**
    * The view for lecture rooms: timeline, map, question and steps in large type, and nothing else. "blank" hides these
@@ -138,15 +141,16 @@ export interface LabStore extends Prefs {
   readonly setAxis: (axis: 1 | 2 | 3) => void;
   readonly setTheme: (theme: Theme) => void;
   readonly setDetail: (detail: Prefs["detail"]) => void;
-  readonly togglePanel: (panel: SidePanel, hidden?: boolean) => void;
-  readonly setFull: (panel: PanelName | null) => void;
-  readonly showBeside: (panel: SidePanel) => void;
-  readonly showLeft: (tab: LeftTab) => void;
-  readonly showDrawer: (tab: DrawerTab) => void;
+  readonly togglePanel: (panel: keyof Prefs["hidden"]) => void;
+  readonly openPlace: (place: Place) => void;
+  /** Opens a view below the timeline, or enlarged. "why" opens in the inspector. */
+  readonly openView: (view: ViewId | "why", options?: { readonly isEnlarged?: boolean }) => void;
+  readonly closeView: () => void;
+  readonly closeWhy: () => void;
+  readonly enlarge: (enlarged: LabStore["enlarged"]) => void;
   readonly keepSizes: (group: string, sizes: Readonly<Record<string, number>>) => void;
   readonly setLecture: (lecture: LabStore["lecture"]) => void;
   readonly openOverlay: (overlay: Overlay) => void;
-  readonly closeCards: () => void;
   /** Sends a command to the lab. If it fails, shows the error as a message and resolves to undefined. */
   readonly run: <Name extends CommandName>(
     command: Name,
@@ -172,10 +176,10 @@ export const emptyHistory = (opening: Opening | null = null) => {
   };
 };
 
-/** The window's state. Components read it with {@link useLab}. */
 /** True while the open session is being recorded, so that new events appear. */
 export const isGoingOn = ({ mode }: LabStore): boolean => mode.kind === "live" || mode.session.recording;
 
+/** The window's state. Components read it with {@link useLab}. */
 export const labStore = createStore<LabStore>()((set, get) => ({
   ...firstPrefs,
   ...emptyHistory(),
@@ -196,16 +200,25 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   search: "",
   marked: new Set(),
   frame: null,
-  full: null,
-  beside: "drawer",
+  place: "lab",
+  view: null,
+  enlarged: null,
+  isAsking: false,
   overlay: null,
   lecture: "off",
 
   skipToNow: () => undefined,
   lookAt: () => false,
-  openRecorded: (session) => set({ mode: { kind: "recorded", session } }),
-  backToLive: () => set({ mode: { kind: "live" } }),
-  select: (selection) => set({ selection, ...(selection === null && { anchor: null }) }),
+  openRecorded: (session) =>
+    set({ mode: { kind: "recorded", session }, place: "lab", enlarged: null, isAsking: false }),
+  backToLive: () => set({ mode: { kind: "live" }, isAsking: false }),
+  select: (selection) =>
+    set({
+      selection,
+      ...(selection === null && { anchor: null }),
+      // An explanation stays while somebody follows it from event to event.
+      ...(selection !== null && selection.kind !== "event" && { isAsking: false }),
+    }),
   setCursor(wanted) {
     // The cursor moves when its part arrives. Showing another moment first would only delay that.
     if (wanted !== null && get().lookAt(wanted, wanted) && get().cursor !== null) return;
@@ -230,30 +243,23 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   setAxis: (axis) => set({ axis }),
   setTheme: (theme) => set({ theme }),
   setDetail: (detail) => set({ detail }),
-  togglePanel: (panel, hidden) =>
-    set(({ hidden: before, full, beside }) => {
-      const isHidden = hidden ?? !before[panel];
-      return {
-        hidden: { ...before, [panel]: isHidden },
-        full: full === panel ? null : full,
-        beside: isHidden ? beside : panel,
-      };
-    }),
-  setFull: (full) => set({ full }),
-  showBeside: (beside) => set({ beside }),
-  showLeft: (leftTab) => set({ leftTab, beside: "left", hidden: { ...get().hidden, left: false } }),
-  showDrawer: (drawerTab) =>
-    set(({ hidden, cardsClosed }) => ({
-      drawerTab,
-      beside: "drawer",
-      cardsClosed: cardsClosed && drawerTab !== "start",
-      hidden: { ...hidden, drawer: false },
-    })),
+  togglePanel: (panel) =>
+    set(({ hidden }) => ({ hidden: { ...hidden, [panel]: !hidden[panel] }, enlarged: null })),
+  openPlace: (place) =>
+    // Keys must not kill a selected node that cannot be seen.
+    set(place !== "lab" && get().mode.kind === "live" ? { place, selection: null, anchor: null } : { place }),
+  openView: (view, { isEnlarged = false } = {}) =>
+    set(({ hidden }) =>
+      view === "why"
+        ? { place: "lab", isAsking: true, enlarged: null, hidden: { ...hidden, inspector: false } }
+        : { place: "lab", view, enlarged: isEnlarged ? "view" : null, hidden: { ...hidden, views: false } },
+    ),
+  closeView: () => set(({ enlarged }) => ({ view: null, enlarged: enlarged === "view" ? null : enlarged })),
+  closeWhy: () => set({ isAsking: false, marked: new Set() }),
+  enlarge: (enlarged) => set({ enlarged }),
   keepSizes: (group, sizes) => set({ sizes: { ...get().sizes, [group]: { ...sizes } } }),
-  setLecture: (lecture) => set({ lecture, full: null }),
+  setLecture: (lecture) => set({ lecture, place: "lab", enlarged: null }),
   openOverlay: (overlay) => set({ overlay }),
-  closeCards: () =>
-    set({ cardsClosed: true, drawerTab: get().drawerTab === "start" ? "data" : get().drawerTab }),
 
   async run(command, params) {
     const { connection } = get();

@@ -18,10 +18,10 @@ export const inquiryOf = ({ history, causality }: LabStore = labStore.getState()
 
 /** Null shows the list of what can be explained. The selection ends, because its light cone would dim the evidence. */
 export function showExplanation(explanation: Explanation | null, { keepsSelection = false } = {}): void {
-  const { select, session, showDrawer } = labStore.getState();
+  const { select, session, openView } = labStore.getState();
   useExplained.setState({ session, explanation });
   if (explanation !== null && !keepsSelection) select(null);
-  showDrawer("why");
+  openView("why");
   showEvents(eventsIn(explanation?.sentences ?? []));
 }
 

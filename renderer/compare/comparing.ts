@@ -64,7 +64,7 @@ export function cancelComparing(): void {
 
 export function openComparison(): void {
   // Keys must not act on a selected node that cannot be seen.
-  labStore.setState({ selection: null, full: null });
+  labStore.setState({ selection: null, enlarged: null });
   useComparing.setState({ isOpen: true });
 }
 

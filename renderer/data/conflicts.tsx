@@ -3,7 +3,6 @@ import type { Loss } from "../../shared/trace/copies.ts";
 import type { ModelConflict, SessionModel } from "../../shared/trace/model.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { EmptyState } from "../base/ui/empty-state.tsx";
 import { agoText } from "../base/words.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
@@ -15,14 +14,6 @@ import { readKey, runningOf, useData } from "./exchanges.ts";
 export function ConflictAlerts() {
   const model = useSteadyModel(250);
   const isLive = useLab((state) => state.mode.kind === "live");
-  if (model.conflicts.size === 0 && model.losses.size === 0)
-    return (
-      <EmptyState icon={GitFork} title="Keys with concurrent versions appear here">
-        {isLive
-          ? "Cut the network, write one key on both sides, and heal: both values stay, side by side."
-          : "None has any at this moment of the recording."}
-      </EmptyState>
-    );
   return (
     <>
       {model.conflicts.size > 0 && (
@@ -106,11 +97,11 @@ function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly no
 
 /** Reads the siblings in the data panel. There the person can write one of them, or a new value, over all. */
 function resolve(running: readonly ShownNode[], key: string): void {
-  const { select, showDrawer } = labStore.getState();
+  const { select, openView } = labStore.getState();
   const node = runningOf(running, useData.getState().node);
   if (node === null) return;
   useData.setState({ mode: "read", node });
   readKey(node, key);
   select({ kind: "key", key });
-  showDrawer("data");
+  openView("keys");
 }

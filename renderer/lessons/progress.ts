@@ -46,7 +46,7 @@ export function goOn(): void {
   const { lesson } = useProgress.getState();
   const next = lesson === null ? undefined : lessons[lessons.indexOf(lesson) + 1];
   choose(next ?? null);
-  if (next === undefined) labStore.getState().showDrawer("scenarios");
+  if (next === undefined) labStore.getState().openPlace("lessons");
 }
 
 export async function perform(step: Step): Promise<void> {

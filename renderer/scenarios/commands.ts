@@ -13,7 +13,7 @@ export const scenarioCommands: readonly WindowCommand[] = [
     group: "Scenarios",
     needsLab: true,
     words: "lesson play demonstration simulate",
-    run: () => beginIn("scenarios"),
+    run: () => beginIn("lessons"),
   },
   {
     id: "hunt.run",
@@ -21,7 +21,7 @@ export const scenarioCommands: readonly WindowCommand[] = [
     group: "Scenarios",
     needsLab: true,
     words: "seeds simulate search bugs",
-    run: () => beginIn("hunt"),
+    run: () => beginIn("hunts"),
   },
   {
     id: "step.next",

@@ -44,7 +44,7 @@ export function HuntForm(props: {
     >
       <Select
         aria-label="Scenario"
-        data-begin="hunt"
+        data-begin="hunts"
         value={chosen.id}
         onChange={(event) => change({ scenario: event.target.value })}
       >

@@ -16,7 +16,7 @@ export function HuntPanel() {
   const scenarios = useStudio((state) => state.scenarios);
   const hunt = useLab((state) => state.lab?.studio.hunt ?? null);
   useEffect(watchScenarios, []);
-  useBegin("hunt");
+  useBegin("hunts");
   if (scenarios === null) return <EmptyState icon={Crosshair} title="The scenarios are being read…" />;
   const usable = scenarios.filter(({ error }) => error === null);
   if (usable.length === 0) {

@@ -1,10 +1,11 @@
-/** Sets the range of time and the panel that are shown at each step of a scenario. */
+/** Sets the range of time and the view that are shown at each step of a scenario. */
+import type { ViewId } from "../base/places.ts";
 import { pointTo, usePointed } from "../base/pointed.ts";
 import { labStore } from "../base/store.ts";
 import type { Show } from "../../shared/scenario/schema.ts";
 import { keysAt, shownBeside, type ShownStep, type Stretch, stretchOf, viewOf } from "./steps.ts";
 
-/** Shows everything that a step caused, and the panel that belongs to it. Returns the range of time. */
+/** Shows everything that a step caused, and the view that belongs to it. Returns the range of time. */
 export function lookAtStep(steps: readonly ShownStep[], index: number): Stretch {
   const { history, showSpan } = labStore.getState();
   const stretch = stretchOf(history, steps, index);
@@ -22,17 +23,16 @@ export function lookAway(): void {
   pointTo({});
 }
 
+/** The view that a scenario's `show` names. */
+export const viewShown = ({ panel }: Show): ViewId => (panel === "key" ? "keys" : panel);
+
 /**
- * Opens a panel only when it differs from the one of the step before. So a panel that the person has opened meanwhile
+ * Opens a view only when it differs from the one of the step before. So a view that the person has opened meanwhile
  * stays.
  */
 function openBeside(show: Show | null): void {
-  const { showDrawer, showLeft } = labStore.getState();
-  const before = usePointed.getState().show;
-  if (before?.panel === show?.panel) return;
-  if (before?.panel === "ring") showLeft("map");
-  if (show === null) {
-    if (before?.panel !== "ring") showDrawer("scenarios");
-  } else if (show.panel === "ring") showLeft("ring");
-  else showDrawer(show.panel);
+  const { openView, closeView } = labStore.getState();
+  if (usePointed.getState().show?.panel === show?.panel) return;
+  if (show === null) closeView();
+  else openView(viewShown(show));
 }

@@ -10,8 +10,9 @@ let forget = () => {};
  */
 export async function openSession(id: string, whenRead: () => void): Promise<void> {
   forget();
-  const { mode, loading, run, openRecorded } = labStore.getState();
+  const { mode, loading, run, openRecorded, openPlace } = labStore.getState();
   if (mode.kind === "recorded" && mode.session.id === id && loading === null) {
+    openPlace("lab");
     whenRead();
     return;
   }

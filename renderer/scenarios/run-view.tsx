@@ -1,4 +1,5 @@
 import { Copy, Dices, Eye, Play, X } from "lucide-react";
+import type { ReactNode } from "react";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -12,7 +13,13 @@ import { Verdict } from "./verdict.tsx";
 import { progressWords, worldWords } from "./words.ts";
 
 /** The last run: its progress and its result. */
-export function RunView({ run }: { readonly run: ScenarioRunState }) {
+export function RunView({
+  run,
+  children,
+}: {
+  readonly run: ScenarioRunState;
+  readonly children?: ReactNode;
+}) {
   return (
     <ScrollPart className={styles["part"]} label="The last run">
       <header className={styles["head"]}>
@@ -22,6 +29,7 @@ export function RunView({ run }: { readonly run: ScenarioRunState }) {
         </span>
       </header>
       <Stage run={run} />
+      {children}
     </ScrollPart>
   );
 }

@@ -24,7 +24,7 @@ export function ScenarioList(props: {
             <button
               type="button"
               data-item
-              data-begin={isChosen ? "scenarios" : undefined}
+              data-begin={isChosen ? "lessons" : undefined}
               className={styles["row"]}
               aria-pressed={isChosen}
               tabIndex={isChosen ? 0 : -1}

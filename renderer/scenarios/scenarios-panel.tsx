@@ -17,7 +17,7 @@ export function ScenariosPanel() {
   const chosenId = useStudio((state) => state.chosen);
   const run = useLab((state) => state.lab?.studio.run ?? null);
   useEffect(watchScenarios, []);
-  useBegin("scenarios");
+  useBegin("lessons");
   if (scenarios === null) return <EmptyState icon={Clapperboard} title="The scenarios are being read…" />;
   const chosen = scenarios.find(({ id }) => id === chosenId) ?? scenarios[0] ?? null;
   if (chosen === null) {

@@ -25,8 +25,8 @@ interface Studio {
     readonly to: string;
     readonly stopAtFirst: boolean;
   };
-  /** The panel whose first control gets the focus as soon as it exists. */
-  readonly begin: "scenarios" | "hunt" | null;
+  /** The place whose first control gets the focus as soon as it exists. */
+  readonly begin: "lessons" | "hunts" | null;
   /** Id of the run that this window started. It is opened when it has ended. */
   readonly awaited: string | null;
   /** Session of the run whose outcome may be shown, although its scenario asks for a prediction first. */
@@ -45,10 +45,10 @@ export const useStudio = create<Studio>()(() => ({
 
 const runOf = (state: LabStore) => state.lab?.studio.run ?? null;
 
-/** Shows a panel and moves the focus to its first control. */
-export function beginIn(tab: "scenarios" | "hunt"): void {
-  labStore.getState().showDrawer(tab);
-  useStudio.setState({ begin: tab });
+/** Opens a place and moves the focus to its first control. */
+export function beginIn(place: "lessons" | "hunts"): void {
+  labStore.getState().openPlace(place);
+  useStudio.setState({ begin: place });
 }
 
 /** Reads the list of scenarios again, because files may have been added or removed. */
@@ -71,7 +71,8 @@ export function watchScenarios(): () => void {
 export async function startRun(scenario: string, world: World, seed: number): Promise<void> {
   // The same run again has the same recording, and its question is asked again.
   useStudio.setState({ chosen: scenario, seed: String(seed), revealed: null });
-  labStore.getState().showDrawer("scenarios");
+  // The progress of a run is shown among the lessons. A simulated one is over too soon for that.
+  if (world === "real") labStore.getState().openPlace("lessons");
   const answer = await labStore.getState().run("scenario.start", { scenario, world, seed });
   if (answer === undefined) return;
   useStudio.setState({ awaited: answer.run });
@@ -83,10 +84,11 @@ function openAwaited(): void {
   const run = runOf(labStore.getState());
   if (run === null || run.id !== useStudio.getState().awaited || run.status === "running") return;
   useStudio.setState({ awaited: null });
-  const { mode, backToLive } = labStore.getState();
-  if (run.session !== null) openRun(run.session);
+  if (run.session !== null) return openRun(run.session);
+  const { mode, backToLive, openPlace } = labStore.getState();
   // The person was watching a run that left no recording.
-  else if (mode.kind === "recorded" && mode.session.recording) backToLive();
+  if (mode.kind === "recorded" && mode.session.recording) backToLive();
+  openPlace("lessons");
 }
 
 /** Shows the cluster of a run on real processes while it runs, and its recording afterwards. */

@@ -19,7 +19,7 @@ export const sessionCommands: readonly WindowCommand[] = [
     needsLab: true,
     keys: ["Ctrl+O"],
     words: "recording replay",
-    run: (state) => state.showDrawer("sessions"),
+    run: (state) => state.openPlace("recordings"),
   },
   {
     id: "session.export",
@@ -38,7 +38,10 @@ export const sessionCommands: readonly WindowCommand[] = [
     group: "Session",
     needsLab: true,
     recorded: true,
-    run: (state) => state.backToLive(),
+    run(state) {
+      state.backToLive();
+      state.openPlace("lab");
+    },
   },
   {
     id: "replay.toggle",

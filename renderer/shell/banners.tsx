@@ -1,16 +1,12 @@
-import { CircleOff, History as Past, Unplug } from "lucide-react";
+import { CircleOff, Unplug } from "lucide-react";
 import { useLab } from "../base/store.ts";
-import { Button } from "../base/ui/button.tsx";
 import styles from "./banners.module.css";
-import { dateText, plural } from "../base/words.ts";
 
-/** Notes about the picture: it is old, it is a recording, or some events are still missing. */
+/** Notes about the picture: it is old, it is not being recorded, or some events are still missing. */
 export function Banners() {
   const connected = useLab((state) => state.connected);
   const mode = useLab((state) => state.mode);
   const loading = useLab((state) => state.loading);
-  const backToLive = useLab((state) => state.backToLive);
-  const isPage = useLab((state) => state.isPage);
   const trouble = useLab(({ lab }) =>
     lab?.session.recording === false ? (lab.session.note ?? "Nothing is being recorded.") : null,
   );
@@ -38,26 +34,6 @@ export function Banners() {
           <CircleOff aria-hidden />
           <span>{trouble}</span>
         </div>
-      )}
-      {mode.kind === "recorded" && (
-        <output className={styles["recorded"]}>
-          <Past aria-hidden />
-          <span>
-            {mode.session.recording ? (
-              <>
-                <b>A scenario on real processes</b>, now: {mode.session.name}.
-              </>
-            ) : (
-              <>
-                <b>Recorded session</b> {mode.session.name}, {dateText(mode.session.createdAt)},{" "}
-                {plural(mode.session.events, "event")}.
-              </>
-            )}{" "}
-            {!isPage && "Your cluster keeps running."}
-            {mode.session.note !== undefined && <b> {mode.session.note}</b>}
-          </span>
-          {!isPage && <Button onClick={backToLive}>Back to live</Button>}
-        </output>
       )}
       {mode.kind === "recorded" && loading !== null && loading.last > 0 && (
         <progress

@@ -26,7 +26,7 @@ export const clusterCommands: readonly WindowCommand[] = [
     group: "Session",
     needsLab: true,
     words: "continue restore last previous",
-    run: (state) => state.showDrawer("sessions"),
+    run: (state) => state.openPlace("recordings"),
   },
   {
     id: "tidy",

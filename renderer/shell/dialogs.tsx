@@ -29,7 +29,7 @@ function Save() {
     showToast({
       level: "info",
       text: `Kept as “${saved.name}”. The recording goes on.`,
-      action: { label: "Show sessions", run: () => labStore.getState().showDrawer("sessions") },
+      action: { label: "Show recordings", run: () => labStore.getState().openPlace("recordings") },
     });
   };
   return (

@@ -1,11 +1,11 @@
 import { X } from "lucide-react";
-import { useEffect } from "react";
+import { createElement, useEffect } from "react";
 import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { usePointed } from "../base/pointed.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
-import { RingView } from "../ring/ring-view.tsx";
-import { drawerViews } from "./frame.tsx";
+import { viewShown } from "../scenarios/look.ts";
+import { shownAlone } from "./views.ts";
 import { Cards } from "../lessons/cards.tsx";
 import { Asked } from "../scenarios/asked.tsx";
 import { Opening } from "../scenarios/opening.tsx";
@@ -34,8 +34,9 @@ function useLargeType(): void {
 export function Lecture() {
   const isRecorded = useLab((state) => state.mode.kind === "recorded");
   const isBlank = useLab((state) => state.lecture === "blank");
-  const panel = usePointed(({ show }) => show?.panel ?? null);
-  const Beside = panel === null || panel === "ring" ? null : drawerViews[panel];
+  const show = usePointed((pointed) => pointed.show);
+  const panel = show?.panel ?? null;
+  const pointed = show === null ? null : createElement(shownAlone(viewShown(show)), { isLarge: true });
   useLargeType();
   return (
     <main className={styles["lecture"]} data-panel={panel} aria-label="Lecture mode">
@@ -50,17 +51,13 @@ export function Lecture() {
           />
         </span>
       </header>
-      <div className={styles["map"]}>{panel === "ring" ? <RingView /> : <ClusterMap />}</div>
+      <div className={styles["map"]}>{panel === "ring" ? pointed : <ClusterMap />}</div>
       <div className={styles["timeline"]}>
         <Timeline />
         <Opening />
       </div>
-      {Beside !== null && (
-        <div className={styles["beside"]}>
-          <Beside />
-        </div>
-      )}
-      <footer className={styles["steps"]} data-part="drawer">
+      {pointed !== null && panel !== "ring" && <div className={styles["beside"]}>{pointed}</div>}
+      <footer className={styles["steps"]} data-part="steps">
         {isRecorded ? <StepStrip /> : <Cards />}
       </footer>
       {isBlank && <output className={styles["blank"]}>B shows the screen again</output>}

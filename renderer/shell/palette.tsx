@@ -1,35 +1,12 @@
 import { Command } from "cmdk";
 import { Search } from "lucide-react";
 import { useState } from "react";
-import {
-  allCommands,
-  commandGroups,
-  isEnabled,
-  runCommand,
-  titleOf,
-  type WindowCommand,
-} from "../base/commands.ts";
+import { commandGroups, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Kbd } from "../base/ui/kbd.tsx";
-import { scoreOf } from "./palette-score.ts";
+import { fitOf, offersNow } from "./offers.ts";
 import styles from "./palette.module.css";
-
-interface Offer {
-  readonly command: WindowCommand;
-  readonly title: string;
-}
-
-/**
- * The commands that can run when the palette opens. The list then stays, because commands that move while a person
- * types would be chosen by mistake.
- */
-function offersNow(): readonly Offer[] {
-  const state = labStore.getState();
-  return allCommands()
-    .filter((command) => command.keyOnly !== true && isEnabled(command, state))
-    .map((command) => ({ command, title: titleOf(command, state) }));
-}
 
 const close = () => labStore.getState().openOverlay(null);
 
@@ -43,9 +20,7 @@ export function Palette() {
   };
   const fit = (id: string, typed: string) => {
     const offer = byId.get(id);
-    return offer === undefined
-      ? 0
-      : scoreOf(offer.title, `${offer.command.words ?? ""} ${offer.command.group}`, typed);
+    return offer === undefined ? 0 : fitOf(offer, typed);
   };
   return (
     <Dialog title="Command palette" bare onClose={close}>

@@ -3,7 +3,7 @@ import { useLab } from "../base/store.ts";
 import styles from "./search-help.module.css";
 import { scopeOf } from "../base/searching.ts";
 
-/** Below the search field while it has the focus: what is wrong with the query, or the terms that can come next. */
+/** Below the search field: what is wrong with the query, or the terms that can come next. */
 export function SearchHelp() {
   const problem = useLab((state) => queryOf(termsOf(state.search), scopeOf(state)).problem);
   const isBetweenTerms = useLab(({ search }) => /(^|[\s:])$/.test(search));

@@ -16,12 +16,11 @@ import { transferCommands } from "../transfer/commands.ts";
 import { snapshotCommands } from "../snapshots/commands.ts";
 import { viewCommands } from "./view-commands.ts";
 import { Dialogs } from "./dialogs.tsx";
-import { Frame } from "./frame.tsx";
+import { Places } from "./places.tsx";
 import styles from "./shell.module.css";
 import { lessonCommands } from "../lessons/commands.ts";
 import { Lecture } from "./lecture.tsx";
-import { StatusBar } from "./status-bar.tsx";
-import { Toolbar } from "./toolbar.tsx";
+import { TopBar } from "./top-bar.tsx";
 import { causeCommands } from "../causes/asking.ts";
 import { useComparing } from "../compare/comparing.ts";
 import { ComparisonView } from "../compare/comparison-view.tsx";
@@ -67,12 +66,9 @@ export function Shell() {
           <Lecture />
         ) : (
           <>
-            <Toolbar />
+            <TopBar />
             <Banners />
-            <main className={styles["main"]}>
-              <Frame />
-            </main>
-            <StatusBar />
+            <Places />
           </>
         )}
       </div>

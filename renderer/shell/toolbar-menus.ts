@@ -3,37 +3,25 @@ import {
   Activity,
   Ban,
   Camera,
-  CircleHelp,
-  Command,
   GitBranch,
   HardDrive,
   HeartPulse,
   History,
-  Keyboard,
-  Monitor,
-  Moon,
   Network,
-  PanelBottom,
-  PanelLeft,
-  PanelRight,
   Plus,
-  Presentation,
   RefreshCw,
   Scissors,
   SplitSquareHorizontal,
-  Sun,
   Undo2,
   Waypoints,
 } from "lucide-react";
 import type { LucideIcon } from "lucide-react";
 import { paces } from "../../shared/contract/state.ts";
 import { commandItem as item } from "../base/commands.ts";
-import type { Theme } from "../base/prefs.ts";
 import type { LabStore } from "../base/store.ts";
-import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
+import type { MenuEntry } from "../base/ui/menu.tsx";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { loadRates } from "./cluster-commands.ts";
-import { themeTitles } from "./view-commands.ts";
 
 export function clusterMenu(state: LabStore): readonly MenuEntry[] {
   return [
@@ -90,38 +78,5 @@ export function faultMenu(state: LabStore): readonly MenuEntry[] {
     item("fault.heal", state, HeartPulse),
     item("partition.heal-all", state, Activity),
     item("undo", state, Undo2),
-  ];
-}
-
-const themeIcons: Record<Theme, LucideIcon> = {
-  system: Monitor,
-  light: Sun,
-  dark: Moon,
-  projector: Presentation,
-};
-
-export function viewMenu(state: LabStore): readonly MenuEntry[] {
-  const panel = (id: string, label: string, icon: LucideIcon, shown: boolean): MenuItem => ({
-    ...item(id, state, icon, label),
-    checked: shown,
-  });
-  return [
-    { heading: "Theme" },
-    ...(Object.keys(themeTitles) as Theme[]).map((theme) => ({
-      ...item(`theme.${theme}`, state, themeIcons[theme], themeTitles[theme]),
-      checked: state.theme === theme,
-    })),
-    "separator",
-    { heading: "Panels" },
-    panel("panel.left", "Cluster map and ring", PanelLeft, !state.hidden.left),
-    panel("panel.inspector", "Inspector", PanelRight, !state.hidden.inspector),
-    panel("panel.drawer", "Drawer", PanelBottom, !state.hidden.drawer),
-    "separator",
-    item("lecture", state, Presentation),
-    "separator",
-    { heading: "Help" },
-    ...(state.isPage ? [] : [item("cards", state, CircleHelp)]),
-    item("keys", state, Keyboard),
-    item("palette", state, Command),
   ];
 }

@@ -1,36 +1,25 @@
+/** The commands that choose what the window shows, and how. */
 import type { WindowCommand } from "../base/commands.ts";
-import { type DrawerTab, drawerTabs, themes } from "../base/prefs.ts";
-import { type LabStore, type PanelName, showsMembership } from "../base/store.ts";
+import { type Place, places } from "../base/places.ts";
+import { details, themes } from "../base/prefs.ts";
+import { type LabStore, showsMembership } from "../base/store.ts";
+import { contentsOf } from "./contents.ts";
+import { sizeCommands } from "./sizes.ts";
+import { isOffered, openViewOf, usualViews, views } from "./views.ts";
 
-export const drawerTitles = {
-  start: "Start here",
-  data: "Data",
-  conflicts: "Conflicts",
-  why: "Why",
-  key: "Key",
-  raft: "Raft",
-  merkle: "Merkle",
-  storage: "Storage",
-  members: "Members' beliefs",
-  links: "Links",
-  statistics: "Statistics",
-  log: "Log",
-  sql: "SQL",
-  scenarios: "Scenarios",
-  compare: "Compare",
-  hunt: "Hunt",
-  sessions: "Sessions",
-} as const;
+export const placeTitles: Readonly<Record<Place, string>> = {
+  lab: "Lab",
+  lessons: "Lessons",
+  recordings: "Recordings",
+  hunts: "Hunts",
+};
 
-/** The tabs that an exported page does not have. */
-export const labTabs: ReadonlySet<DrawerTab> = new Set([
-  "start",
-  "scenarios",
-  "hunt",
-  "sessions",
-  "compare",
-  "sql",
-]);
+const placeWords: Readonly<Record<Place, string>> = {
+  lab: "show timeline",
+  lessons: "show scenarios",
+  recordings: "show sessions compare import",
+  hunts: "show seeds",
+};
 
 export const themeTitles = {
   system: "Same as the system",
@@ -41,15 +30,45 @@ export const themeTitles = {
 
 export const axisTitles = { 1: "Real time", 2: "Events of each node", 3: "Causal depth" } as const;
 
-/** The panel under the pointer, or else the timeline. */
-function panelInMind(): PanelName {
-  const panel = document.querySelector<HTMLElement>("[data-part]:hover")?.dataset["part"];
-  return (panel as PanelName | undefined) ?? "timeline";
+/** Enlarges what is under the pointer, or else the timeline. */
+function enlargePointed(state: LabStore): void {
+  const name = document.querySelector<HTMLElement>("[data-part]:hover")?.dataset["part"];
+  const view = views.find(({ id }) => id === name);
+  if (view === undefined) state.enlarge(name === "inspector" ? name : "timeline");
+  else state.openView(state.view ?? view.id, { isEnlarged: true });
 }
 
-function toggleFull(state: LabStore): void {
-  state.setFull(state.full === null ? panelInMind() : null);
+/** One of the usual views goes back to its place among the others. */
+export function shrink(state: LabStore): void {
+  const contents = contentsOf(state);
+  const open = openViewOf(state.view, contents)?.view;
+  if (state.enlarged === "view" && usualViews(contents).some((view) => view === open)) state.closeView();
+  else state.enlarge(null);
 }
+
+/** What Escape does now: it undoes one thing, the outermost first. Null when there is nothing to undo. */
+function escapeOf(state: LabStore): (() => void) | null {
+  if (state.lecture !== "off") return () => state.setLecture("off");
+  if (state.place !== "lab") return null;
+  if (state.enlarged !== null) return () => shrink(state);
+  if (!state.hidden.views && openViewOf(state.view, contentsOf(state)) !== null) return state.closeView;
+  if (state.selection !== null) return () => state.select(null);
+  return state.isAsking ? state.closeWhy : null;
+}
+
+const showCommands: readonly WindowCommand[] = views
+  .flatMap((view) => [
+    { ...view, needs: [view.needs] },
+    ...(view.parts ?? []).map((part) => ({ ...part, needs: [view.needs, part.needs] })),
+  ])
+  .map(({ id, named, words, needs }) => ({
+    id: `show.${id}`,
+    title: `Show ${named}`,
+    group: "View",
+    words,
+    enabled: (state) => needs.every((need) => isOffered({ needs: need }, contentsOf(state))),
+    run: (state) => state.openView(id),
+  }));
 
 export const viewCommands: readonly WindowCommand[] = [
   {
@@ -57,7 +76,7 @@ export const viewCommands: readonly WindowCommand[] = [
     title: (state) => (state.lecture === "off" ? "Lecture mode" : "Leave lecture mode"),
     group: "View",
     keys: ["L"],
-    words: "class room projector presentation large clicker",
+    words: "present class room projector presentation large clicker",
     run: (state) => state.setLecture(state.lecture === "off" ? "on" : "off"),
   },
   {
@@ -92,7 +111,13 @@ export const viewCommands: readonly WindowCommand[] = [
     group: "Help",
     words: "start lessons tour first",
     needsLab: true,
-    run: (state) => state.showDrawer("start"),
+    run(state) {
+      if (state.mode.kind !== "live") state.backToLive();
+      if (state.hidden.inspector) state.togglePanel("inspector");
+      state.openPlace("lab");
+      state.closeWhy();
+      state.select(null);
+    },
   },
   {
     id: "search",
@@ -109,6 +134,12 @@ export const viewCommands: readonly WindowCommand[] = [
     keys: [String(axis)],
     run: (state) => state.setAxis(axis),
   })),
+  ...details.map((detail): WindowCommand => ({
+    id: `detail.${detail}`,
+    title: `Detail: ${detail}`,
+    group: "Timeline",
+    run: (state) => state.setDetail(detail),
+  })),
   {
     id: "membership",
     title: (state) => (showsMembership(state) ? "Hide membership chatter" : "Show membership chatter"),
@@ -119,32 +150,29 @@ export const viewCommands: readonly WindowCommand[] = [
   },
   {
     id: "selection.clear",
-    title: "Clear the selection",
+    title: "Close the view, or clear the selection",
     group: "Timeline",
     keys: ["Escape"],
-    enabled: (state) => state.lecture !== "off" || state.full !== null || state.selection !== null,
-    run(state) {
-      if (state.lecture !== "off") state.setLecture("off");
-      else if (state.full === null) state.select(null);
-      else state.setFull(null);
-    },
+    enabled: (state) => escapeOf(state) !== null,
+    run: (state) => escapeOf(state)?.(),
   },
   {
     id: "full",
-    title: "Fill the window with the panel under the pointer",
+    title: "Enlarge the view under the pointer, or shrink it",
     group: "View",
     keys: ["F11"],
-    words: "full screen projector maximise",
+    words: "full screen fill window projector maximise timeline",
     everywhere: true,
-    run: toggleFull,
+    enabled: (state) => state.place === "lab",
+    run: (state) => (state.enlarged === null ? enlargePointed(state) : shrink(state)),
   },
   {
-    id: "panel.left",
-    title: "Show or hide the cluster map",
+    id: "panel.cluster",
+    title: "Show or hide the cluster",
     group: "View",
     keys: ["Ctrl+B"],
-    words: "panel ring",
-    run: (state) => state.togglePanel("left"),
+    words: "panel map",
+    run: (state) => state.togglePanel("cluster"),
   },
   {
     id: "panel.inspector",
@@ -155,23 +183,30 @@ export const viewCommands: readonly WindowCommand[] = [
     run: (state) => state.togglePanel("inspector"),
   },
   {
-    id: "panel.drawer",
-    title: "Show or hide the drawer",
+    id: "panel.views",
+    title: "Show or hide the views below the timeline",
     group: "View",
     keys: ["Ctrl+J"],
-    words: "panel bottom",
-    run: (state) => state.togglePanel("drawer"),
+    words: "panel bottom drawer",
+    run: (state) => state.togglePanel("views"),
   },
-  ...drawerTabs.map((tab): WindowCommand => ({
-    id: `show.${tab}`,
-    title: `Show ${drawerTitles[tab].toLowerCase()}`,
+  ...sizeCommands,
+  ...showCommands,
+  {
+    id: "show.why",
+    title: "Show what can be explained",
     group: "View",
-    words: "drawer tab panel",
-    needsLab: labTabs.has(tab),
-    run: (state) => state.showDrawer(tab),
+    words: "why conflicts stale reads failed requests suspicions",
+    run: (state) => state.openView("why"),
+  },
+  ...places.map((place): WindowCommand => ({
+    id: `place.${place}`,
+    title: `Go to ${placeTitles[place]}`,
+    group: "View",
+    words: placeWords[place],
+    needsLab: true,
+    run: (state) => state.openPlace(place),
   })),
-  { id: "show.map", title: "Show the cluster map", group: "View", run: (state) => state.showLeft("map") },
-  { id: "show.ring", title: "Show the ring", group: "View", run: (state) => state.showLeft("ring") },
   ...themes.map((theme): WindowCommand => ({
     id: `theme.${theme}`,
     title: `Theme: ${themeTitles[theme].toLowerCase()}`,

@@ -30,11 +30,11 @@ function Restart({ node }: { readonly node: NodeState }) {
   const [isOpen, setOpen] = useState(false);
   const runs = node.pid !== null;
   const start = () => {
-    const { run, showDrawer } = labStore.getState();
+    const { run, openView } = labStore.getState();
     const { clockStore, ...storage } = form;
     const clock = keepsClock ? ("keep" as const) : ("lose" as const);
     close();
-    showDrawer("storage");
+    openView("storage");
     void run("node.restart", { node: node.id, clock, clockStore, storage });
   };
   return (

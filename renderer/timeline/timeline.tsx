@@ -94,7 +94,6 @@ export function Timeline() {
     follow,
     clocksFrom,
     countClocksFrom,
-    showBeside,
     anchor,
   } = useLab(useShallow(steadyPart));
   const annotations = useAnnotations();
@@ -162,10 +161,7 @@ export function Timeline() {
           edits={edits}
           filter={filter}
           selection={selection}
-          onSelect={(next) => {
-            select(next);
-            if (next !== null) showBeside("inspector");
-          }}
+          onSelect={select}
           cursor={cursor}
           unfolding={unfolding}
           onCursor={setCursor}

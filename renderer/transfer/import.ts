@@ -13,14 +13,17 @@ const notLog = /\.(lightcone|html?|jsonl?|png|jpe?g|pdf|zip)(\.gz)?$/i;
 
 export async function importFiles(files: readonly File[], syntax: LogSyntax = {}): Promise<void> {
   if (files.length === 0) return;
-  const { openRecorded, showDrawer } = labStore.getState();
+  const { openRecorded, openPlace } = labStore.getState();
   try {
     const sessions = await sendImport(files, syntax);
     if (sessions === null) return;
     openRecorded(sessions[0]!);
-    showDrawer(sessions.length > 1 ? "sessions" : "log");
     if (sessions.length > 1)
-      showToast({ level: "info", text: `${sessions.length} sessions were imported. This is the first.` });
+      showToast({
+        level: "info",
+        text: `${sessions.length} sessions were imported. This is the first.`,
+        action: { label: "Show all", run: () => openPlace("recordings") },
+      });
   } catch (error) {
     if (syntax.pattern === undefined && files.some(({ name }) => notLog.test(name)))
       showToast({ level: "error", text: sentenceOf(error) });

@@ -1,10 +1,10 @@
-import { Download, ExternalLink, FileImage, FolderInput, Regex, Share } from "lucide-react";
+import { Download, ExternalLink, FileImage, FolderInput, Regex } from "lucide-react";
 import { commandItem as item } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 
-/** The toolbar's menu of exports and imports. */
+/** The top bar's menu of exports and imports. */
 export function TransferMenu() {
   useLab(({ history }) => history.size > 0);
   const state = labStore.getState();
@@ -19,10 +19,9 @@ export function TransferMenu() {
         item("session.import", state, FolderInput),
         item("import.pattern", state, Regex),
       ];
-  const label = state.isPage ? "Export" : "Export and import";
   return (
     <Menu entries={entries}>
-      <Button variant="quiet" icon={Share} aria-label={label} title={label} />
+      <Button variant="primary">Export</Button>
     </Menu>
   );
 }

@@ -4,9 +4,12 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach } from "vitest";
 import { studio } from "../../../main/studio/studio.ts";
 import { startWebHost, type WebHost } from "../../../main/web/host.ts";
+import type { ViewId, ViewName } from "../../../renderer/base/places.ts";
+import type { Detail } from "../../../renderer/base/prefs.ts";
 import { launchBrowser } from "../../browser.ts";
 import { huntWorkerEntry, workerEntry } from "../../entries.ts";
 import { RunningLab } from "../../main/lab/running-lab.ts";
+import { command, enlarge, goTo, openView, type PlaceTitle, showDetail } from "./ways.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const rendererDir = join(root, "dist/renderer");
@@ -52,14 +55,20 @@ export class RealWindow {
     });
     this.page.on("pageerror", (error) => this.complaints.push(String(error)));
     await this.page.goto(this.host.url);
-    await this.page.getByText("3 nodes, lab preset").waitFor();
+    await this.panel("timeline").waitFor();
+    await this.page.getByRole("button", { name: /3 nodes/ }).waitFor();
     await this.idle();
   }
 
   readonly idle = () => this.page.evaluate("window.__lightcone.idle()");
-  readonly tab = (name: string) => this.page.getByRole("tab", { name });
   readonly button = (name: string) => this.page.getByRole("button", { name, exact: true });
+  /** "timeline", "inspector", a view such as "ring", or a place such as "lessons". */
   readonly panel = (name: string) => this.page.locator(`[data-part="${name}"]`);
+  readonly goTo = (place: PlaceTitle) => goTo(this.page, place);
+  readonly openView = (view: ViewId | "why") => openView(this.page, view);
+  readonly enlarge = (view: ViewName) => enlarge(this.page, view);
+  readonly command = (title: string) => command(this.page, title);
+  readonly showDetail = (detail: Detail) => showDetail(this.page, detail);
 }
 
 /** One lab for all tests of a file, a fresh page for each of them. */

@@ -1,0 +1,60 @@
+/** What a session contains, which decides the views that it has. */
+import { useEffect, useState } from "react";
+import { shallow } from "zustand/shallow";
+import { modelAt } from "../../shared/trace/model.ts";
+import { labStore, type LabStore } from "../base/store.ts";
+
+export interface Contents {
+  /** A lab answers questions about the session. An exported page has none. */
+  readonly lab: boolean;
+  /** Nodes of the store, with their links and disks. Logs of other programs have none. */
+  readonly cluster: boolean;
+  /** Keys are placed on a ring and repaired by Merkle trees, unless all of them are strong. */
+  readonly ring: boolean;
+  readonly raft: boolean;
+  readonly keys: boolean;
+}
+
+/** Of the whole session, so that views do not come and go with the cursor. */
+export function contentsOf({ history, mode, isPage }: LabStore): Contents {
+  const model = modelAt(history, null);
+  const cluster = mode.kind === "live" || model.cluster !== null;
+  const rules = model.cluster?.consistency ?? {};
+  const isAllStrong = rules[""] === "strong" && !Object.values(rules).includes("eventual");
+  return {
+    lab: !isPage,
+    cluster,
+    ring: cluster && !isAllStrong,
+    raft: model.raft.members.length > 0,
+    keys: cluster || model.keys.size > 0,
+  };
+}
+
+const lookEveryMs = 500;
+
+/** Draws again only when the contents change, not with each event that arrives. */
+export function useContents(): Contents {
+  const [contents, setContents] = useState(() => contentsOf(labStore.getState()));
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const look = () => {
+      clearTimeout(timer);
+      timer = undefined;
+      const now = contentsOf(labStore.getState());
+      setContents((before) => (shallow(before, now) ? before : now));
+    };
+    const unsubscribe = labStore.subscribe((state, before) => {
+      const isRead = state.loading === null && before.loading !== null;
+      // A session that is being opened is empty at first. The views of the one before stay until it has events.
+      if (state.history.size === 0 && state.loading !== null) return;
+      if (state.history !== before.history || isRead) look();
+      else if (state.historyVersion !== before.historyVersion) timer ??= setTimeout(look, lookEveryMs);
+    });
+    look();
+    return () => {
+      unsubscribe();
+      clearTimeout(timer);
+    };
+  }, []);
+  return contents;
+}

@@ -1,0 +1,46 @@
+/** The tall column beside the timeline. It explains the selection, below whatever the person is in the middle of. */
+import { X } from "lucide-react";
+import { labStore, useLab } from "../base/store.ts";
+import { IconButton } from "../base/ui/button.tsx";
+import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import { WhyPanel } from "../causes/why-panel.tsx";
+import { Inspector } from "../inspector/inspector.tsx";
+import { Cards } from "../lessons/cards.tsx";
+import { useProgress } from "../lessons/progress.ts";
+import { PlayedRun } from "../scenarios/played-run.tsx";
+import { useShownRun } from "../scenarios/use-steps.ts";
+import styles from "./inspector-column.module.css";
+
+export function InspectorColumn() {
+  const column = useScrollFocus<HTMLElement>();
+  const isLive = useLab((state) => state.mode.kind === "live");
+  const isAsking = useLab((state) => state.isAsking);
+  const hasSelection = useLab((state) => state.selection !== null);
+  const isInCard = useProgress((progress) => progress.lesson !== null);
+  const run = useShownRun();
+  const hasCards = isLive && (isInCard || (!hasSelection && !isAsking));
+  return (
+    <aside ref={column} className={styles["column"]} aria-label="Inspector" data-part="inspector">
+      {isAsking && (
+        <section aria-label="Why" data-part="why">
+          <header className={styles["head"]}>
+            Why
+            <IconButton icon={X} label="Close the explanation" onClick={labStore.getState().closeWhy} />
+          </header>
+          <WhyPanel />
+        </section>
+      )}
+      {hasCards && (
+        <div data-part="cards">
+          <Cards />
+        </div>
+      )}
+      {run !== null && <PlayedRun run={run} />}
+      {(hasSelection || !(hasCards || isAsking || run !== null)) && (
+        <div>
+          <Inspector />
+        </div>
+      )}
+    </aside>
+  );
+}

@@ -1,0 +1,125 @@
+/** The views below the timeline: the usual ones side by side, or the one that was opened. */
+import { Maximize2, Minimize2, X } from "lucide-react";
+import { useEffect, useRef } from "react";
+import type { ViewId } from "../base/places.ts";
+import { usedPointer } from "../base/pointer-focus.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { IconButton } from "../base/ui/button.tsx";
+import { Panel } from "../base/ui/panel.tsx";
+import { ScrollPart } from "../base/ui/scroll-part.tsx";
+import { Choice } from "../base/ui/toggle.tsx";
+import styles from "./lab-views.module.css";
+import { shrink } from "./view-commands.ts";
+import type { OpenView, View } from "./views.ts";
+
+const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
+
+function Enlarge({ view, id = view.id }: { readonly view: View; readonly id?: ViewId }) {
+  return (
+    <IconButton
+      icon={Maximize2}
+      label={`Enlarge ${view.named}`}
+      data-enlarges={view.id}
+      onClick={() => enlarge(id)}
+    />
+  );
+}
+
+export function UsualViews({ views }: { readonly views: readonly View[] }) {
+  return (
+    <div className={styles["row"]}>
+      {views.map((view) => {
+        const { id, title, Subtitle, Content = view.parts![0]!.Content } = view;
+        return (
+          <Panel
+            key={id}
+            name={id}
+            title={title}
+            subtitle={Subtitle && <Subtitle />}
+            toolbar={<Enlarge view={view} />}
+          >
+            <Content />
+          </Panel>
+        );
+      })}
+    </div>
+  );
+}
+
+/** The button that enlarged or closed a view is gone afterwards. The keyboard goes on from the one that undoes it. */
+function useFocusKept(view: View, isEnlarged: boolean) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const focusIfLost = (button: HTMLElement | null | undefined) => {
+      const { activeElement, body } = document;
+      if (!usedPointer() && (activeElement === body || activeElement?.closest("[inert]"))) button?.focus();
+    };
+    box.current?.scrollIntoView({ block: "nearest" });
+    if (isEnlarged) focusIfLost(box.current?.querySelector<HTMLElement>("[data-shrinks]"));
+    return () => {
+      if (isEnlarged)
+        requestAnimationFrame(() => focusIfLost(document.querySelector(`[data-enlarges="${view.id}"]`)));
+    };
+  }, [view, isEnlarged]);
+  return box;
+}
+
+/** `isUsual`: it has a place among the usual views, so that shrinking it is the same as closing it. */
+export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonly isUsual: boolean }) {
+  const { view, parts, part } = open;
+  const { id, title, named, Subtitle, Content } = view;
+  const isEnlarged = useLab((state) => state.enlarged === "view");
+  const { openView, closeView } = labStore.getState();
+  const box = useFocusKept(view, isEnlarged);
+  const tools = (
+    <>
+      {part !== undefined && parts.length > 1 && (
+        <Choice
+          label={`Parts of ${named}`}
+          options={parts.map((each) => ({ name: each.id, label: each.title }))}
+          value={part.id}
+          onChange={(next) => openView(next, { isEnlarged })}
+        />
+      )}
+      {isEnlarged ? (
+        <IconButton
+          icon={Minimize2}
+          label={`Shrink ${named}`}
+          keys="Escape"
+          data-shrinks
+          onClick={() => shrink(labStore.getState())}
+        />
+      ) : (
+        <Enlarge view={view} id={part?.id ?? id} />
+      )}
+      {!(isEnlarged && isUsual) && (
+        <IconButton
+          icon={X}
+          label={`Close ${named}`}
+          keys={isEnlarged ? undefined : "Escape"}
+          onClick={closeView}
+        />
+      )}
+    </>
+  );
+  return (
+    <div ref={box} className={styles["opened"]}>
+      <Panel name={id} title={title} subtitle={Subtitle && <Subtitle />} toolbar={tools}>
+        {part === undefined ? (
+          Content && <Content isLarge />
+        ) : Content === undefined ? (
+          <part.Content isLarge />
+        ) : (
+          <div className={styles["pair"]} data-enlarged={isEnlarged}>
+            <div className={styles["own"]}>
+              <Content isLarge={isEnlarged} />
+            </div>
+            <ScrollPart className={styles["part"]} label={part.title}>
+              <part.Content isLarge />
+            </ScrollPart>
+          </div>
+        )}
+      </Panel>
+    </div>
+  );
+}

@@ -1,0 +1,89 @@
+/** The layout of the lab: its bar, the timeline, the views below it and the inspector beside them. */
+import type { ReactNode } from "react";
+import { useLab } from "../base/store.ts";
+import { useContents } from "./contents.ts";
+import { InspectorColumn } from "./inspector-column.tsx";
+import { OpenedView, UsualViews } from "./lab-views.tsx";
+import styles from "./lab.module.css";
+import { RecordingBar } from "./recording-bar.tsx";
+import { Split } from "./split.tsx";
+import { TimelinePanel } from "./timeline-panel.tsx";
+import { Toolbar } from "./toolbar.tsx";
+import { useIsSmall } from "./use-room.ts";
+import { openViewOf, usualViews } from "./views.ts";
+
+// One element, so that the timeline is not drawn again when a view opens.
+const timeline = <TimelinePanel />;
+
+export function Lab() {
+  const isLive = useLab((state) => state.mode.kind === "live");
+  return (
+    <>
+      {isLive ? <Toolbar /> : <RecordingBar />}
+      <Layout />
+    </>
+  );
+}
+
+function Layout() {
+  const isSmall = useIsSmall();
+  const contents = useContents();
+  const hidden = useLab((state) => state.hidden);
+  const enlarged = useLab((state) => state.enlarged);
+  const isInSight = useLab((state) => state.place === "lab");
+  const open = openViewOf(
+    useLab((state) => state.view),
+    contents,
+  );
+  const usual = usualViews(contents);
+  const shown = usual.filter(({ id }) => id !== "cluster" || !hidden.cluster);
+  const opened = open && <OpenedView open={open} isUsual={usual.includes(open.view)} />;
+  const cover = enlarged === "view" ? opened : null;
+  const hasViews = !hidden.views && enlarged !== "timeline" && (open !== null || shown.length > 0);
+  const views = cover === null && isInSight && (opened ?? <UsualViews views={shown} />);
+  const hasInspector = !hidden.inspector && enlarged !== "timeline" && enlarged !== "inspector";
+  const inspector = hasInspector ? <InspectorColumn /> : null;
+
+  const work = (
+    <Covered by={cover}>
+      {isSmall ? (
+        <div className={styles["stack"]} data-open={open !== null}>
+          <div className={styles["timeline"]}>{timeline}</div>
+          {hasViews && <div className={styles["views"]}>{views}</div>}
+        </div>
+      ) : (
+        <Split name={open === null || cover !== null ? "views" : "view"} second={hasViews ? views : null}>
+          {timeline}
+        </Split>
+      )}
+    </Covered>
+  );
+  return (
+    <div className={styles["lab"]}>
+      <Covered by={enlarged === "inspector" ? <InspectorColumn /> : null}>
+        {isSmall ? (
+          <div className={styles["small"]}>
+            {work}
+            {inspector}
+          </div>
+        ) : (
+          <Split name="inspector" second={inspector}>
+            {work}
+          </Split>
+        )}
+      </Covered>
+    </div>
+  );
+}
+
+/** What is covered stays laid out, so that the timeline keeps its range of time and can still be exported. */
+export function Covered({ by, children }: { readonly by: ReactNode; readonly children: ReactNode }) {
+  return (
+    <div className={styles["layers"]}>
+      <div className={styles["layer"]} inert={by !== null}>
+        {children}
+      </div>
+      {by !== null && <div className={styles["layer"]}>{by}</div>}
+    </div>
+  );
+}

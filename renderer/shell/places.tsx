@@ -1,0 +1,57 @@
+/** The place that is open, under the top bar. */
+import type { ReactNode } from "react";
+import type { Place } from "../base/places.ts";
+import { useLab } from "../base/store.ts";
+import { ComparePanel } from "../compare/compare-panel.tsx";
+import { HuntPanel } from "../scenarios/hunt-panel.tsx";
+import { ScenariosPanel } from "../scenarios/scenarios-panel.tsx";
+import { SessionsPanel } from "../session/sessions-panel.tsx";
+import { Covered, Lab } from "./lab.tsx";
+import styles from "./places.module.css";
+import { placeTitles } from "./view-commands.ts";
+
+const lab = <Lab />;
+
+const pages: Readonly<
+  Record<Exclude<Place, "lab">, { readonly about: string; readonly content: ReactNode }>
+> = {
+  lessons: {
+    about: "Each lesson is a scenario: predict what happens, then go through it step by step.",
+    content: <ScenariosPanel />,
+  },
+  recordings: {
+    about: "The running cluster is always recorded. A recording opens in the lab, like the live cluster.",
+    content: (
+      <div className={styles["scrolled"]}>
+        <SessionsPanel />
+        <section className={styles["compare"]} aria-labelledby="compare-title">
+          <h3 id="compare-title">Compare two runs</h3>
+          <ComparePanel />
+        </section>
+      </div>
+    ),
+  },
+  hunts: {
+    about: "Search many seeds of one scenario for a run that breaks a promise.",
+    content: <HuntPanel />,
+  },
+};
+
+export function Places() {
+  const place = useLab((state) => state.place);
+  const page =
+    place === "lab" ? null : (
+      <div key={place} className={styles["page"]} data-part={place}>
+        <header className={styles["head"]}>
+          <h2>{placeTitles[place]}</h2>
+          <p>{pages[place].about}</p>
+        </header>
+        <div className={styles["body"]}>{pages[place].content}</div>
+      </div>
+    );
+  return (
+    <main className={styles["main"]} aria-label={placeTitles[place]}>
+      <Covered by={page}>{lab}</Covered>
+    </main>
+  );
+}

@@ -1,0 +1,39 @@
+/** Stands in the place of the lab's controls while a recording is shown, and leads back to them. */
+import { History } from "lucide-react";
+import type { SessionInfo } from "../../shared/contract/state.ts";
+import { useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { dateText, plural } from "../base/words.ts";
+import { openComparison, useComparing } from "../compare/comparing.ts";
+import styles from "./recording-bar.module.css";
+
+/** The lab names its recordings by their date, and people often do. */
+const hasDate = ({ name, createdAt }: SessionInfo) =>
+  name.includes(String(new Date(createdAt).getFullYear()));
+
+export function RecordingBar() {
+  const session = useLab(({ mode }) => (mode.kind === "recorded" ? mode.session : null));
+  const isPage = useLab((state) => state.isPage);
+  const backToLive = useLab((state) => state.backToLive);
+  const isCompared = useComparing(({ shown }) => shown !== null);
+  if (session === null) return null;
+  const facts = [...(hasDate(session) ? [] : [dateText(session.createdAt)]), plural(session.events, "event")];
+  return (
+    <div className={styles["bar"]} data-part="recording">
+      <output className={styles["words"]}>
+        <span className={styles["sign"]}>
+          <History aria-hidden />
+          {session.recording ? "A scenario on real processes" : "Recorded session"}
+        </span>{" "}
+        <b>{session.name}</b> {!session.recording && <span>{facts.join(" · ")}</span>}{" "}
+        {session.note !== undefined && <b>{session.note}</b>}
+      </output>
+      {isCompared && <Button onClick={openComparison}>Back to the comparison</Button>}
+      {!isPage && (
+        <Button title="Your cluster has kept running" onClick={backToLive}>
+          Back to live
+        </Button>
+      )}
+    </div>
+  );
+}

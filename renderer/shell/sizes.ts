@@ -1,0 +1,43 @@
+/** The two borders of the lab that can be moved, by dragging or by a command. */
+import type { WindowCommand } from "../base/commands.ts";
+import type { LabStore } from "../base/store.ts";
+
+/** The part below or right of each border. "view" is the one that was opened, "views" are the usual ones. */
+export const borders = {
+  views: { isAcross: true, percent: 39, minPx: 120 },
+  view: { isAcross: true, percent: 48, minPx: 120 },
+  inspector: { isAcross: false, percent: 22.5, minPx: 240 },
+} as const;
+export type Border = keyof typeof borders;
+
+/** The share of that part, in per cent. */
+export const shareOf = ({ sizes }: Pick<LabStore, "sizes">, border: Border): number =>
+  sizes[border]?.["second"] ?? borders[border].percent;
+
+export function keepShare({ keepSizes }: LabStore, border: Border, percent: number): void {
+  keepSizes(border, { second: Math.min(80, Math.max(10, percent)) });
+}
+
+const stepPercent = 8;
+
+const moving = (
+  id: string,
+  title: string,
+  borderOf: (state: LabStore) => Border,
+  by: number,
+): WindowCommand => ({
+  id,
+  title,
+  group: "View",
+  words: "resize size border panel",
+  run: (state) => keepShare(state, borderOf(state), shareOf(state, borderOf(state)) + by),
+});
+
+const below = ({ view }: LabStore): Border => (view === null ? "views" : "view");
+
+export const sizeCommands: readonly WindowCommand[] = [
+  moving("size.timeline.more", "Make the timeline taller", below, -stepPercent),
+  moving("size.timeline.less", "Make the timeline lower", below, stepPercent),
+  moving("size.inspector.more", "Make the inspector wider", () => "inspector", stepPercent),
+  moving("size.inspector.less", "Make the inspector narrower", () => "inspector", -stepPercent),
+];

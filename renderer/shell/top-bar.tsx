@@ -1,0 +1,64 @@
+/** The bar at the top of every place: the places, the search, and what leaves the window. */
+import { Ellipsis } from "lucide-react";
+import { useShallow } from "zustand/react/shallow";
+import { runCommand } from "../base/commands.ts";
+import { places } from "../base/places.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Menu } from "../base/ui/menu.tsx";
+import { Tooltip } from "../base/ui/tooltip.tsx";
+import { TransferMenu } from "../transfer/transfer-menu.tsx";
+import { useContents } from "./contents.ts";
+import { Notices } from "./notices.tsx";
+import { SearchField } from "./search-field.tsx";
+import styles from "./top-bar.module.css";
+import { placeTitles } from "./view-commands.ts";
+import { windowMenu } from "./window-menu.ts";
+
+function PlaceLinks() {
+  const open = useLab((state) => state.place);
+  return (
+    <nav className={styles["places"]} aria-label="Places">
+      {places.map((place) => (
+        <button
+          key={place}
+          type="button"
+          aria-current={place === open ? "page" : undefined}
+          onClick={() => labStore.getState().openPlace(place)}
+        >
+          {placeTitles[place]}
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+function WindowMenu() {
+  const contents = useContents();
+  // Only what the menu shows, so that it is not made again with each event that arrives.
+  useLab(useShallow(({ theme, hidden, mode, lab }) => [theme, hidden, mode, lab?.version]));
+  return (
+    <Menu entries={windowMenu(labStore.getState(), contents)}>
+      <Button variant="quiet" icon={Ellipsis} aria-label="View and help" title="View and help" />
+    </Menu>
+  );
+}
+
+export function TopBar() {
+  const isPage = useLab((state) => state.isPage);
+  return (
+    <header className={styles["bar"]} data-part="top">
+      <h1 className={styles["brand"]}>Lightcone</h1>
+      {!isPage && <PlaceLinks />}
+      <Notices />
+      <div className={styles["tools"]}>
+        <SearchField />
+        <Tooltip text="Lecture mode: large type, and nothing but the picture" keys="L">
+          <Button onClick={() => runCommand("lecture")}>Present</Button>
+        </Tooltip>
+        <TransferMenu />
+        <WindowMenu />
+      </div>
+    </header>
+  );
+}

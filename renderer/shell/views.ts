@@ -1,0 +1,170 @@
+/** The views of the lab, each declared once. Layout, palette, menu and lecture mode read this list. */
+import type { ComponentType } from "react";
+import type { PartName, ViewId, ViewName } from "../base/places.ts";
+import { ClusterMap } from "../cluster/cluster-map.tsx";
+import { LinkMatrix } from "../cluster/link-matrix.tsx";
+import { Members } from "../cluster/members.tsx";
+import { Statistics } from "../cluster/statistics.tsx";
+import { EventLog } from "../data/event-log.tsx";
+import { KeyPanel } from "../key/key-panel.tsx";
+import { KeysView } from "../key/keys-view.tsx";
+import { MerklePanel } from "../merkle/merkle-panel.tsx";
+import { RaftPanel } from "../raft/raft-panel.tsx";
+import { RingView } from "../ring/ring-view.tsx";
+import { SqlPanel } from "../sql/sql-panel.tsx";
+import { StoragePanel } from "../storage/storage-panel.tsx";
+import type { Contents } from "./contents.ts";
+
+/** Without `isLarge`, it shares the room below the timeline with two others, and has no controls. */
+type Content = ComponentType<{ readonly isLarge?: boolean }>;
+
+interface Declared {
+  readonly title: string;
+  /** The title inside a sentence: "Show the ring". */
+  readonly named: string;
+  /** More words by which the palette finds it. */
+  readonly words: string;
+  /** It is absent from sessions without this. */
+  readonly needs?: keyof Contents | undefined;
+}
+
+export interface Part extends Declared {
+  readonly id: PartName;
+  readonly Content: Content;
+}
+
+export interface View extends Declared {
+  readonly id: ViewName;
+  /** A view with parts may have no content of its own. */
+  readonly Content?: Content;
+  /** A few words behind the title. */
+  readonly Subtitle?: ComponentType;
+  /** What a lecture shows instead of the content. */
+  readonly Presented?: Content;
+  /** One at a time stands beside the content while the view is open. */
+  readonly parts?: readonly Part[];
+  /** In a session with `when`, it is shown without being opened. The three of the lowest rank are. */
+  readonly usual?: { readonly when: keyof Contents; readonly rank: number };
+}
+
+const events: View = {
+  id: "events",
+  title: "Events",
+  named: "the events",
+  words: "list table",
+  parts: [
+    { id: "log", title: "Log", named: "the log of events", words: "list table", Content: EventLog },
+    { id: "sql", title: "SQL", named: "SQL", words: "query select events", needs: "lab", Content: SqlPanel },
+  ],
+};
+
+export const views: readonly View[] = [
+  {
+    id: "cluster",
+    title: "Cluster",
+    named: "the cluster",
+    words: "map nodes",
+    needs: "cluster",
+    usual: { when: "cluster", rank: 1 },
+    Content: ClusterMap,
+    parts: [
+      { id: "links", title: "Links", named: "the links", words: "network delay loss", Content: LinkMatrix },
+      {
+        id: "members",
+        title: "Beliefs",
+        named: "the members' beliefs",
+        words: "gossip suspect alive dead",
+        Content: Members,
+      },
+      {
+        id: "statistics",
+        title: "Statistics",
+        named: "the statistics",
+        words: "latency rates charts",
+        Content: Statistics,
+      },
+    ],
+  },
+  {
+    id: "ring",
+    title: "Ring",
+    named: "the ring",
+    words: "consistent hashing owners",
+    needs: "cluster",
+    usual: { when: "ring", rank: 4 },
+    Content: RingView,
+  },
+  {
+    id: "merkle",
+    title: "Merkle diff",
+    named: "the Merkle diff",
+    words: "tree repair anti-entropy",
+    needs: "cluster",
+    usual: { when: "ring", rank: 3 },
+    Content: MerklePanel,
+  },
+  {
+    id: "raft",
+    title: "Raft logs",
+    named: "the Raft logs",
+    words: "leader election strong consensus",
+    needs: "cluster",
+    usual: { when: "raft", rank: 2 },
+    Content: RaftPanel,
+  },
+  {
+    id: "keys",
+    title: "Keys",
+    named: "the keys and their conflicts",
+    words: "data values replicas siblings versions",
+    needs: "keys",
+    Content: KeysView,
+    Presented: KeyPanel,
+  },
+  {
+    id: "storage",
+    title: "Storage",
+    named: "the storage",
+    words: "disk log records snapshots",
+    needs: "cluster",
+    Content: StoragePanel,
+  },
+  events,
+];
+
+export const isOffered = ({ needs }: Pick<Declared, "needs">, contents: Contents): boolean =>
+  needs === undefined || contents[needs];
+
+const usualMax = 3;
+
+/** The views below the timeline while none is open. A session that fits none has its events there. */
+export function usualViews(contents: Contents): readonly View[] {
+  const fitting = views.filter(({ usual }) => usual !== undefined && contents[usual.when]);
+  const chosen = fitting.toSorted((a, b) => a.usual!.rank - b.usual!.rank).slice(0, usualMax);
+  return chosen.length === 0 ? [events] : fitting.filter((view) => chosen.includes(view));
+}
+
+const viewWith = (id: ViewId): View =>
+  views.find((view) => view.id === id || view.parts?.some((part) => part.id === id))!;
+
+export interface OpenView {
+  readonly view: View;
+  /** The parts that this session has. */
+  readonly parts: readonly Part[];
+  readonly part: Part | undefined;
+}
+
+/** The view that an id opens, with its part. Null when the session has no such view. */
+export function openViewOf(id: ViewId | null, contents: Contents): OpenView | null {
+  if (id === null) return null;
+  const view = viewWith(id);
+  if (!isOffered(view, contents)) return null;
+  const parts = (view.parts ?? []).filter((part) => isOffered(part, contents));
+  return { view, parts, part: parts.find((part) => part.id === id) ?? parts[0] };
+}
+
+/** The one thing that an id names, without what stands beside it. */
+export function shownAlone(id: ViewId): Content {
+  const { Presented, Content, parts = [] } = viewWith(id);
+  return parts.find((part) => part.id === id)?.Content ?? Presented ?? Content ?? parts[0]!.Content;
+}

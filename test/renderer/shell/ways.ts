@@ -1,0 +1,35 @@
+/** The ways through the window, as a person takes them. */
+import type { Locator, Page } from "playwright-core";
+import type { ViewId, ViewName } from "../../../renderer/base/places.ts";
+import type { Detail } from "../../../renderer/base/prefs.ts";
+
+export type PlaceTitle = "Lab" | "Lessons" | "Recordings" | "Hunts";
+
+export const goTo = (page: Page, place: PlaceTitle): Promise<void> =>
+  page.getByRole("navigation", { name: "Places" }).getByRole("button", { name: place }).click();
+
+export const searchField = (page: Page): Locator => page.getByRole("combobox", { name: "Search or command" });
+
+async function fromPalette(page: Page, typed: string, option: (palette: Locator) => Locator): Promise<void> {
+  await page.keyboard.press("ControlOrMeta+Shift+P");
+  const palette = page.getByRole("dialog", { name: "Command palette" });
+  await palette.getByRole("combobox").fill(typed);
+  await option(palette).click();
+  await palette.waitFor({ state: "detached" });
+}
+
+/** Runs the command of the palette whose title begins like this. */
+export const command = (page: Page, title: string): Promise<void> =>
+  fromPalette(page, title, (palette) => palette.getByRole("option", { name: title }).first());
+
+/** Opens a view below the timeline, with all its controls. */
+export const openView = (page: Page, view: ViewId | "why"): Promise<void> =>
+  fromPalette(page, "show", (palette) => palette.locator(`[data-value="show.${view}"]`));
+
+/** Enlarges a view that is in sight. */
+export const enlarge = (page: Page, view: ViewName): Promise<void> =>
+  page.locator(`[data-enlarges="${view}"]`).click();
+
+/** Chooses how much the timeline draws. */
+export const showDetail = (page: Page, detail: Detail): Promise<void> =>
+  fromPalette(page, "detail", (palette) => palette.locator(`[data-value="detail.${detail}"]`));
