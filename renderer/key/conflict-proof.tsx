@@ -1,17 +1,18 @@
 import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
+import { bothStay, conflictWords } from "../../shared/causes/conflict-words.ts";
+import { eventsIn, Inquiry, type Sentence } from "../../shared/causes/explanation.ts";
 import { asKey } from "../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../shared/trace/conflict.ts";
 import { copiesAt } from "../../shared/trace/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { versionWords } from "../../shared/trace/version-words.ts";
 import { useAskedWhy } from "../base/chosen-key.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
 import styles from "./key.module.css";
-import { proofWords } from "../../shared/causes/conflict-words.ts";
-import type { Sentence } from "../../shared/causes/explanation.ts";
 
 /** Answers "Why is there a conflict here?" with the fewest events that prove it. */
 export function WhyConflict({
@@ -38,21 +39,35 @@ export function WhyConflict({
           Why is there a conflict here?
         </Button>
         {isAsked && pairs.length > 1 && (
-          <Select
-            aria-label="Which two versions"
-            value={chosen}
-            onChange={(event) => setChosen(Number(event.target.value))}
-          >
-            {pairs.map(([a, b], index) => (
-              <option key={`${a} ${b}`} value={index}>
-                {a} and {b}
-              </option>
-            ))}
-          </Select>
+          <PairChoice keyName={keyName} pairs={pairs} chosen={chosen} onChoose={setChosen} />
         )}
       </div>
       {isAsked && <Proof keyName={keyName} a={pair[0]} b={pair[1]} />}
     </section>
+  );
+}
+
+function PairChoice(props: {
+  readonly keyName: string;
+  readonly pairs: readonly (readonly string[])[];
+  readonly chosen: number;
+  readonly onChoose: (index: number) => void;
+}) {
+  const history = useLab((state) => state.history);
+  const { writes } = useMemo(() => copiesAt(history, asKey(props.keyName), null), [history, props.keyName]);
+  const named = (dot: string) => (writes.has(dot) ? versionWords(writes.get(dot)!) : "an earlier value");
+  return (
+    <Select
+      aria-label="Which two versions"
+      value={props.chosen}
+      onChange={(event) => props.onChoose(Number(event.target.value))}
+    >
+      {props.pairs.map((pair, index) => (
+        <option key={pair.join()} value={index}>
+          {pair.map(named).join(" and ")}
+        </option>
+      ))}
+    </Select>
   );
 }
 
@@ -61,23 +76,30 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
   const causality = useLab((state) => state.causality);
   const version = useLab((state) => state.historyVersion);
   // A finished proof does not change. A proof that lacked an event is searched for again when events arrive.
-  const proof = useMemo(
-    () => proofOf(history, causality, asKey(keyName), [a, b]),
+  const words = useMemo(
+    () => {
+      const proof = proofOf(history, causality, asKey(keyName), [a, b]);
+      return proof && conflictWords(new Inquiry(history, causality), proof);
+    },
     // oxlint-disable-next-line react/exhaustive-deps
     [history, causality, keyName, a, b, version],
   );
-  if (proof === null) return <NoProof history={history} keyName={keyName} dots={[a, b]} />;
+  if (words === null) return <NoProof history={history} keyName={keyName} dots={[a, b]} />;
+  const events = eventsIn(words.sentences);
   return (
     <>
+      <p>
+        <strong>{words.cause}</strong> {bothStay}
+      </p>
       <ol className={styles["sentences"]}>
-        {proofWords(proof, history.first).map((sentence) => (
+        {words.sentences.map((sentence) => (
           <li key={sentence.words}>
             <Words sentence={sentence} />
           </li>
         ))}
       </ol>
-      <Button icon={LocateFixed} onClick={() => showAll(proof.events)}>
-        Show the {proof.events.length} events that prove it
+      <Button icon={LocateFixed} onClick={() => showAll(events)}>
+        Show the {events.length} events that prove it
       </Button>
     </>
   );
@@ -100,7 +122,9 @@ function NoProof(props: {
     );
   return (
     <>
-      <p className={styles["hint"]}>{earlier.dot} was written before the events that this window holds.</p>
+      <p className={styles["hint"]}>
+        The write of {versionWords(earlier)} lies before the events that this window holds.
+      </p>
       <Button icon={LocateFixed} onClick={() => setCursor(earlier.at)}>
         Go to that moment
       </Button>

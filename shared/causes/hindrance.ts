@@ -3,6 +3,7 @@ import { duration } from "../text/time.ts";
 import { type Band, bands } from "../trace/bands.ts";
 import { text } from "../trace/detail.ts";
 import type { RecordedEvent } from "../trace/event.ts";
+import { faultsOfNode } from "../trace/faults.ts";
 import type { History } from "../trace/history.ts";
 import { type Inquiry, say, type Sentence } from "./explanation.ts";
 
@@ -25,12 +26,24 @@ export function faultOn(history: History, { sender, receiver, from, to }: Way): 
   return found.find((band) => band.kind !== "link" || band.isBlocked) ?? found[0];
 }
 
-/** The sentence about the beginning of a fault, which may lie before the events that are held. */
-export function faultSentences(inquiry: Inquiry, fault: Band | undefined): Sentence[] {
-  if (fault === undefined) return [];
-  const event =
-    inquiry.history.event(fault.event) ?? inquiry.history.told.find(({ id }) => id === fault.event);
+/** The sentence about an event. The beginning of a fault may lie before the events that are held. */
+export function toldAt(inquiry: Inquiry, id: number): Sentence[] {
+  const event = inquiry.history.event(id) ?? inquiry.history.told.find((told) => told.id === id);
   return event === undefined ? [] : [inquiry.tell(event)];
+}
+
+export const faultSentences = (inquiry: Inquiry, fault: Band | undefined): Sentence[] =>
+  fault === undefined ? [] : toldAt(inquiry, fault.event);
+
+/** The sentence about the fault that the disk of a node had at an event. */
+export function diskSentences(inquiry: Inquiry, node: string, event: RecordedEvent): Sentence[] {
+  const { history } = inquiry;
+  if (!faultsOfNode(history, node, event).some(({ part }) => part === "disk")) return [];
+  const broken = [...history.told, ...history.lab].findLast(
+    ({ name, at, detail }) =>
+      name === "disk" && at <= event.at && detail?.["node"] === node && !detail["heal"],
+  );
+  return broken === undefined ? [] : [inquiry.tell(broken)];
 }
 
 /** The latest rule of a scenario that was in force and names this message. */
@@ -99,7 +112,7 @@ export function silenceOf(
       `${arrival.node} received ${question.name} from ${question.node}, but did not answer in time.`,
       arrival,
     ),
-    ...faultSentences(inquiry, fault),
+    ...(fault === undefined ? diskSentences(inquiry, arrival.node, needed) : faultSentences(inquiry, fault)),
   ];
 }
 

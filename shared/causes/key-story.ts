@@ -26,10 +26,6 @@ export interface Read {
   readonly answers: readonly Answer[];
 }
 
-/** A version as people know it: by its value, if the trace has that. */
-export const versionWords = ({ op, value, dot }: Write): string =>
-  op === "delete" ? "the deletion" : value === null ? `the version ${dot}` : `“${value}”`;
-
 const withState = new Set(["REPLICATE", "REPAIR", "REPAIRED", "CATCH_UP"]);
 
 export class KeyStory {

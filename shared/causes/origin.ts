@@ -8,8 +8,9 @@ import { isSeen, type Write } from "../trace/copies.ts";
 import { text, texts } from "../trace/detail.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { eventsOfRequest } from "../trace/subjects.ts";
+import { deedWords, versionWords } from "../trace/version-words.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
-import { type Read, versionWords } from "./key-story.ts";
+import type { Read } from "./key-story.ts";
 
 const means: ReadonlyMap<string, string> = new Map([
   ["REPLICATE", "replication"],
@@ -54,9 +55,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): E
 }
 
 const writerWords = (write: Write): string =>
-  write.request === null
-    ? unknown
-    : `A client wrote ${versionWords(write)}, and ${write.node} stored it first, as ${write.dot}.`;
+  write.request === null ? unknown : `A client ${deedWords(write)}, and ${write.node} stored that first.`;
 
 /** From the client's request to the event at which a node gained the version. */
 function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | undefined): Sentence[] {
@@ -84,7 +83,7 @@ function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | u
   const request = history.event(write.request ?? 0);
   return [
     ...(request === undefined ? [] : [inquiry.tell(request)]),
-    say(`${write.node} stored ${version} as ${write.dot}.`, history.event(write.stored)),
+    say(`${write.node} stored ${version}.`, history.event(write.stored)),
     ...hops,
   ];
 }

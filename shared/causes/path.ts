@@ -67,7 +67,7 @@ export function explainPath(
   dataOrder: Causality | null = null,
 ): Explanation {
   const order = dataOrder ?? inquiry.causality;
-  const question = `Is there a causal path between events ${one.id} and ${other.id}?`;
+  const question = `Is there a causal path between ${nounOf(one)} and ${nounOf(other)}?`;
   if (one.id === other.id)
     return { question, answer: "They are the same event.", sentences: [inquiry.tell(one)] };
   const [from, to] = order.relation(one.id, other.id) === "after" ? [other, one] : [one, other];
@@ -79,13 +79,28 @@ export function explainPath(
       : `The shortest path takes ${plural(hops.length, "message")}${dataOrder === null ? "" : " with data"}: ${[from.node, ...hops.map(({ receive }) => receive.node)].join(" → ")}.`;
   return {
     question,
-    answer: `Yes: event ${from.id} happened before event ${to.id}. ${way}`,
+    answer: `Yes: ${nounOf(from)} happened before ${nounOf(to)}. ${way}`,
     sentences: [
       ...(hops[0]?.send.id === from.id ? [] : [inquiry.tell(from)]),
       ...hops.map(hopSentence),
       ...(hops.at(-1)?.receive.id === to.id ? [] : [inquiry.tell(to)]),
     ],
   };
+}
+
+const nouns: ReadonlyMap<string, string> = new Map([
+  ["send", "sending"],
+  ["receive", "arrival"],
+  ["lost", "loss"],
+]);
+
+/** An event as the subject of a sentence: "the put of cart at node-1". */
+function nounOf({ type, name, node, op, key }: RecordedEvent): string {
+  if (node === labLane) return "the lab's action";
+  if (type !== "local") return `the ${nouns.get(type)} of ${name} at ${node}`;
+  if (name === "request" && key !== undefined) return `the ${op} of ${key} at ${node}`;
+  if (name === "stored" && key !== undefined) return `the storing of ${key} at ${node}`;
+  return `the ${name === "reply" ? "answer" : "event"} at ${node}`;
 }
 
 const hopSentence = ({ send, receive }: Hop): Sentence =>
@@ -113,16 +128,13 @@ function noPath(
       : "Not by messages that carry data. Other messages, such as gossip, do connect them.";
   const news = order === inquiry.causality ? "news" : "data";
   const unknownTo = (event: RecordedEvent, observer: RecordedEvent): Sentence => {
-    if (event.type === "lost")
-      return say(`Event ${event.id} is the loss of a message, which no node can see.`);
+    if (event.type === "lost") return say("No node can see the loss of a message.");
     const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
     const since = inquiry.history.wholeFrom === null ? "" : " in this part of the session";
     return edge === null
-      ? say(
-          `At event ${observer.id}, ${observer.node} had no ${news} from ${event.node}${since}, not even through others.`,
-        )
+      ? say(`By then, ${observer.node} had no ${news} from ${event.node}${since}, not even through others.`)
       : say(
-          `At event ${observer.id}, the latest ${news} that ${observer.node} had from ${event.node} was its ${edge.name}, sent ${duration(event.at - edge.at)} before event ${event.id}.`,
+          `By then, the latest ${news} that ${observer.node} had from ${event.node} was its ${edge.name}, sent ${duration(event.at - edge.at)} before ${nounOf(event)}.`,
           edge,
         );
   };

@@ -5,7 +5,9 @@ import { text, texts } from "../trace/detail.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { reasonOf } from "../trace/sentences.ts";
 import { eventsOfRequest } from "../trace/subjects.ts";
-import { proofWords } from "./conflict-words.ts";
+import { versionWords } from "../trace/version-words.ts";
+import { causeOf } from "./cause.ts";
+import { bothStay, conflictWords } from "./conflict-words.ts";
 import type { Explanation, Inquiry } from "./explanation.ts";
 import { hindranceOf } from "./hindrance.ts";
 import { explainCopy, explainRead } from "./origin.ts";
@@ -106,22 +108,21 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Expl
   const { history, causality } = inquiry;
   const dots = dotsOf(event);
   const isDiscarded = event.name === "discarded";
-  const question = isDiscarded
-    ? `Why was the write ${dots[0]} of ${key} discarded?`
-    : `Why is there a conflict in ${key}?`;
+  const { writes } = inquiry.storyOf(key).past;
+  const [loser = "a write", winner = "the other write"] = dots.map((dot) => {
+    const write = writes.get(dot);
+    return write && versionWords(write);
+  });
+  const question = isDiscarded ? `Why did ${key} lose ${loser}?` : `Why is there a conflict in ${key}?`;
   for (const pair of pairsOf(dots)) {
     const proof = proofOf(history, causality, key, pair);
     if (proof === null) continue;
+    const { cause, sentences } = conflictWords(inquiry, proof);
     const outcome = isDiscarded
-      ? `Last write wins keeps the one with the higher timestamp, ${dots[1]}, whichever was really written last.`
-      : "So both stay, until somebody who has read both writes again.";
-    return {
-      question,
-      answer: `Neither of the writes ${pair[0]} and ${pair[1]} had seen the other. ${outcome}`,
-      sentences: [...proofWords(proof, history.first).slice(0, -1), inquiry.tell(event)],
-    };
+      ? `Last write wins keeps the one with the higher timestamp, ${winner}, whichever was really written last.`
+      : bothStay;
+    return { question, answer: `${cause} ${outcome}`, sentences: [...sentences, inquiry.tell(event)] };
   }
-  const { writes } = inquiry.storyOf(key).past;
   const requests = dots.flatMap((dot) => history.event(writes.get(dot)?.request ?? 0) ?? []);
   const answer =
     requests.length < dots.length
@@ -133,9 +134,10 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Expl
 function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Explanation {
   const send = inquiry.sendOf(lost);
   const sentences = send === undefined ? [] : hindranceOf(inquiry, send, lost);
+  const faults = sentences.slice(0, -1);
   return {
     question: `Why was ${lost.name} from ${lost.node} lost?`,
-    answer: `It was lost on its way to ${lost.peer ?? "another node"}: ${reasonOf(lost)}.`,
+    answer: `${causeOf(inquiry.history, faults, lost)}The message was lost on its way to ${lost.peer ?? "another node"}: ${reasonOf(lost)}.`,
     sentences: sentences.length === 0 ? [inquiry.tell(lost)] : sentences,
   };
 }

@@ -3,12 +3,13 @@ import { listed } from "../text/listed.ts";
 import { text, texts } from "../trace/detail.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { flowOf, type Leg, type RequestFlow } from "../trace/flow.ts";
+import { causeOf } from "./cause.ts";
 import { distinct, type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
-import { avoidanceOf, silenceOf } from "./hindrance.ts";
+import { avoidanceOf, diskSentences, silenceOf } from "./hindrance.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],
-  ["timed_out", "The answers that it needed did not come in time."],
+  ["timed_out", "The request timed out while it waited for answers."],
   ["unavailable", "No node that could carry it out was available."],
   ["not_yet", "No replica that answered had all the writes that the client had already seen."],
   ["leaving", "The node was leaving the cluster."],
@@ -33,12 +34,13 @@ export function explainRefusal(inquiry: Inquiry, reply: RecordedEvent): Explanat
   const answered = texts(reply.detail?.["answered"]);
   const count =
     answered.length === 0 ? "" : ` The key belongs to ${listed(flow.owners)}; ${listed(answered)} answered.`;
+  const obstacles = missing(inquiry, flow, reply, answered);
   return {
     question,
-    answer: meaning + count,
+    answer: causeOf(inquiry.history, obstacles, reply) + meaning + count,
     sentences: distinct([
       inquiry.tell(flow.began),
-      ...missing(inquiry, flow, reply, answered),
+      ...obstacles,
       inquiry.tell(reply),
       ...remains(inquiry, flow),
     ]),
@@ -66,7 +68,8 @@ function missing(
       const asked = legs.findLast(({ to }) => to === owner);
       return asked === undefined ? avoidanceOf(inquiry, decided, owner) : silence(asked);
     })
-    .concat(legs.filter(({ kind }) => kind === "forward").flatMap(silence));
+    .concat(legs.filter(({ kind }) => kind === "forward").flatMap(silence))
+    .concat(answered.includes(decided.node) ? [] : diskSentences(inquiry, decided.node, decided));
 }
 
 /** A write that failed is not taken back, which surprises most people. */

@@ -7,9 +7,10 @@ import { duration } from "../text/time.ts";
 import { texts } from "../trace/detail.ts";
 import { holderOf } from "../trace/holdings.ts";
 import { eventsOfRequest, holdingsOf } from "../trace/subjects.ts";
+import { versionWords } from "../trace/version-words.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
 import { avoidanceOf, hindranceOf } from "./hindrance.ts";
-import { type Acknowledged, type Answer, type Read, versionWords } from "./key-story.ts";
+import type { Acknowledged, Answer, Read } from "./key-story.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Explanation {
   const { flow, reply, answers } = read;

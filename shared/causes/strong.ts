@@ -7,6 +7,7 @@ import { type StrongFlow, strongFlowOf } from "../trace/raft/flow.ts";
 import { numberIn } from "../trace/raft/state.ts";
 import { type StrongVersion, strongVersions } from "../trace/raft/versions.ts";
 import { eventsOfKey } from "../trace/subjects.ts";
+import { causeOf } from "./cause.ts";
 import { distinct, eventsIn, type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
 import { faultOn, faultSentences, silenceOf } from "./hindrance.ts";
 
@@ -34,15 +35,16 @@ export function explainStrongRefusal(inquiry: Inquiry, flow: StrongFlow, reply: 
       : [];
   const found = versions.findLast((version) => version.index < (index ?? 0));
   const isCommitted = error === "timed_out" && decided !== undefined;
+  const isHindered = ["quorum_not_met", "timed_out", "not_leader"].includes(error);
+  const hindrances = isHindered ? obstacles(inquiry, flow, reply) : [];
+  const cause = error === "not_leader" ? "" : causeOf(inquiry.history, hindrances, reply);
   return {
     question: `Why did the strong ${what} at ${reply.node} fail?`,
-    answer: meanings.get(error) ?? `It was refused with the error ${error}.`,
+    answer: cause + (meanings.get(error) ?? `It was refused with the error ${error}.`),
     sentences: distinct([
       ...(found === undefined ? [] : [say(versionSentence(found), found.event)]),
       inquiry.tell(began),
-      ...(["quorum_not_met", "timed_out", "not_leader"].includes(error)
-        ? obstacles(inquiry, flow, reply)
-        : []),
+      ...hindrances,
       inquiry.tell(reply),
       ...(isCommitted
         ? [say(`${decided.node} committed the write all the same, so later reads see it.`, decided)]
@@ -90,7 +92,7 @@ function obstacles(inquiry: Inquiry, { began, steps, group }: StrongFlow, reply:
 }
 
 const versionSentence = ({ index, value }: StrongVersion): string =>
-  `Entry ${index} of the Raft log ${value === null ? "deleted the key" : `wrote “${value}”, as the version raft:${index}`}.`;
+  `A client ${value === null ? "deleted the key" : `wrote “${value}”`}, as entry ${index} of the Raft log.`;
 
 /** `event`: the reply to a read, or the event at which a node applied the write. */
 export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedEvent): Explanation {

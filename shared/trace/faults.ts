@@ -19,6 +19,15 @@ type Moment = Pick<RecordedEvent, "at" | "id">;
 interface Period {
   readonly from: Moment;
   readonly faults: readonly string[];
+  /** Those among them that one running node has. */
+  readonly ofNodes: readonly NodeFault[];
+}
+
+export interface NodeFault {
+  readonly node: string;
+  /** "disk", "clock", or an outgoing link: "link to node-4". */
+  readonly part: string;
+  readonly words: string;
 }
 
 const none: readonly string[] = [];
@@ -36,6 +45,12 @@ const known = new WeakMap<History, () => readonly Period[]>();
 export function faultsAt(history: History, moment: Moment): readonly string[] {
   const periods = periodsIn(history);
   return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1]?.faults ?? none;
+}
+
+export function faultsOfNode(history: History, node: string, moment: Moment): NodeFault[] {
+  const periods = periodsIn(history);
+  const period = periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1];
+  return period?.ofNodes.filter((fault) => fault.node === node) ?? [];
 }
 
 /** The faults at the moment `from`, if there are any, and each change of them until `to`. */
@@ -76,7 +91,8 @@ function periodsOf(changes: readonly RecordedEvent[]): Period[] {
   for (const event of changes) {
     state.take(event);
     const faults = state.words();
-    if (faults.join() !== (periods.at(-1)?.faults ?? none).join()) periods.push({ from: event, faults });
+    if (faults.join() !== (periods.at(-1)?.faults ?? none).join())
+      periods.push({ from: event, faults, ofNodes: state.ofNodes() });
   }
   return periods;
 }
@@ -114,13 +130,31 @@ class FaultState {
     else this.#disks.set(node, { ...this.#disks.get(node), fail: null });
   }
 
+  ofNodes(): NodeFault[] {
+    const links = [...this.#network.links].map(([link, settings]) => {
+      const [node = "", to] = link.split(">");
+      return { node, to, words: this.#wordsOf(settings) };
+    });
+    return [
+      ...[...Map.groupBy(links, ({ node, words }) => `${node} ${words}`).values()].map((same) => ({
+        node: same[0]!.node,
+        part: same.length > 2 ? `${same.length} links` : `link to ${same.map(({ to }) => to).join(", ")}`,
+        words: same[0]!.words,
+      })),
+      ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", words: diskWords(disk) })),
+      ...[...this.#clocks].map(([node, clock]) => ({ node, part: "clock", words: clockWords(clock) })),
+    ].filter(({ words }) => words !== "");
+  }
+
+  #wordsOf(settings: object): string {
+    if (!this.#linkWords.has(settings)) this.#linkWords.set(settings, linkWords(settings as Detail));
+    return this.#linkWords.get(settings)!;
+  }
+
   words(): string[] {
     const { partition, links } = this.#network;
     const sides = partition?.groups.map((group) => group.join(", ")).join(" | ");
-    const alike = Map.groupBy(links, ([, settings]) => {
-      if (!this.#linkWords.has(settings)) this.#linkWords.set(settings, linkWords(settings as Detail));
-      return this.#linkWords.get(settings)!;
-    });
+    const alike = Map.groupBy(links, ([, settings]) => this.#wordsOf(settings));
     return [
       ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
       ...[...alike].map(([words, same]) => `${linkNames(same.map(([link]) => link))}: ${words}`),
@@ -149,7 +183,7 @@ function linkNames(links: readonly string[]): string {
   return `${links.length === 1 ? "link" : "links"} ${links.join(", ").replaceAll(">", " to ")}`;
 }
 
-function linkWords(settings: Detail): string {
+export function linkWords(settings: Detail): string {
   const { blocked, clogged, latency } = settings;
   const share = (name: string) =>
     amount(settings[name]) > 0 && `${name} ${Number((100 * amount(settings[name])).toPrecision(3))} %`;
@@ -170,7 +204,7 @@ function ruleWords(rule: Detail): string {
   return `rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}`;
 }
 
-const clockWords = ({ offset, drift }: Detail) =>
+export const clockWords = ({ offset, drift }: Detail) =>
   joined([
     amount(offset) !== 0 &&
       `${duration(Math.abs(amount(offset)))} ${amount(offset) < 0 ? "behind" : "ahead"}`,

@@ -29,6 +29,18 @@ export function foldNetwork(network: NetworkState, { name, detail = {} }: Record
 
 export const linkOf = (detail: Detail = {}) => `${text(detail["from"]) ?? ""}>${text(detail["to"]) ?? ""}`;
 
+/**
+ * The nodes that a partition into two separate sides has cut off from the rest. Of equal sides, it is that of `near`.
+ * Null for any other partition.
+ */
+export function smallerSide(groups: readonly (readonly string[])[], near = ""): readonly string[] | null {
+  const [one, other] = groups.toSorted(
+    (a, b) => a.length - b.length || Number(b.includes(near)) - Number(a.includes(near)),
+  );
+  if (one === undefined || other === undefined || groups.length > 2) return null;
+  return one.length === 0 || one.some((node) => other.includes(node)) ? null : one;
+}
+
 function partitionOf(detail: Detail): ModelPartition {
   const sides: readonly Json[] = Array.isArray(detail["groups"]) ? detail["groups"] : [];
   return {

@@ -1,12 +1,15 @@
 /** Describes each event in one sentence, for reading and for screen readers. */
 import { cutSentence } from "./cuts.ts";
 import { number, text, texts } from "./detail.ts";
-import type { Detail, RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "./event.ts";
 import { listed } from "../text/listed.ts";
 import type { History } from "./history.ts";
-import { diskSentence } from "./disk-words.ts";
+import { labSentence } from "./lab-sentences.ts";
 import { duration } from "../text/time.ts";
 import { raftMeaning, raftSentence } from "./raft/sentences.ts";
+import { versionAt } from "./version-words.ts";
+
+export { stepText } from "./lab-sentences.ts";
 
 export function sentenceOf(event: RecordedEvent, history: History): string {
   if (event.op === "lab") return labSentence(event);
@@ -23,7 +26,7 @@ export function sentenceOf(event: RecordedEvent, history: History): string {
     case "lost":
       return `${event.name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
     case "local":
-      return raftSentence(event) ?? localSentence(event);
+      return raftSentence(event) ?? localSentence(event, history);
     default:
       return event.type satisfies never;
   }
@@ -52,8 +55,9 @@ function latencyOf(receive: RecordedEvent, history: History): string {
   return send === undefined ? "" : `, ${duration(receive.at - send.at)} after it was sent`;
 }
 
-function localSentence(event: RecordedEvent): string {
+function localSentence(event: RecordedEvent, history: History): string {
   const { node, key, op, detail } = event;
+  const version = (field: string) => versionAt(history, event, text(detail?.[field]));
   switch (event.name) {
     case "start":
       return `${node} started${clockNote(text(detail?.["clock"]))}.`;
@@ -73,12 +77,26 @@ function localSentence(event: RecordedEvent): string {
       const error = text(detail?.["error"]);
       return `${node} answered the client: ${op} ${key ?? ""} failed${error === null ? "" : ` (${error.replaceAll("_", " ")})`}.`;
     }
-    case "stored":
-      return `${node} made a version of ${key ?? "a key"} durable${siblings(event)}.`;
-    case "conflict":
-      return `${node} now holds ${texts(detail?.["dots"]).length || "several"} concurrent versions of ${key ?? "a key"}: ${texts(detail?.["dots"]).join(" and ")}.`;
-    case "discarded":
-      return `${node} threw away ${text(detail?.["dot"]) ?? "a version"} of ${key ?? "a key"}: it lost to ${text(detail?.["by"]) ?? "another"} under last write wins.`;
+    case "stored": {
+      const stored = version("dot");
+      return `${node} stored ${stored === null ? "a version of" : `${stored} for`} ${key ?? "a key"}${siblings(event)}.`;
+    }
+    case "conflict": {
+      const dots = texts(detail?.["dots"]);
+      const values = dots.flatMap((dot) => versionAt(history, event, dot) ?? []);
+      const named = values.length > 0 && values.length === dots.length ? `: ${listed(values)}` : "";
+      return `${node} now holds ${dots.length || "several"} concurrent versions of ${key ?? "a key"}${named}.`;
+    }
+    case "discarded": {
+      const value = text(detail?.["value"]);
+      return `${node} threw away ${value === null ? (version("dot") ?? "a version") : `“${value}”`} of ${key ?? "a key"}: it lost to ${version("by") ?? "another"} under last write wins.`;
+    }
+    case "overtaken":
+      return `${node} dropped versions of ${key ?? "a key"} that had been replaced elsewhere.`;
+    case "hints-passed":
+      return `${node} leaves, and gave ${text(detail?.["to"]) ?? "another node"} ${keysOf(event)} that it had kept for ${text(detail?.["target"]) ?? "an owner"}.`;
+    case "tree-mismatch":
+      return `${node} builds its Merkle trees again: they did not match the stored data of ${keysOf(event)}.`;
     case "repeated":
       return `${node} had carried out this request before, under the same token, and did not repeat it.`;
     case "hint-kept":
@@ -104,7 +122,7 @@ function localSentence(event: RecordedEvent): string {
     case "old-data":
       return `${node} was away for longer than deletions are remembered: its ${number(detail?.["keys"]) ?? 0} old keys are ${text(detail?.["became"]) ?? "set aside"}.`;
     case "renamed":
-      return `${node} had lost its memory, so its write ${text(detail?.["was"]) ?? "of this key"} is now called ${text(detail?.["dot"]) ?? "by a new name"}.`;
+      return `${node} had lost its memory, so its write of ${key ?? "a key"} counts as one of a new writer.`;
     case "member":
       return `${node} now believes ${text(detail?.["about"]) ?? "a node"} is ${text(detail?.["status"]) ?? "changed"} (incarnation ${number(detail?.["incarnation"]) ?? 0}).`;
     case "refute":
@@ -184,66 +202,3 @@ function siblings(event: RecordedEvent): string {
     ? `, beside ${count - 1} concurrent ${count === 2 ? "one" : "ones"}`
     : "";
 }
-
-function labSentence(event: RecordedEvent): string {
-  const { detail } = event;
-  const node = text(detail?.["node"]) ?? "a node";
-  switch (event.name) {
-    case "cluster":
-      return `The lab started a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
-    case "kill":
-      return `The lab killed ${node} (SIGKILL).`;
-    case "pause":
-      return `The lab paused ${node}.`;
-    case "resume":
-      return `The lab let ${node} go on.`;
-    case "stop":
-      return `The lab asked ${node} to stop.`;
-    case "restart":
-      return `The lab restarted ${node}${detail?.["clock"] === "lose" ? " without its clock" : ""}.`;
-    case "exited":
-      return `The process of ${node} ended${text(detail?.["signal"]) === null ? ` with code ${number(detail?.["code"]) ?? "unknown"}` : ` by ${text(detail?.["signal"])}`}${detail?.["expected"] === false ? ", which nobody had asked for" : ""}.`;
-    case "node-added":
-      return `The lab added ${node}.`;
-    case "node-removed":
-      return `The lab removed ${node}.`;
-    case "node-started":
-      return `The process of ${node} runs.`;
-    case "partition":
-      return `The lab cut the network: ${sidesOf(event)}.`;
-    case "heal":
-      return "The lab healed the network.";
-    case "link":
-      return `The lab changed the link from ${text(detail?.["from"]) ?? "?"} to ${text(detail?.["to"]) ?? "?"}.`;
-    case "rule":
-      return ruleSentence(detail ?? {});
-    case "step":
-      return `Step ${number(detail?.["number"]) ?? "?"} of the scenario: ${stepText(detail).replace(/\.$/, "")}.`;
-    case "pace":
-      return text(detail?.["pace"]) === "slow"
-        ? "Slow motion begins: every message takes a third of a second or more."
-        : "Messages travel at real speed again.";
-    case "note":
-      return text(detail?.["text"]) ?? "A note.";
-    default:
-      return diskSentence(event) ?? `The lab: ${event.name}.`;
-  }
-}
-
-function ruleSentence(rule: Detail): string {
-  const terms = Object.entries({ key: "for key", from: "from", to: "to" }).flatMap(([field, word]) =>
-    text(rule[field]) === null ? [] : ` ${word} ${text(rule[field])}`,
-  );
-  const by = number(rule["by"]);
-  return `The lab set a rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}${by === null ? "" : ` by ${duration(by)}`}.`;
-}
-
-function sidesOf(event: RecordedEvent): string {
-  const groups = event.detail?.["groups"];
-  if (!Array.isArray(groups) || groups.length === 0) return `${texts(event.detail?.["cut"]).length} links`;
-  return groups.map((group) => texts(group).join(", ")).join(" | ");
-}
-
-/** The actions of a scenario's step. Where a note is followed by other actions, its full stop is left out. */
-export const stepText = (detail: Detail | undefined): string =>
-  (text(detail?.["words"]) ?? "step").replaceAll(".,", ",");

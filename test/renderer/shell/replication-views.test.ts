@@ -53,9 +53,8 @@ describe("replication in the window", () => {
     await replica("node-1").getByText("behind, lacks").waitFor();
     await replica("node-3").getByText("green").waitFor();
     await button("Why is there a conflict here?").click();
-    await page.getByText(/a client wrote “blue”; node-1 made it durable/).waitFor();
-    await page.getByText(/The way from node-1 to node-2 was cut from/).waitFor();
-    await page.getByText(/No chain of messages leads from one to the other/).waitFor();
+    await page.getByText(/^The network was cut between them, so neither/).waitFor();
+    await page.getByText("A client wrote “blue” at node-1.").waitFor();
     await button("Show the 5 events that prove it").click();
     await panel("inspector").getByRole("article", { name: "Selected event" }).waitFor();
     await button("Follow the present").first().waitFor();

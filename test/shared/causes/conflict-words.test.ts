@@ -1,69 +1,77 @@
-import { describe, expect, it } from "vitest";
-import { proofWords } from "../../../shared/causes/conflict-words.ts";
-import { asKey, asNodeId } from "../../../shared/ids.ts";
-import type { Blindness, ConflictProof, Reason } from "../../../shared/trace/conflict.ts";
-import type { Write } from "../../../shared/trace/copies.ts";
+import { expect, it } from "vitest";
+import { conflictWords } from "../../../shared/causes/conflict-words.ts";
+import { Inquiry } from "../../../shared/causes/explanation.ts";
+import { asKey, type RequestId } from "../../../shared/ids.ts";
+import { proofOf } from "../../../shared/trace/conflict.ts";
+import { recorded, TraceBuilder } from "../trace/events.ts";
 
-const write = (node: string, dot: string, at: number, value: string | null = "v"): Write => ({
-  dot,
-  op: value === null ? "delete" : "put",
-  value,
-  node: asNodeId(node),
-  at,
-  stored: at,
-  request: at - 1,
-});
-const apart = (reason: Reason | null, held: readonly string[] = [], heardOfLater = false): Blindness => ({
-  kind: "apart",
-  held,
-  reason,
-  heardOfLater,
-});
+type Act = (trace: TraceBuilder) => unknown;
+const key = asKey("cart");
+const of = (request: string) => ({ op: "put", key, request: request as RequestId }) as const;
 
-function wordsOf(later: Blindness, changes: Partial<ConflictProof> = {}): string[] {
-  const proof: ConflictProof = {
-    key: asKey("k"),
-    sides: [
-      { write: write("node-1", "node-1:4", 2_000, "left"), blindness: apart(null) },
-      { write: write("node-2", "node-2:9", 3_500, null), blindness: later },
-    ],
-    relation: "concurrent",
-    events: [],
-    ...changes,
-  };
-  return proofWords(proof, 1_000).map(({ words }) => words);
+interface Story {
+  readonly before?: Act;
+  readonly between?: Act;
+  readonly after?: Act;
+  /** What the second client had read. */
+  readonly context?: string[];
 }
 
-/** Why the later write had not seen the earlier one. */
-const third = (blindness: Blindness) => wordsOf(blindness)[2]!;
+/** A client writes milk at A, whose copy leaves for B. Another writes eggs at B. */
+function explained({ before, between, after, context }: Story): string[] {
+  const trace = new TraceBuilder();
+  before?.(trace);
+  trace.local("A", "request", { ...of("one"), detail: { value: "milk" } });
+  trace.local("A", "stored", { ...of("one"), detail: { dot: "A:436", dots: ["A:436"] } });
+  trace.send("A", "B", "copy", of("one"));
+  between?.(trace);
+  trace.local("B", "request", { ...of("two"), detail: { value: "eggs", ...(context && { context }) } });
+  trace.local("B", "stored", { ...of("two"), detail: { dot: "B:9", dots: ["B:9"] } });
+  after?.(trace);
+  const { history, causality } = recorded(trace.events);
+  const proof = proofOf(history, causality, key, ["B:9", "A:436"])!;
+  const { cause, sentences } = conflictWords(new Inquiry(history, causality), proof);
+  return [cause, ...sentences.map(({ words }) => words)];
+}
 
-describe("a proof in words", () => {
-  it("tells both writes, what each had seen and so why both stay", () => {
-    const cut: Reason = { kind: "cut", event: 7, from: 1_500, to: null };
-    expect(wordsOf(apart(cut, ["node-1:1"]))).toEqual([
-      "At 1.000 s a client wrote “left”; node-1 made it durable as node-1:4.",
-      "At 2.500 s a client deleted the key; node-2 made it durable as node-2:9.",
-      "The write node-2:9 had not seen node-1:4: node-2 then had node-1:1. The way from node-1 to node-2 was cut from 0.500 s on.",
-      "The write node-1:4 had not seen node-2:9: node-1 then had no copy of the key. node-2:9 was written 1.5 s later.",
-      "No chain of messages leads from one to the other: they are concurrent in truth, too. So both stay, until somebody who has read both writes again.",
-    ]);
-  });
+const cut: Act = (trace) => trace.lab("partition", { groups: [["A"], ["B"]], cut: ["A>B", "B>A"] });
+const arrives: Act = (trace) => [
+  trace.receive("B", "copy", of("one")),
+  trace.local("B", "stored", { ...of("one"), detail: { dot: "A:436" } }),
+];
 
-  it("has words for every reason", () => {
-    const reason = (kind: Reason["kind"]): Blindness => apart({ kind, event: 7, from: 1_500, to: 4_000 });
-    expect(third(reason("down"))).toMatch(/node-2 did not run from 0.500 s to 3.000 s/);
-    expect(third(reason("paused"))).toMatch(/node-2 stood still/);
-    expect(third(reason("lost"))).toMatch(/was lost at 0.500 s/);
-    expect(third(apart({ kind: "late", event: 7, from: 3_504, to: 3_504 }))).toMatch(/4 ms after the write/);
-    expect(third({ kind: "unread", context: [] })).toMatch(/was blind/);
-    expect(third({ kind: "unread", context: ["node-1:1"] })).toMatch(/had read node-1:1, and no more/);
-    expect(third({ kind: "earlier" })).toMatch(/came first/);
-    expect(third(apart(null, [], true))).toMatch(/Other word of node-1 had reached node-2/);
-  });
+it("begins with the cut, also when the second client had read nothing", () => {
+  const cause =
+    "The network was cut between them, so neither of the writes “milk” and “eggs” knew of the other.";
+  const chain = ["The lab cut the network: A | B.", "A client wrote “milk” at A."];
+  expect(explained({ before: cut })).toEqual([
+    cause,
+    ...chain,
+    "A client wrote “eggs” at B, which did not have “milk” yet.",
+  ]);
+  expect(explained({ before: cut, context: [] })).toEqual([
+    cause,
+    ...chain,
+    "A client wrote “eggs” at B, without reading the key first.",
+  ]);
+});
 
-  it("says so when one write came after the other and had not read it", () => {
-    expect(wordsOf({ kind: "unread", context: [] }, { relation: "before" }).at(-1)).toMatch(
-      /One came after the other/,
-    );
-  });
+it.each<[string, Story]>([
+  [
+    "B was down when A could have told it",
+    { before: (trace) => trace.lab("kill", { node: "B" }), between: (trace) => trace.restart("B", "keep") },
+  ],
+  [
+    "The link from A to B was blocked",
+    { before: (trace) => trace.lab("link", { from: "A", to: "B", settings: { blocked: true } }) },
+  ],
+  ["The message from A to B was lost", { between: (trace) => trace.lost("copy", "loss") }],
+  ["B took “eggs” before it had “milk”, which arrived 1 ms later", { after: arrives }],
+  ["The second client had not read “milk”", { between: arrives, context: ["A:1"] }],
+  [
+    "The second client had not read “milk”",
+    { before: cut, between: (trace) => [trace.lab("heal", {}), arrives(trace)], context: [] },
+  ],
+])("begins with the real cause: %s", (cause, story) => {
+  expect(explained(story)[0]!.slice(0, cause.length)).toBe(cause);
 });

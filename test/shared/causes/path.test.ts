@@ -53,13 +53,13 @@ it("concurrent events are proved so by the latest news; gossip counts unless onl
   const inquiry = new Inquiry(history, causality);
   expect(explainPath(inquiry, a, b).sentences.slice(2)).toEqual([
     {
-      words: "At event 4, the latest news that B had from A was its REPLICATE, sent 1 ms before event 2.",
+      words: "By then, the latest news that B had from A was its REPLICATE, sent 1 ms before the event at A.",
       events: [news.id],
     },
-    { words: "At event 2, A had no news from B, not even through others.", events: [] },
+    { words: "By then, A had no news from B, not even through others.", events: [] },
   ]);
   expect(explainPath(inquiry, later, a).answer).toBe(
-    "Yes: event 2 happened before event 6. The shortest path takes 1 message: A → B.",
+    "Yes: the event at A happened before the arrival of PING at B. The shortest path takes 1 message: A → B.",
   );
   expect(explainPath(inquiry, a, later, new Causality(history, carriesData)).answer).toMatch(
     /^Not by messages that carry data/,

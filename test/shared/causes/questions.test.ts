@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { eventsIn, type Explanation, Inquiry } from "../../../shared/causes/explanation.ts";
 import { findingsOf, type Question, questionsAbout } from "../../../shared/causes/questions.ts";
+import { momentOf } from "../../../shared/causes/moment.ts";
+import { faultsAt } from "../../../shared/trace/faults.ts";
 import { explainCheck, explainVerdict } from "../../../shared/causes/verdict.ts";
 import { finish } from "../../../shared/causes/work.ts";
 import { historyOf } from "../../../shared/scenario/history.ts";
@@ -83,7 +85,7 @@ describe("with two owners down", () => {
   it("a refused write names both kills, and the copy that stays", () => {
     const { answer, sentences } = found(run, "failed request")[0]!.explain();
     expect(answer).toBe(
-      "Too few replicas could be reached for the quorum. The key belongs to B, A and C; A answered.",
+      "B and C were killed. Too few replicas could be reached for the quorum. The key belongs to B, A and C; A answered.",
     );
     expect(sentences.map(({ words }) => words)).toEqual(
       expect.arrayContaining([
@@ -136,6 +138,41 @@ it("a conflict, a discarded write and a lost copy lead to the partition, and are
   expect(findings.map(({ event }) => event.key)).toEqual(["siblings", "lww"]);
   for (const each of [...findings.map(({ explain }) => explain()), why(run, "kind:lost key:lww")])
     expect(subjects(run, each)).toContain("lab partition");
+});
+
+it.each([
+  "06-last-write-wins-loses",
+  "07-siblings-and-their-repair",
+  "13-hinted-handoff",
+  "26-one-partition-strong",
+])("no explanation in %s names a dot or the number of an event", (name) => {
+  const { history, inquiry } = played(name);
+  const texts = history.all
+    .filter(({ key }) => key !== undefined)
+    .flatMap((event) => questionsAbout(inquiry, event))
+    .map(({ explain }) => explain())
+    .flatMap(({ question, answer, sentences }) => [question, answer, ...sentences.map(({ words }) => words)]);
+  expect(texts.length).toBeGreaterThan(10);
+  expect(texts.filter((words) => /\b([A-E]|raft):\d|[Ee]vent \d|blind/.test(words))).toEqual([]);
+});
+
+it("a conflict and a refused strong write begin with the cut", () => {
+  const run = played("06-last-write-wins-loses");
+  for (const kind of ["conflict", "discarded write"] as const)
+    expect(found(run, kind)[0]!.explain().answer).toMatch(/^The network was cut between them, so neither/);
+  const [refused] = found(played("26-one-partition-strong"), "failed request");
+  expect(refused!.explain().answer).toMatch(/^[A-E][^.]* (was|were) cut off\. /);
+});
+
+it("the moment of a proof is one at which its fault was in force", () => {
+  const run = played("06-last-write-wins-loses");
+  const [conflict] = found(run, "conflict");
+  const moment = momentOf(run.history, eventsIn(conflict!.explain().sentences))!;
+  expect(faultsAt(run.history, conflict!.event).join()).not.toContain("partition");
+  expect(faultsAt(run.history, { at: moment, id: Infinity }).join()).toContain("partition");
+  const stale = played("10-reads-that-miss");
+  const [read] = found(stale, "stale read");
+  expect(momentOf(stale.history, eventsIn(read!.explain().sentences))).toBe(read!.event.at);
 });
 
 describe("a verdict", () => {

@@ -151,7 +151,7 @@ describe("why, for strong keys", () => {
       (each) => numberIn(each.event, "version") > 0,
     )!;
     expect(explain().answer).toContain(
-      `“${texts(event.detail?.["values"])[0]}”, as the version raft:${numberIn(event, "version")}`,
+      `“${texts(event.detail?.["values"])[0]}”, as entry ${numberIn(event, "version")} of the Raft log`,
     );
   });
 

@@ -1,0 +1,110 @@
+/** Describes each of the lab's own events in one sentence. */
+import { listed } from "../text/listed.ts";
+import { duration } from "../text/time.ts";
+import { isRecord, number, numbers, text, texts } from "./detail.ts";
+import { diskSentence } from "./disk-words.ts";
+import type { Detail, RecordedEvent } from "./event.ts";
+import { clockWords, linkWords } from "./faults.ts";
+
+export function labSentence(event: RecordedEvent): string {
+  const { detail } = event;
+  const node = text(detail?.["node"]) ?? "a node";
+  switch (event.name) {
+    case "cluster":
+      return `The lab started a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
+    case "kill":
+      return `The lab killed ${node} (SIGKILL).`;
+    case "pause":
+      return `The lab paused ${node}.`;
+    case "resume":
+      return `The lab let ${node} go on.`;
+    case "stop":
+      return `The lab asked ${node} to stop.`;
+    case "restart":
+      return `The lab restarted ${node}${detail?.["clock"] === "lose" ? " without its clock" : ""}.`;
+    case "exited":
+      return `The process of ${node} ended${text(detail?.["signal"]) === null ? ` with code ${number(detail?.["code"]) ?? "unknown"}` : ` by ${text(detail?.["signal"])}`}${detail?.["expected"] === false ? ", which nobody had asked for" : ""}.`;
+    case "node-added":
+      return `The lab added ${node}.`;
+    case "node-removed":
+      return `The lab removed ${node}.`;
+    case "node-started":
+      return `The process of ${node} runs.`;
+    case "partition":
+      return `The lab cut the network: ${sidesOf(event)}.`;
+    case "heal":
+      return "The lab healed the network.";
+    case "link": {
+      const link = `the link from ${text(detail?.["from"]) ?? "a node"} to ${text(detail?.["to"]) ?? "another"}`;
+      const settings = detail?.["settings"];
+      const faults = isRecord(settings) ? linkWords(settings) : "";
+      return faults === "" ? `The lab healed ${link}.` : `The lab changed ${link}: ${faults}.`;
+    }
+    case "effect":
+      return effectSentence(detail ?? {});
+    case "clock":
+      return `The lab set the wall clock of ${node}: ${clockWords(detail ?? {}) || "right again"}.`;
+    case "load":
+      return detail?.["running"] === true
+        ? `The lab started a load of ${counted(number(detail["opsPerSecond"]) ?? 0, "request")} a second.`
+        : "The lab stopped the load.";
+    case "settings":
+      return settingsSentence(detail ?? {});
+    case "compare":
+      return `The lab asked ${node} to compare its keys with those of ${text(detail?.["with"]) ?? "another node"}.`;
+    case "end-rule":
+      return `The lab ended the rule “${text(detail?.["name"]) ?? "?"}”.`;
+    case "rule":
+      return ruleSentence(detail ?? {});
+    case "step":
+      return `Step ${number(detail?.["number"]) ?? "?"} of the scenario: ${stepText(detail).replace(/\.$/, "")}.`;
+    case "pace":
+      return text(detail?.["pace"]) === "slow"
+        ? "Slow motion begins: every message takes a third of a second or more."
+        : "Messages travel at real speed again.";
+    case "note":
+      return text(detail?.["text"]) ?? "A note.";
+    default:
+      return diskSentence(event) ?? `The lab: ${event.name}.`;
+  }
+}
+
+const counted = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? "" : "s"}`;
+
+function effectSentence(totals: Detail): string {
+  const effects = ["blocked", "lost", "delayed"].flatMap((verb) => {
+    const count = Object.values(numbers(totals[verb])).reduce((sum, each) => sum + each, 0);
+    return count === 0 ? [] : `${verb} ${counted(count, "message")}`;
+  });
+  return `The faults in force have ${effects.length === 0 ? "touched no message" : listed(effects)} so far.`;
+}
+
+function settingsSentence(settings: Detail): string {
+  const places = number(settings["virtualNodes"]);
+  const changes = [
+    ...["n", "r", "w"].flatMap((name) => {
+      const value = number(settings[name]);
+      return value === null ? [] : `${name.toUpperCase()} ${value}`;
+    }),
+    ...(places === null ? [] : [`${counted(places, "place")} on the ring`]),
+  ];
+  return `The lab changed the settings of ${text(settings["node"]) ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
+}
+
+function ruleSentence(rule: Detail): string {
+  const terms = Object.entries({ key: "for key", from: "from", to: "to" }).flatMap(([field, word]) =>
+    text(rule[field]) === null ? [] : ` ${word} ${text(rule[field])}`,
+  );
+  const by = number(rule["by"]);
+  return `The lab set a rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}${by === null ? "" : ` by ${duration(by)}`}.`;
+}
+
+function sidesOf(event: RecordedEvent): string {
+  const groups = event.detail?.["groups"];
+  if (!Array.isArray(groups) || groups.length === 0) return `${texts(event.detail?.["cut"]).length} links`;
+  return groups.map((group) => texts(group).join(", ")).join(" | ");
+}
+
+/** The actions of a scenario's step. Where a note is followed by other actions, its full stop is left out. */
+export const stepText = (detail: Detail | undefined): string =>
+  (text(detail?.["words"]) ?? "step").replaceAll(".,", ",");

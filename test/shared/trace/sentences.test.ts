@@ -1,0 +1,75 @@
+import { expect, it } from "vitest";
+import type { Detail } from "../../../shared/trace/event.ts";
+import type { LabEventDetails } from "../../../shared/trace/names.ts";
+import { sentenceOf } from "../../../shared/trace/sentences.ts";
+import { played } from "../causes/played.ts";
+import { recorded, TraceBuilder } from "./events.ts";
+
+/** The type makes this list whole: a new event of the lab does not compile without an entry. */
+const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
+  cluster: { nodes: ["A", "B"] },
+  "node-added": { node: "A" },
+  "node-removed": { node: "A" },
+  "node-started": { node: "A" },
+  kill: { node: "A" },
+  pause: { node: "A" },
+  resume: { node: "A" },
+  stop: { node: "A" },
+  restart: { node: "A" },
+  settings: { node: "A", r: 1, virtualNodes: 8 },
+  wipe: { node: "A" },
+  disk: { node: "A", slow: 5 },
+  damage: { node: "A", file: "log" },
+  "disk-copy": { node: "A", label: "old" },
+  "old-disk": { node: "A", of: "old" },
+  exited: { node: "A", code: 0 },
+  link: { from: "A", to: "B", settings: { blocked: true } },
+  partition: { groups: [["A"], ["B"]] },
+  heal: {},
+  effect: { blocked: { "A>B": 3, "B>A": 4 }, lost: {}, delayed: { "A>C": 1 } },
+  rule: { do: "drop" },
+  "end-rule": { name: "no copies" },
+  clock: { node: "A", offset: -5_000, drift: 0 },
+  load: { running: true, opsPerSecond: 20 },
+  pace: { pace: "slow" },
+  step: { number: 1, words: "kill A" },
+  compare: { node: "A", with: "B" },
+  note: { text: "Look here." },
+};
+
+function told(name: string, detail: Detail): string {
+  const trace = new TraceBuilder();
+  return sentenceOf(trace.lab(name, detail), recorded(trace.events).history);
+}
+
+it.each(Object.entries(ofLab))(
+  "the lab's event %s is a sentence, also without its details",
+  (name, detail) => {
+    for (const sentence of [told(name, detail), told(name, {})]) {
+      expect(sentence).toMatch(/^[A-Z].* .*\.$/);
+      expect(sentence).not.toMatch(/^The lab:|undefined|null|NaN/);
+    }
+  },
+);
+
+it("says what a fault did, and what became of a link, a clock and the load", () => {
+  const names = ["effect", "link", "clock", "load", "settings"] as const;
+  expect([...names.map((name) => told(name, ofLab[name])), told("link", { from: "A", to: "B" })]).toEqual([
+    "The faults in force have blocked 7 messages and delayed 1 message so far.",
+    "The lab changed the link from A to B: cut.",
+    "The lab set the wall clock of A: 5 s behind.",
+    "The lab started a load of 20 requests a second.",
+    "The lab changed the settings of A, from the next start on: R 1, 8 places on the ring.",
+    "The lab healed the link from A to B.",
+  ]);
+});
+
+it("names versions by their values, and never by their dots", () => {
+  const { history, find } = played("07-siblings-or-last-write-wins");
+  const siblings = played("07-siblings-and-their-repair");
+  expect(sentenceOf(find("kind:discarded")[0]!, history)).toMatch(/threw away “red” .* lost to “blue”/);
+  expect(sentenceOf(siblings.find("kind:conflict")[0]!, siblings.history)).toMatch(
+    /“(red|blue)” and “(red|blue)”/,
+  );
+  for (const stored of find("kind:stored")) expect(sentenceOf(stored, history)).toMatch(/stored “\w+”/);
+});
