@@ -1,7 +1,7 @@
 /** The steps of a sequence diagram, for Mermaid and PlantUML. A message is drawn where it arrives, or where it is lost. */
 import type { RecordedEvent } from "../trace/event.ts";
 import { inOrder, lanesOf, type Source } from "./source.ts";
-import { eventText, faultsText, leftOutText, withKey } from "./words.ts";
+import { faultsText, leftOutText, noteText, withKey } from "./words.ts";
 
 /** How a language writes each kind of line. Nodes are given by their aliases, and texts are escaped already. */
 export interface SequenceSyntax {
@@ -31,7 +31,7 @@ export function* sequence(source: Source, syntax: SequenceSyntax): Generator<str
     if (event.type === "send" && isDrawnLater(source, event)) return null;
     if (event.type === "receive" && other !== undefined) return syntax.message(other, own, words);
     if (event.type === "lost" && other !== undefined) return syntax.lost(own, other, `${words} (lost)`);
-    return syntax.note(own, syntax.escape(eventText(event)));
+    return syntax.note(own, syntax.escape(noteText(source.history, event)));
   }
 
   const head = nodes

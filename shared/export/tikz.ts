@@ -3,14 +3,14 @@
  * that labels have room beside their events and the figure fits the width of a page.
  */
 import { lineOf } from "../text/escape.ts";
-import type { RecordedEvent } from "../trace/event.ts";
 import { inOrder, lanesOf, sendOf, type Source } from "./source.ts";
-import { eventText, faultsText, leftOutText, withKey } from "./words.ts";
+import { faultsText, leftOutText, noteText, withKey } from "./words.ts";
 
 /** TeX cannot draw anything larger than 5.7 m. */
 const eventsMax = 300;
 const widthCmMax = 500;
-const labelLengthMax = 36;
+const lineLengthMax = 36;
+const linesMax = 4;
 
 const commands: Readonly<Record<string, string>> = {
   "\\": "\\textbackslash{}",
@@ -30,11 +30,12 @@ const escape = (text: string) =>
       (sign) => `[U+${sign.codePointAt(0)!.toString(16).toUpperCase()}]`,
     );
 
-function labelOf(event: RecordedEvent, hasArrow: boolean): string {
-  const signs = Array.from(hasArrow ? withKey(event.name, event) : eventText(event));
-  return escape(
-    signs.length > labelLengthMax ? `${signs.slice(0, labelLengthMax - 1).join("")}…` : signs.join(""),
-  );
+/** Breaks a text at spaces, and within words that are longer than a line. */
+function linesOf(text: string): string[] {
+  const lines = text.match(new RegExp(`\\S.{0,${lineLengthMax - 1}}(?= |$)|\\S{${lineLengthMax}}`, "gu")) ?? [
+    "",
+  ];
+  return lines.length > linesMax ? [...lines.slice(0, linesMax - 1), `${lines[linesMax - 1]}…`] : lines;
 }
 
 const head = (
@@ -43,7 +44,7 @@ const head = (
 \\begin{tikzpicture}[x=${Math.min(3, widthCmMax / lanes).toFixed(1)}cm, y=-0.36cm, font=\\sffamily\\scriptsize,
   lane/.style={gray, -stealth},
   event/.style={circle, fill, inner sep=1.3pt},
-  words/.style={inner sep=1pt, fill=white, fill opacity=0.8, text opacity=1},
+  words/.style={align=left, inner sep=1pt, fill=white, fill opacity=0.8, text opacity=1},
   message/.style={-stealth, blue!60!black},
   lost/.style={dashed, red!70!black},
   faults/.style={right, inner sep=1.5pt, fill=orange!20}]
@@ -63,7 +64,11 @@ export function* tikz(source: Source): Generator<string> {
     if (now !== faults) labels.push(`\\node[faults] at (-0.1,${++row}) {Faults: ${escape(now || "none")}};`);
     faults = now;
     const [x, send, name] = [nodes.indexOf(event.node), sendOf(source, event), `(e${event.id})`];
-    row += 1;
+    const hasArrow = send !== undefined || arrived.has(event.id);
+    const lines = linesOf(hasArrow ? lineOf(withKey(event.name, event)) : noteText(source.history, event));
+    // A label is centred on its event, so it takes rows above and below.
+    const margin = send?.name === event.name ? 0 : (lines.length - 1) / 2;
+    row += 1 + margin;
     if (event.type === "lost" && send !== undefined) {
       const end = x + (nodes.indexOf(event.peer ?? event.node) < x ? -0.5 : 0.5);
       marks.push(`\\draw[lost] (e${send.id}) -- (${end},${row}) node {$\\times$};`);
@@ -73,8 +78,9 @@ export function* tikz(source: Source): Generator<string> {
     if (send !== undefined) marks.push(`\\draw[message] (e${send.id}) -- ${name};`);
     if (send?.name !== event.name)
       labels.push(
-        `\\node[words, ${x === 0 ? "left" : "right"}=3pt] at ${name} {${labelOf(event, send !== undefined || arrived.has(event.id))}};`,
+        `\\node[words, ${x === 0 ? "left" : "right"}=3pt] at ${name} {${lines.map(escape).join("\\\\{}")}};`,
       );
+    row += margin;
   }
   const lanes = nodes.map(
     (node, x) => `\\draw[lane] (${x},0) node[above, black] {${escape(node)}} -- (${x},${row + 1});`,

@@ -3,6 +3,7 @@ import { text } from "../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { faultsAt } from "../trace/faults.ts";
 import type { History } from "../trace/history.ts";
+import { sentenceOf } from "../trace/sentences.ts";
 
 /** A few words for an event, on one line: "send REPLICATE cart:ada to node-2". */
 export function eventText({ node, type, name, key, peer, op, detail }: RecordedEvent): string {
@@ -15,6 +16,12 @@ export function eventText({ node, type, name, key, peer, op, detail }: RecordedE
     ...(peer === undefined ? [] : [type === "receive" ? "from" : "to", peer]),
   ];
   return lineOf(words.join(" "));
+}
+
+/** The window's sentence about an event, for a note at its lane. An event of another program keeps its own words. */
+export function noteText(history: History, event: RecordedEvent): string {
+  const sentence = sentenceOf(event, history).replace(/\.$/, "");
+  return lineOf(sentence.startsWith(`${event.node}: `) ? sentence.slice(event.node.length + 2) : sentence);
 }
 
 /** "REPLICATE cart:ada" for a message, or "put cart:ada" for a request. */

@@ -212,6 +212,20 @@ it("gives OpenTelemetry every direct cause as a parent in the same trace, or as 
   }
 });
 
+it.each(["mermaid", "plantuml", "tikz"] as const)("tells events in %s as the window does", (format) => {
+  const builder = new TraceBuilder();
+  builder.local("A", "member", { op: "membership", detail: { about: "B", status: "dead", incarnation: 1 } });
+  builder.local("A", "reply", {
+    op: "get",
+    key: "score:ada" as never,
+    detail: { ok: false, error: "timed_out" },
+  });
+  const words = exported(format, () => true, recorded(builder.events)).replaceAll("\\\\{}", " ");
+  expect(words).toContain("A now believes B is dead");
+  expect(words).toContain("get score:ada failed (timed out)");
+  expect(words).not.toContain("member");
+});
+
 it("writes markup as text in PlantUML and TikZ", () => {
   const builder = new TraceBuilder();
   builder.local("A", "\\input{x} %date() <b>**50%\n!include y");
