@@ -1,5 +1,6 @@
-import { useEffect, useRef } from "react";
-import { isStep, type Row, type Side, sides } from "../../shared/compare/comparison.ts";
+import { useEffect, useMemo, useRef } from "react";
+import { isStep, type Row, rowsOfKind, type Side, sides } from "../../shared/compare/comparison.ts";
+import { valuesOf } from "../../shared/compare/likeness.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Link } from "../base/ui/event-parts.tsx";
@@ -13,11 +14,17 @@ import { type Shown, useComparing } from "./comparing.ts";
 const reach = 100;
 const choose = (row: Row) => useComparing.setState({ row });
 
-/** The events of both runs: in one column up to the first difference, and in two from there on. */
+/**
+ * The differences of the chosen kind, step by step. Without a kind, all events of both runs: in one column up to the
+ * first difference, and in two from there on.
+ */
 export function RowTable({ shown }: { readonly shown: Shown }) {
-  const { rows, joined } = shown.comparison;
-  const chosen = useComparing((state) => state.row);
-  const place = chosen === null ? 0 : rows.indexOf(chosen);
+  const { comparison } = shown;
+  const { row: chosen, kind } = useComparing();
+  const rows = useMemo(() => rowsOfKind(comparison, kind), [comparison, kind]);
+  const joined = kind === null ? comparison.joined : 0;
+  // An event that was chosen on a timeline may be of another kind.
+  const place = chosen === null ? 0 : Math.max(0, rows.indexOf(chosen));
   const [start, end] = [Math.max(0, place - reach), place + reach];
   const current = useRef<HTMLTableRowElement>(null);
   useEffect(() => {
@@ -45,12 +52,12 @@ export function RowTable({ shown }: { readonly shown: Shown }) {
                 key={start + index}
                 ref={row === chosen ? current : null}
                 aria-current={row === chosen}
-                data-how={row.how}
+                data-how={beginsStep && kind !== null && kind !== "lab" ? "same" : row.how}
                 data-step={beginsStep}
               >
                 {sides.slice(0, isJoined ? 1 : 2).map((side) => (
                   <td key={side} colSpan={isJoined ? 2 : 1}>
-                    <Cell shown={shown} row={row} side={side} isChosen={row === (chosen ?? rows[0])} />
+                    <Cell shown={shown} row={row} side={side} isChosen={row === rows[place]} />
                   </td>
                 ))}
               </tr>
@@ -74,16 +81,13 @@ function Cell(props: {
   const { shown, row, side } = props;
   const event = row[side];
   if (event === null) return null;
+  const values = valuesOf(row.changes, side);
   return (
     <button type="button" tabIndex={props.isChosen ? 0 : -1} onClick={() => choose(row)}>
       <Sign op={event.op} />
       <span>
         {sentenceOf(event, shown.runs[side].history)}
-        {row.changes.length > 0 && (
-          <code>
-            {row.changes.map((change) => `${change.field}: ${change[side].slice(0, 200)}`).join(", ")}
-          </code>
-        )}
+        {values.length > 0 && <code>{values.join(", ")}</code>}
       </span>
       {row.how !== "same" && <small>{row.how.startsWith("only") ? "only here" : row.how}</small>}
     </button>

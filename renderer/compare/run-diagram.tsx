@@ -2,6 +2,7 @@ import { SquareArrowOutUpRight } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
 import type { Side } from "../../shared/compare/comparison.ts";
 import { frameAround } from "../../shared/compare/frame.ts";
+import { valuesOf } from "../../shared/compare/likeness.ts";
 import { showEvent } from "../base/show-event.ts";
 import { Button } from "../base/ui/button.tsx";
 import { openSession } from "../scenarios/open.ts";
@@ -48,9 +49,7 @@ export function RunDiagram({ shown, side }: { readonly shown: Shown; readonly si
     <section aria-label={`The ${side} run`}>
       <header className={styles["bar"]}>
         <h2>{title}</h2>
-        <code className={styles["rest"]}>
-          {comparison.settings.map((change) => `${change.field}: ${change[side]}`).join(", ")}
-        </code>
+        <code className={styles["rest"]}>{valuesOf(comparison.settings, side).join(", ")}</code>
         <Button variant="quiet" icon={SquareArrowOutUpRight} onClick={open}>
           Open
         </Button>

@@ -130,6 +130,14 @@ function settingsOf({ lab }: History): Detail {
   };
 }
 
+/** The differences of one kind, each under the row that begins its step. Null lists every row. */
+export function rowsOfKind({ rows }: Comparison, kind: DifferenceKind | null): readonly Row[] {
+  if (kind === null) return rows;
+  const isListed = (row: Row) => row.how !== "same" && row.kind === kind;
+  const steps = new Set(rows.filter(isListed).map(({ step }) => step));
+  return rows.filter((row) => isListed(row) || (steps.has(row.step) && isStep((row.left ?? row.right)!)));
+}
+
 /** The result in two sentences. */
 export function summaryOf({ rows, joined, differences }: Comparison): string {
   const [first] = differences;

@@ -1,11 +1,9 @@
-/** The stretches of two runs that show one row in its surroundings. They share one scale if both can be read at it. */
+/** The stretches of two runs that show one row in its surroundings. They share one scale, so that a wait looks like one. */
 import type { TimeMs } from "../ids.ts";
 import { type Both, type Row, type Side } from "./comparison.ts";
 
 /** Rows before and after that are shown too, as far as they belong to the same step. */
 const reach = 20;
-/** A stretch is widened by at most this factor. Beside a timeout, a quick answer would otherwise shrink to a dot. */
-const wideningMax = 4;
 const shortest: TimeMs = 2;
 
 /** Null when a run has no event up to there. */
@@ -29,10 +27,6 @@ export function frameAround(
   const [left, right] = [spanOf("left"), spanOf("right")];
   if (left.length < 0 || right.length < 0) return null;
   // The words of the last event stand to its right.
-  const length = Math.max(left.length, right.length) * 1.2;
-  const widened = (own: typeof left): readonly [TimeMs, TimeMs] => [
-    own.from,
-    own.from + Math.min(length, wideningMax * Math.max(own.length, shortest)),
-  ];
-  return { left: widened(left), right: widened(right) };
+  const length = Math.max(left.length, right.length, shortest) * 1.2;
+  return { left: [left.from, left.from + length], right: [right.from, right.from + length] };
 }

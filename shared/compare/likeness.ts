@@ -73,10 +73,18 @@ export interface Change {
   readonly right: string;
 }
 
+const unset = "not set";
+
 const shown = (value: Json | undefined) =>
-  value === undefined ? "not set" : typeof value === "string" ? value : canonicalText(value);
+  value === undefined ? unset : typeof value === "string" ? value : canonicalText(value);
 
 export const changesOf = (left: Detail, right: Detail): Change[] =>
   Object.keys({ ...left, ...right })
     .filter((field) => canonicalText(left[field]) !== canonicalText(right[field]))
     .map((field) => ({ field, left: shown(left[field]), right: shown(right[field]) }));
+
+/** The values of one run, as "clock: lost". A field that only the other run has is shown only there. */
+export const valuesOf = (changes: readonly Change[], side: "left" | "right"): string[] =>
+  changes
+    .filter((change) => change[side] !== unset)
+    .map((change) => `${change.field}: ${change[side].slice(0, 200)}`);

@@ -1,6 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { finish } from "../../../shared/causes/work.ts";
-import { compareRuns, type Comparison, sides } from "../../../shared/compare/comparison.ts";
+import {
+  compareRuns,
+  type Comparison,
+  isStep,
+  rowsOfKind,
+  sides,
+} from "../../../shared/compare/comparison.ts";
+import { valuesOf } from "../../../shared/compare/likeness.ts";
 import { pairs } from "../../../shared/compare/pairs.ts";
 import { played } from "../causes/played.ts";
 import { recorded, TraceBuilder } from "../trace/events.ts";
@@ -27,6 +34,20 @@ describe("the pairs that ship", () => {
     expect(settings).toEqual([{ field: "clockStore", left: "sqlite", right: "memory" }]);
     expect(differences[0]!.changes).toEqual([{ field: "clock", left: "restored", right: "lost" }]);
     expect(Object.fromEntries(counts)).toEqual({ answers: 3, processes: 1 });
+  });
+
+  it("strong against eventual lists its answers under their steps, and no field that a run lacks", () => {
+    const comparison = ofPair("strong-eventual");
+    const rows = rowsOfKind(comparison, "answers");
+    const answers = rows.filter((row) => !isStep((row.left ?? row.right)!));
+    expect(answers).toEqual(comparison.differences.filter(({ kind }) => kind === "answers"));
+    for (const answer of answers)
+      expect(rows.slice(0, rows.indexOf(answer)).findLast((row) => !answers.includes(row))?.step).toBe(
+        answer.step,
+      );
+    const changes = [...comparison.settings, ...answers.flatMap((row) => row.changes)];
+    expect(valuesOf(changes, "left")).toContain("consistency: strong");
+    expect(sides.flatMap((side) => valuesOf(changes, side)).join()).not.toContain("not set");
   });
 
   it("last write wins names its setting, and loses red", () => {

@@ -6,7 +6,7 @@ const rowAt = (left: number, right: number) => ({ step: 1, left: { at: left }, r
 
 it.each([
   ["similar stretches share one scale", 20, [0, 24]],
-  ["a quick answer is not drawn at the scale of a timeout", 2_000, [0, 40]],
+  ["a quick answer is drawn at the scale of a timeout, so that the wait shows", 2_000, [0, 2_400]],
 ])("%s", (_, leftEnd, right) => {
   const rows = [rowAt(0, 0), rowAt(leftEnd, 10)];
   expect(frameAround(rows, rows[1]!)).toEqual({ left: [0, 1.2 * leftEnd], right });
