@@ -1,4 +1,5 @@
 export { stepText } from "../../shared/trace/sentences.ts";
+// `elapsed` is the one way in which the window writes a moment of a session: 12.504 s, 13:07.791.
 export { duration, elapsed } from "../../shared/text/time.ts";
 export { bytesText } from "../../shared/text/size.ts";
 
@@ -11,17 +12,6 @@ export function plural(count: number, one: string, many = `${one}s`): string {
 
 const dateFormat = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
 export const dateText = (at: number) => dateFormat.format(at);
-
-/** Time since the beginning of a session: 0.000 s, 1:02.345, 2:11:05.120. */
-export function spanText(ms: number): string {
-  const whole = Math.max(0, ms);
-  const hours = Math.floor(whole / 3_600_000);
-  const minutes = Math.floor(whole / 60_000) % 60;
-  const seconds = ((whole % 60_000) / 1000).toFixed(3);
-  if (hours === 0 && minutes === 0) return `${seconds} s`;
-  const padded = seconds.padStart(6, "0");
-  return hours === 0 ? `${minutes}:${padded}` : `${hours}:${String(minutes).padStart(2, "0")}:${padded}`;
-}
 
 /** "0.4 s", "12 s", "3 min": how long ago. */
 export function agoText(ms: number): string {

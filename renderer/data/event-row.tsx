@@ -4,6 +4,7 @@ import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { labStore } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Sign } from "../base/ui/sign.tsx";
+import { elapsed } from "../base/words.ts";
 import styles from "./event-log.module.css";
 
 export const columnTitles = ["Event", "Time", "Node", "Name", "What happened", "Follows", "Leads to"];
@@ -29,7 +30,7 @@ export function EventRow(props: {
       style={{ height: props.height }}
     >
       <td className={styles["number"]}>{event.id}</td>
-      <td className={styles["number"]}>{((event.at - history.first) / 1000).toFixed(3)} s</td>
+      <td className={styles["number"]}>{elapsed(event.at - history.first, 1)}</td>
       <td className={styles["node"]}>{event.node}</td>
       <td>
         <button

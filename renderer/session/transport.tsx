@@ -4,7 +4,7 @@ import { IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
 import { speeds, step, useReplay } from "./replay.ts";
 import styles from "./transport.module.css";
-import { spanText } from "../base/words.ts";
+import { elapsed } from "../base/words.ts";
 
 /** The controls for the time cursor. They are the same for live and recorded sessions. */
 export function Transport() {
@@ -77,7 +77,7 @@ function Moment() {
         className={styles["slider"]}
         type="range"
         aria-label="Moment shown"
-        aria-valuetext={cursor === null ? (isLive ? "now" : "the end") : spanText(cursor - first)}
+        aria-valuetext={cursor === null ? (isLive ? "now" : "the end") : elapsed(cursor - first, 1)}
         min={first}
         max={last}
         step="any"
@@ -92,7 +92,7 @@ function Moment() {
         {cursor === null && isLive ? (
           <span className={styles["now"]}>now</span>
         ) : (
-          spanText((cursor ?? last) - first)
+          elapsed((cursor ?? last) - first, 1)
         )}
       </output>
     </>
