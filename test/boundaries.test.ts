@@ -218,7 +218,7 @@ const allowed: Record<string, readonly string[]> = {
   "renderer/compare": ["shared", "renderer/base", "renderer/timeline", "renderer/scenarios"],
   "renderer/snapshots": ["shared", "renderer/base"],
   "renderer/sql": ["shared", "renderer/base"],
-  "renderer/transfer": ["shared", "renderer/base", "renderer/timeline"],
+  "renderer/transfer": ["shared", "renderer/base", "renderer/causes", "renderer/timeline"],
   "renderer/page": ["shared", "renderer/base", "renderer/transfer"],
   "renderer/shell": ["shared", "renderer"],
   "renderer/entry.page.tsx": ["renderer/base", "renderer/page", "renderer/shell"],

@@ -81,6 +81,7 @@ export function asRecording(
   );
   const isWhole = events.length === session.last;
   const ids = new Map<number | undefined, number>(events.map(({ id }, index) => [id, index + 1]));
+  const renumbered = (some: readonly number[]) => some.flatMap((id) => ids.get(id) ?? []);
   const { annotations } = session;
   const notes = annotations.notes
     .filter(({ at }) => isWhole || (at >= start && at <= end))
@@ -98,7 +99,14 @@ export function asRecording(
       ...(!isWhole && { from: start - history.first, to: end - history.first }),
       ...view,
       event: ids.get(view.event),
-      marked: view.marked?.flatMap((id) => ids.get(id) ?? []),
+      marked: view.marked && renumbered(view.marked),
+      why: view.why && {
+        ...view.why,
+        sentences: view.why.sentences.map(({ words, events: proof }) => ({
+          words,
+          events: renumbered(proof),
+        })),
+      },
     },
   };
 }

@@ -27,15 +27,19 @@ export async function showEvent(id: number, at?: TimeMs): Promise<void> {
   setCursor(moment);
 }
 
-/** Marks these events, and shows them together. */
+/**
+ * Marks these events, and shows them together. The level of detail stays, because gossip would bury them. Only where it
+ * would hide every one of them does it change: the story draws all marked events, but "messages" draws no gossip.
+ */
 export function showEvents(ids: readonly number[]): void {
   const { history, detail } = labStore.getState();
-  const hasGossip = ids.some((id) => history.event(id)?.op === "membership");
+  const onLanes = ids.flatMap((id) => history.event(id) ?? []).filter(({ op }) => op !== "lab");
+  const isAllGossip = onLanes.length > 0 && onLanes.every(({ op }) => op === "membership");
   labStore.setState({
     search: "",
     marked: new Set(ids),
     unfolding: false,
-    detail: hasGossip ? "everything" : detail,
+    detail: detail === "messages" && isAllGossip ? "everything" : detail,
   });
   runCommand("timeline.marked");
 }

@@ -1,6 +1,7 @@
 /** The explanation that the panel Why shows. It stays while somebody follows its links, which change the selection. */
 import { create } from "zustand";
 import { eventsIn, type Explanation, Inquiry } from "../../shared/causes/explanation.ts";
+import { momentOf } from "../../shared/causes/moment.ts";
 import { explainPath } from "../../shared/causes/path.ts";
 import { questionsAbout } from "../../shared/causes/questions.ts";
 import type { WindowCommand } from "../base/commands.ts";
@@ -8,22 +9,75 @@ import { showEvents } from "../base/show-event.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 
+/** The way of the time cursor to the moment of a proof. */
+interface Trip {
+  readonly from: Pick<LabStore, "cursor" | "following" | "unfolding">;
+  readonly to: LabStore["cursor"];
+}
+
 export const useExplained = create<{
   readonly session: string | null;
   readonly explanation: Explanation | null;
-}>()(() => ({ session: null, explanation: null }));
+  readonly trip: Trip | null;
+}>()(() => ({ session: null, explanation: null, trip: null }));
+
+export function shownExplanation(): Explanation | null {
+  const [{ session, explanation }, state] = [useExplained.getState(), labStore.getState()];
+  return state.isAsking && state.session === session ? explanation : null;
+}
 
 export const inquiryOf = ({ history, causality }: LabStore = labStore.getState()): Inquiry =>
   new Inquiry(history, causality);
 
-/** Null shows the list of what can be explained. The selection ends, because its light cone would dim the evidence. */
-export function showExplanation(explanation: Explanation | null, { keepsSelection = false } = {}): void {
-  const { select, session, openView } = labStore.getState();
-  useExplained.setState({ session, explanation });
-  if (explanation !== null && !keepsSelection) select(null);
+/** Opens the panel, and changes nothing else. Null shows the list of what can be explained. */
+export function openExplanation(explanation: Explanation | null): void {
+  const { session, openView } = labStore.getState();
+  useExplained.setState((before) => ({
+    session,
+    explanation,
+    trip: before.session === session ? before.trip : null,
+  }));
   openView("why");
-  showEvents(eventsIn(explanation?.sentences ?? []));
 }
+
+/**
+ * Opens the panel, marks the proof, and takes the cursor to its moment, so that all views show the cluster as it was
+ * then. The selection ends, because its light cone would dim the evidence.
+ */
+export function showExplanation(explanation: Explanation | null, { keepsSelection = false } = {}): void {
+  const { history, select } = labStore.getState();
+  const proof = eventsIn(explanation?.sentences ?? []);
+  openExplanation(explanation);
+  if (explanation !== null && !keepsSelection) {
+    select(null);
+    const moment = momentOf(history, proof);
+    if (moment !== null) travelTo(moment);
+  }
+  showEvents(proof);
+}
+
+function travelTo(moment: number): void {
+  const { cursor, following, unfolding, setCursor } = labStore.getState();
+  const { trip } = useExplained.getState();
+  // From one explanation to the next, the way back leads to before the first.
+  const from = trip?.to === cursor ? trip.from : { cursor, following, unfolding };
+  setCursor(moment);
+  useExplained.setState({ trip: { from, to: labStore.getState().cursor } });
+}
+
+/** Puts the cursor back where it was before the question, unless the person has moved it since. */
+export function travelBack(): void {
+  const [{ trip, session }, state] = [useExplained.getState(), labStore.getState()];
+  useExplained.setState({ trip: null });
+  if (trip === null || session !== state.session || trip.to !== state.cursor) return;
+  const { cursor, ...rest } = trip.from;
+  state.setCursor(cursor);
+  labStore.setState(rest);
+}
+
+labStore.subscribe((state, before) => {
+  if (before.isAsking && !state.isAsking) travelBack();
+});
 
 const selectedOf = ({ history, selection }: LabStore) =>
   selection?.kind === "event" ? history.event(selection.id) : undefined;

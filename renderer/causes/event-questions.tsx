@@ -26,7 +26,7 @@ export function EventQuestions({ event }: { readonly event: RecordedEvent }) {
       ))}
       {anchor !== null && anchor !== event.id && (
         <Link onClick={() => runCommand("path.to")}>
-          <Route aria-hidden /> Find the path from event {anchor}
+          <Route aria-hidden /> Find the path to here
         </Link>
       )}
       <Link onClick={() => runCommand("path.from")}>

@@ -1,17 +1,23 @@
+/** The answer to a "why": the question, its cause in one sentence, and the chain of events that proves it. */
 import { CircleHelp, Copy, List, LocateFixed, RefreshCw } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { eventsIn, type Explanation } from "../../shared/causes/explanation.ts";
+import { eventsIn, type Explanation, type Sentence } from "../../shared/causes/explanation.ts";
 import { findingsOf, type Question } from "../../shared/causes/questions.ts";
+import { labLane } from "../../shared/trace/event.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { useNodeColours } from "../base/colours.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { inSlices } from "../base/slices.ts";
 import { isGoingOn, labStore, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { Button, IconButton } from "../base/ui/button.tsx";
+import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { Sign } from "../base/ui/sign.tsx";
+import { Link } from "../base/ui/event-parts.tsx";
+import { Fold } from "../base/ui/fold.tsx";
+import frame from "../base/ui/inspector.module.css";
+import { cx } from "../base/ui/cx.ts";
 import { elapsed, plural } from "../base/words.ts";
-import { inquiryOf, showExplanation, useExplained } from "./asking.ts";
+import { inquiryOf, showExplanation, travelBack, useExplained } from "./asking.ts";
 import styles from "./causes.module.css";
 
 /** The answer to the last question, or else the events that call for one. */
@@ -25,38 +31,76 @@ export function WhyPanel() {
   );
 }
 
+/** A longer chain is folded after this many sentences. */
+const chainMax = 6;
+
 function Explained({ explanation }: { readonly explanation: Explanation }) {
   const { question, answer, sentences } = explanation;
-  const head = useRef<HTMLDivElement>(null);
+  const head = useRef<HTMLElement>(null);
   // So a screen reader reads the answer, and Tab leads on to its sentences.
   useEffect(() => head.current?.focus(), []);
+  // A full stop within a quoted value does not end the sentence.
+  const [cause = answer] = /^(?:“[^”]*”|[^“])*?\.(?= |$)/.exec(answer) ?? [];
+  const shown = sentences.length > chainMax + 1 ? chainMax : sentences.length;
   return (
-    <article className={styles["panel"]} aria-label="Explanation">
-      <header>
-        <div ref={head} tabIndex={-1} className={styles["answer"]}>
-          <h2>{question}</h2>
-          <p>{answer}</p>
-        </div>
-        <IconButton
-          icon={LocateFixed}
-          label="Show all its events"
-          onClick={() => showEvents(eventsIn(sentences))}
-        />
-        <IconButton icon={Copy} label="Copy as text" onClick={() => void copy(explanation)} />
-        <IconButton
-          icon={List}
-          label="List what else can be explained"
-          onClick={() => showExplanation(null)}
-        />
+    <article className={cx(frame["inspector"], styles["panel"])} aria-label="Explanation">
+      <header ref={head} tabIndex={-1}>
+        <h2>{question}</h2>
+        <p>
+          <strong>{cause}</strong>
+          {answer.slice(cause.length)}
+        </p>
       </header>
-      <ol>
-        {sentences.map(({ words, events }, index) => (
-          <Line key={index} id={events.at(-1)} onClick={(id) => void showEvent(id)}>
-            {words}
-          </Line>
-        ))}
-      </ol>
+      <Chain sentences={sentences.slice(0, shown)} />
+      <Moment />
+      {shown < sentences.length && (
+        <Fold title={`The rest of the chain (${sentences.length - shown})`}>
+          <Chain sentences={sentences.slice(shown)} />
+        </Fold>
+      )}
+      <Fold title="More">
+        <div className={styles["more"]}>
+          <Button icon={LocateFixed} onClick={() => showEvents(eventsIn(sentences))}>
+            Show all its events
+          </Button>
+          <Button icon={Copy} onClick={() => void copy(explanation)}>
+            Copy as text
+          </Button>
+          <Button icon={List} onClick={() => showExplanation(null)}>
+            List what else can be explained
+          </Button>
+        </div>
+      </Fold>
     </article>
+  );
+}
+
+function Chain({ sentences }: { readonly sentences: readonly Sentence[] }) {
+  return (
+    <ol className={styles["chain"]}>
+      {sentences.map(({ words, events }, index) => (
+        <Line key={index} id={events.at(-1)} onClick={(id) => void showEvent(id)}>
+          {words}
+        </Line>
+      ))}
+    </ol>
+  );
+}
+
+/** Says that the views show the past, as long as the cursor is where the question put it. */
+function Moment() {
+  const trip = useExplained((state) => state.trip);
+  const cursor = useLab((state) => state.cursor);
+  const first = useLab((state) => state.history.first);
+  const isGrowing = useLab(isGoingOn);
+  if (trip === null || cursor === null || cursor !== trip.to) return null;
+  return (
+    <p className={styles["quiet"]}>
+      The cluster is shown as it was at {elapsed(cursor - first, 1)}.{" "}
+      <Link onClick={travelBack}>
+        {isGrowing && trip.from.cursor === null ? "Back to the present" : "Go back"}
+      </Link>
+    </p>
   );
 }
 
@@ -85,9 +129,28 @@ function Line(props: {
   const { id } = props;
   const history = useLab((state) => state.history);
   const isSelected = useLab(({ selection }) => selection?.kind === "event" && selection.id === id);
-  const words = <span className={styles["words"]}>{props.children}</span>;
-  if (id === undefined) return <li className={styles["line"]}>{words}</li>;
-  const event = history.event(id);
+  const coloursOf = useNodeColours();
+  const event = history.event(id ?? 0);
+  const colour = event === undefined || event.node === labLane ? undefined : coloursOf(event.node).strong;
+  const parts = (
+    <>
+      <span className={styles["dot"]} data-lab={event?.node === labLane} style={{ background: colour }} />
+      <span>
+        {props.children}{" "}
+        {id !== undefined && (
+          <span className={styles["time"]}>
+            {event === undefined ? "earlier" : elapsed(event.at - history.first, 1)}
+          </span>
+        )}
+      </span>
+    </>
+  );
+  if (id === undefined)
+    return (
+      <li>
+        <div className={styles["line"]}>{parts}</div>
+      </li>
+    );
   return (
     <li>
       <button
@@ -96,12 +159,7 @@ function Line(props: {
         aria-current={isSelected}
         onClick={() => props.onClick(id)}
       >
-        <span className={styles["time"]}>
-          {event === undefined ? "earlier" : elapsed(event.at - history.first, 1)}
-        </span>
-        <span>{event && <Sign op={event.op} />}</span>
-        {words}
-        <span className={styles["quiet"]}>event {id}</span>
+        {parts}
       </button>
     </li>
   );
@@ -147,7 +205,7 @@ function Findings() {
   const byKind = Map.groupBy(findings, (finding): string => finding.kind);
   const listed = byKind.get(kind ?? "") ?? findings;
   return (
-    <div className={styles["panel"]}>
+    <div className={cx(frame["inspector"], styles["panel"])}>
       <div className={styles["kinds"]}>
         {[...byKind].map(([name, { length }]) => (
           <Button
@@ -176,7 +234,7 @@ function Findings() {
               id={finding.event.id}
               onClick={() => showExplanation(finding.explain())}
             >
-              <b>{finding.kind}</b> {sentenceOf(finding.event, history)}
+              <b className={styles["kind"]}>{finding.kind}</b> {sentenceOf(finding.event, history)}
             </Line>
           ))}
       </ul>

@@ -10,8 +10,8 @@ const writeEveryMs = 400;
 
 /** `saved` is the view at the time of the export. A fragment replaces its selection and its times. */
 export function followAddress(saved: PageView): void {
-  const { marked, axis, membership } = saved;
-  const show = () => showView({ marked, axis, membership, ...(viewIn(location.hash) ?? saved) });
+  const { marked, axis, membership, detail, why } = saved;
+  const show = () => showView({ marked, axis, membership, detail, why, ...(viewIn(location.hash) ?? saved) });
   let written = "";
   const write = () => {
     const [before, now] = [written, fragmentOf(shownView(labStore.getState()))];

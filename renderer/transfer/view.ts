@@ -2,6 +2,7 @@
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { labStore, type LabStore, type Selection } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
+import { openExplanation, shownExplanation } from "../causes/asking.ts";
 import { shownTimeline } from "../timeline/shown.ts";
 
 /** The time that is shown before and after a linked moment. */
@@ -9,6 +10,7 @@ const aroundMs = 1_000;
 
 export function shownView({ selection, cursor, marked, search, axis, detail, history }: LabStore): PageView {
   const span = shownTimeline.current?.shownSpan() ?? null;
+  const why = shownExplanation();
   return {
     ...(selection?.kind === "event" && { event: selection.id }),
     ...(selection?.kind === "node" && { node: selection.node }),
@@ -19,6 +21,10 @@ export function shownView({ selection, cursor, marked, search, axis, detail, his
     search,
     axis,
     membership: detail === "everything",
+    detail,
+    ...(why !== null && {
+      why: { ...why, sentences: why.sentences.map(({ words, events }) => ({ words, events: [...events] })) },
+    }),
   };
 }
 
@@ -37,8 +43,10 @@ export function showView(view: PageView): void {
     search,
     axis,
     marked: new Set(marked),
-    detail: membership || event?.op === "membership" ? "everything" : "story",
+    detail:
+      event?.op === "membership" ? "everything" : (view.detail ?? (membership ? "everything" : "story")),
   });
+  if (view.why !== undefined) openExplanation(view.why);
   setCursor(at === undefined ? null : Math.min(history.first + at, history.last));
   const around = event === undefined ? (at ?? Number.NaN) : Number.NaN;
   const { from = around - aroundMs, to = around + aroundMs } = view;

@@ -58,6 +58,14 @@ export const pageViewSchema = z
     search: z.string(),
     axis: z.literal([1, 2, 3]),
     membership: z.boolean(),
+    /** Pages without it have only `membership`. */
+    detail: z.enum(["story", "messages", "everything"]),
+    /** The explanation that was open. */
+    why: z.object({
+      question: z.string(),
+      answer: z.string(),
+      sentences: z.array(z.object({ words: z.string(), events: z.array(z.number().int()) })),
+    }),
   })
   .partial();
 export type PageView = z.infer<typeof pageViewSchema>;
