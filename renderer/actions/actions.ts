@@ -1,5 +1,5 @@
 /**
- * The actions on a node, a link or the network. Each is declared once. The keys, the palette, the toolbar and the
+ * The actions on a node, a link or the network. Each is declared once. The keys, the palette, the lab bar and the
  * context menus of the map and the timeline use these declarations.
  */
 import type { CommandName, CommandParams } from "../../shared/contract/contract.ts";
@@ -9,6 +9,7 @@ import {
   type NodeStatus,
   restingLink,
 } from "../../shared/contract/state.ts";
+import { listed } from "../../shared/text/listed.ts";
 import { isImpaired } from "../base/nodes.ts";
 
 type CallOf<Name extends CommandName> = { readonly command: Name; readonly params: CommandParams<Name> };
@@ -21,6 +22,7 @@ type Acts =
   | "node.remove"
   | "node.wipe"
   | "node.add"
+  | "disk.fault"
   | "link.set"
   | "links.set"
   | "partition.make"
@@ -35,11 +37,11 @@ export type Target =
 
 export interface Action {
   readonly id: string;
-  /** The title in the palette and the toolbar. It must name the target. */
+  /** The title in the palette and the lab bar. It must name the target. */
   readonly title: string;
   /** The title in a menu of the target. */
   readonly label: string;
-  /** The group in a context menu. An action with null is only in the toolbar and the palette. */
+  /** The group in a context menu. An action with null is only in the lab bar and the palette. */
   readonly group: "run" | "network" | "end" | null;
   readonly keys?: string;
   /** More words by which the palette finds the action. */
@@ -57,7 +59,10 @@ export interface Action {
 }
 
 /** The part of the lab's state that decides which actions are possible. */
-export type Lab = Pick<LabState, "nodes" | "links">;
+export interface Lab extends Pick<LabState, "nodes" | "links"> {
+  /** The nodes whose disks have a fault. */
+  readonly brokenDisks?: readonly string[];
+}
 
 export function actionsFor(target: Target, lab: Lab): readonly Action[] {
   switch (target.kind) {
@@ -76,7 +81,7 @@ const withProcess = new Set<NodeStatus>(["starting", "running", "paused", "stopp
 type Link = Pick<LabState["links"][number], "from" | "to">;
 
 /** Changes several links as one action, so that one undo takes it back. */
-const setAll = (links: readonly Link[], settings: Partial<LinkSettings>): Call => ({
+export const setAll = (links: readonly Link[], settings: Partial<LinkSettings>): Call => ({
   command: "links.set",
   params: { links: links.map(({ from, to }) => ({ from, to })), settings },
 });
@@ -134,10 +139,15 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
     },
     {
       id: "node.restart-without-clock",
-      title: `${begin} ${node} without its clock`,
-      label: `${begin} without its clock`,
+      title: `${begin} ${node} without its clock…`,
+      label: `${begin} without its clock…`,
       group: "run",
       words: "lose vector clock restart",
+      ask: {
+        title: `${begin} ${node} without its clock?`,
+        text: `Its vector clock is deleted and its data stays, so it gives new events numbers that it has used before. This cannot be undone.`,
+        confirm: `${begin} without the clock`,
+      },
       problem: status === "starting" ? `${node} is starting already.` : null,
       calls: [{ command: "node.restart", params: { node, clock: "lose" } }],
     },
@@ -213,6 +223,8 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
   ];
 }
 
+export const unimpaired = { latency: null, loss: 0, duplicate: 0, reorder: 0 } as const;
+
 const isOpen = "The link is not cut.";
 
 function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
@@ -232,7 +244,6 @@ function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
     problem: blocked ? `${from} to ${to} is cut already.` : null,
     calls: [setAll([{ from, to }], { blocked: true })],
   });
-  const rest = { latency: null, loss: 0, duplicate: 0, reorder: 0 };
   return [
     {
       id: "fault.cut",
@@ -262,13 +273,13 @@ function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
       group: "network",
       words: "mend reset",
       problem: isImpaired(there) || isImpaired(back) ? null : "The link is neither slow nor lossy.",
-      calls: [setAll(bothWays, rest)],
+      calls: [setAll(bothWays, unimpaired)],
     },
   ];
 }
 
-function networkActions({ nodes, links }: Lab): readonly Action[] {
-  const isCut = links.some(({ settings }) => settings.blocked);
+function networkActions(lab: Lab): readonly Action[] {
+  const { nodes } = lab;
   const needs = (count: number) => (nodes.length >= count ? null : `This needs ${count} nodes or more.`);
   return [
     {
@@ -298,6 +309,25 @@ function networkActions({ nodes, links }: Lab): readonly Action[] {
       problem: needs(4),
       calls: [{ command: "partition.make", params: { kind: "majorities-ring" } }],
     },
+    ...healActions(lab),
+  ];
+}
+
+function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[] {
+  const isCut = links.some(({ settings }) => settings.blocked);
+  const isSlow = links.some(({ settings }) => isImpaired(settings));
+  const network: Call[] =
+    isCut || isSlow ? [{ command: "partition.heal", params: isSlow ? { all: true } : {} }] : [];
+  // A paused process cannot be told anything.
+  const paused = brokenDisks.filter((node) => nodes.find(({ id }) => id === node)?.status !== "running");
+  const disks = brokenDisks
+    .filter((node) => !paused.includes(node))
+    .map((node): Call => ({ command: "disk.fault", params: { node, fault: { kind: "heal" } } }));
+  const left =
+    paused.length === 0
+      ? null
+      : `Resume ${listed(paused)} first: the disk of a paused node cannot be healed.`;
+  return [
     {
       id: "fault.heal",
       title: "Heal the network",
@@ -305,18 +335,27 @@ function networkActions({ nodes, links }: Lab): readonly Action[] {
       group: "network",
       keys: "H",
       words: "unblock mend reconnect",
+      problem: network.length > 0 ? null : "No link is cut, slow or lossy.",
+      calls: network,
+    },
+    {
+      id: "partition.heal-cuts",
+      title: "Reconnect cut links, keep latency and loss",
+      label: "Reconnect cut links, keep latency and loss",
+      group: null,
+      words: "unblock mend",
       problem: isCut ? null : "No link is cut.",
       calls: [{ command: "partition.heal", params: {} }],
     },
     {
       id: "partition.heal-all",
-      title: "Heal everything: cuts, latency, loss",
-      label: "Heal everything: cuts, latency, loss",
+      title: "Heal everything: network and disks",
+      label: "Heal everything: network and disks",
       group: "network",
-      words: "mend reset links",
-      problem:
-        isCut || links.some(({ settings }) => isImpaired(settings)) ? null : "No link is cut, slow or lossy.",
-      calls: [{ command: "partition.heal", params: { all: true } }],
+      words: "mend reset links latency loss",
+      problem: network.length + disks.length > 0 ? null : (left ?? "No link and no disk has a fault."),
+      ...(left !== null && { note: left }),
+      calls: [...network, ...disks],
     },
   ];
 }

@@ -1,4 +1,4 @@
-/** The actions on the disks of nodes, for the palette, the menus and the toolbar. */
+/** The actions on the disks of nodes, for the palette, the menus and the lab bar. */
 import { confirm } from "../base/ask.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";

@@ -4,11 +4,8 @@ import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { NodeState } from "../../shared/contract/state.ts";
-import { perform } from "./act.ts";
+import { labOf, noLab, perform } from "./act.ts";
 import { type Action, actionsFor, type Lab, type Target } from "./actions.ts";
-
-const noLab: Lab = { nodes: [], links: [] };
-const labOf = (state: Pick<LabStore, "lab">): Lab => state.lab ?? noLab;
 
 /** The selected node, if it belongs to the cluster. */
 export function selectedNode(state: Pick<LabStore, "selection" | "lab">): NodeState | null {
@@ -40,8 +37,7 @@ type Chosen = Extract<Target["kind"], "node" | "link">;
 
 /** An action on the selected target. Its key always works: without a target it says what to select. */
 function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
-  const actionNow = (state: Pick<LabStore, "selection" | "lab">) =>
-    find(selectedTarget(state), labOf(state), id);
+  const actionNow = (state: LabStore) => find(selectedTarget(state), labOf(state), id);
   const example: Target =
     kinds[0] === "link"
       ? { kind: "link", from: "the selected", to: "link" }

@@ -102,7 +102,7 @@ export const memberEntries = (group: RaftGroup, node: string): MenuEntry[] =>
   }));
 
 /** One submenu for each group; none in a cluster without Raft. */
-export const raftMenus = (node: string): MenuEntry[] =>
+export const raftMenus = (node: string): { label: string; entries: MenuEntry[] }[] =>
   groupsNow().map((group, _place, all) => ({
     label: all.length === 1 ? "Raft" : `Raft group ${group.number}`,
     entries: memberEntries(group, node),

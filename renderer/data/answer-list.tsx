@@ -16,7 +16,8 @@ export function AnswerList({ node }: { readonly node: string }) {
     <section className={styles["answers"]} aria-label="Answers" aria-live="polite">
       {exchanges.length === 0 && (
         <p className={styles["hint"]}>
-          Answers appear here, with the replicas that took part. Put a value, then follow it on the timeline.
+          Answers appear here, with the replicas that took part. Write a value, then follow it on the
+          timeline.
         </p>
       )}
       <ol>
@@ -28,7 +29,11 @@ export function AnswerList({ node }: { readonly node: string }) {
   );
 }
 
-function Answer(props: { readonly exchange: Exchange; readonly node: string; readonly isNewest: boolean }) {
+export function Answer(props: {
+  readonly exchange: Exchange;
+  readonly node: string;
+  readonly isNewest: boolean;
+}) {
   const { exchange, isNewest } = props;
   const { op, key, value, answer, failure } = exchange;
   const Icon =
@@ -38,7 +43,7 @@ function Answer(props: { readonly exchange: Exchange; readonly node: string; rea
     <li className={cx(styles["answer"], isNewest && styles["newest"])}>
       <div className={styles["asked"]}>
         <Sign op={op} />
-        <b>{op.toUpperCase()}</b> <code>{key}</code>
+        <b>{opWords[op]}</b> <code>{key}</code>
         {value !== null && <span className={styles["value"]}>{value === "" ? "(empty)" : value}</span>}
         <span className={styles["through"]}>through {exchange.node}</span>
         <IconButton
@@ -56,6 +61,8 @@ function Answer(props: { readonly exchange: Exchange; readonly node: string; rea
     </li>
   );
 }
+
+const opWords = { put: "Write", get: "Read", delete: "Delete" } as const;
 
 const isShort = (answer: DataAnswer) => answer.failed.length > 0;
 

@@ -1,6 +1,7 @@
 /** Texts for the results of data operations. */
 import type { DataAnswer } from "../../shared/contract/contract.ts";
 import type { DataOperation } from "../../shared/replication/types.ts";
+import { listed } from "../../shared/text/listed.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
 export type WriteMode = "coordinator" | "read" | "blind";
@@ -29,11 +30,35 @@ export interface Exchange extends Operation {
 
 /** Explains what a failure means for the data, and what to do about it. */
 export function consequence({ op }: Operation, failure: Failure): string {
-  if (failure.code === "compare_failed") return "Get shows the version that the key has now.";
+  if (failure.code === "compare_failed") return "Read shows the version that the key has now.";
   if (failure.code === "not_leader") return "It had no effect. Choose the leader under “Through”.";
   if (op === "get") return "A read changes nothing; it can be tried again.";
   if (failure.definite) return "It certainly had no effect; it can be tried again.";
   return "It may have happened, or may still happen. Read the key to find out.";
+}
+
+/** The lab's error codes do not tell a missing quorum from other refusals and time limits, so the sentence decides. */
+const tooFew = /cannot be reached|can be reached|had \d+ of \d+|did not answer/;
+
+/** What helps when too few replicas were reached; null for other failures. */
+export function remedy({ op }: Operation, { message }: Failure, isStrong: boolean): string | null {
+  if (!tooFew.test(message)) return null;
+  const mend = "heal the network and restart the nodes that are down";
+  if (isStrong) return `A strong request needs a majority: ${mend}.`;
+  return `Lower ${op === "get" ? "R" : "W"}, go through an owner of the key, or ${mend}.`;
+}
+
+const valueLengthMax = 40;
+const quoted = (value: string): string =>
+  `“${value.length > valueLengthMax ? `${value.slice(0, valueLengthMax)}…` : value}”`;
+
+/** A request and its answer in one line, for a message that stands alone. */
+export function summary(exchange: Exchange): string {
+  const { op, key, value, answer } = exchange;
+  const found = answer?.shown ?? answer?.values.map((each) => each.value) ?? [];
+  const values = op === "get" ? found : value === null ? [] : [value];
+  const subject = values.length === 0 ? key : `${key} = ${listed(values.map(quoted))}`;
+  return `${subject}: ${headline(exchange).replace(/^./, (first) => first.toLowerCase())}.`;
 }
 
 export function headline(exchange: Exchange): string {

@@ -1,112 +1,221 @@
+/** The form of a write or a read: what most requests need is in sight, and the rest is folded. */
 import type { SessionModel } from "../../shared/trace/model.ts";
+import { useNodeColours } from "../base/colours.ts";
+import { type ShownNode, shortName, shownNodes } from "../base/nodes.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
-import { Choice } from "../base/ui/toggle.tsx";
-import type { ShownNode } from "../base/nodes.ts";
-import { contextText, type WriteMode } from "./answers.ts";
-import { Sign } from "../base/ui/sign.tsx";
-import styles from "./data.module.css";
+import { Fold } from "../base/ui/fold.tsx";
+import { Picker } from "../base/ui/picker.tsx";
+import { useOwners } from "../base/use-owners.ts";
+import { useSteadyModel } from "../base/use-steady-model.ts";
+import { Answer, AnswerList } from "./answer-list.tsx";
+import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
+import styles from "./data-form.module.css";
+import { contextFor, contextOf, isStrong, useData } from "./exchanges.ts";
 import { MoreFields } from "./more-fields.tsx";
-import { ask, contextFor, contextOf, isStrong, useData } from "./exchanges.ts";
+import { type FormName, formOf, sendRequest } from "./requests.ts";
 import { StrongFields } from "./strong-fields.tsx";
 
-const modes: readonly { readonly name: WriteMode; readonly label: string }[] = [
-  { name: "coordinator", label: "The latest version on that node" },
-  { name: "read", label: "What I read" },
-  { name: "blind", label: "Nothing (blind)" },
-];
-
-export function DataForm(props: {
-  readonly nodes: readonly ShownNode[];
-  readonly node: string;
-  readonly cluster: SessionModel["cluster"];
-}) {
-  const { nodes, node } = props;
-  const { key, value, mode, asked, exchanges } = useData();
-  const strong = isStrong(asked, props.cluster, key);
+export function DataForm({ form }: { readonly form: FormName }) {
+  const model = useSteadyModel(250);
+  const { node: chosen, key, value, mode, asked, quorum, exchanges } = useData();
+  const nodes = shownNodes(model);
+  const strong = isStrong(asked, model.cluster, key);
+  const cluster = withReplicas(model.cluster, quorum.n);
+  const owners = useOwners({ ...model, cluster }, key === "" || strong ? null : key);
+  const node = nodeFor(chosen, nodes, owners);
+  const isWrite = form === "put";
   const context = strong ? {} : contextFor(mode, exchanges, key);
-  const problem = key === "" ? "A key has at least one character." : null;
-  const put = () => void ask("put", node, key, { value, ...context });
-  const get = () => void ask("get", node, key);
-  const remove = () => void ask("delete", node, key, context);
+  const isReady = key !== "" && node !== null;
   return (
     <form
       className={styles["form"]}
-      aria-label="Put, get and delete"
       onSubmit={(event) => {
         event.preventDefault();
-        if (problem === null) put();
+        if (isReady) void sendRequest(form, node, key, isWrite ? { value, ...context } : {});
       }}
     >
-      <div className={styles["row"]}>
-        <Field label="Through">
-          {(control) => (
-            <Select
-              {...control}
-              value={node}
-              onChange={(event) => useData.setState({ node: event.target.value })}
-            >
-              {nodes.map((other) => (
-                <option key={other.node} value={other.node}>
-                  {other.node}
-                  {other.status === "running" ? "" : ` (${other.status})`}
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
-        <Field label="Key" error={problem}>
-          {(control) => (
-            <Input
-              {...control}
-              mono
-              value={key}
-              placeholder="user:1"
-              onChange={(event) => useData.setState({ key: event.target.value })}
-            />
-          )}
-        </Field>
+      <KeyAndValue isWrite={isWrite} />
+      <Through nodes={nodes} node={node} owners={owners} />
+      {!strong && cluster !== null && <QuorumPicker name={isWrite ? "w" : "r"} cluster={cluster} />}
+      <LastFailure form={form} isStrong={strong} />
+      <Button type="submit" variant="primary" disabled={!isReady}>
+        {isWrite ? "Write" : "Read"}
+        {node !== null && ` through ${node}`}
+      </Button>
+      {!isWrite && node !== null && <LastRead node={node} />}
+      <Fold title="More">
+        {isWrite && (strong ? <StrongFields /> : <Replaces />)}
+        {isWrite && !strong && asked.token !== "" && cluster !== null && (
+          <QuorumPicker name="r" cluster={cluster} />
+        )}
+        <MoreFields isStrong={strong} nodes={nodes.length} />
+        {isWrite && (
+          <Button disabled={!isReady} onClick={() => void sendRequest("delete", node!, key, context)}>
+            Delete the key
+          </Button>
+        )}
+      </Fold>
+      {exchanges.length > 0 && node !== null && (
+        <Fold title={`Answers (${exchanges.length})`}>
+          <AnswerList node={node} />
+        </Fold>
+      )}
+    </form>
+  );
+}
+
+type Cluster = NonNullable<SessionModel["cluster"]>;
+
+const withReplicas = (cluster: Cluster | null, n: string): Cluster | null =>
+  cluster === null || n === "" ? cluster : { ...cluster, n: Number(n) };
+
+const hasProcess = ({ status }: ShownNode): boolean => status === "running" || status === "paused";
+
+/** The chosen node while it has a process, else a running owner of the key, else any running node. */
+function nodeFor(
+  chosen: string | null,
+  nodes: readonly ShownNode[],
+  owners: readonly string[],
+): string | null {
+  const running = nodes.filter(({ status }) => status === "running");
+  const kept = nodes.find((each) => each.node === chosen && hasProcess(each));
+  return (kept ?? running.find(({ node }) => owners.includes(node)) ?? running[0])?.node ?? null;
+}
+
+function KeyAndValue({ isWrite }: { readonly isWrite: boolean }) {
+  const { key, value } = useData();
+  return (
+    <div className={styles["pair"]}>
+      <Field label="Key" error={key === "" ? "Type a key, such as cart." : null}>
+        {(control) => (
+          <Input
+            {...control}
+            data-focus={isWrite ? undefined : true}
+            value={key}
+            onChange={(event) => useData.setState({ key: event.target.value })}
+          />
+        )}
+      </Field>
+      {isWrite && (
         <Field label="Value">
           {(control) => (
             <Input
               {...control}
+              data-focus
               value={value}
               placeholder="any text"
               onChange={(event) => useData.setState({ value: event.target.value })}
             />
           )}
         </Field>
-      </div>
-      <div className={styles["buttons"]}>
-        <Button type="submit" variant="primary" disabled={problem !== null}>
-          <Sign op="put" plain /> Put
-        </Button>
-        <Button disabled={problem !== null} onClick={get}>
-          <Sign op="get" />
-          Get
-        </Button>
-        <Button disabled={problem !== null} onClick={remove}>
-          <Sign op="delete" />
-          Delete
-        </Button>
-        {!strong && <QuorumFields cluster={props.cluster} />}
-        <MoreFields isStrong={strong} />
-      </div>
-      {strong ? (
-        <StrongFields />
-      ) : (
-        <div className={styles["seen"]}>
-          <span className={styles["label"]}>This write replaces</span>
-          <Choice
-            label="This write replaces"
-            options={modes}
-            value={mode}
-            onChange={(next) => useData.setState({ mode: next })}
-          />
-          <p className={styles["hint"]}>{modeHint(mode, key, contextOf(exchanges, key)?.context ?? null)}</p>
-        </div>
       )}
-    </form>
+    </div>
+  );
+}
+
+function Through(props: {
+  readonly nodes: readonly ShownNode[];
+  readonly node: string | null;
+  readonly owners: readonly string[];
+}) {
+  const colourOf = useNodeColours();
+  return (
+    <Picker
+      label="Through node"
+      type="radio"
+      hint={props.node === null ? "No node is running. Restart one first." : undefined}
+      options={props.nodes.map((each) => {
+        const { node, status } = each;
+        const notes = [
+          ...(status === "running" ? [] : [status]),
+          ...(props.owners.includes(node) ? ["owner"] : []),
+        ];
+        return {
+          value: node,
+          face: shortName(node),
+          label: [node, ...notes].join(", "),
+          colour: colourOf(node).strong,
+          note: notes[0],
+          isChosen: node === props.node,
+          isDisabled: !hasProcess(each),
+        };
+      })}
+      onPick={(node) => useData.setState({ node })}
+    />
+  );
+}
+
+const quorumLabels = { r: "R: replies to wait for", w: "W: copies to wait for" } as const;
+
+function QuorumPicker({ name, cluster }: { readonly name: "r" | "w"; readonly cluster: Cluster }) {
+  const quorum = useData((state) => state.quorum);
+  const chosen = quorum[name] === "" ? cluster[name] : Number(quorum[name]);
+  return (
+    <Picker
+      label={quorumLabels[name]}
+      type="radio"
+      options={Array.from({ length: Math.max(cluster.n, chosen) }, (_, index) => ({
+        value: String(index + 1),
+        face: String(index + 1),
+        label: `${name.toUpperCase()} ${index + 1}`,
+        isChosen: index + 1 === chosen,
+      }))}
+      onPick={(count) => useData.setState({ quorum: { ...quorum, [name]: count } })}
+    />
+  );
+}
+
+function LastFailure(props: { readonly form: FormName; readonly isStrong: boolean }) {
+  const last = useData(({ exchanges }) => exchanges.find(({ op }) => formOf(op) === props.form));
+  const key = useData((state) => state.key);
+  if (last?.failure == null || last.key !== key) return null;
+  const { failure } = last;
+  const help = remedy(last, failure, props.isStrong);
+  return (
+    <div className={styles["failure"]} role="alert">
+      {help !== null && <b>Too few replicas answered. {help}</b>}
+      <p>{failure.message}</p>
+      {help === null && <p>{consequence(last, failure)}</p>}
+    </div>
+  );
+}
+
+/** The answer stays in sight, because its siblings can be resolved there. */
+function LastRead({ node }: { readonly node: string }) {
+  const last = useData(({ exchanges, key }) => exchanges.find((each) => each.key === key));
+  if (last?.op !== "get" || last.answer === null) return null;
+  return (
+    <ol aria-label="Last answer">
+      <Answer exchange={last} node={node} isNewest={false} />
+    </ol>
+  );
+}
+
+const modes: Readonly<Record<WriteMode, string>> = {
+  coordinator: "the latest version on that node",
+  read: "what I read",
+  blind: "nothing (blind)",
+};
+
+function Replaces() {
+  const { key, mode, exchanges } = useData();
+  return (
+    <Field label="This write replaces" hint={modeHint(mode, key, contextOf(exchanges, key)?.context ?? null)}>
+      {(control) => (
+        <Select
+          {...control}
+          value={mode}
+          onChange={(event) => useData.setState({ mode: event.target.value as WriteMode })}
+        >
+          {Object.entries(modes).map(([name, label]) => (
+            <option key={name} value={name}>
+              {label}
+            </option>
+          ))}
+        </Select>
+      )}
+    </Field>
   );
 }
 
@@ -117,32 +226,3 @@ function modeHint(mode: WriteMode, key: string, context: Readonly<Record<string,
   if (context === null) return `Nothing of ${key || "this key"} was read here yet; read it first.`;
   return `It replaces what was read (${contextText(context)}) and leaves anything newer beside it.`;
 }
-
-const quorumNames = ["n", "r", "w"] as const;
-
-function QuorumFields({ cluster }: { readonly cluster: SessionModel["cluster"] }) {
-  const quorum = useData((state) => state.quorum);
-  return (
-    <fieldset className={styles["quorum"]}>
-      <legend>Quorum</legend>
-      {quorumNames.map((name) => (
-        <label key={name}>
-          {name.toUpperCase()}
-          <Input
-            aria-label={quorumLabels[name]}
-            inputMode="numeric"
-            placeholder={String(cluster?.[name] ?? "")}
-            value={quorum[name]}
-            onChange={(event) => useData.setState({ quorum: { ...quorum, [name]: event.target.value } })}
-          />
-        </label>
-      ))}
-    </fieldset>
-  );
-}
-
-const quorumLabels = {
-  n: "N, replicas of the key",
-  r: "R, replies a read waits for",
-  w: "W, copies a write waits for",
-} as const;

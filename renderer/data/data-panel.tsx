@@ -7,7 +7,6 @@ import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { AnswerList } from "./answer-list.tsx";
 import styles from "./data.module.css";
-import { DataForm } from "./data-form.tsx";
 import { useData } from "./exchanges.ts";
 import { KeyList } from "./key-list.tsx";
 
@@ -24,12 +23,13 @@ export function DataPanel() {
   if (node === null)
     return (
       <EmptyState icon={Database} title="Values are written and read here">
-        <NoCluster>Start a cluster from the toolbar, then write a value through any of its nodes.</NoCluster>
+        <NoCluster>
+          Start a cluster from the cluster menu, then write a value through any of its nodes.
+        </NoCluster>
       </EmptyState>
     );
   return (
     <div className={styles["panel"]}>
-      {isLive && <DataForm nodes={nodes} node={node} cluster={model.cluster} />}
       {isLive && <AnswerList node={node} />}
       <KeyList model={model} node={node} isLive={isLive} />
     </div>

@@ -20,8 +20,10 @@ export interface Asked {
 /** When a strong write is carried out. */
 export type Condition = "always" | "unchanged" | "absent";
 
-/** The form of the data panel, and all requests with their answers. They are kept while other panels are shown. */
+/** The form of a request, and all requests with their answers. They are kept while the form is closed. */
 interface DataStore {
+  /** The form that is open: Write, Read or none. */
+  readonly open: "put" | "get" | null;
   readonly node: string | null;
   readonly key: string;
   readonly value: string;
@@ -35,26 +37,28 @@ interface DataStore {
 }
 
 const exchangesMax = 50;
+const usualQuorum = { n: "", r: "", w: "" };
 let lastNumber = 0;
 
 export const useData = create<DataStore>()(() => ({
+  open: null,
   node: null,
-  key: "user:1",
+  key: "cart",
   value: "",
   mode: "coordinator",
   condition: "always",
-  quorum: { n: "", r: "", w: "" },
+  quorum: usualQuorum,
   asked: { sloppy: "", consistency: "", forward: true, token: "" },
   exchanges: [],
 }));
 
 /**
  * Forgets all answers when the cluster changes. Another cluster does not know them, and its events may have the same
- * numbers.
+ * numbers. The quorum may not fit it either.
  */
 labStore.subscribe(({ lab }, before) => {
   if (before.lab !== null && lab !== null && lab.cluster.name !== before.lab.cluster.name)
-    useData.setState({ exchanges: [] });
+    useData.setState({ exchanges: [], quorum: usualQuorum });
 });
 
 /** The newest answer with a context for a key. A client would send this context back. */
@@ -124,15 +128,15 @@ function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
   };
 }
 
-/** Sends a request to the chosen node and stores the answer or the error. */
+/** Sends a request to the chosen node and stores the answer or the error. Null without a lab. */
 export async function ask(
   op: DataOperation,
   node: string,
   key: string,
   write: { readonly value?: string; readonly context?: Context } = {},
-): Promise<void> {
+): Promise<Exchange | null> {
   const { connection, history } = labStore.getState();
-  if (connection === null) return;
+  if (connection === null) return null;
   const number = ++lastNumber;
   const first: Exchange = {
     number,
@@ -145,18 +149,15 @@ export async function ask(
     failure: null,
   };
   useData.setState(({ exchanges }) => ({ exchanges: [first, ...exchanges].slice(0, exchangesMax) }));
-  const settle = (change: Partial<Exchange>) =>
-    useData.setState(({ exchanges }) => ({
-      exchanges: exchanges.map((exchange) =>
-        exchange.number === number ? { ...exchange, ...change } : exchange,
-      ),
-    }));
-  try {
-    const params = { node, key, ...settingsFor(op, key, write.context !== undefined), ...write };
-    settle({ answer: await connection.call(`data.${op}`, params) });
-  } catch (error) {
-    settle({ failure: failureOf(error) });
-  }
+  const params = { node, key, ...settingsFor(op, key, write.context !== undefined), ...write };
+  const settled = await connection.call(`data.${op}`, params).then(
+    (answer): Exchange => ({ ...first, answer }),
+    (error: unknown): Exchange => ({ ...first, failure: failureOf(error) }),
+  );
+  useData.setState(({ exchanges }) => ({
+    exchanges: exchanges.map((exchange) => (exchange.number === number ? settled : exchange)),
+  }));
+  return settled;
 }
 
 /** If an error does not say whether the operation happened, it counts as one that may have happened. */

@@ -1,5 +1,5 @@
 import { Choice } from "../base/ui/toggle.tsx";
-import styles from "./data.module.css";
+import styles from "./data-form.module.css";
 import { type Condition, expectedVersion, useData } from "./exchanges.ts";
 
 const conditions: readonly { readonly name: Condition; readonly label: string }[] = [

@@ -1,6 +1,7 @@
 /** The layout of the lab: its bar, the timeline, the views below it and the inspector beside them. */
 import type { ReactNode } from "react";
 import { useLab } from "../base/store.ts";
+import { LabBar } from "../controls/lab-bar.tsx";
 import { useContents } from "./contents.ts";
 import { InspectorColumn } from "./inspector-column.tsx";
 import { OpenedView, UsualViews } from "./lab-views.tsx";
@@ -8,7 +9,6 @@ import styles from "./lab.module.css";
 import { RecordingBar } from "./recording-bar.tsx";
 import { Split } from "./split.tsx";
 import { TimelinePanel } from "./timeline-panel.tsx";
-import { Toolbar } from "./toolbar.tsx";
 import { useIsSmall } from "./use-room.ts";
 import { openViewOf, usualViews } from "./views.ts";
 
@@ -19,7 +19,7 @@ export function Lab() {
   const isLive = useLab((state) => state.mode.kind === "live");
   return (
     <>
-      {isLive ? <Toolbar /> : <RecordingBar />}
+      {isLive ? <LabBar /> : <RecordingBar />}
       <Layout />
     </>
   );

@@ -5,6 +5,7 @@ import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { dateText, plural } from "../base/words.ts";
 import { openComparison, useComparing } from "../compare/comparing.ts";
+import { LabBar } from "../controls/lab-bar.tsx";
 import styles from "./recording-bar.module.css";
 
 /** The lab names its recordings by their date, and people often do. */
@@ -28,6 +29,7 @@ export function RecordingBar() {
         <b>{session.name}</b> {!session.recording && <span>{facts.join(" · ")}</span>}{" "}
         {session.note !== undefined && <b>{session.note}</b>}
       </output>
+      <LabBar />
       {isCompared && <Button onClick={openComparison}>Back to the comparison</Button>}
       {!isPage && (
         <Button title="Your cluster has kept running" onClick={backToLive}>

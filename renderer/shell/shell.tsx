@@ -9,7 +9,7 @@ import { scenarioCommands } from "../scenarios/commands.ts";
 import { watchRuns } from "../scenarios/studio.ts";
 import { storageOfNode } from "../actions/disk-commands.ts";
 import { Banners } from "./banners.tsx";
-import { clusterCommands } from "./cluster-commands.ts";
+import { clusterCommands } from "../controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../actions/fault-commands.ts";
 import { sessionCommands } from "../session/session-commands.ts";
 import { transferCommands } from "../transfer/commands.ts";

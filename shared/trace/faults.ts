@@ -1,6 +1,6 @@
 /**
- * The faults that were in force at an event, in words: the partition, faulty links, nodes that are down or paused,
- * message rules, wrong wall clocks and faulty disks.
+ * The faults that were in force at a moment, as values and in words: the partition, faulty links, nodes that are down
+ * or paused, message rules, wrong wall clocks and faulty disks.
  *
  * Few events change them. These are folded once into periods, and an event finds its period by binary search. Single
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
@@ -11,14 +11,28 @@ import { isTurn } from "./bands.ts";
 import { isRecord, number, text } from "./detail.ts";
 import { type Detail, type Json, labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, lowerBound, timeOrder } from "./history.ts";
-import type { ModelNodeStatus } from "./model.ts";
+import type { ModelNodeStatus, ModelPartition } from "./model.ts";
 import { foldNetwork, type NetworkState } from "./network.ts";
 import { isDown, turnOf } from "./processes.ts";
+
+/** One fault that can be ended apart from the others. Links are ordered pairs, "a>b". */
+export type Fault =
+  | { readonly kind: "partition"; readonly partition: ModelPartition }
+  /** Links that are blocked, but not by the partition. */
+  | { readonly kind: "blocked"; readonly links: readonly string[] }
+  /** Links that delay, lose, repeat, reorder or hold messages in the same way. */
+  | { readonly kind: "impaired"; readonly links: readonly string[]; readonly how: string }
+  | { readonly kind: "process"; readonly node: string; readonly status: ModelNodeStatus }
+  /** `setting` has one of the fields slow, full and fail. */
+  | { readonly kind: "disk"; readonly node: string; readonly setting: Detail }
+  | { readonly kind: "clock"; readonly node: string; readonly how: string }
+  | { readonly kind: "rule"; readonly how: string };
 
 type Moment = Pick<RecordedEvent, "at" | "id">;
 interface Period {
   readonly from: Moment;
   readonly faults: readonly string[];
+  readonly standing: readonly Fault[];
   /** Those among them that one running node has. */
   readonly ofNodes: readonly NodeFault[];
 }
@@ -31,6 +45,7 @@ export interface NodeFault {
 }
 
 const none: readonly string[] = [];
+const noFaults: readonly Fault[] = [];
 const acts: ReadonlySet<string> = new Set(["rule", "end-rule", "clock", "disk", "step"]);
 /** More links than this with the same fault are counted instead of named. */
 const linksNamedMax = 4;
@@ -43,19 +58,30 @@ const known = new WeakMap<History, () => readonly Period[]>();
 
 /** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
 export function faultsAt(history: History, moment: Moment): readonly string[] {
+  return periodAt(history, moment)?.faults ?? none;
+}
+
+/** The faults in force at a time; null means the end of the history. The same array until the faults change. */
+export function standingFaults(history: History, at: TimeMs | null): readonly Fault[] {
+  const period = at === null ? periodsIn(history).at(-1) : periodAt(history, { at, id: Infinity });
+  return period?.standing ?? noFaults;
+}
+
+function periodAt(history: History, moment: Moment): Period | undefined {
   const periods = periodsIn(history);
-  return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1]?.faults ?? none;
+  return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1];
 }
 
 export function faultsOfNode(history: History, node: string, moment: Moment): NodeFault[] {
-  const periods = periodsIn(history);
-  const period = periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1];
-  return period?.ofNodes.filter((fault) => fault.node === node) ?? [];
+  return periodAt(history, moment)?.ofNodes.filter((fault) => fault.node === node) ?? [];
 }
 
 /** The faults at the moment `from`, if there are any, and each change of them until `to`. */
 export function faultsDuring(history: History, from: TimeMs, to: TimeMs): Period[] {
-  return periodsIn(history).filter((period, index, all) => {
+  const worded = periodsIn(history).filter(
+    ({ faults }, index, all) => faults.join() !== (all[index - 1]?.faults ?? none).join(),
+  );
+  return worded.filter((period, index, all) => {
     const [start, end] = [period.from.at, all[index + 1]?.from.at ?? Number.POSITIVE_INFINITY];
     return start <= to && end > Math.max(start, from) && (start > from || period.faults.length > 0);
   });
@@ -91,8 +117,10 @@ function periodsOf(changes: readonly RecordedEvent[]): Period[] {
   for (const event of changes) {
     state.take(event);
     const faults = state.words();
-    if (faults.join() !== (periods.at(-1)?.faults ?? none).join())
-      periods.push({ from: event, faults, ofNodes: state.ofNodes() });
+    // The words leave out what a partition still cuts, and a second fault of the same kind on a disk.
+    const isOfPart = event.name === "disk" || (event.name === "link" && state.isPartitioned);
+    if (isOfPart || faults.join() !== (periods.at(-1)?.faults ?? none).join())
+      periods.push({ from: event, faults, standing: state.standing(), ofNodes: state.ofNodes() });
   }
   return periods;
 }
@@ -101,11 +129,16 @@ class FaultState {
   readonly #network: NetworkState = { partition: null, links: new Map() };
   readonly #statuses = new Map<NodeId, ModelNodeStatus>();
   readonly #clocks = new Map<string, Detail>();
-  readonly #disks = new Map<string, Detail>();
+  /** The faults of each disk, oldest first, each with one field. */
+  readonly #disks = new Map<string, readonly Detail[]>();
   readonly #linkWords = new WeakMap<object, string>();
   #rules: Detail[] = [];
   /** In a scenario, a disk stays slow or full over a restart. In the lab, its faults end with the process. */
   #isScenario = false;
+
+  get isPartitioned(): boolean {
+    return this.#network.partition !== null;
+  }
 
   take(event: RecordedEvent): void {
     const turn = turnOf(event, (node) => this.#statuses.get(node));
@@ -119,7 +152,8 @@ class FaultState {
     else if (name === "end-rule") this.#rules = this.#rules.filter((rule) => rule["name"] !== detail["name"]);
     else if (name === "heal" && detail["rules"] === true) this.#rules = [];
     else if (name === "clock") this.#clocks.set(node, detail);
-    else if (name === "disk") this.#disks.set(node, changedDisk(this.#disks.get(node) ?? {}, detail));
+    else if (name === "disk")
+      this.#disks.set(node, changedDisk(this.#disks.get(node) ?? [], detail, this.#isScenario));
   }
 
   #turn(node: NodeId, status: ModelNodeStatus): void {
@@ -127,7 +161,7 @@ class FaultState {
     if (status === "removed") this.#clocks.delete(node);
     if (!isDown(status)) return;
     if (!this.#isScenario || status === "removed") this.#disks.delete(node);
-    else this.#disks.set(node, { ...this.#disks.get(node), fail: null });
+    else this.#disks.set(node, this.#disks.get(node)?.filter((fault) => !("fail" in fault)) ?? []);
   }
 
   ofNodes(): NodeFault[] {
@@ -158,20 +192,67 @@ class FaultState {
     return [
       ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
       ...[...alike].map(([words, same]) => `${linkNames(same.map(([link]) => link))}: ${words}`),
-      ...[...this.#statuses]
-        .filter(([, status]) => status !== "running" && status !== "removed")
-        .map(([node, status]) => `${node} ${status}`),
-      ...this.#rules.map(ruleWords),
+      ...this.#notRunning().map(([node, status]) => `${node} ${status}`),
+      ...this.#rules.map((rule) => `rule: ${ruleWords(rule)}`),
       ...[...this.#clocks].flatMap(([node, clock]) => about(`clock of ${node}`, clockWords(clock))),
       ...[...this.#disks].flatMap(([node, disk]) => about(`disk of ${node}`, diskWords(disk))),
     ];
   }
+
+  standing(): Fault[] {
+    const { partition } = this.#network;
+    return [
+      ...(partition === null ? [] : [{ kind: "partition", partition } as const]),
+      ...this.#notRunning().map(([node, status]): Fault => ({ kind: "process", node, status })),
+      ...this.#linkFaults(),
+      ...[...this.#disks].flatMap(([node, disk]) =>
+        disk.map((setting): Fault => ({ kind: "disk", node, setting })),
+      ),
+      ...[...this.#clocks]
+        .map(([node, clock]) => ({ kind: "clock", node, how: clockWords(clock) }) as const)
+        .filter(({ how }) => how !== ""),
+      ...this.#rules.map((rule): Fault => ({ kind: "rule", how: ruleWords(rule) })),
+    ];
+  }
+
+  #notRunning(): [NodeId, ModelNodeStatus][] {
+    return [...this.#statuses].filter(([, status]) => status !== "running" && status !== "removed");
+  }
+
+  #linkFaults(): Fault[] {
+    const { partition, links } = this.#network;
+    const cut = new Set(partition?.cut);
+    const all = [...links.keys()];
+    const blocked = all.filter((link) => links.get(link)!["blocked"] === true && !cut.has(link));
+    const alike = Map.groupBy(all, (link) => linkWords({ ...(links.get(link) as Detail), blocked: false }));
+    alike.delete("");
+    return [
+      ...byPair(blocked).map((some): Fault => ({ kind: "blocked", links: some })),
+      ...[...alike].flatMap(([how, same]) =>
+        byPair(same).map((some): Fault => ({ kind: "impaired", links: some, how })),
+      ),
+    ];
+  }
 }
 
-function changedDisk(before: Detail, change: Detail): Detail {
-  if (change["heal"] !== true) return { ...before, ...change };
-  const { only } = change;
-  return Object.fromEntries(Object.entries(before).filter(([name]) => isRecord(only) && !(name in only)));
+/** Both directions between two nodes are one fault. So are many links, which were hardly made one by one. */
+function byPair(links: readonly string[]): (readonly string[])[] {
+  const pairs = [...Map.groupBy(links, (link) => link.split(">").sort().join()).values()];
+  return pairs.length > linksNamedMax ? [links] : pairs;
+}
+
+/** In a scenario, a setting replaces the one before. In the lab, each fault stays until it is healed. */
+function changedDisk(before: readonly Detail[], change: Detail, isReplacing: boolean): readonly Detail[] {
+  if (change["heal"] === true) {
+    const only = JSON.stringify(change["only"]);
+    const healed = before.findLast((fault) => JSON.stringify(fault) === only);
+    return only === undefined ? [] : before.filter((fault) => fault !== healed);
+  }
+  const names = ["slow", "full", "fail"].filter((name) => name in change);
+  return [
+    ...before.filter((fault) => !isReplacing || !names.some((name) => name in fault)),
+    ...names.map((name): Detail => ({ [name]: change[name]! })).filter((fault) => diskWords([fault]) !== ""),
+  ];
 }
 
 const joined = (parts: readonly (string | false)[]) => parts.filter(Boolean).join(", ");
@@ -201,7 +282,7 @@ function ruleWords(rule: Detail): string {
     const value = text(rule[name]) ?? number(rule[name]);
     return value === null ? [] : [` ${name} ${value}`];
   });
-  return `rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}`;
+  return `${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}`;
 }
 
 export const clockWords = ({ offset, drift }: Detail) =>
@@ -211,9 +292,11 @@ export const clockWords = ({ offset, drift }: Detail) =>
     amount(drift) !== 0 && `drifts by ${amount(drift)} ppm`,
   ]);
 
-const diskWords = ({ slow, full, fail }: Detail) =>
-  joined([
+function diskWords(disk: readonly Detail[]): string {
+  const { slow, full, fail } = Object.fromEntries(disk.flatMap((fault) => Object.entries(fault)));
+  return joined([
     amount(slow) > 0 && `slow by ${duration(amount(slow))}`,
     full === true && "full",
     isRecord(fail) && `a ${text(fail["operation"]) ?? "write"} is set to fail`,
   ]);
+}

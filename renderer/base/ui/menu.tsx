@@ -10,6 +10,8 @@ import styles from "./menu.module.css";
 export interface MenuItem {
   readonly label: string;
   readonly icon?: LucideIcon | undefined;
+  /** A dot of this colour stands in place of the icon, for an item that is a node. */
+  readonly colour?: string | undefined;
   readonly keys?: KeyText | undefined;
   readonly danger?: boolean;
   readonly disabled?: boolean;
@@ -26,18 +28,25 @@ export type MenuEntry =
   | {
       readonly label: string;
       readonly icon?: LucideIcon | undefined;
+      readonly colour?: string | undefined;
       readonly entries: readonly MenuEntry[];
     };
+
+/** A function is called only while the menu is open. */
+type LazyEntries = readonly MenuEntry[] | (() => readonly MenuEntry[]);
 
 /** Both kinds of menu have the same parts. `Parts` is the kind that is being drawn. */
 type Parts = typeof Dropdown | typeof Context;
 
-function Face(props: { readonly label: string; readonly icon?: LucideIcon | undefined }) {
+function Face(props: Pick<MenuItem, "label" | "icon" | "colour">) {
   const Icon = props.icon;
   return (
     <>
       <span className={styles["slot"]}>
         {Icon !== undefined && <Icon className={styles["icon"]} aria-hidden />}
+        {props.colour !== undefined && (
+          <span className={styles["dot"]} style={{ background: props.colour }} />
+        )}
       </span>
       <span className={styles["label"]}>{props.label}</span>
     </>
@@ -52,7 +61,7 @@ function Item({ parts: Parts, item }: { readonly parts: Parts; readonly item: Me
   };
   const inside = (
     <>
-      <Face label={item.label} icon={item.icon} />
+      <Face label={item.label} icon={item.icon} colour={item.colour} />
       {item.keys !== undefined && <Kbd keys={item.keys} />}
       {item.checked === true && <Check className={styles["icon"]} aria-hidden />}
     </>
@@ -65,14 +74,8 @@ function Item({ parts: Parts, item }: { readonly parts: Parts; readonly item: Me
   );
 }
 
-function Entries({
-  parts: Parts,
-  entries,
-}: {
-  readonly parts: Parts;
-  readonly entries: readonly MenuEntry[];
-}) {
-  return entries.map((entry, index) => {
+function Entries({ parts: Parts, entries }: { readonly parts: Parts; readonly entries: LazyEntries }) {
+  return (typeof entries === "function" ? entries() : entries).map((entry, index) => {
     if (entry === "separator") return <Parts.Separator key={`line-${index}`} className={styles["line"]} />;
     if ("heading" in entry) {
       return (
@@ -85,7 +88,7 @@ function Entries({
     return (
       <Parts.Sub key={entry.label}>
         <Parts.SubTrigger className={styles["item"]}>
-          <Face label={entry.label} icon={entry.icon} />
+          <Face label={entry.label} icon={entry.icon} colour={entry.colour} />
           <ChevronRight className={styles["icon"]} aria-hidden />
         </Parts.SubTrigger>
         <Parts.Portal>
@@ -107,7 +110,7 @@ function keepFocus(event: Event): void {
 // policy forbids.
 
 /** A menu that opens below the button inside of it. */
-export function Menu(props: { readonly entries: readonly MenuEntry[]; readonly children: ReactElement }) {
+export function Menu(props: { readonly entries: LazyEntries; readonly children: ReactElement }) {
   return (
     <Dropdown.Root modal={false}>
       <Dropdown.Trigger asChild>{props.children}</Dropdown.Trigger>

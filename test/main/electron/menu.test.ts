@@ -2,7 +2,7 @@
 import type { MenuItemConstructorOptions } from "electron";
 import { describe, expect, it, vi } from "vitest";
 import { menuTemplate } from "../../../main/electron/menu.ts";
-import { clusterCommands } from "../../../renderer/shell/cluster-commands.ts";
+import { clusterCommands } from "../../../renderer/controls/cluster-commands.ts";
 import { faultCommands } from "../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../renderer/shell/view-commands.ts";

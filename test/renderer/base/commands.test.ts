@@ -8,7 +8,7 @@ import {
   type WindowCommand,
 } from "../../../renderer/base/commands.ts";
 import { labStore } from "../../../renderer/base/store.ts";
-import { clusterCommands } from "../../../renderer/shell/cluster-commands.ts";
+import { clusterCommands } from "../../../renderer/controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../renderer/shell/view-commands.ts";

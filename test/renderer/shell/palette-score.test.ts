@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { scoreOf } from "../../../renderer/shell/palette-score.ts";
-import { clusterCommands } from "../../../renderer/shell/cluster-commands.ts";
+import { clusterCommands } from "../../../renderer/controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../renderer/shell/view-commands.ts";

@@ -1,15 +1,7 @@
-import { type Pace, paces } from "../../shared/contract/state.ts";
+/** The commands on the cluster as a whole: a new one, its load and its pace. */
+import { paces } from "../../shared/contract/state.ts";
 import type { WindowCommand } from "../base/commands.ts";
-
-export const loadRates = [0.5, 1, 4, 20, 100, 500] as const;
-
-export const paceTitles: Readonly<Record<Pace, string>> = { slow: "Slow motion", real: "Real speed" };
-
-/** One sentence for each pace. */
-export const paceTexts: Readonly<Record<Pace, string>> = {
-  slow: "Every message between nodes takes a third of a second or more, so that one can follow it. The nodes and what they say are real.",
-  real: "Messages take as long as they do on this machine: some microseconds. Arrows are vertical unless one zooms in.",
-};
+import { loadRates, paceTitles } from "./speeds.ts";
 
 export const clusterCommands: readonly WindowCommand[] = [
   {

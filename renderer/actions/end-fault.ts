@@ -1,0 +1,66 @@
+/** The action that ends one fault and leaves all others in force. */
+import { liveDiskFaultSchema } from "../../shared/contract/storage.ts";
+import { isRecord } from "../../shared/trace/detail.ts";
+import type { Detail } from "../../shared/trace/event.ts";
+import { endsOf } from "../../shared/trace/fault-labels.ts";
+import type { Fault } from "../../shared/trace/faults.ts";
+import { type Action, actionsFor, type Call, type Lab, setAll, unimpaired } from "./actions.ts";
+
+export type Ending = Pick<Action, "title" | "problem" | "calls">;
+
+const by = (title: string, call: Call, problem: string | null = null): Ending => ({
+  title,
+  problem,
+  calls: [call],
+});
+
+/** Null for the faults that only a scenario makes and ends: wrong clocks and message rules. */
+export function endingOf(fault: Fault, lab: Lab): Ending | null {
+  switch (fault.kind) {
+    case "partition": {
+      const cut = new Set(fault.partition.cut);
+      // The command that heals a partition opens all other blocked links too.
+      const isAlone = lab.links.every(
+        ({ from, to, settings }) => !settings.blocked || cut.has(`${from}>${to}`),
+      );
+      return by(
+        "Heal the partition",
+        isAlone
+          ? { command: "partition.heal", params: {} }
+          : setAll([...cut].map(endsOf), { blocked: false }),
+      );
+    }
+    case "blocked":
+      return by("Reconnect", setAll(fault.links.map(endsOf), { blocked: false }));
+    case "impaired":
+      return by("End latency and loss", setAll(fault.links.map(endsOf), unimpaired));
+    case "process": {
+      const { node, status } = fault;
+      if (status === "paused") return by(`Resume ${node}`, { command: "node.resume", params: { node } });
+      return actionsFor({ kind: "node", node }, lab).find(({ id }) => id === "node.restart")!;
+    }
+    case "disk":
+      return diskEnding(fault.node, fault.setting, lab);
+    case "clock":
+    case "rule":
+      return null;
+    default:
+      return fault satisfies never;
+  }
+}
+
+function diskEnding(node: string, { slow, fail }: Detail, lab: Lab): Ending | null {
+  const only = isRecord(fail)
+    ? { kind: "fail", ...fail }
+    : slow === undefined
+      ? { kind: "full" }
+      : { kind: "slow", ms: slow };
+  const fault = liveDiskFaultSchema.safeParse({ kind: "heal", only }).data;
+  if (fault === undefined) return null;
+  const isPaused = lab.nodes.find(({ id }) => id === node)?.status === "paused";
+  return by(
+    "End this disk fault",
+    { command: "disk.fault", params: { node, fault } },
+    isPaused ? `Resume ${node} first: the disk of a paused node cannot be healed.` : null,
+  );
+}

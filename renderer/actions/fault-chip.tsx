@@ -1,0 +1,57 @@
+/** A fault in force, with the button that ends it. */
+import { X } from "lucide-react";
+import { faultLabel } from "../../shared/trace/fault-labels.ts";
+import { type Fault, standingFaults } from "../../shared/trace/faults.ts";
+import { type LabStore, labStore, useLab } from "../base/store.ts";
+import { Tooltip } from "../base/ui/tooltip.tsx";
+import { labOf, perform } from "./act.ts";
+import { type Ending, endingOf } from "./end-fault.ts";
+import styles from "./fault-chip.module.css";
+
+/** With the cursor in the past, a fault that is shown may be over by now. */
+function endingNow(label: string, state: LabStore): Ending | null {
+  if (state.mode.kind !== "live") return null;
+  const fault = standingFaults(state.history, null).find((each) => faultLabel(each) === label);
+  return fault === undefined ? null : endingOf(fault, labOf(state));
+}
+
+function FaultChip({ label }: { readonly label: string }) {
+  // The ending is worked out again only when one of these changes, not for every event.
+  useLab(({ history }) => standingFaults(history, null));
+  useLab((state) => state.mode);
+  useLab((state) => state.lab);
+  const ending = endingNow(label, labStore.getState());
+  return (
+    <li className={styles["chip"]}>
+      <span title={label}>{label}</span>
+      {ending !== null && (
+        <Tooltip text={ending.title}>
+          <button type="button" aria-label={`End: ${label}`} onClick={() => void perform(ending)}>
+            <X aria-hidden />
+          </button>
+        </Tooltip>
+      )}
+    </li>
+  );
+}
+
+/** In a row the chips keep their widths, so that the row can be measured. Otherwise they wrap. */
+export function FaultChips(props: {
+  readonly faults: readonly Fault[];
+  readonly label: string;
+  readonly isRow?: boolean;
+}) {
+  if (props.faults.length === 0) return null;
+  const labels = props.faults.map(faultLabel);
+  return (
+    <ul className={styles[props.isRow === true ? "row" : "chips"]} aria-label={props.label}>
+      {labels.map((label, place) => (
+        // A disk can have the same fault twice.
+        <FaultChip
+          key={`${label} ${labels.slice(0, place).filter((each) => each === label).length}`}
+          label={label}
+        />
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,19 @@
+/** The faults in force at the cursor, for views. */
+import { useMemo } from "react";
+import { type Fault, standingFaults } from "../../shared/trace/faults.ts";
+import { modelAt } from "../../shared/trace/model.ts";
+import { type LabStore, useLab } from "../base/store.ts";
+
+const isStop = (fault: Fault): boolean => fault.kind === "process" && fault.status === "stopped";
+
+const isOver = ({ mode, history, cursor }: LabStore): boolean =>
+  mode.kind === "recorded" &&
+  ![...modelAt(history, cursor).nodes.values()].some(({ status }) => status === "running");
+
+/** The view is drawn again only when the faults change. */
+export function useFaults(): readonly Fault[] {
+  const faults = useLab(({ history, cursor }) => standingFaults(history, cursor));
+  // A recording ends with the stop of all its nodes, which is not a fault.
+  const hasEnded = useLab((state) => faults.some(isStop) && isOver(state));
+  return useMemo(() => (hasEnded ? faults.filter((fault) => !isStop(fault)) : faults), [faults, hasEnded]);
+}

@@ -1,0 +1,115 @@
+/** The menu behind the cluster's description: its nodes, its load, and the faults that are rarely needed. */
+import { ChevronDown } from "lucide-react";
+import { useState } from "react";
+import { modelAt } from "../../shared/trace/model.ts";
+import { diskEntries } from "../actions/disk-menu.ts";
+import { actionOf, perform } from "../actions/act.ts";
+import { raftCommands, raftMenus } from "../actions/raft-actions.ts";
+import { useAnnotations } from "../base/annotations.ts";
+import { commandItem } from "../base/commands.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
+import { LinkDialog } from "../cluster/link-form.tsx";
+import { settingsOf } from "../cluster/network.ts";
+import { useClusterWords } from "./cluster-words.ts";
+import styles from "./lab-bar.module.css";
+import { actionOnEachNode, forEachNode } from "./node-entries.ts";
+import { loadRates } from "./speeds.ts";
+
+interface Link {
+  readonly from: string;
+  readonly to: string;
+}
+
+export function ClusterMenu() {
+  const words = useClusterWords();
+  const load = useLab((state) => state.lab)?.load;
+  useAnnotations((annotations) => annotations.done);
+  const [link, setLink] = useState<Link | null>(null);
+  const [close] = useState(() => () => setLink(null));
+  return (
+    <>
+      <Menu entries={() => clusterEntries(setLink)}>
+        <button type="button" className={styles["cluster"]}>
+          {words ?? "Cluster"}
+          {load?.running === true && (
+            <span className={styles["load"]}>{` · ${load.opsPerSecond} ops/s`}</span>
+          )}
+          <ChevronDown className={styles["chevron"]} aria-hidden />
+        </button>
+      </Menu>
+      {link !== null && (
+        <LinkDialog
+          {...link}
+          settings={settingsOf(modelAt(labStore.getState().history, null))}
+          onClose={close}
+        />
+      )}
+    </>
+  );
+}
+
+const item = (id: string, label?: string) => commandItem(id, labStore.getState(), undefined, label);
+
+function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
+  return [
+    item("cluster.new"),
+    item("cluster.resume"),
+    "separator",
+    item("node.add"),
+    { label: "Stop a node gracefully", entries: actionOnEachNode("node.stop") },
+    { label: "Remove a node", entries: actionOnEachNode("node.remove") },
+    "separator",
+    item("load.toggle"),
+    { label: "Rate of the load", entries: rateEntries() },
+    "separator",
+    ...linkMenu(openLink),
+    {
+      label: "Break a disk",
+      entries: forEachNode(({ id, status }) => ({ entries: [...diskEntries(id, status), wipeItem(id)] })),
+    },
+    ...raftMenu(),
+    "separator",
+    item("snapshots"),
+    item("speed"),
+    "separator",
+    item("undo"),
+  ];
+}
+
+function rateEntries(): MenuEntry[] {
+  const load = labStore.getState().lab?.load;
+  return [
+    { heading: "Operations a second" },
+    ...loadRates.map((rate) => ({
+      ...item(`load.rate.${rate}`, String(rate)),
+      checked: load?.running === true && load.opsPerSecond === rate,
+    })),
+  ];
+}
+
+function linkMenu(openLink: (link: Link) => void): MenuEntry[] {
+  if ((labStore.getState().lab?.nodes.length ?? 0) < 2) return [];
+  const targets = (from: string): MenuEntry[] => [
+    { heading: `From ${from} to` },
+    ...forEachNode(({ id: to }) => ({ disabled: to === from, run: () => openLink({ from, to }) })),
+  ];
+  const sources = forEachNode(({ id }) => ({ entries: targets(id) }));
+  return [{ label: "Block or slow a link", entries: [{ heading: "From" }, ...sources] }];
+}
+
+function wipeItem(node: string): MenuEntry {
+  const wipe = actionOf({ kind: "node", node }, "node.wipe");
+  return { label: wipe.label, danger: true, run: () => void perform(wipe) };
+}
+
+/** A cluster without strong keys has no Raft group, and no such menu. */
+function raftMenu(): MenuEntry[] {
+  const first = labStore.getState().lab?.nodes[0];
+  if (first === undefined || raftMenus(first.id).length === 0) return [];
+  const members = forEachNode(({ id }) => {
+    const groups = raftMenus(id);
+    return { entries: groups.length === 1 ? groups[0]!.entries : groups };
+  });
+  return [{ label: "Raft", entries: [...raftCommands.map(({ id }) => item(id)), "separator", ...members] }];
+}

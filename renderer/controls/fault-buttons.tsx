@@ -1,0 +1,91 @@
+/** Kill, Pause, Restart and Heal. Each acts at once when it is clear on what, and otherwise offers a choice. */
+import { useCallback, useRef } from "react";
+import { standingFaults } from "../../shared/trace/faults.ts";
+import { actionOf, perform } from "../actions/act.ts";
+import type { Action } from "../actions/actions.ts";
+import { openForm } from "../actions/disk-commands.ts";
+import { selectedNode } from "../actions/fault-commands.ts";
+import { useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
+import { Tooltip } from "../base/ui/tooltip.tsx";
+import { actionOnEachNode, forEachNode } from "./node-entries.ts";
+
+function ActOrChoose(props: {
+  readonly label: string;
+  /** Null opens the menu instead. */
+  readonly action: Action | null;
+  readonly entries: () => readonly MenuEntry[];
+}) {
+  const { label, action } = props;
+  // The two forms are different elements, and the keyboard must not lose its place between them.
+  const hadFocus = useRef(false);
+  const keepFocus = useCallback((button: HTMLButtonElement) => {
+    if (hadFocus.current) button.focus();
+    return () => void (hadFocus.current = document.activeElement === button);
+  }, []);
+  if (action === null)
+    return (
+      <Menu entries={props.entries}>
+        <Button ref={keepFocus}>{label}</Button>
+      </Menu>
+    );
+  return (
+    <Tooltip text={action.title} keys={action.keys}>
+      <Button ref={keepFocus} onClick={() => void perform(action)}>
+        {label}
+      </Button>
+    </Tooltip>
+  );
+}
+
+const labels = { "node.kill": "Kill", "node.pause": "Pause", "node.restart": "Restart" } as const;
+
+const otherRestarts = (): MenuEntry[] => [
+  "separator",
+  { label: "Without its clock", entries: actionOnEachNode("node.restart-without-clock") },
+  { label: "In a recovery mode", entries: forEachNode(({ id }) => ({ run: () => openForm(id, "restart") })) },
+];
+
+export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
+  const node = useLab((state) => selectedNode(state)?.id ?? null);
+  useLab((state) => state.lab);
+  const action = node === null ? null : actionOf({ kind: "node", node }, id);
+  return (
+    <ActOrChoose
+      label={action?.label === "Resume" ? action.label : labels[id]}
+      action={action?.problem === null ? action : null}
+      entries={() => [
+        { heading: `${labels[id]} which node?` },
+        ...actionOnEachNode(id),
+        ...(id === "node.restart" ? otherRestarts() : []),
+      ]}
+    />
+  );
+}
+
+const network = { kind: "network" } as const;
+
+export function HealButton() {
+  const hasBrokenDisk = useLab(({ history }) =>
+    standingFaults(history, null).some(({ kind }) => kind === "disk"),
+  );
+  useLab((state) => state.lab);
+  const heal = actionOf(network, "fault.heal");
+  const all = actionOf(network, "partition.heal-all");
+  return (
+    <ActOrChoose
+      label="Heal"
+      action={hasBrokenDisk ? null : heal}
+      entries={() => [
+        {
+          label: heal.label,
+          keys: heal.keys,
+          disabled: heal.problem !== null,
+          run: () => void perform(heal),
+        },
+        { label: all.label, run: () => void perform(all) },
+      ]}
+    />
+  );
+}

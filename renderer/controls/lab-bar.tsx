@@ -1,0 +1,96 @@
+/** The row above the timeline: the cluster, what can be done to it, and the faults in force. */
+import { useEffect } from "react";
+import { useFaults } from "../actions/use-faults.ts";
+import { registerCommands, runCommand } from "../base/commands.ts";
+import { useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Popover } from "../base/ui/popover.tsx";
+import { Toggle } from "../base/ui/toggle.tsx";
+import { Tooltip } from "../base/ui/tooltip.tsx";
+import { DataForm } from "../data/data-form.tsx";
+import { useData } from "../data/exchanges.ts";
+import { closeRequest, type FormName, openRequest, requestCommands } from "../data/requests.ts";
+import { ChipRow } from "./chip-row.tsx";
+import { ClusterMenu } from "./cluster-menu.tsx";
+import { useClusterWords } from "./cluster-words.ts";
+import { HealButton, NodeButton } from "./fault-buttons.tsx";
+import styles from "./lab-bar.module.css";
+import { PartitionButton } from "./partition-button.tsx";
+import { paceTexts, paceTitles } from "./speeds.ts";
+
+export function LabBar() {
+  const isLive = useLab((state) => state.mode.kind === "live");
+  return isLive ? <LiveBar /> : <RecordedBar />;
+}
+
+function LiveBar() {
+  const faults = useFaults();
+  useEffect(() => registerCommands(requestCommands), []);
+  useEffect(() => closeRequest, []);
+  return (
+    <section className={styles["bar"]} aria-label="Lab controls">
+      <ClusterMenu />
+      <div className={styles["buttons"]}>
+        <RequestButton form="put" label="Write" />
+        <RequestButton form="get" label="Read" />
+      </div>
+      <div className={styles["buttons"]}>
+        <NodeButton id="node.kill" />
+        <NodeButton id="node.pause" />
+        <NodeButton id="node.restart" />
+        <PartitionButton />
+        <HealButton />
+      </div>
+      <div className={styles["rest"]}>
+        <ChipRow faults={faults} />
+        <SlowMotion />
+      </div>
+    </section>
+  );
+}
+
+/** It stands inside the bar of the recording. An imported log has neither a cluster nor faults. */
+function RecordedBar() {
+  const words = useClusterWords();
+  const faults = useFaults();
+  if (words === null && faults.length === 0) return null;
+  return (
+    <section className={styles["recorded"]} aria-label="Cluster and faults">
+      {words !== null && <p className={styles["cluster"]}>{words}</p>}
+      <ChipRow faults={faults} />
+    </section>
+  );
+}
+
+function RequestButton({ form, label }: { readonly form: FormName; readonly label: string }) {
+  const isOpen = useData((state) => state.open === form);
+  return (
+    <Popover
+      label={label}
+      button={<Button>{label}</Button>}
+      isOpen={isOpen}
+      onOpenChange={(isWanted) => {
+        if (isWanted) openRequest(form);
+        else if (useData.getState().open === form) closeRequest();
+      }}
+    >
+      <DataForm form={form} />
+    </Popover>
+  );
+}
+
+function SlowMotion() {
+  const pace = useLab((state) => state.lab?.pace ?? null);
+  return (
+    <Tooltip text={paceTexts[pace ?? "slow"]}>
+      <span className={styles["pace"]}>
+        <Toggle
+          label={paceTitles.slow}
+          checked={pace === "slow"}
+          disabled={pace === null}
+          onChange={(isSlow) => runCommand(isSlow ? "pace.slow" : "pace.real")}
+        />
+      </span>
+    </Tooltip>
+  );
+}

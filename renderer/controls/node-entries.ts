@@ -1,0 +1,29 @@
+/** The nodes of the running cluster as entries of a menu, each with its colour. */
+import type { NodeState } from "../../shared/contract/state.ts";
+import { nodeTone } from "../../shared/story/tones.ts";
+import { actionOf, perform } from "../actions/act.ts";
+import { colourOf } from "../base/colours.ts";
+import { labStore } from "../base/store.ts";
+import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
+
+type Part = Omit<MenuItem, "label"> | { readonly entries: readonly MenuEntry[] };
+
+export function forEachNode(partOf: (node: NodeState) => Part): MenuEntry[] {
+  const { lab, history } = labStore.getState();
+  return (lab?.nodes ?? []).map((node) => ({
+    label: node.status === "running" ? node.id : `${node.id} (${node.status})`,
+    colour: colourOf(nodeTone(node.id, history.lanes)).strong,
+    ...partOf(node),
+  }));
+}
+
+/** One declared action for each node. */
+export const actionOnEachNode = (id: string): MenuEntry[] =>
+  forEachNode(({ id: node }) => {
+    const action = actionOf({ kind: "node", node }, id);
+    return {
+      ...(action.label === "Resume" && { label: action.title }),
+      disabled: action.problem !== null,
+      run: () => void perform(action),
+    };
+  });

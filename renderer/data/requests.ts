@@ -1,0 +1,63 @@
+/** Opens the forms Write and Read, and sends their requests. */
+import type { DataOperation } from "../../shared/replication/types.ts";
+import type { WindowCommand } from "../base/commands.ts";
+import { followKey } from "../base/followed-key.ts";
+import { strokeOwner } from "../base/keys.ts";
+import { labStore } from "../base/store.ts";
+import { showToast } from "../base/toasts.ts";
+import { type Exchange, summary } from "./answers.ts";
+import { ask, useData } from "./exchanges.ts";
+
+export type FormName = "put" | "get";
+export const formOf = (op: DataOperation): FormName => (op === "get" ? "get" : "put");
+
+/** The form has the given key, or else the selected one, or else the one from before. */
+export function openRequest(form: FormName, key?: string): void {
+  const { selection } = labStore.getState();
+  const wanted = key ?? (selection?.kind === "key" ? selection.key : useData.getState().key);
+  useData.setState({ open: form, key: wanted });
+}
+
+export const closeRequest = (): void => useData.setState({ open: null });
+
+/** The form closes at once, because in slow motion the request is on its way for seconds, and that is what one watches. */
+export async function sendRequest(...request: Parameters<typeof ask>): Promise<void> {
+  const [, , key] = request;
+  closeRequest();
+  labStore.getState().select(null);
+  followKey(key);
+  const exchange = await ask(...request);
+  if (exchange !== null) report(exchange);
+}
+
+/** A failure brings the form back, where W can be lowered, unless the person is typing or choosing something else. */
+function report(exchange: Exchange): void {
+  const { op, key, answer, failure } = exchange;
+  const open = () => openRequest(formOf(op), key);
+  if (failure === null) {
+    const hasSiblings = op === "get" && (answer?.shown ?? answer?.values ?? []).length > 1;
+    const action = { label: "Choose one…", run: open };
+    showToast({ level: "info", text: summary(exchange), ...(hasSiblings && { action }) });
+  } else if (["window", "button"].includes(strokeOwner(document.activeElement))) open();
+  else
+    showToast({
+      level: "error",
+      text: `${key}: ${failure.message}`,
+      action: { label: "Try again…", run: open },
+    });
+}
+
+const command = (form: FormName, id: string, title: string, words: string): WindowCommand => ({
+  id,
+  title,
+  group: "Data",
+  words,
+  live: true,
+  run: () => openRequest(form),
+});
+
+/** These work only where the forms are shown, so the lab bar registers them. */
+export const requestCommands: readonly WindowCommand[] = [
+  command("put", "data.write", "Write a value…", "put delete key set"),
+  command("get", "data.read", "Read a key…", "get value"),
+];

@@ -1,0 +1,97 @@
+/** What each node holds of a key, and one or two sentences on whether they agree. */
+import { whyApart } from "../../shared/causes/apart.ts";
+import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
+import { type ValueTone, valueTones } from "../../shared/story/tones.ts";
+import { listed } from "../../shared/text/listed.ts";
+import { copiesAt, type KeyCopies, type Write } from "../../shared/trace/copies.ts";
+import type { History } from "../../shared/trace/history.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import { groupOfKey } from "../../shared/trace/raft/groups.ts";
+import { type StrongVersion, strongVersions, versionAt } from "../../shared/trace/raft/versions.ts";
+
+interface Holding {
+  readonly node: string;
+  readonly values: readonly { readonly id: string; readonly text: string; readonly tone: ValueTone }[];
+  readonly note: string | null;
+}
+
+export interface KeyState {
+  readonly sentence: string;
+  readonly holdings: readonly Holding[];
+  readonly isConflict: boolean;
+}
+
+export function keyState(
+  history: History,
+  model: SessionModel,
+  key: Key,
+  at: TimeMs | null,
+  owners: readonly NodeId[],
+): KeyState {
+  const copies = copiesAt(history, key, at, owners);
+  const strong = copies.writes.size > 0 ? [] : strongVersions(history, key, at);
+  if (strong.length > 0) return strongState(model, key, strong);
+  const toneOf = valueTones(copies);
+  const holdings = copies.copies.map(({ node, versions }) => ({
+    node,
+    values: versions.map(({ dot }) => ({ id: dot, text: textOf(copies.writes.get(dot)), tone: toneOf(dot) })),
+    note: owners.length === 0 || owners.includes(node) ? null : "not an owner",
+  }));
+  return { sentence: sentenceOf(history, copies, owners), holdings, isConflict: copies.newest.length > 1 };
+}
+
+const textOf = (write: Write | undefined): string =>
+  write?.op === "delete" ? "deleted" : write?.value === "" ? "(empty)" : (write?.value ?? "a value");
+
+const lengthMax = 24;
+const quoted = (text: string): string =>
+  `“${text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text}”`;
+const named = (write: Write | undefined): string =>
+  write?.op === "delete" ? "a deletion" : quoted(textOf(write));
+
+function sentenceOf(
+  history: History,
+  { newest, writes, copies, losses }: KeyCopies,
+  owners: readonly NodeId[],
+): string {
+  if (newest.length === 0)
+    return writes.size === 0 ? "It has not been written yet." : "No replica holds it any more.";
+  if (newest.length > 1) {
+    const concurrent = [...writes.values()].filter(({ dot }) => newest.includes(dot));
+    const [a, b] = concurrent.map(({ stored }) => history.event(stored));
+    const cause = a === undefined || b === undefined ? null : whyApart(history, a, b);
+    if (concurrent.length !== 2)
+      return `It has ${newest.length} concurrent versions: none of their writes had seen the others.`;
+    const why =
+      cause === null ? "Neither write had seen the other." : `${cause}, so neither write had seen the other.`;
+    return `${listed(concurrent.map(named)).replace(/^a/, "A")} are in conflict. ${why}`;
+  }
+  const value = named(writes.get(newest[0]!));
+  const behind = copies
+    .filter(({ node, missing }) => missing.length > 0 && owners.includes(node))
+    .map(({ node }) => node);
+  const lost = losses.filter(({ by }) => by === newest[0]).map(({ dot }) => named(writes.get(dot)));
+  const discarded = lost.length === 0 ? "" : ` Last write wins discarded ${listed(lost)}.`;
+  if (behind.length === 0) return `Its replicas agree on ${value}.${discarded}`;
+  return `Its newest version is ${value}. ${listed(behind)} ${behind.length === 1 ? "does" : "do"} not have it.${discarded}`;
+}
+
+function strongState({ raft }: SessionModel, key: Key, versions: readonly StrongVersion[]): KeyState {
+  const newest = versions.at(-1)!;
+  const group = groupOfKey(raft, key);
+  const holdings = raft.members
+    .filter((member) => member.group === group)
+    .map((member): Holding => {
+      const version = versionAt(member, versions);
+      const tone = version === newest ? "value-1" : "value-old";
+      const values: Holding["values"] =
+        version === undefined ? [] : [{ id: "applied", text: version.value ?? "deleted", tone }];
+      return { node: member.node, values, note: null };
+    });
+  const what = newest.value === null ? "a deletion" : quoted(newest.value);
+  return {
+    sentence: `A strong key: Raft orders its writes. The newest is ${what}.`,
+    holdings,
+    isConflict: false,
+  };
+}

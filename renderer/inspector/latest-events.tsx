@@ -1,0 +1,38 @@
+/** The newest events of a node or a key before the cursor. */
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { History } from "../../shared/trace/history.ts";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { labStore } from "../base/store.ts";
+import { Link } from "../base/ui/event-parts.tsx";
+import styles from "../base/ui/inspector.module.css";
+import { Sign } from "../base/ui/sign.tsx";
+import { elapsed } from "../base/words.ts";
+
+const shownMax = 30;
+
+/** It is drawn with its inspector, which follows the history and the cursor. */
+export function LatestEvents(props: {
+  readonly eventsOf: (history: History) => readonly RecordedEvent[];
+  readonly isWanted: (event: RecordedEvent) => boolean;
+}) {
+  const { history, cursor, select } = labStore.getState();
+  const events = props.eventsOf(history);
+  const shown: RecordedEvent[] = [];
+  for (let index = events.length - 1; index >= 0 && shown.length < shownMax; index--) {
+    const event = events[index]!;
+    if ((cursor === null || event.at <= cursor) && props.isWanted(event)) shown.push(event);
+  }
+  if (shown.length === 0) return <p className={styles["quiet"]}>None yet.</p>;
+  return (
+    <ul className={styles["links"]}>
+      {shown.map((event) => (
+        <li key={event.id}>
+          <Link onClick={() => select({ kind: "event", id: event.id })}>
+            <Sign op={event.op} /> {elapsed(event.at - history.first, 1)}
+          </Link>{" "}
+          <span className={styles["quiet"]}>{sentenceOf(event, history)}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,161 @@
+/** The inspector of a node: how it is, what can be done to it, and what the others think of it. */
+import { ChevronDown } from "lucide-react";
+import type { NodeId } from "../../shared/ids.ts";
+import { concerns } from "../../shared/trace/fault-labels.ts";
+import type { Belief, ModelNode, SessionModel } from "../../shared/trace/model.ts";
+import { actionOf, perform } from "../actions/act.ts";
+import { showStorage } from "../actions/disk-commands.ts";
+import { nodeMenu } from "../actions/node-menu.ts";
+import { useFaults } from "../actions/use-faults.ts";
+import { labStore, showsMembership, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { cx } from "../base/ui/cx.ts";
+import { Fact, Section } from "../base/ui/event-parts.tsx";
+import { Fold } from "../base/ui/fold.tsx";
+import styles from "../base/ui/inspector.module.css";
+import { Menu } from "../base/ui/menu.tsx";
+import { Tooltip } from "../base/ui/tooltip.tsx";
+import { useSteadyModel } from "../base/use-steady-model.ts";
+import { duration, groupedCount } from "../base/words.ts";
+import { LatestEvents } from "./latest-events.tsx";
+import { nodeSentence } from "./node-words.ts";
+import parts from "./parts.module.css";
+import { Faults, NodeDot, NodeName } from "./parts.tsx";
+
+export function NodeInspector({ node }: { readonly node: NodeId }) {
+  const model = useSteadyModel(250);
+  const faults = useFaults().filter((fault) => concerns(fault, node));
+  const live = useLab(({ mode, lab }) =>
+    mode.kind === "live" ? lab?.nodes.find(({ id }) => id === node) : undefined,
+  );
+  const hasGossip = useLab(showsMembership);
+  const known = model.nodes.get(node);
+  const opinions = opinionsOf(node, model);
+  const doubts = opinions.filter(({ status }) => status !== "alive");
+  return (
+    <article className={styles["inspector"]} aria-label={`Selected node ${node}`}>
+      <header>
+        <h2>
+          <NodeDot node={node} />
+          {node}
+        </h2>
+        <p>{known === undefined ? unknownSentence(node, model) : nodeSentence(known, faults)}</p>
+        {live?.error != null && <p className={styles["warning"]}>{live.error}</p>}
+      </header>
+      {live !== undefined && <Actions node={node} />}
+      <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />
+      {doubts.length > 0 && (
+        <Section title={`Doubted by ${doubts.length} of ${opinions.length}`}>
+          <Opinions opinions={doubts} />
+        </Section>
+      )}
+      {opinions.length > 0 && (
+        <Fold title="What the others think">
+          <Opinions opinions={opinions} now={model.at} />
+        </Fold>
+      )}
+      {known !== undefined && model.cluster !== null && (
+        <Fold title="Storage">
+          <dl className={styles["facts"]}>
+            <Fact name="Clock store">{known.clockStore ?? "not told yet"}</Fact>
+            {live !== undefined && <Fact name="Log">{live.storage.log}</Fact>}
+            {live !== undefined && <Fact name="Folder">{live.dataDir}</Fact>}
+          </dl>
+          <Button onClick={() => showStorage(node)}>Show its storage</Button>
+        </Fold>
+      )}
+      <Fold title="Latest events">
+        <LatestEvents
+          eventsOf={(history) => history.lane(node)}
+          isWanted={({ op }) => hasGossip || op !== "membership"}
+        />
+      </Fold>
+      {known !== undefined && (
+        <Fold title="Details">
+          <Details {...known} />
+        </Fold>
+      )}
+    </article>
+  );
+}
+
+/** An imported log has processes, but says nothing of their states. */
+function unknownSentence(node: NodeId, { cluster }: SessionModel): string {
+  if (cluster !== null) return "Nothing is known of it at this moment.";
+  return `A process of this log, with ${groupedCount(labStore.getState().history.lane(node).length)} events.`;
+}
+
+function Actions({ node }: { readonly node: string }) {
+  const of = (id: string) => actionOf({ kind: "node", node }, id);
+  const isIsolated = useLab(({ lab }) => {
+    const links = lab?.links.filter(({ from, to }) => from === node || to === node) ?? [];
+    return links.length > 0 && links.every(({ settings }) => settings.blocked);
+  });
+  const actions = [
+    "node.kill",
+    "node.pause",
+    "node.restart",
+    isIsolated ? "node.reconnect" : "fault.cut",
+  ].map(of);
+  return (
+    <div className={cx(styles["actions"], parts["pairs"])}>
+      {actions.map((action, place) => (
+        // The place is the key, so that the focus stays when Isolate becomes Reconnect.
+        // oxlint-disable-next-line react/no-array-index-key
+        <Tooltip key={place} text={action.title} keys={action.keys}>
+          <Button
+            aria-label={action.title}
+            disabled={action.problem !== null}
+            onClick={() => void perform(action)}
+          >
+            {action.title.split(" ")[0]}
+          </Button>
+        </Tooltip>
+      ))}
+      <Menu entries={() => nodeMenu(node)}>
+        <Button variant="quiet" icon={ChevronDown}>
+          Clock, disk and more
+        </Button>
+      </Menu>
+    </div>
+  );
+}
+
+type Opinion = Belief & { readonly observer: NodeId };
+
+/** A node that does not run thinks nothing. */
+function opinionsOf(node: NodeId, { nodes, beliefs }: SessionModel): Opinion[] {
+  return [...nodes.values()].flatMap(({ node: observer, status }) => {
+    const belief = observer === node || status !== "running" ? undefined : beliefs.get(observer)?.get(node);
+    return belief === undefined ? [] : [{ ...belief, observer }];
+  });
+}
+
+/** With `now`, each also tells since when. */
+function Opinions({ opinions, now }: { readonly opinions: readonly Opinion[]; readonly now?: number }) {
+  return (
+    <ul className={parts["rows"]}>
+      {opinions.map(({ observer, status, since, incarnation }) => (
+        <li key={observer}>
+          <NodeName node={observer} /> thinks: <b style={{ color: `var(--lc-${status})` }}>{status}</b>
+          {now !== undefined && (
+            <span className={styles["quiet"]}>
+              {" "}
+              for {duration(Math.max(0, now - since))}, incarnation {incarnation}
+            </span>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Details({ node, address, pid }: ModelNode) {
+  return (
+    <dl className={styles["facts"]}>
+      <Fact name="Address">{address === "" ? "not told yet" : address}</Fact>
+      <Fact name="Process">{pid ?? "none"}</Fact>
+      <Fact name="Events">{groupedCount(labStore.getState().history.lane(node).length)}</Fact>
+    </dl>
+  );
+}

@@ -1,0 +1,57 @@
+/** Says how a node is. */
+import { listed } from "../../shared/text/listed.ts";
+import { endsOf, linksOf } from "../../shared/trace/fault-labels.ts";
+import type { Fault } from "../../shared/trace/faults.ts";
+import type { ModelNode, ModelNodeStatus } from "../../shared/trace/model.ts";
+
+const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
+  starting: "It is starting.",
+  running: "It is running.",
+  paused: "It is paused: its process is frozen and answers nothing.",
+  stopped: "It was stopped. Its data is still on its disk.",
+  killed: "It was killed. What it had flushed is still on its disk.",
+  failed: "Its process failed.",
+  removed: "It was removed from the cluster.",
+};
+
+/** More nodes than this are counted instead of named. */
+const namedMax = 3;
+const some = (nodes: readonly string[]): string =>
+  nodes.length > namedMax ? `${nodes.length} nodes` : listed(nodes, "or");
+
+/** `faults` are those that concern the node. */
+export function nodeSentence({ node, status, clockLost }: ModelNode, faults: readonly Fault[]): string {
+  if (status === "removed") return statusSentences.removed;
+  const has = (kind: Fault["kind"]) => faults.some((fault) => fault.kind === kind);
+  const parts = [
+    status === "running" && clockLost
+      ? "It runs without the clock it had: its stamps repeat."
+      : statusSentences[status],
+    ...reachSentences(node, faults),
+    has("impaired") && "Some of its links are slow or unreliable.",
+    has("disk") && diskSentence(faults),
+    has("clock") && "Its wall clock is wrong.",
+  ];
+  return parts.filter(Boolean).join(" ");
+}
+
+function reachSentences(node: string, faults: readonly Fault[]): (string | false)[] {
+  const cut = faults.flatMap((fault) => (fault.kind === "impaired" ? [] : linksOf(fault))).map(endsOf);
+  const unreached = cut.filter(({ from }) => from === node).map(({ to }) => to);
+  const unheard = cut.filter(({ to }) => to === node).map(({ from }) => from);
+  const both = unreached.filter((other) => unheard.includes(other));
+  const [out, back] = [unreached, unheard].map((nodes) => nodes.filter((other) => !both.includes(other)));
+  return [
+    both.length > 0 && `It cannot reach ${some(both)}.`,
+    out!.length > 0 && `It cannot send to ${some(out!)}.`,
+    back!.length > 0 && `It cannot hear ${some(back!)}.`,
+  ];
+}
+
+function diskSentence(faults: readonly Fault[]): string {
+  const words = { slow: "slow", full: "full", fail: "set to fail" };
+  const found = Object.entries(words).filter(([name]) =>
+    faults.some((fault) => fault.kind === "disk" && name in fault.setting),
+  );
+  return `Its disk is ${listed(found.map(([, word]) => word))}.`;
+}

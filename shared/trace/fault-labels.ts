@@ -1,0 +1,88 @@
+/** Names a fault in a few words, and tells which nodes and links it is about. */
+import { duration } from "../text/time.ts";
+import { isRecord, number, text } from "./detail.ts";
+import { failWords } from "./disk-words.ts";
+import type { Detail } from "./event.ts";
+import type { Fault } from "./faults.ts";
+import { naturalOrder } from "./history.ts";
+import type { ModelPartition } from "./model.ts";
+
+/** More nodes than this are counted instead of named. */
+const namedMax = 5;
+
+/** "node-4", "nodes 4, 5", "A, B" or "8 nodes". */
+export function nodesLabel(nodes: readonly string[]): string {
+  if (nodes.length > namedMax) return `${nodes.length} nodes`;
+  const sorted = nodes.toSorted(naturalOrder);
+  if (nodes.length < 2 || !nodes.every((node) => /^node-\d+$/.test(node))) return sorted.join(", ");
+  return `nodes ${sorted.map((node) => node.slice("node-".length)).join(", ")}`;
+}
+
+/** "nodes 4, 5 cut off", "node-2 killed", "node-2 → node-4 blocked". */
+export function faultLabel(fault: Fault): string {
+  switch (fault.kind) {
+    case "partition":
+      return partitionLabel(fault.partition);
+    case "blocked":
+      return `${linksLabel(fault.links)} blocked`;
+    case "impaired":
+      return `${linksLabel(fault.links)}: ${fault.how}`;
+    case "process":
+      return `${fault.node} ${fault.status}`;
+    case "disk":
+      return `${fault.node}: ${diskLabel(fault.setting)}`;
+    case "clock":
+      return `${fault.node}: clock ${fault.how}`;
+    case "rule":
+      return `rule: ${fault.how}`;
+    default:
+      return fault satisfies never;
+  }
+}
+
+export const endsOf = (link: string): { readonly from: string; readonly to: string } => {
+  const [from = "", to = ""] = link.split(">");
+  return { from, to };
+};
+
+/** The ordered pairs that a fault acts on; none for a fault of a node. */
+export function linksOf(fault: Fault): readonly string[] {
+  if (fault.kind === "partition") return fault.partition.cut;
+  return "links" in fault ? fault.links : [];
+}
+
+/** Whether the fault is one of this node or of one of its links. */
+export const concerns = (fault: Fault, node: string): boolean =>
+  "node" in fault ? fault.node === node : linksOf(fault).some((link) => link.split(">").includes(node));
+
+/** The largest side counts as the cluster, and the others as cut off from it. */
+function partitionLabel({ kind, groups, cut }: ModelPartition): string {
+  if (kind === "majorities-ring") return "each node sees another majority";
+  const sides = groups.filter((side) => side.length > 0);
+  const [first = [], ...rest] = sides;
+  if (rest.length === 0) return `${linksLabel(cut)} cut`;
+  if (kind === "one-way") return `${nodesLabel(first)} cannot send`;
+  const all = sides.flat();
+  const bridges = [...new Set(all.filter((node, place) => all.indexOf(node) !== place))];
+  if (bridges.length > 0) return `cut, bridged by ${nodesLabel(bridges)}`;
+  if (sides.length > 2) return `cut into ${sides.length} sides`;
+  const second = rest[0]!;
+  const isWhole = cut.length >= 2 * first.length * second.length;
+  return `${nodesLabel(first.length < second.length ? first : second)} ${isWhole ? "" : "partly "}cut off`;
+}
+
+function linksLabel(links: readonly string[]): string {
+  const { from, to } = endsOf(links.toSorted(naturalOrder)[0] ?? "");
+  if (links.length === 1) return `${from} → ${to}`;
+  return links.length === 2 && links.includes(`${to}>${from}`) ? `${from} ↔ ${to}` : `${links.length} links`;
+}
+
+function diskLabel({ slow, fail }: Detail): string {
+  if (!isRecord(fail))
+    return slow === undefined ? "disk full" : `disk slow by ${duration(number(slow) ?? 0)}`;
+  return failWords({
+    operation: text(fail["operation"]) ?? "write",
+    nth: number(fail["nth"]) ?? 1,
+    lasts: text(fail["lasts"]) ?? "once",
+  });
+}
