@@ -23,6 +23,8 @@ import { desktopObstacle, fetchElectron, launchElectron, quitElectron } from "..
 import { connect } from "../client/main.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { type Lab, startLab } from "../lab/lab.ts";
+import { startLoadSchema } from "../lab/load.ts";
+import { usualLoad } from "../lab/pacer.ts";
 import { studio } from "../studio/studio.ts";
 import { isClosedToBrowsers } from "../web/closed-ports.ts";
 import { startWebHost } from "../web/host.ts";
@@ -44,6 +46,7 @@ interface LabFlags extends StorageSettings {
   clockStore: ClockStoreKind;
   resume?: string | true;
   pace?: Pace;
+  load?: number;
 }
 
 /** When earlier labs have left more than this, the start mentions it. */
@@ -63,6 +66,13 @@ const wholeNumber = (low: number, high: number) => (text: string) => {
   return value;
 };
 
+function loadRate(text: string): number {
+  const rate = startLoadSchema.safeParse(text).data;
+  if (rate === undefined)
+    throw new InvalidArgumentError("It takes 0 for none, or a number from 0.1 to 1000.");
+  return rate;
+}
+
 /** Parses one more "name=file"; the path is relative to the current folder. */
 function mergeFile(text: string, before: Readonly<Record<string, string>>) {
   const file = parseMergeFile(text);
@@ -75,7 +85,7 @@ const kindOption = (flag: string, about: string, kinds: readonly string[], usual
 
 export function labCommand(version: string): Command {
   return new Command("lab")
-    .description("Open the lab with a running cluster and a light load on it")
+    .description("Open the lab with a running cluster")
     .option("--nodes <count>", "nodes to start with", wholeNumber(1, 32), 5)
     .addOption(
       new Option(
@@ -127,6 +137,11 @@ export function labCommand(version: string): Command {
         "--pace <name>",
         'slow motion, where people can follow a message, or real speed (default: slow; real with "--no-open")',
       ).choices(paces),
+    )
+    .option(
+      "--load <ops per second>",
+      'operations a second of a load that starts with the cluster, 0 for none (default: 0; a light load with "--no-open")',
+      loadRate,
     )
     .option("--no-open", "do not open a browser")
     .addOption(
@@ -215,6 +230,7 @@ function runDesktop(flags: LabFlags): Promise<number> {
     `--preset=${flags.preset}`,
     `--consistency=${flags.consistency}`,
     `--pace=${paceOf(flags)}`,
+    `--load=${loadOf(flags) ?? usualLoad[paceOf(flags)]}`,
     `--data-dir=${flags.dataDir}`,
     ...Object.entries(flags.merge).map(([name, path]) => `--merge=${name}=${path}`),
     `--clock-store=${flags.clockStore}`,
@@ -228,6 +244,9 @@ function runDesktop(flags: LabFlags): Promise<number> {
 
 /** With --no-open, a program probably uses the lab, and it should not have to wait for slow motion. */
 const paceOf = ({ pace, open }: LabFlags): Pace => pace ?? (open ? "slow" : "real");
+
+/** A person gets a quiet lab. A program gets the usual load of the pace, which is what undefined stands for. */
+const loadOf = ({ load, open }: LabFlags): number | undefined => load ?? (open ? 0 : undefined);
 
 const storageNames = Object.keys(storageDefaults);
 
@@ -247,6 +266,7 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     preset: flags.preset,
     consistency: flags.consistency,
     pace: paceOf(flags),
+    opsPerSecond: loadOf(flags),
     merges: flags.merge,
     clockStore: flags.clockStore,
     storage: storageOf(flags),

@@ -22,6 +22,7 @@ import { withoutAbsent } from "../../shared/fields.ts";
 import { type Preset, presets } from "../../shared/membership/types.ts";
 import { parseMergeFile } from "../../shared/replication/settings.ts";
 import { userPath } from "../files/path.ts";
+import { startLoadSchema } from "../lab/load.ts";
 import { appId } from "./app-id.ts";
 import { channels } from "./channels.ts";
 import { serveWindow } from "./ipc.ts";
@@ -36,6 +37,8 @@ interface DesktopFlags {
   readonly nodes: number;
   readonly preset: Preset;
   readonly pace: Pace;
+  /** Of the load that starts with a cluster; 0 for none. */
+  readonly opsPerSecond: number;
   readonly consistency?: ClusterConsistency;
   readonly dataDir: string;
   /** Paths of the merge functions, by name. */
@@ -95,6 +98,7 @@ const flagsSchema = storageSettingsSchema.partial().extend({
   preset: z.enum(presets).default("lab"),
   consistency: z.enum(clusterConsistencies).optional(),
   pace: z.enum(paces).default("slow"),
+  load: startLoadSchema.default(0),
   "data-dir": z.string().min(1).optional(),
   "clock-store": z.enum(clockStoreKinds).default("sqlite"),
   /** Without a value, or with an empty one, the last cluster is resumed. */
@@ -118,6 +122,7 @@ function readArguments(args: string[], desktop: Desktop) {
     preset: { type: "string" },
     consistency: { type: "string" },
     pace: { type: "string" },
+    load: { type: "string" },
     "data-dir": { type: "string" },
     merge: { type: "string", multiple: true },
     "clock-store": { type: "string" },
@@ -141,6 +146,7 @@ function readArguments(args: string[], desktop: Desktop) {
     nodes,
     preset,
     pace,
+    load,
     "data-dir": dataDir,
     "clock-store": clockStore,
     consistency,
@@ -154,6 +160,7 @@ function readArguments(args: string[], desktop: Desktop) {
       nodes,
       preset,
       pace,
+      opsPerSecond: load,
       dataDir: resolve(userPath(dataDir ?? desktop.defaultDataDir)),
       ...(consistency !== undefined && { consistency }),
       merges,

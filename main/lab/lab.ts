@@ -48,7 +48,7 @@ export interface LabOptions {
   /** Of the first cluster; eventual when absent. */
   readonly consistency?: ClusterConsistency;
   /** Operations per second of a light load. When absent, the usual load of the pace; when 0, none. */
-  readonly opsPerSecond?: number;
+  readonly opsPerSecond?: number | undefined;
   /** Pace until somebody changes it; real speed when absent. */
   readonly pace?: Pace;
   /** The node program: worker.js of a build, or main/worker/main.ts. */

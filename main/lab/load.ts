@@ -1,11 +1,13 @@
 /**
  * A light load: a few clients that put, get and delete a handful of keys through any running node, so that there is
- * always something to see.
+ * something to see.
  *
  * There are few keys on purpose: they show up again and again, and both sides of a partition soon write the same one.
  * The load is limited: when the cluster does not answer, requests are skipped and not queued.
  */
 import { Agent } from "node:http";
+import { z } from "zod";
+import { commandSchemas } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type DataRequest, sendData } from "./data.ts";
 import type { ExchangeTarget } from "./exchange.ts";
@@ -31,6 +33,14 @@ const inFlightMax = 32;
 const beatMsMin = 10;
 
 const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(Math.random() * items.length)]!;
+
+/** The flag `--load`: 0 for none, or a rate that `load.set` takes. */
+export const startLoadSchema = z
+  .string()
+  .trim()
+  .min(1)
+  .transform(Number)
+  .pipe(z.literal(0).or(commandSchemas["load.set"].shape.opsPerSecond.unwrap()));
 
 export interface LoadState {
   readonly running: boolean;
