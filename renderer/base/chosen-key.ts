@@ -22,7 +22,7 @@ export function openWhy(key: string): void {
   openKey(key);
 }
 
-/** Selects a key and opens the panel with all its replicas. */
+/** Selects a key and opens the view with all its replicas. */
 export function openKey(key: string): void {
   const { select, openView } = labStore.getState();
   select({ kind: "key", key });

@@ -4,10 +4,13 @@
 export const places = ["lab", "lessons", "recordings", "hunts"] as const;
 export type Place = (typeof places)[number];
 
-/** A view with a title row of its own, below the timeline. */
-export type ViewName = "cluster" | "ring" | "merkle" | "raft" | "keys" | "storage" | "events";
+/** The views with a title row of their own, below the timeline. */
+const viewNames = ["cluster", "ring", "merkle", "raft", "keys", "storage", "events"] as const;
+export type ViewName = (typeof viewNames)[number];
 
-/** A part of a view. The view shows one of its parts at a time. */
-export type PartName = "links" | "members" | "statistics" | "log" | "sql";
+/** The parts of views. A view shows one of its parts at a time. */
+const partNames = ["links", "members", "statistics", "log", "sql"] as const;
+export type PartName = (typeof partNames)[number];
 
+export const viewIds = [...viewNames, ...partNames] as const;
 export type ViewId = ViewName | PartName;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { viewIds } from "./places.ts";
 
 export const themes = ["system", "light", "dark", "projector"] as const;
 export type Theme = (typeof themes)[number];
@@ -20,7 +21,9 @@ const prefsSchema = z.object({
   axis: z.union([z.literal(1), z.literal(2), z.literal(3)]),
   /** "views" is everything below the timeline. */
   hidden: z.object({ cluster: isHidden, views: isHidden, inspector: isHidden }),
-  /** Panel sizes in per cent, by group of panels. */
+  /** The view that stands below the timeline instead of the usual ones; null for none. */
+  view: z.enum(viewIds).nullable(),
+  /** The shares of the parts beside each border, in per cent. */
   sizes: z.record(z.string(), sizesSchema),
 });
 
@@ -33,6 +36,7 @@ export const firstPrefs: Prefs = {
   causes: "data",
   axis: 1,
   hidden: { cluster: false, views: false, inspector: false },
+  view: null,
   sizes: {},
 };
 

@@ -103,8 +103,6 @@ export interface LabStore extends Prefs {
   /** The timeline goes to this range whenever it is set. */
   readonly frame: Frame | null;
   readonly place: Place;
-  /** The view that stands below the timeline instead of the usual ones; null for none. */
-  readonly view: ViewId | null;
   /** What has the room of the others as well: the open view, the timeline or the inspector. */
   readonly enlarged: "view" | "timeline" | "inspector" | null;
   /** True while the inspector shows the answer to a "why", or the events that call for one. */
@@ -201,7 +199,6 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   marked: new Set(),
   frame: null,
   place: "lab",
-  view: null,
   enlarged: null,
   isAsking: false,
   overlay: null,

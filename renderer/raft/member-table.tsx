@@ -13,11 +13,12 @@ import { cellEm, Indexes, LogCells } from "./log-cells.tsx";
 import styles from "./raft.module.css";
 import { isVoter, roleWords } from "./words.ts";
 
-interface Shown {
+export interface Shown {
   readonly model: SessionModel;
   readonly group: RaftGroup;
   /** True when the live cluster is shown as it is now. */
   readonly isNow: boolean;
+  readonly hasControls: boolean;
 }
 
 export function MemberTable(props: Shown) {
@@ -65,7 +66,7 @@ export function MemberTable(props: Shown) {
 function Member(
   props: Shown & { readonly member: RaftMember; readonly columns: readonly (number | null)[] },
 ) {
-  const { model, group, member, columns, isNow } = props;
+  const { model, group, member, columns, isNow, hasControls } = props;
   const { node, role, term, vote } = member;
   const { status } = model.nodes.get(node)!;
   const isRunning = status === "running";
@@ -73,7 +74,7 @@ function Member(
   return (
     <tr data-role={isRunning ? role : "down"}>
       <th scope="row" title={`Member ${member.name}`}>
-        {isNow ? (
+        {hasControls ? (
           <Menu
             entries={[
               ...memberEntries(group, node),
@@ -95,7 +96,7 @@ function Member(
       </td>
       <td>{term}</td>
       <td className={styles["vote"]}>{vote === node ? "itself" : (vote ?? "none")}</td>
-      <td>
+      <td className={styles["time"]}>
         {hasTimer && (
           <Timer left={Math.max(0, member.dueAt - model.at)} whole={member.timeout} isNow={isNow} />
         )}

@@ -1,6 +1,5 @@
 import { ChevronDown, Crown } from "lucide-react";
 import { useState } from "react";
-import type { SessionModel } from "../../shared/trace/model.ts";
 import { groupOfKey, groupsOf, type RaftGroup, rangeWords } from "../../shared/trace/raft/groups.ts";
 import { perform } from "../actions/act.ts";
 import { groupActions, memberActions } from "../actions/raft-actions.ts";
@@ -11,12 +10,12 @@ import { Menu } from "../base/ui/menu.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { CellLegend } from "./log-cells.tsx";
-import { MemberTable } from "./member-table.tsx";
+import { MemberTable, type Shown } from "./member-table.tsx";
 import styles from "./raft.module.css";
 import { groupWords } from "./words.ts";
 
 /** Every Raft group with the roles, timers and logs of its members, at the moment of the cursor. */
-export function RaftPanel() {
+export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel();
   const isNow = useLab(({ mode, cursor }) => mode.kind === "live" && cursor === null);
   const groups = groupsOf(model);
@@ -25,7 +24,7 @@ export function RaftPanel() {
       <EmptyState
         icon={Crown}
         title="Raft's leader, votes and logs appear here"
-        action={isNow && <FirstWrite />}
+        action={isNow && isLarge && <FirstWrite />}
       >
         Strong keys get one order through a log that a leader copies to a majority.{" "}
         {isNow ? "The first strong request starts the first election." : "No node ran Raft at this moment."}
@@ -34,9 +33,9 @@ export function RaftPanel() {
   return (
     <ScrollPart className={styles["panel"]} label="Raft">
       {groups.map((group) => (
-        <Group key={group.number} model={model} group={group} isNow={isNow} />
+        <Group key={group.number} model={model} group={group} isNow={isNow} hasControls={isNow && isLarge} />
       ))}
-      <CellLegend />
+      {isLarge && <CellLegend />}
     </ScrollPart>
   );
 }
@@ -65,8 +64,8 @@ function FirstWrite() {
   );
 }
 
-function Group(props: { readonly model: SessionModel; readonly group: RaftGroup; readonly isNow: boolean }) {
-  const { model, group, isNow } = props;
+function Group(props: Shown) {
+  const { model, group, hasControls } = props;
   return (
     <section aria-label={`Group ${group.number}`}>
       <div className={styles["head"]}>
@@ -78,7 +77,7 @@ function Group(props: { readonly model: SessionModel; readonly group: RaftGroup;
           )}
           {groupWords(group)}
         </p>
-        {isNow && groupOfKey(model.raft, demoKey) === group.number && (
+        {hasControls && groupOfKey(model.raft, demoKey) === group.number && (
           <Button
             title={`Writes the next number to the strong key ${demoKey}`}
             onClick={() => void write(group.leader?.node)}
@@ -86,7 +85,7 @@ function Group(props: { readonly model: SessionModel; readonly group: RaftGroup;
             Write
           </Button>
         )}
-        {isNow && <GroupButtons group={group} />}
+        {hasControls && <GroupButtons group={group} />}
       </div>
       {group.members
         .filter(({ violation }) => violation !== null)

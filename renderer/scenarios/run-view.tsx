@@ -5,7 +5,6 @@ import { labStore, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Bar } from "./bar.tsx";
-import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import styles from "./panel.module.css";
 import { isRevealed, openRun, startRun, useStudio, watchRun } from "./studio.ts";
 import { useShownRun } from "./use-steps.ts";
@@ -21,7 +20,7 @@ export function RunView({
   readonly children?: ReactNode;
 }) {
   return (
-    <ScrollPart className={styles["part"]} label="The last run">
+    <section className={styles["run"]} aria-label="The last run">
       <header className={styles["head"]}>
         <h3 className={styles["title"]}>{run.name}</h3>
         <span className={styles["note"]}>
@@ -30,7 +29,7 @@ export function RunView({
       </header>
       <Stage run={run} />
       {children}
-    </ScrollPart>
+    </section>
   );
 }
 
@@ -104,7 +103,10 @@ function Over({ run }: { readonly run: ScenarioRunState }) {
         </>
       )}
       <Again run={run} />
-      <Traces run={run} />
+      <details className={styles["fold"]}>
+        <summary>Seed and trace</summary>
+        <Traces run={run} />
+      </details>
     </>
   );
 }

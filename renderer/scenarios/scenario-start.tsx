@@ -4,35 +4,39 @@ import type { ScenarioInfo, World } from "../../shared/contract/studio.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Input } from "../base/ui/field.tsx";
-import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import styles from "./panel.module.css";
 import { isRevealed, startRun, useStudio } from "./studio.ts";
 import { seedProblem } from "./words.ts";
 
 /** The description of a scenario, with the two ways to run it. */
 export function ScenarioStart({ scenario }: { readonly scenario: ScenarioInfo }) {
-  const { about, predict, error, path } = scenario;
+  const { name, lesson, setting, about, predict, error, path } = scenario;
   const run = useLab(({ lab }) => lab?.studio.run ?? null);
   const revealed = useStudio((state) => state.revealed);
   const isAsked = run?.scenario === scenario.id;
   // The explanation is hidden until the question may be answered, because it contains the answer.
   const isExplained = predict === null || (isAsked && run.status === "over" && isRevealed(run, revealed));
   return (
-    <ScrollPart className={styles["part"]} label="The scenario chosen">
+    <div className={styles["start"]}>
+      <header>
+        {lesson !== null && <p className={styles["number"]}>Lesson {lesson}</p>}
+        <h3>{name}</h3>
+      </header>
       {error !== null && (
         <p className={styles["error"]} role="alert">
           {error}
         </p>
       )}
-      {error === null && <StartForm scenario={scenario} />}
-      {about !== null && isExplained && <p className={styles["text"]}>{about}</p>}
-      {predict !== null && !isAsked && (
+      {setting !== null && <p className={styles["text"]}>{setting}</p>}
+      {predict !== null && (
         <p className={styles["question"]}>
           <b>Predict:</b> {predict}
         </p>
       )}
+      {about !== null && isExplained && <p className={styles["text"]}>{about}</p>}
+      {error === null && <StartForm scenario={scenario} />}
       <p className={styles["path"]}>{path}</p>
-    </ScrollPart>
+    </div>
   );
 }
 
@@ -53,18 +57,6 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
         start("simulated");
       }}
     >
-      <span className={styles["inline"]}>
-        <label htmlFor={seedId}>Seed</label>
-        <Input
-          id={seedId}
-          inputMode="numeric"
-          title="Everything random in a run follows from it: message delays, faults, which node is asked"
-          value={seed}
-          aria-invalid={problem !== null}
-          aria-describedby={problemId}
-          onChange={(event) => useStudio.setState({ seed: event.target.value })}
-        />
-      </span>
       <div className={styles["buttons"]}>
         <Button
           variant="primary"
@@ -84,6 +76,18 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
           Run on real processes
         </Button>
       </div>
+      <span className={styles["inline"]}>
+        <label htmlFor={seedId}>Seed</label>
+        <Input
+          id={seedId}
+          inputMode="numeric"
+          title="Everything random in a run follows from it: message delays, faults, which node is asked"
+          value={seed}
+          aria-invalid={problem !== null}
+          aria-describedby={problemId}
+          onChange={(event) => useStudio.setState({ seed: event.target.value })}
+        />
+      </span>
       {problem !== null && (
         <p id={problemId} className={styles["error"]} role="alert">
           {problem}

@@ -28,23 +28,18 @@ export function ScenariosPanel() {
     );
   }
   return (
-    <div className={styles["panel"]}>
+    <div className={styles["lessons"]}>
       <div className={styles["list"]}>
         <ScenarioList scenarios={scenarios} chosen={chosen} />
       </div>
-      <ScenarioStart key={chosen.id} scenario={chosen} />
-      {run === null ? (
-        <ScrollPart className={styles["part"]} label="The last run">
-          <h3 className={styles["title"]}>The result appears here</h3>
-          <p className={styles["text"]}>
-            Simulated, a run is over in a moment. Its recording opens by itself; go through it step by step
-            and see what was expected and what was found.
-          </p>
+      <ScrollPart className={styles["chosen"]} label="The scenario chosen">
+        <ScenarioStart key={chosen.id} scenario={chosen} />
+        {run !== null && <RunView run={run} />}
+        <details className={styles["fold"]}>
+          <summary>Scenarios of your own</summary>
           <OwnFiles />
-        </ScrollPart>
-      ) : (
-        <RunView run={run} />
-      )}
+        </details>
+      </ScrollPart>
     </div>
   );
 }

@@ -18,10 +18,11 @@ export async function resumeCluster(cluster: ClusterInfo): Promise<void> {
 }
 
 async function resume(name: string): Promise<void> {
-  const { run, backToLive } = labStore.getState();
+  const { run, backToLive, openPlace } = labStore.getState();
   const before = labStore.getState().lab?.cluster.name;
   if ((await run("cluster.resume", { cluster: name })) === undefined) return;
   backToLive();
+  openPlace("lab");
   await readSessions();
   if (before !== undefined) offerBack("The earlier cluster runs again.", before);
 }

@@ -27,11 +27,12 @@ function Row(props: {
 }) {
   const { session, cluster, isLive } = props;
   const problem = resumeProblem(session, cluster);
+  const isConnected = useLab((state) => state.connected === "open");
   return (
     <tr data-shown={props.isShown}>
       <th scope="row">
         {session.name}
-        {session.recording && <span className={styles["recording"]}>● recording</span>}
+        {session.recording && isConnected && <span className={styles["recording"]}>● recording</span>}
         {props.isShown && <span className={styles["shown"]}>shown</span>}
         {session.note !== undefined && <small className={styles["note"]}>{session.note}</small>}
       </th>
@@ -84,7 +85,7 @@ export function SessionsPanel() {
     <div className={styles["panel"]}>
       <div className={styles["bar"]}>
         <span>
-          Each recording is one file. The running cluster is always recorded.
+          Each recording is one file.
           {sessions !== null &&
             ` Recordings take ${bytesText(bytesOf(sessions))}, the data of clusters ${bytesText(bytesOf(clusters))}.`}
         </span>

@@ -37,26 +37,40 @@ function Layout() {
   );
   const usual = usualViews(contents);
   const shown = usual.filter(({ id }) => id !== "cluster" || !hidden.cluster);
-  const opened = open && <OpenedView open={open} isUsual={usual.includes(open.view)} />;
-  const cover = enlarged === "view" ? opened : null;
+  const isCovered = open !== null && enlarged === "view";
   const hasViews = !hidden.views && enlarged !== "timeline" && (open !== null || shown.length > 0);
-  const views = cover === null && isInSight && (opened ?? <UsualViews views={shown} />);
+  // Enlarged, the view stays where it is in the tree, and so keeps its filters and what was typed into it.
+  const views = (
+    <div className={isCovered ? styles["layer"] : styles["whole"]}>
+      {isInSight &&
+        (open === null ? (
+          <UsualViews views={shown} />
+        ) : (
+          <OpenedView open={open} isUsual={usual.includes(open.view)} />
+        ))}
+    </div>
+  );
+  const above = (
+    <div className={styles["whole"]} inert={isCovered}>
+      {timeline}
+    </div>
+  );
   const hasInspector = !hidden.inspector && enlarged !== "timeline" && enlarged !== "inspector";
   const inspector = hasInspector ? <InspectorColumn /> : null;
 
   const work = (
-    <Covered by={cover}>
+    <div className={styles["layers"]}>
       {isSmall ? (
         <div className={styles["stack"]} data-open={open !== null}>
-          <div className={styles["timeline"]}>{timeline}</div>
+          <div className={styles["timeline"]}>{above}</div>
           {hasViews && <div className={styles["views"]}>{views}</div>}
         </div>
       ) : (
-        <Split name={open === null || cover !== null ? "views" : "view"} second={hasViews ? views : null}>
-          {timeline}
+        <Split name={open === null ? "views" : "view"} second={hasViews ? views : null}>
+          {above}
         </Split>
       )}
-    </Covered>
+    </div>
   );
   return (
     <div className={styles["lab"]}>

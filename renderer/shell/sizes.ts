@@ -5,7 +5,7 @@ import type { LabStore } from "../base/store.ts";
 /** The part below or right of each border. "view" is the one that was opened, "views" are the usual ones. */
 export const borders = {
   views: { isAcross: true, percent: 39, minPx: 120 },
-  view: { isAcross: true, percent: 48, minPx: 120 },
+  view: { isAcross: true, percent: 45, minPx: 120 },
   inspector: { isAcross: false, percent: 22.5, minPx: 240 },
 } as const;
 export type Border = keyof typeof borders;

@@ -19,7 +19,8 @@ function LiveStorage() {
   if (node === undefined)
     return (
       <EmptyState icon={HardDrive} title="What a node keeps on its disk appears here">
-        Its log record by record, its snapshots and its clock. Start a cluster from the toolbar.
+        Its log record by record, its snapshots and its clock. Start a cluster from the menu above the
+        timeline.
       </EmptyState>
     );
   return <NodeStorageView key={`${session} ${node.id}`} node={node} nodes={nodes ?? []} />;

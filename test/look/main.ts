@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Page } from "playwright-core";
 import { launchBrowser } from "../browser.ts";
+import { goTo, liveSign } from "../renderer/shell/ways.ts";
 import setup from "../setup.ts";
 import { withShownLab } from "../shown-lab.ts";
 
@@ -66,25 +67,25 @@ async function keepForReadme({ page, size }: Looks): Promise<void> {
   await page.screenshot({ path: join(import.meta.dirname, "..", "..", "assets", "window.png") });
 }
 
-const drawer = (page: Page) => page.locator('[data-part="drawer"]');
+/** In the inspector, or at the foot of lecture mode. */
+const cardsOf = (page: Page) => page.locator('[data-part="cards"], [data-part="steps"]');
 
 async function playCards(looks: Looks): Promise<void> {
   const { page } = looks;
-  await page.getByRole("tab", { name: "Start here" }).click();
   await turnLecture(page);
-  const cards = drawer(page).getByRole("listitem").getByRole("button");
+  const cards = cardsOf(page).getByRole("listitem").getByRole("button");
   const titles = await cards.locator("b").allInnerTexts();
   for (const [index, title] of titles.entries()) {
     if (!isWanted(title)) continue;
     await cards.filter({ hasText: title }).click();
-    const now = drawer(page).locator('li[data-state="now"]');
+    const now = cardsOf(page).locator('li[data-state="now"]');
     for (let step = 1; ; step++) {
       const action = await now.locator("b, button").first().innerText();
       await now.getByRole("button").first().click();
-      const done = drawer(page)
+      const done = cardsOf(page)
         .locator('li:is([data-state="done"], [data-state="latest"])')
         .nth(step - 1);
-      const complaint = drawer(page).getByRole("alert");
+      const complaint = cardsOf(page).getByRole("alert");
       await done.or(complaint).first().waitFor();
       if ((await complaint.count()) > 0)
         throw new Error(`“${action}” of “${title}” failed: ${await complaint.innerText()}`);
@@ -105,13 +106,14 @@ async function turnLecture(page: Page): Promise<void> {
 
 async function playScenarios(looks: Looks): Promise<void> {
   const { page } = looks;
-  await page.getByRole("tab", { name: "Scenarios" }).click();
+  await goTo(page, "Lessons");
   const list = page.getByRole("list", { name: "Scenarios" }).getByRole("button");
   await list.first().waitFor();
   const titles = await list.allInnerTexts();
   for (const text of titles) {
     const title = text.replaceAll(/\s+/g, " ").trim();
     if (!isWanted(title)) continue;
+    await goTo(page, "Lessons");
     await list.nth(titles.indexOf(text)).click();
     await page.getByRole("button", { name: "Simulate" }).click();
     await page.getByText("Recorded session").waitFor();
@@ -128,7 +130,7 @@ async function playScenarios(looks: Looks): Promise<void> {
     if (!values["every-step"]) await keep(looks, `scenario-${nameOf(title)}`);
     await turnLecture(page);
     await page.getByRole("button", { name: "Back to live" }).click();
-    await page.getByRole("button", { name: "Faults" }).waitFor();
+    await liveSign(page).waitFor();
   }
 }
 
@@ -139,7 +141,7 @@ async function lookAt(url: string, size: string): Promise<void> {
     const page = await browser.newPage({ viewport: { width, height }, reducedMotion: "reduce" });
     page.setDefaultTimeout(stateMs);
     await page.goto(url);
-    await page.getByRole("button", { name: "Faults" }).waitFor();
+    await liveSign(page).waitFor();
     const looks = { page, size };
     await playCards(looks);
     await playScenarios(looks);

@@ -17,6 +17,7 @@ import { eventually } from "../../eventually.ts";
 import { packToDrive, root } from "../../packaging/pack.ts";
 import { skipped } from "../../skipped.ts";
 import { freePort } from "../worker/cluster.ts";
+import { liveSign } from "../../renderer/shell/ways.ts";
 import { type Application, desktopSuite } from "./desktop-suite.ts";
 
 const binary = electronBinary();
@@ -113,7 +114,7 @@ function inElectron(application: () => RealApplication): void {
       },
       `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     );
-    await page.getByText("nodes alive 3/3").waitFor();
+    await liveSign(page, 3).waitFor();
     expect(page.url()).toBe("lightcone://app/desktop.html");
     expect(electron.windows()).toHaveLength(1);
     expect(visits).toBe(0);

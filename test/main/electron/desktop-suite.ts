@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { eventually } from "../../eventually.ts";
 import type { CommandName, CommandParams, CommandResults } from "../../../shared/contract/contract.ts";
 import { isRunning } from "../lab/running-lab.ts";
+import { liveSign, statusInCluster } from "../../renderer/shell/ways.ts";
 
 /** A running application with three nodes, and what a person does outside of its page. */
 export interface Application {
@@ -61,8 +62,8 @@ export function desktopSuite<Kind extends Application>(
     const recordings = async () => (await call("session.list", {})).sessions.length;
 
     it("shows the lab's window with its nodes, under a policy that allows nothing from elsewhere", async () => {
-      await page.getByText("3 nodes, lab preset").waitFor();
-      await page.getByText("nodes alive 3/3").waitFor();
+      await liveSign(page, 3).waitFor();
+      await page.locator('[data-part="cluster"] [data-node="node-3"]').waitFor();
       expect(application.complaints).toEqual([]);
     });
 
@@ -84,10 +85,10 @@ export function desktopSuite<Kind extends Application>(
       await page.keyboard.press("Enter");
       await page.getByRole("article", { name: "Selected node node-3" }).waitFor();
       await page.keyboard.press("k");
-      await page.getByText("nodes alive 2/3").waitFor();
+      await statusInCluster(page, "killed").waitFor();
       await page.getByRole("button", { name: "Undo and restart node-3" }).waitFor();
       await application.chooseInMenu("undo");
-      await page.getByText("nodes alive 3/3").waitFor();
+      await statusInCluster(page, "killed").waitFor({ state: "detached" });
     });
 
     it("plays a scenario of its own on simulated and on real nodes", async () => {

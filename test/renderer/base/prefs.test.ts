@@ -16,8 +16,8 @@ describe("what the window remembers", () => {
     const prefs = {
       ...firstPrefs,
       theme: "projector" as const,
-      hidden: { left: true, inspector: false, drawer: true },
-      sizes: { "columns:side+centre": { side: 30, centre: 70 } },
+      hidden: { cluster: true, inspector: false, views: true },
+      sizes: { inspector: { second: 30 } },
     };
     savePrefs(place, prefs);
     expect(loadPrefs(place)).toEqual(prefs);
@@ -36,10 +36,31 @@ describe("what the window remembers", () => {
 
   it("replaces only the fields that another version left unreadable", () => {
     const place = storage();
-    savePrefs(place, { ...firstPrefs, theme: "dark", drawerTab: "log" });
+    savePrefs(place, { ...firstPrefs, theme: "dark", view: "log" });
     const [key] = [...place.kept.keys()];
     place.kept.set(key!, place.kept.get(key!)!.replace('"log"', '"gone"'));
     expect(loadPrefs(place)).toEqual({ ...firstPrefs, theme: "dark" });
+  });
+
+  it("takes what still applies from the settings of version 0.1", () => {
+    const old = {
+      theme: "dark",
+      membershipShown: false,
+      causes: "everything",
+      axis: 3,
+      hidden: { left: true, inspector: true, drawer: true },
+      leftTab: "ring",
+      drawerTab: "merkle",
+      sizes: { "columns:side+centre": { side: 30, centre: 70 } },
+      cardsClosed: true,
+    };
+    expect(loadPrefs({ getItem: () => JSON.stringify(old) })).toMatchObject({
+      theme: "dark",
+      causes: "everything",
+      axis: 3,
+      hidden: { cluster: false, views: false, inspector: true },
+      view: null,
+    });
   });
 
   it("is only a part of the state", () => {

@@ -1,7 +1,6 @@
 /** Reading causes and comparing runs, in the whole window over real nodes. */
 import { expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
-import { openPanel } from "../shell/panels.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 const real = useRealWindow();
@@ -14,8 +13,8 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
   await running.call("data.put", { node: "node-2", key: "lamp", value: "on" });
   await running.call("data.get", { node: "node-1", key: "lamp", r: 1 });
   await expect(running.call("data.put", { node: "node-1", key: "door", value: "open" })).rejects.toThrow(/./);
-  await openPanel(page, "log");
-  await page.getByLabel("Search the events").fill("node:n1 kind:reply key:* ");
+  await real.openView("log");
+  await real.search().fill("node:n1 kind:reply key:* ");
   const rows = page.getByRole("table", { name: "Events" }).locator("[data-event]");
   await expect.poll(() => rows.count()).toBe(2);
   const table = page.getByRole("table", { name: "Events" });
@@ -31,7 +30,7 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
   await explanation().getByText("The two quorums have no replica in common.").waitFor();
   await explanation().getByRole("button", { name: "The lab cut the network" }).waitFor();
   const axe = new Axe(real);
-  await axe.look("explanation", '[data-part="drawer"]');
+  await axe.look("explanation", '[data-part="inspector"]');
 
   await explanation().getByRole("button", { name: "there is no lamp" }).click();
   await page.keyboard.press("e");
@@ -39,12 +38,12 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
   await page.keyboard.press("Shift+E");
   await explanation().getByText("No: they are concurrent.").waitFor();
 
-  await openPanel(page, "log");
-  await page.getByLabel("Search the events").fill("past:selected node:n3 kind:stored");
+  await real.openView("log");
+  await real.search().fill("past:selected node:n3 kind:stored");
   await expect.poll(() => rows.count()).toBe(1);
   await rows.click();
   await page.keyboard.press("e");
-  await page.getByLabel("Search the events").fill("key:lamp kind:put");
+  await real.search().fill("key:lamp kind:put");
   await rows.and(page.locator('[aria-pressed="true"]')).focus();
   for (const words of ["node-3 received REPLICATE", "node-2 sent REPLICATE"]) {
     await page.keyboard.press("[");
@@ -54,7 +53,7 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
       .getByText(new RegExp(`${words}.* It follows event`))
       .waitFor();
   }
-  await axe.look("table", '[data-part="drawer"]');
+  await axe.look("table", '[data-part="events"]');
   await page.keyboard.press("Shift+E");
   await explanation().getByText("node-2 → node-3").waitFor();
 
@@ -67,7 +66,7 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
 
 it("runs SQL over the live session, and cancels it while the lab goes on", async () => {
   const { page, running } = real;
-  await openPanel(page, "sql");
+  await real.openView("sql");
   await page
     .getByLabel("SQL query")
     .fill("WITH RECURSIVE n AS (SELECT 1 UNION ALL SELECT 1 FROM n) SELECT count(*) FROM n");
@@ -83,7 +82,7 @@ it("runs SQL over the live session, and cancels it while the lab goes on", async
 
 it("compares a pair, walks its differences, and opens one in its session", async () => {
   const { page } = real;
-  await openPanel(page, "compare");
+  await real.goTo("Recordings");
   await page.getByRole("button", { name: "With and without clock persistence" }).click();
   const chosen = page.locator('tr[aria-current="true"]');
   await chosen.getByText("clock: lost").waitFor();
@@ -99,6 +98,7 @@ it("compares a pair, walks its differences, and opens one in its session", async
   ]);
   await button("Open").last().click();
   await panel("inspector").getByText("A gave out the number A:3.").waitFor();
+  await real.goTo("Recordings");
   await button("Compare these").click();
   await page.getByText("There are 4 differences.").waitFor();
   await page.keyboard.press("Escape");

@@ -4,13 +4,13 @@ import { useRealWindow } from "../shell/real-window.ts";
 
 describe("Raft in the window", () => {
   const real = useRealWindow();
-  const { tab, button, panel, complaints } = real;
-  const sees = (text: string | RegExp) => panel("drawer").getByText(text).first().waitFor();
+  const { button, panel, complaints } = real;
+  const sees = (text: string | RegExp) => real.page.getByRole("main").getByText(text).first().waitFor();
   const leader = async () => (await real.running.call("raft.leader", {})).leader?.node;
 
   it("founds a group from the empty panel", async () => {
     await expect(real.running.call("raft.killLeader", {})).rejects.toThrow("No running node leads");
-    await tab("Raft").click();
+    await real.openView("raft");
     await button("Write a strong key").click();
     await sees("A majority is 2 of 3 voters");
     await expect(real.running.call("raft.leader", { group: 1 })).rejects.toThrow("There is no Raft group 1");
@@ -24,14 +24,17 @@ describe("Raft in the window", () => {
       preset: "lab",
       replication: { consistency: "strong", raft: { electionTimeout: 1_500 } },
     });
-    await tab("Raft").click();
-    await sees(/leads term/);
+    // The logs come into sight by themselves, in the place of views that strong keys do not use.
+    await panel("raft")
+      .getByText(/leads term/)
+      .waitFor();
+    expect(await panel("ring").or(panel("merkle")).count()).toBe(0);
     const follower = (await leader()) === "node-1" ? "node-2" : "node-1";
     await expect(
       running.call("data.get", { node: follower, key: "k", forward: false }),
     ).rejects.toMatchObject({ code: "not_leader" });
 
-    await tab("Data").click();
+    await real.openView("keys");
     await page.getByRole("textbox", { name: "Value" }).fill("ann");
     await page.getByRole("radio", { name: "If it has no value" }).click();
     await button("Put").click();
@@ -39,13 +42,13 @@ describe("Raft in the window", () => {
     await button("Put").click();
     await sees("Get shows the version that the key has now.");
 
-    await tab("Raft").click();
+    await real.openView("raft");
     await page.getByRole("button", { name: "committed and applied: put user:1 = ann" }).first().click();
     await panel("inspector")
       .getByText(/Done after .* committed it as entry/)
       .waitFor();
     // Another layout makes the timeline anew. That must not move the cursor away from the present.
-    await page.setViewportSize({ width: 1700, height: 800 });
+    await page.setViewportSize({ width: 880, height: 800 });
     await button(`${follower}: actions`).click();
     await page.getByRole("menuitem", { name: "Make it the leader" }).click();
     await sees(`${follower} leads term`);
@@ -58,7 +61,7 @@ describe("Raft in the window", () => {
     await sees("killed");
     await sees(/leads term/);
     await running.call("data.put", { node: "node-3", key: "user:1", value: "bob", if: { value: "ann" } });
-    await tab("Key").click();
+    await real.openView("keys");
     await page.getByRole("row", { name: new RegExp(`${follower}.*ann.*behind`) }).waitFor();
     expect(complaints).toEqual([]);
   });

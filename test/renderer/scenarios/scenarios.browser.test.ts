@@ -30,7 +30,7 @@ const misspelt = "name: Misspelt\nstep: []\n";
 
 describe("scenarios in the window", () => {
   const real = useRealWindow();
-  const { complaints, idle, tab, button, panel } = real;
+  const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
   beforeAll(() => {
@@ -50,17 +50,17 @@ describe("scenarios in the window", () => {
     scenario(name).evaluate((element) => element === document.activeElement);
   const strip = () => page.getByRole("region", { name: "Steps of the scenario" });
   const presentStep = () => strip().locator('[aria-current="step"]').innerText();
-  const outcome = () => panel("drawer").getByRole("region", { name: "The last run" });
+  const outcome = () => page.getByRole("region", { name: "The last run" });
   const opening = () => page.getByRole("region", { name: "Before the first step" });
   const asked = () => page.getByRole("region", { name: "Question" });
   const expectations = () => outcome().getByRole("list", { name: "Expectations" }).getByRole("button");
   const selectedEvent = (name: string) => panel("inspector").getByRole("heading", { name });
 
   it("plays a lesson: simulated, step by step, the answer hidden until it is asked for, then its proof", async () => {
-    await tab("Scenarios").click();
+    await real.goTo("Lessons");
     await scenario(/Happened-before/).click();
     // The explanation comes after the answer.
-    expect(await panel("drawer").getByText("Follow the arrows").count()).toBe(0);
+    expect(await panel("lessons").getByText("Follow the arrows").count()).toBe(0);
     await page.getByLabel("Seed", { exact: true }).fill("4");
     await button("Simulate").click();
 
@@ -91,6 +91,7 @@ describe("scenarios in the window", () => {
     await button("Show the answer").click();
     await asked().getByText("both pairs are concurrent.").waitFor();
     await asked().getByRole("button", { name: "Next lesson: The reply before the question" }).waitFor();
+    await outcome().getByText("Follow the arrows").waitFor();
     await outcome().getByText("All 4 expectations hold.").click();
     const concurrent = expectations().filter({ hasText: "d ∥ e" });
     await concurrent.click();
@@ -99,6 +100,7 @@ describe("scenarios in the window", () => {
     await concurrent.click();
     await selectedEvent("e internal, local").waitFor();
     await concurrent.getByText("event 2 of 2").waitFor();
+    await outcome().getByText("Seed and trace").click();
     await outcome()
       .getByText(/^[0-9a-f]{64}$/)
       .waitFor();
@@ -118,7 +120,7 @@ describe("scenarios in the window", () => {
   });
 
   it("shows the answer when the end of the recording is reached, and runs again with another seed", async () => {
-    await tab("Scenarios").click();
+    await real.goTo("Lessons");
     await scenario(/Happened-before/).click();
     await page.getByLabel("Seed", { exact: true }).fill("4");
     await page.getByLabel("Seed", { exact: true }).press("Enter");
@@ -133,6 +135,7 @@ describe("scenarios in the window", () => {
     await expect.poll(() => button("Next step").isDisabled()).toBe(true);
     await page.keyboard.press("Home");
     await expect.poll(() => page.getByLabel("Moment shown").getAttribute("aria-valuetext")).toBe("0.000 s");
+    await real.goTo("Lessons");
     await button("Simulate").click();
     await opening().waitFor();
     expect(await expectations().count()).toBe(0);
@@ -144,7 +147,7 @@ describe("scenarios in the window", () => {
   const newestSeen = () => page.evaluate(() => window.__lightcone.events().at(-1)?.id ?? 0);
 
   it("runs a scenario on real processes beside the cluster, and cancels it when told", async () => {
-    await tab("Scenarios").click();
+    await real.goTo("Lessons");
     await scenario(/Patience/).click();
     await button("Run on real processes").click();
     await outcome().getByRole("progressbar", { name: "Steps carried out" }).waitFor();
@@ -157,7 +160,9 @@ describe("scenarios in the window", () => {
     await expect.poll(newestSeen).toBeGreaterThan(before);
     await button("Cancel the run").click();
     await outcome().getByText("Cancelled in step 1 of 2.").waitFor();
-    await page.getByText("nodes alive 3/3").waitFor();
+    await real.goTo("Lab");
+    await real.live().waitFor();
+    await real.goTo("Lessons");
     await expect.poll(async () => (await running.state()).studio.run?.status).toBe("cancelled");
     await scenario(/Happened-before/).click();
     await button("Run on real processes").click();
@@ -168,20 +173,35 @@ describe("scenarios in the window", () => {
     await button("Show the answer").click();
     await outcome().getByText("All 4 expectations hold.").waitFor();
     await button("Back to live").click();
-    await page.getByText("nodes alive 3/3").waitFor();
+    await real.live().waitFor();
+    await real.goTo("Lessons");
     await outcome().getByText("both pairs are concurrent.").waitFor();
     await button("Open the recording").click();
     await strip().waitFor();
   });
 
+  it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
+    await real.goTo("Lessons");
+    await scenario(/Figure 8/).click();
+    await button("Simulate").click();
+    await opening().waitFor();
+    await page.keyboard.press("PageDown");
+    await button("Close the Raft logs").waitFor();
+    await page.keyboard.press("l");
+    await page.getByRole("main", { name: "Lecture mode" }).getByRole("region", { name: "Group 0" }).waitFor();
+    await page.keyboard.press("l");
+    await button("Back to live").click();
+    await panel("ring").waitFor();
+  });
+
   it("says what is wrong in a file, and where one's own go", async () => {
-    await tab("Scenarios").click();
+    await real.goTo("Lessons");
     await scenario(/misspelt/).click();
-    await panel("drawer")
+    await panel("lessons")
       .getByText(/^misspelt\.yaml:2: /)
       .waitFor();
     expect(await button("Simulate").count()).toBe(0);
-    await panel("drawer")
+    await panel("lessons")
       .getByText(join(running.dataDir, "scenarios", "misspelt.yaml"))
       .waitFor();
     await scenario(/Happened-before/).click();
@@ -205,8 +225,8 @@ describe("scenarios in the window", () => {
   });
 
   it("hunts, makes the failure small, and opens it at the event that proves it", async () => {
-    await tab("Hunt").click();
-    await panel("drawer").getByText("A hunt plays one scenario under many seeds").waitFor();
+    await real.goTo("Hunts");
+    await panel("hunts").getByText("A hunt plays one scenario under many seeds").waitFor();
     await page.getByLabel("Scenario").selectOption({ label: "Numbers given out twice" });
     await page.getByLabel("Seeds to").fill("0");
     await page.getByText("The first seed is above the last: exchange them.").waitFor();
@@ -237,7 +257,7 @@ describe("scenarios in the window", () => {
   });
 
   it("cancels a hunt that would take long, and keeps what it knows", async () => {
-    await tab("Hunt").click();
+    await real.goTo("Hunts");
     const progress = page.getByRole("region", { name: "Progress of the hunt" });
     const reached = progress.getByRole("table", { name: /rare paths? reached/ });
     await page.getByLabel("Scenario").selectOption({ label: "Unique ids in a storm" });

@@ -7,13 +7,13 @@ import { useRealWindow } from "../shell/real-window.ts";
 const real = useRealWindow();
 
 it("resumes the cluster of a recording after asking, and offers the way back; tidying up keeps the one that runs", async () => {
-  const { running, page, button, tab, idle } = real;
+  const { running, page, button, idle } = real;
   const nameNow = async () => (await running.state()).cluster.name;
   const first = await nameNow();
   await running.call("data.put", { node: "node-1", key: "errand", value: "milk" });
   await running.call("cluster.new", { nodes: 2, preset: "lab" });
   const second = await nameNow();
-  await tab("Sessions").click();
+  await real.goTo("Recordings");
   await button("Resume…").click();
   await button("Cancel").click();
   expect(await nameNow()).toBe(second);
@@ -25,8 +25,9 @@ it("resumes the cluster of a recording after asking, and offers the way back; ti
   expect(values).toMatchObject([{ value: "milk" }]);
   await button("Resume the one before").click();
   await expect.poll(nameNow).toBe(second);
-  await page.getByText("2 nodes, lab preset").waitFor();
+  await real.live(2).waitFor();
 
+  await real.goTo("Recordings");
   await button("Tidy up…").click();
   const list = page.getByRole("list", { name: "To be deleted" });
   await list.getByText(/^Data of 3 nodes/).waitFor();

@@ -8,7 +8,7 @@ import { useRealWindow } from "../shell/real-window.ts";
 
 describe("recordings in the window", () => {
   const real = useRealWindow();
-  const { complaints, idle, tab, button, panel } = real;
+  const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
   beforeEach(() => {
@@ -28,18 +28,17 @@ describe("recordings in the window", () => {
       .getByText(/^Kept as “Milk”/)
       .first()
       .waitFor();
-    await tab("Sessions").click();
+    await real.goTo("Recordings");
     await page.getByRole("row", { name: /Milk/ }).getByRole("button", { name: "Open" }).click();
     await page.getByText("Recorded session").waitFor();
     await idle();
-    for (const name of ["Faults", "Recording", "Keep this recording…"])
-      await expect.poll(() => button(name).count()).toBe(0);
-    await page.getByLabel("Search the events").fill("errand");
-    await page.getByLabel("Search the events").press("Enter");
+    for (const name of ["Kill", "Partition"]) await expect.poll(() => button(name).count()).toBe(0);
+    await real.search().fill("errand");
+    await real.search().press("Enter");
     // Which of its events was recorded first, and so is found first, differs: the put, or a copy of it on its way.
     await panel("inspector").getByRole("button", { name: "errand", exact: true }).waitFor();
-    await page.getByLabel("Search the events").press("Escape");
-    await expect.poll(() => page.getByLabel("Search the events").inputValue()).toBe("");
+    await real.search().press("Escape");
+    await expect.poll(() => real.search().inputValue()).toBe("");
     const moment = page.getByLabel("Moment shown");
     const now = async () => Number(await moment.inputValue());
     const end = await now();
@@ -52,6 +51,8 @@ describe("recordings in the window", () => {
     expect(await page.getByRole("dialog").count()).toBe(0);
     expect((await running.state()).nodes).toEqual(before.nodes);
 
+    await real.goTo("Recordings");
+    expect(await button("Keep this recording…").count()).toBe(0);
     await page.getByRole("row", { name: /Milk/ }).getByRole("button", { name: "Delete…" }).click();
     await button("Cancel").click();
     await page.getByRole("dialog").waitFor({ state: "detached" });
@@ -59,13 +60,14 @@ describe("recordings in the window", () => {
     await page.getByRole("row", { name: /Milk/ }).getByRole("button", { name: "Delete…" }).click();
     await button("Delete the recording").click();
     await page.getByRole("row", { name: /Milk/ }).waitFor({ state: "detached" });
-    await button("Faults").waitFor();
+    await real.goTo("Lab");
+    await real.live().waitFor();
     expect(complaints).toEqual([]);
   });
 
   it("plays a recording from its beginning, holds it, and stops at its end", async () => {
     await running.call("session.save", { name: "Played" });
-    await tab("Sessions").click();
+    await real.goTo("Recordings");
     await page
       .getByRole("row", { name: /Played/ })
       .getByRole("button", { name: "Open" })
@@ -99,7 +101,7 @@ describe("recordings in the window", () => {
     const moment = page.getByLabel("Moment shown");
     const now = async () => Number(await moment.inputValue());
     await running.call("session.save", { name: "Turned" });
-    await tab("Sessions").click();
+    await real.goTo("Recordings");
     await page
       .getByRole("row", { name: /Turned/ })
       .getByRole("button", { name: "Open" })
@@ -127,15 +129,13 @@ describe("recordings in the window", () => {
     renameSync(sessions, moved);
     writeFileSync(sessions, "a file where the folder was");
     await page.getByRole("alert").getByText("Nothing is being recorded").waitFor();
-    await page.getByText("Not recording", { exact: true }).waitFor();
     rmSync(sessions);
     renameSync(moved, sessions);
-    await button("Recording").waitFor();
-    expect(await page.getByRole("alert").getByText("Nothing is being recorded").count()).toBe(0);
+    await page.getByRole("alert").getByText("Nothing is being recorded").waitFor({ state: "detached" });
   });
 
   it("takes a copy of a session out as a file and the file back in, and goes back and forward between it and live", async () => {
-    await tab("Sessions").click();
+    await real.goTo("Recordings");
     const download = page.waitForEvent("download");
     await button("Save a copy as a file…").first().click();
     const path = await (await download).path();
@@ -144,7 +144,9 @@ describe("recordings in the window", () => {
     await (await chooser).setFiles(path);
     await page.getByText("Recorded session").waitFor();
     await idle();
-    const [live, recorded] = [page.getByText("nodes alive"), page.getByText("Recorded session")];
+    const year = new RegExp(`\\b${new Date().getFullYear()}\\b(?! events)`, "g");
+    expect((await panel("recording").innerText()).match(year), "the date is given once").toHaveLength(1);
+    const [live, recorded] = [real.live(), page.getByText("Recorded session")];
     await button("Back to live").click();
     await live.waitFor();
     await page.goBack();
@@ -160,7 +162,7 @@ describe("recordings in the window", () => {
   });
 
   it("says that a file is no session", async () => {
-    await tab("Sessions").click();
+    await real.goTo("Recordings");
     const chooser = page.waitForEvent("filechooser");
     await button("Import…").click();
     await (
@@ -172,7 +174,7 @@ describe("recordings in the window", () => {
 
   it("takes no click from what lies under a message", async () => {
     await running.call("session.save", { name: "Below" });
-    await tab("Sessions").click();
+    await real.goTo("Recordings");
     const rows = page.getByRole("row", { name: /Below/ });
     await rows.first().waitFor();
     const chooser = page.waitForEvent("filechooser");

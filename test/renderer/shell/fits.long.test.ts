@@ -3,4 +3,5 @@ import { describe } from "vitest";
 import { itFitsInto } from "./fits.ts";
 import { useRealWindow } from "./real-window.ts";
 
-describe("the window", () => itFitsInto(useRealWindow(), ["390x844", "640x400", "1920x1080", "3840x2160"]));
+describe("the window", () =>
+  itFitsInto(useRealWindow(), ["390x844", "640x400", "720x450", "1024x768", "1920x1080", "3840x2160"]));

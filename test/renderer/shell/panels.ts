@@ -1,21 +1,41 @@
-/** Goes through the panels of the window, with something to see in them. */
-import type { Page } from "playwright-core";
+/** Goes through the views and places of the window, with something to see in them. */
+import { viewIds } from "../../../renderer/base/places.ts";
 import type { RealWindow } from "./real-window.ts";
 
 /** Two versions of a key, in conflict. */
-export async function makeConflict({ running, tab }: RealWindow): Promise<void> {
+export async function makeConflict({ running, page }: RealWindow): Promise<void> {
   await running.call("partition.make", { kind: "isolate", node: "node-1" });
   for (const node of ["node-1", "node-2"])
     await running.call("data.put", { node, key: "shade", value: `that of ${node}`, w: 1 });
   await running.call("partition.heal", { all: true });
-  await tab("Conflicts").getByText("1").waitFor();
+  await page.getByRole("button", { name: "1 conflict" }).waitFor();
 }
 
-export const drawerTabs = (page: Page): Promise<string[]> =>
-  page
-    .locator('[data-part="drawer"]')
-    .getByRole("tab")
-    .evaluateAll((tabs) => tabs.map((each) => (each as HTMLElement).dataset["tab"]!));
-
-export const openPanel = (page: Page, name: string): Promise<void> =>
-  page.locator(`[role=tab][data-tab="${name}"]`).press("Enter");
+/** Shows the lab, each view and each place in turn, and calls `look` when it has been drawn. */
+export async function throughTheWindow(
+  real: RealWindow,
+  look: (name: string) => Promise<void>,
+): Promise<void> {
+  const lookAt = async (name: string) => {
+    await real.idle();
+    await look(name);
+  };
+  await lookAt("the lab");
+  // Cluster and Events open on their first parts.
+  for (const view of viewIds.filter((id) => id !== "cluster" && id !== "events")) {
+    await real.openView(view);
+    await lookAt(view);
+  }
+  await real.page.keyboard.press("Escape");
+  for (const view of ["cluster", "ring", "merkle"] as const) {
+    await real.enlarge(view);
+    await lookAt(`${view}, enlarged`);
+    await real.page.keyboard.press("Escape");
+  }
+  await real.openView("why");
+  await lookAt("why");
+  for (const place of ["Lessons", "Recordings", "Hunts"] as const) {
+    await real.goTo(place);
+    await lookAt(place);
+  }
+}

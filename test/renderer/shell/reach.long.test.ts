@@ -1,15 +1,13 @@
-/** The panels, what opens over them, and what the lessons show, for everybody and in every theme. */
+/** The views and places, what opens over them, and what the lessons show, for everybody and in every theme. */
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { Axe } from "./axe.ts";
-import { drawerTabs, makeConflict, openPanel } from "./panels.ts";
+import { makeConflict, throughTheWindow } from "./panels.ts";
 import { useRealWindow } from "./real-window.ts";
-
-const inDrawer = '[data-part="drawer"]';
 
 describe("the window for everybody", () => {
   const real = useRealWindow();
-  const { tab, button } = real;
+  const { button } = real;
   let page: Page;
   let axe: Axe;
   beforeEach(async () => {
@@ -18,16 +16,13 @@ describe("the window for everybody", () => {
     await makeConflict(real);
   });
 
-  it("has nothing that axe finds on any panel of the drawer", async () => {
-    for (const name of await drawerTabs(page)) {
-      await openPanel(page, name);
-      await axe.look(name, inDrawer);
-    }
+  it("has nothing that axe finds in any view or place", async () => {
+    await throughTheWindow(real, (name) => axe.look(name, "main"));
     expect(axe.found.join("\n")).toBe("");
   });
 
   it("has nothing that axe finds in menus and dialogs", async () => {
-    for (const name of ["Faults", "View and help"]) {
+    for (const name of ["Export", "View and help"]) {
       await button(name).click();
       await page.getByRole("menu").waitFor();
       await axe.look(name, "[role=menu]");
@@ -46,7 +41,11 @@ describe("the window for everybody", () => {
       await page.keyboard.press("Escape");
       await page.getByRole("dialog").waitFor({ state: "detached" });
     }
-    await button("3 nodes, lab preset").click();
+    await real.search().fill("kill");
+    await page.keyboard.press("ArrowDown");
+    await axe.look("the search field", '[data-part="top"]');
+    await page.keyboard.press("Escape");
+    await real.live().click();
     await page.getByRole("menuitem", { name: "New cluster…" }).click();
     await button("Replication").click();
     await axe.look("a new cluster", "dialog");
@@ -57,12 +56,12 @@ describe("the window for everybody", () => {
     await page.getByText("Write a value and follow it").click();
     await button("Write colour = blue").click();
     await page.getByText(/each store a copy/).waitFor();
-    await axe.look("a card", inDrawer);
+    await axe.look("a card", '[data-part="inspector"]');
     await page.keyboard.press("l");
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();
     await axe.look("a lecture", "body");
     await page.keyboard.press("l");
-    await tab("Scenarios").click();
+    await real.goTo("Lessons");
     await button("Simulate").click();
     await page.getByText("Recorded session").waitFor();
     await button("Next step").click();

@@ -9,7 +9,16 @@ import type { Detail } from "../../../renderer/base/prefs.ts";
 import { launchBrowser } from "../../browser.ts";
 import { huntWorkerEntry, workerEntry } from "../../entries.ts";
 import { RunningLab } from "../../main/lab/running-lab.ts";
-import { command, enlarge, goTo, openView, type PlaceTitle, showDetail } from "./ways.ts";
+import {
+  command,
+  enlarge,
+  goTo,
+  liveSign,
+  openView,
+  type PlaceTitle,
+  searchField,
+  showDetail,
+} from "./ways.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const rendererDir = join(root, "dist/renderer");
@@ -56,7 +65,7 @@ export class RealWindow {
     this.page.on("pageerror", (error) => this.complaints.push(String(error)));
     await this.page.goto(this.host.url);
     await this.panel("timeline").waitFor();
-    await this.page.getByRole("button", { name: /3 nodes/ }).waitFor();
+    await this.live().waitFor();
     await this.idle();
   }
 
@@ -64,6 +73,8 @@ export class RealWindow {
   readonly button = (name: string) => this.page.getByRole("button", { name, exact: true });
   /** "timeline", "inspector", a view such as "ring", or a place such as "lessons". */
   readonly panel = (name: string) => this.page.locator(`[data-part="${name}"]`);
+  readonly live = (nodes = 3) => liveSign(this.page, nodes);
+  readonly search = () => searchField(this.page);
   readonly goTo = (place: PlaceTitle) => goTo(this.page, place);
   readonly openView = (view: ViewId | "why") => openView(this.page, view);
   readonly enlarge = (view: ViewName) => enlarge(this.page, view);

@@ -8,7 +8,7 @@ const nodes = ["node-1", "node-2", "node-3"];
 
 describe("replication in the window", () => {
   const real = useRealWindow();
-  const { complaints, idle, tab, button, panel } = real;
+  const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
   beforeEach(async () => {
@@ -37,7 +37,7 @@ describe("replication in the window", () => {
   }
 
   async function chooseKey(key: string): Promise<void> {
-    await tab("Key").click();
+    await real.openView("keys");
     const field = page.getByRole("combobox", { name: "Key", exact: true });
     await field.fill(key);
     await field.press("Enter");
@@ -64,7 +64,7 @@ describe("replication in the window", () => {
 
   it("compares two nodes: the branches that differ, the keys, their repair", async () => {
     await differ();
-    await tab("Merkle").click();
+    await real.openView("merkle");
     await page.getByText("Two replicas’ hash trees appear here, face to face").waitFor();
     await page.getByLabel("Compare", { exact: true }).selectOption("node-1");
     await page.getByLabel("with", { exact: true }).selectOption("node-3");
@@ -91,7 +91,7 @@ describe("replication in the window", () => {
 
   it("warns of keys without a quorum", async () => {
     await put("node-1", "colour", "white");
-    await tab("Ring").click();
+    await real.openView("ring");
     await running.call("node.kill", { node: "node-2" });
     await running.call("node.kill", { node: "node-3" });
     const risks = page.getByRole("region", { name: "Keys at risk" });
@@ -102,7 +102,7 @@ describe("replication in the window", () => {
   });
 
   it("draws a request as it fanned out", async () => {
-    await tab("Data").click();
+    await real.openView("keys");
     await page.getByLabel("Key", { exact: true }).first().fill("colour");
     await page.getByLabel("Value", { exact: true }).fill("blue");
     await button("Put").click();
@@ -120,7 +120,7 @@ describe("replication in the window", () => {
 
   // The last one: a page opens on three nodes.
   it("counts what a node more would move, and adds it", async () => {
-    await tab("Ring").click();
+    await real.openView("ring");
     await page.getByLabel("What would move", { exact: true }).selectOption("join");
     const preview = page.getByRole("region", { name: "What would move" });
     await preview.getByText(/Counted on 10.000 sample keys/).waitFor();

@@ -8,6 +8,14 @@ export type PlaceTitle = "Lab" | "Lessons" | "Recordings" | "Hunts";
 export const goTo = (page: Page, place: PlaceTitle): Promise<void> =>
   page.getByRole("navigation", { name: "Places" }).getByRole("button", { name: place }).click();
 
+/** The menu of the cluster. It is in sight while the lab shows the live cluster. */
+export const liveSign = (page: Page, nodes: number | null = null): Locator =>
+  page.getByRole("button", { name: new RegExp(String.raw`\b${nodes ?? String.raw`\d+`} nodes\b`) }).first();
+
+/** The word under a node of the cluster's picture: "killed" or "paused". */
+export const statusInCluster = (page: Page, status: string): Locator =>
+  page.locator('[data-part="cluster"]').getByText(status).first();
+
 export const searchField = (page: Page): Locator => page.getByRole("combobox", { name: "Search or command" });
 
 async function fromPalette(page: Page, typed: string, option: (palette: Locator) => Locator): Promise<void> {

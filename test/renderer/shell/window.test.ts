@@ -1,23 +1,21 @@
 /** The window over a running lab, as a person uses it. */
-import type { Locator, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow } from "./real-window.ts";
-
-const isFocused = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);
+import { statusInCluster } from "./ways.ts";
 
 const countOf = (events: readonly string[], name: string) =>
   events.filter((event) => event.startsWith(name)).length;
 
 describe("the window", () => {
   const real = useRealWindow();
-  const { complaints, idle, tab, button, panel } = real;
+  const { idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
   beforeEach(() => {
     ({ page, running } = real);
   });
-  const theme = () => page.evaluate(() => document.documentElement.dataset["theme"]);
   async function runFromPalette(words: string): Promise<void> {
     const field = page.getByPlaceholder("Type a command");
     await page.keyboard.press("ControlOrMeta+Shift+P");
@@ -27,55 +25,9 @@ describe("the window", () => {
     await page.keyboard.press("Enter");
     await field.waitFor({ state: "detached" });
   }
-  const isSelected = (name: string) => tab(name).getAttribute("aria-selected");
   const isLoaded = async () => (await running.state()).load.running;
-  const sizeOf = async (name: string) => {
-    const { width, height } = (await panel(name).boundingBox())!;
-    return { width, height };
-  };
-  const timelineArea = async () => {
-    const { width, height } = await sizeOf("timeline");
-    return width * height;
-  };
-  const drawerHeight = async () => (await sizeOf("drawer")).height;
   /** Node circles are buttons named after their node. */
   const selectNode = (node: string) => runFromPalette(`Select ${node}`);
-
-  it("opens on a running cluster with three things to try, and breaks no rule of its policy", async () => {
-    await page.getByText("Write a value and follow it").waitFor();
-    await page.getByText("Cut the network and write on both sides").waitFor();
-    await page.getByText("Kill a node and lose its clock").waitFor();
-    await page.getByText("nodes alive 3/3").waitFor();
-    for (const name of [
-      "Data",
-      "Conflicts",
-      "Storage",
-      "Members' beliefs",
-      "Links",
-      "Statistics",
-      "Log",
-      "Sessions",
-    ]) {
-      await tab(name).click();
-    }
-    await tab("Ring").click();
-    await button("Faults").click();
-    const item = page.getByRole("menuitem", { name: "Into halves" });
-    await item.waitFor();
-    await page.keyboard.press("Escape");
-    await item.waitFor({ state: "detached" });
-    await page.keyboard.press("?");
-    await page.getByRole("heading", { name: "All keys" }).waitFor();
-    await idle();
-    expect(complaints).toEqual([]);
-  });
-
-  it("gives the timeline half of a small screen, whatever is selected", async () => {
-    await selectNode("node-2");
-    await panel("inspector").getByRole("article", { name: "Selected node node-2" }).waitFor();
-    await idle();
-    await expect.poll(timelineArea).toBeGreaterThanOrEqual((1280 * 800) / 2);
-  });
 
   /** Names and nodes of the events about a key that are in view, when all has been drawn. */
   async function inView(key: string): Promise<string[]> {
@@ -114,10 +66,9 @@ describe("the window", () => {
     await page.getByText(/So both stay/).waitFor();
     await button("Why is there a conflict here?").click();
     await page.getByText(/So both stay/).waitFor({ state: "detached" });
-    await tab("Conflicts").click();
+    await button("1 conflict").click();
     await button("Why").click();
     await page.getByText(/So both stay/).waitFor();
-    await tab("Start here").click();
     await button("Next: Kill a node and lose its clock").click();
     await button("Write through one node").waitFor();
     // The timeline follows again, and offers it no longer.
@@ -128,7 +79,7 @@ describe("the window", () => {
     await page.getByText("Write a value and follow it").click();
     await page.keyboard.press("l");
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();
-    expect(await button("Faults").count()).toBe(0);
+    expect(await real.live().count()).toBe(0);
     await page.keyboard.press("PageDown");
     await page.getByText(/each store a copy/).waitFor();
     await page.keyboard.press("b");
@@ -136,7 +87,7 @@ describe("the window", () => {
     await page.keyboard.press("b");
     await page.getByText("B shows the screen again").waitFor({ state: "detached" });
     await page.keyboard.press("Escape");
-    await button("Faults").waitFor();
+    await real.live().waitFor();
     // What was seen in front of the room is still there.
     await page.getByText(/each store a copy/).waitFor();
   });
@@ -161,11 +112,11 @@ describe("the window", () => {
     await selectNode("node-3");
     // What a key does depends on what the window knows: the next is pressed when it has heard of the one before.
     await page.keyboard.press("k");
-    await page.getByText("nodes alive 2/3").waitFor();
+    await statusInCluster(page, "killed").waitFor();
     await button("Undo and restart node-3").waitFor();
     expect(await status()).toBe("killed");
     await page.keyboard.press("r");
-    await page.getByText("nodes alive 3/3").waitFor();
+    await statusInCluster(page, "killed").waitFor({ state: "detached" });
     await expect.poll(status).toBe("running");
     await page.keyboard.press("x");
     await button("Undo and heal the partition").waitFor();
@@ -177,7 +128,7 @@ describe("the window", () => {
   });
 
   it("a right click on the timeline offers what can be done there", async () => {
-    const { page } = real;
+    await real.showDetail("messages");
     const plot = (await page.locator("canvas[aria-roledescription]").boundingBox())!;
     await page.mouse.click(plot.x + 30, plot.y + plot.height / 2, { button: "right" });
     await page.getByRole("menuitem", { name: "Kill (SIGKILL)" }).waitFor();
@@ -196,14 +147,14 @@ describe("the window", () => {
     await selectNode("node-2");
     await page.keyboard.press("/");
     await page.keyboard.type("kprx");
-    await expect.poll(() => page.getByLabel("Search the events").inputValue()).toBe("kprx");
+    await expect.poll(() => real.search().inputValue()).toBe("kprx");
     await idle();
     expect((await running.node("node-2")).status).toBe("running");
     expect((await running.state()).partition).toBeNull();
   });
 
   it("runs and holds the load with Space, also right after a button was clicked", async () => {
-    await tab("Statistics").click();
+    await real.enlarge("ring");
     await page.keyboard.press("Space");
     await page.getByRole("button", { name: /^Pause the load/ }).waitFor();
     await expect.poll(isLoaded).toBe(true);
@@ -219,35 +170,6 @@ describe("the window", () => {
     expect((await running.state()).load).toMatchObject({ running: true, opsPerSecond: 20 });
     await page.keyboard.press("ControlOrMeta+z");
     await expect.poll(isLoaded).toBe(false);
-  });
-
-  it("comes back as it was left: theme, panels, sizes, cards", async () => {
-    await runFromPalette("theme projector");
-    await expect.poll(theme).toBe("projector");
-    await button("Hide these cards").click();
-    await tab("Start here").waitFor({ state: "detached" });
-    await button("Hide inspector").click();
-    await panel("inspector").waitFor({ state: "detached" });
-    await tab("Log").click();
-    await expect.poll(() => isSelected("Log")).toBe("true");
-    await idle();
-    const before = await drawerHeight();
-    const border = page.locator('[data-separator][aria-orientation="horizontal"]').last();
-    await border.focus();
-    await expect.poll(() => isFocused(border)).toBe(true);
-    await page.keyboard.press("ArrowUp");
-    await expect.poll(drawerHeight).toBeGreaterThan(before + 10);
-    await idle();
-    const left = await drawerHeight();
-    await page.reload();
-    await idle();
-    await expect.poll(theme).toBe("projector");
-    await expect.poll(() => isSelected("Log")).toBe("true");
-    await expect.poll(drawerHeight).toBeCloseTo(left, -1);
-    expect(await panel("inspector").count()).toBe(0);
-    expect(await tab("Start here").count()).toBe(0);
-    await runFromPalette("Three things to try");
-    await page.getByText("Write a value and follow it").waitFor();
   });
 
   it("knows in one place whether it follows the present", async () => {
@@ -266,30 +188,6 @@ describe("the window", () => {
     await time.getByRole("button", { name: "Follow the present" }).click();
     await expect.poll(isFollowing).toBe("true");
     await time.getByText("now").waitFor();
-  });
-
-  it("stops at each tab list once on the way by keyboard, also after a click into it", async () => {
-    const help = button("View and help");
-    await tab("Ring").click();
-    await expect.poll(() => isSelected("Ring")).toBe("true");
-    await tab("Map").click();
-    await expect.poll(() => isSelected("Map")).toBe("true");
-    await help.focus();
-    await page.keyboard.press("Tab");
-    await expect.poll(() => isFocused(tab("Map"))).toBe(true);
-    await page.keyboard.press("ArrowRight");
-    await expect.poll(() => isSelected("Ring")).toBe("true");
-    await expect.poll(() => isFocused(tab("Ring"))).toBe(true);
-    await page.keyboard.press("Shift+Tab");
-    await expect.poll(() => isFocused(help)).toBe(true);
-  });
-
-  it("fills the window with the panel under the pointer and gives its place back", async () => {
-    await panel("timeline").hover();
-    await page.keyboard.press("F11");
-    await expect.poll(() => sizeOf("timeline")).toEqual({ width: 1280, height: 800 });
-    await page.keyboard.press("F11");
-    await expect.poll(async () => (await sizeOf("timeline")).width).toBeLessThan(1280);
   });
 
   it("says where it is typed why a quorum cannot work", async () => {
@@ -313,13 +211,17 @@ describe("the window", () => {
 
   it("says that the connection was lost, then that the lab was restarted, and takes its new address", async () => {
     const { port } = new URL(real.host.url);
+    await real.goTo("Recordings");
+    await page.getByText("● recording").waitFor();
     await real.host.close();
     await page.getByText("The connection to the lab was lost.").waitFor();
+    await page.getByText("● recording").waitFor({ state: "detached" });
+    await real.goTo("Lab");
     await real.serve(Number(port));
     await page.getByText("The lab was restarted.").waitFor();
     // Nothing but the part behind the # is new, so the browser by itself loads nothing.
     await page.goto(real.host.url);
-    await page.getByText("nodes alive 3/3").waitFor();
+    await real.live().waitFor();
     expect(await page.getByRole("alert").count()).toBe(0);
   });
 });

@@ -8,7 +8,7 @@ const nodes = ["node-1", "node-2", "node-3"];
 
 describe("a node's storage in the window", () => {
   const real = useRealWindow();
-  const { complaints, idle, tab, button, panel } = real;
+  const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
   // One cluster for all: each test leaves its nodes running, but for the last two.
@@ -28,15 +28,15 @@ describe("a node's storage in the window", () => {
   /** What the lab did to disks, as it was recorded. */
   const acts = async () =>
     (await running.recorded()).filter(({ name }) => name === "disk").map(({ detail }) => detail);
-  const drawer = () => panel("drawer");
-  const part = (name: string) => drawer().getByRole("region", { name, exact: true });
+  const storage = () => panel("storage");
+  const part = (name: string) => storage().getByRole("region", { name, exact: true });
   const record = (key: string) =>
-    drawer().getByRole("button", { name: new RegExp(` ${key} kv keys .*, put, `) });
+    storage().getByRole("button", { name: new RegExp(` ${key} kv keys .*, put, `) });
 
   async function showStorage(node: string): Promise<void> {
-    await tab("Storage").click();
-    await drawer().getByLabel("Node", { exact: true }).selectOption(node);
-    await drawer().getByText("Log in files, snapshots in files").waitFor();
+    await real.openView("storage");
+    await storage().getByLabel("Node", { exact: true }).selectOption(node);
+    await storage().getByText("Log in files, snapshots in files").waitFor();
   }
 
   async function writeAll(): Promise<void> {
@@ -50,14 +50,14 @@ describe("a node's storage in the window", () => {
 
   async function breakRecord(key: string): Promise<void> {
     await record(key).first().click();
-    await drawer().getByRole("button", { name: "Break it" }).click();
-    await drawer()
+    await storage().getByRole("button", { name: "Break it" }).click();
+    await storage()
       .getByText(/has not noticed: it reads its log when it starts/)
       .waitFor();
   }
 
   async function restartIn(mode: string, label: "Restart" | "Start"): Promise<void> {
-    await drawer()
+    await storage()
       .getByRole("button", { name: `${label} and watch…` })
       .click();
     await page.getByRole("radio", { name: mode }).click();
@@ -74,7 +74,7 @@ describe("a node's storage in the window", () => {
     await writeAll();
     await showStorage("node-2");
     await breakRecord("fruit");
-    await drawer()
+    await storage()
       .getByRole("button", { name: /Not what was written/ })
       .waitFor();
     await restartIn("Rebuild", "Restart");
@@ -93,16 +93,16 @@ describe("a node's storage in the window", () => {
     await showStorage("node-2");
     await breakRecord("colour");
     await restartIn("Strict", "Restart");
-    const refusal = drawer().getByRole("alert");
+    const refusal = storage().getByRole("alert");
     await refusal.getByText(/The transaction log is damaged/).waitFor();
     await refusal.getByText(/put an old copy of its directory back/).waitFor();
     await expect.poll(() => status("node-2")).toBe("failed");
-    await drawer()
+    await storage()
       .getByRole("button", { name: /^Undo and put log\// })
       .click();
     await expect
       .poll(() =>
-        drawer()
+        storage()
           .getByRole("button", { name: /Not what was written/ })
           .count(),
       )
@@ -119,16 +119,26 @@ describe("a node's storage in the window", () => {
     await page.getByRole("option", { name: "Slow node-3’s disk by 200 ms", selected: true }).waitFor();
     await page.keyboard.press("Enter");
     const words = /each write and flush takes 200 ms longer/;
-    await panel("left").getByRole("button", { name: words }).waitFor();
-    await drawer()
+    const inCluster = panel("cluster").getByRole("button", { name: words });
+    await real.openView("cluster");
+    await real.enlarge("cluster");
+    await inCluster.waitFor();
+    await showStorage("node-3");
+    await storage()
       .getByText(/In force: /)
       .waitFor();
-    await drawer().getByRole("button", { name: "Disk faults" }).click();
+    await storage().getByRole("button", { name: "Disk faults" }).click();
     await page.getByRole("menuitem", { name: "Heal its disk" }).click();
-    await panel("left").getByRole("button", { name: words }).waitFor({ state: "detached" });
-    await drawer()
+    await storage()
       .getByText(/In force: /)
       .waitFor({ state: "detached" });
+    await real.openView("cluster");
+    await real.enlarge("cluster");
+    await panel("cluster")
+      .getByRole("button", { name: /^node-3/ })
+      .first()
+      .waitFor();
+    await inCluster.waitFor({ state: "detached" });
     await expect.poll(acts).toEqual([
       { node: "node-3", slow: 200 },
       { node: "node-3", heal: true },
@@ -138,12 +148,12 @@ describe("a node's storage in the window", () => {
   it("asks before the power is cut, and shows what came back", async () => {
     await writeAll();
     await showStorage("node-3");
-    await drawer().getByRole("button", { name: "Disk faults" }).click();
+    await storage().getByRole("button", { name: "Disk faults" }).click();
     await page.getByRole("menuitem", { name: "Cut its power…" }).click();
     await page.getByRole("heading", { name: "Cut the power of node-3?" }).waitFor();
     expect(await status("node-3")).toBe("running");
     await button("Cut the power").click();
-    await drawer().getByText("Read from its files: node-3 is killed.").waitFor();
+    await storage().getByText("Read from its files: node-3 is killed.").waitFor();
     await record("river").first().waitFor();
     await restartIn("Rebuild", "Start");
     await running.untilAlive(nodes);
@@ -159,7 +169,7 @@ describe("a node's storage in the window", () => {
     await running.call("data.put", { node: "node-1", key: "lake", value: "Thun", w: 3 });
     await record("lake").first().waitFor();
     await part("Copies of its directory").getByRole("button", { name: "Put back" }).click();
-    await drawer().getByText("Read from its files: node-2 is killed.").waitFor();
+    await storage().getByText("Read from its files: node-2 is killed.").waitFor();
     await expect.poll(() => record("lake").count()).toBe(0);
     await record("city").first().waitFor();
   });
@@ -175,8 +185,8 @@ describe("a node's storage in the window", () => {
     await dialog.getByRole("button", { name: "Start the cluster" }).click();
     await dialog.waitFor({ state: "detached" });
     await running.untilAlive(nodes);
-    await tab("Storage").click();
-    await drawer().getByText("Kept in memory only: a restart loses it", { exact: true }).waitFor();
+    await real.openView("storage");
+    await storage().getByText("Kept in memory only: a restart loses it", { exact: true }).waitFor();
     await expect.poll(async () => (await running.node("node-1")).storage.log).toBe("memory");
   });
 });

@@ -1,10 +1,11 @@
 /** Notes, lanes and the ruler in the whole window, over a real lab. */
-import { expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import { layoutLanes } from "../../../renderer/timeline/layout.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 const real = useRealWindow();
+beforeEach(() => real.showDetail("messages"));
 const state = () => real.running.call("lab.state", {});
 const saved = async () => real.running.call("annotations.get", { session: (await state()).session.id });
 const lanes = async () => (await saved()).lanes;

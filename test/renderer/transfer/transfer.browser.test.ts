@@ -9,8 +9,10 @@ import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { writeRecording } from "../../../main/transfer/recording.ts";
+import { viewIds } from "../../../renderer/base/places.ts";
 import { markup, report, stormRecording } from "../../main/transfer/recordings.ts";
 import { useRealWindow } from "../shell/real-window.ts";
+import { openView } from "../shell/ways.ts";
 
 const real = useRealWindow();
 const dir = mkdtempSync(join(tmpdir(), "lightcone-transfer-test-"));
@@ -31,9 +33,12 @@ async function drop(name: string, bytes: Buffer): Promise<void> {
 }
 
 async function chooseInMenu(page: Page, name: string): Promise<void> {
-  await page.getByRole("button", { name: /^Export( and import)?$/ }).click();
+  await page.getByRole("button", { name: "Export", exact: true }).click();
   await page.getByRole("menuitem", { name }).click();
 }
+
+const confirmExport = () =>
+  real.page.getByRole("dialog").getByRole("button", { name: "Export", exact: true }).click();
 
 async function downloaded(page: Page, act: () => Promise<void>): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent("download"), act()]);
@@ -66,11 +71,11 @@ it("a dropped session becomes a page that opens from the disk with selection and
   await real.page.getByText("Recorded session").waitFor();
   await real.idle();
   const noted = recording.annotations.notes[0]!.event!;
-  await real.page.getByLabel("Search the events").fill(`event:${noted}`);
+  await real.search().fill(`event:${noted}`);
   await real.page.keyboard.press("Enter");
   await real.idle();
   await chooseInMenu(real.page, "Export…");
-  const path = await downloaded(real.page, () => real.button("Export").click());
+  const path = await downloaded(real.page, () => confirmExport());
 
   const page = await real.browser.newPage({ offline: true, reducedMotion: "reduce" });
   onTestFinished(() => page.close());
@@ -107,8 +112,10 @@ it("a dropped session becomes a page that opens from the disk with selection and
     recording.events[0]!.at + 500,
     1,
   );
-  for (const tab of await page.getByRole("tab").all()) await tab.click();
-  expect(await page.getByText(/This needs a lab|Back to live/).count()).toBe(0);
+  for (const view of viewIds.filter((id) => id !== "sql")) {
+    await openView(page, view);
+    expect(await page.getByText(/This needs a lab|Back to live|^SQL$|^Lessons$/).count(), view).toBe(0);
+  }
   expect(real.complaints).toEqual([]);
 });
 
@@ -126,11 +133,12 @@ it("asks for the pattern of an unknown log, cancels one that never ends, and exp
   await progress.waitFor({ state: "detached" });
   await importWith(String.raw`\[(?<host>\w)\] (?<event>.*) \| (?<clock>.*)`);
   await real.page.getByText("own.log, line 3, column 1: the text does not match the pattern").waitFor();
-  await real.panel("drawer").getByText(`Ask ${markup}`).first().waitFor();
+  await real.panel("events").getByText(`Ask ${markup}`).first().waitFor();
+  for (const view of ["cluster", "ring", "merkle"]) expect(await real.panel(view).count()).toBe(0);
   await real.page.getByLabel("Words in the event").fill("Answer");
   await real.page.getByText("1 of 2", { exact: true }).waitFor();
   await real.button("Export these rows…").click();
-  const table = readFileSync(await downloaded(real.page, () => real.button("Export").click()), "utf8");
+  const table = readFileSync(await downloaded(real.page, () => confirmExport()), "utf8");
   expect(table.trim().split("\n").slice(1)).toEqual([expect.stringContaining(",Answer,")]);
   expect(real.complaints).toEqual([]);
 });
