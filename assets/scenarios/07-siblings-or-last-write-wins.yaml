@@ -11,7 +11,7 @@ answer: >
 about: >
   The same as "Siblings and their repair" but for one setting: last write wins. Both runs are the same until the two
   versions meet. Then one store keeps both for the reader to merge, and this one discards the one with the lower
-  timestamp. The panel Compare shows the two runs side by side.
+  timestamp. Under Recordings, the two runs can be compared side by side.
 cluster:
   nodes: [A, B, C]
   n: 3

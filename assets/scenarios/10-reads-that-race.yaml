@@ -10,7 +10,7 @@ answer: >
   That depends on the seed. A read after the copy has arrived always does.
 about: >
   Nothing is broken here, and nothing differs between two runs but the time that one message takes. That is enough to
-  change what a client is told, so one run that went well proves little. The panel Compare shows two seeds side by
+  change what a client is told, so one run that went well proves little. Under Recordings, compare two seeds side by
   side.
 cluster:
   nodes: [A, B, C]
