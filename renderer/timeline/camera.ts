@@ -4,8 +4,9 @@
  * If a live view moves away from the right edge, it stops following. Moves are animated, so that the eye can follow
  * them. With reduced motion they jump.
  */
+import { shallow } from "zustand/shallow";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { isToldInSteps, type Scale } from "../../shared/trace/waits.ts";
 import type { EngineInput } from "./engine.ts";
 import { viewAround } from "./navigate.ts";
@@ -36,6 +37,9 @@ const moveMs = 200;
  */
 const doubleClickMs = 350;
 
+/** On axis 2, lanes may drift this many events apart before they are aligned again. Moving them always would flicker. */
+const driftMax = 4;
+
 const medianOf = (values: readonly number[]) => [...values].sort((a, b) => a - b)[values.length >> 1];
 
 export class Camera {
@@ -52,6 +56,9 @@ export class Camera {
   /** The first view of a recording, and the end that it was made for. It grows while the rest is read. */
   #opening: { readonly view: View; readonly end: number } | null = null;
   #clockOffset = Number.NEGATIVE_INFINITY;
+  /** What the lanes of axis 2 were last aligned for. */
+  #alignedFor: { readonly selected: RecordedEvent | undefined; readonly stand: readonly unknown[] } | null =
+    null;
 
   constructor(stage: Stage, onFollowChange: (follow: boolean) => void) {
     this.#stage = stage;
@@ -121,10 +128,38 @@ export class Camera {
 
   /** Moves the view by one frame. */
   advance(time: number): void {
+    if (this.#stage.tracks.axis === 2) this.#align();
     if (!this.#isLaid) this.#firstView();
     else if (this.#isUntouched && this.#opening?.end !== this.limits.to) this.#open();
     if (this.#move !== null) this.#advanceMove(time);
     if (this.#stage.input.live) this.#followNow();
+  }
+
+  /**
+   * Aligns the lanes of axis 2 at a newly selected event, else at the present or the moment in sight, so that the arrows
+   * there are steep. The view moves with that event or moment.
+   */
+  #align(): void {
+    const { input, tracks } = this.#stage;
+    const selected = this.#selected;
+    const isFollowing = input.live && input.follow;
+    const stand = () => [tracks, input.filter, this.#isLaid, this.view, isFollowing && input.history.version];
+    const isNew = selected !== undefined && selected !== this.#alignedFor?.selected;
+    if (!isNew && (this.#move !== null || shallow(stand(), this.#alignedFor?.stand))) return;
+    let moment = isFollowing ? Infinity : (this.#kept?.moment ?? selected?.at ?? input.history.first);
+    if (isNew) moment = selected.at;
+    else if (this.#isLaid && !isFollowing) moment = this.#momentInSight();
+    const place = () => (selected?.at === moment ? tracks.xOf(selected) : this.placeOf(moment));
+    const [before, aligned] = [place(), tracks.aligned];
+    tracks.alignAt(moment, isNew || !this.#isLaid ? 0 : driftMax);
+    const by = place() - before;
+    const moved = ({ from, to }: View) => ({ from: from + by, to: to + by });
+    if (by !== 0 && this.#isLaid) {
+      this.view = moved(this.view);
+      this.#move &&= { ...this.#move, from: moved(this.#move.from), to: moved(this.#move.to) };
+    }
+    if (by !== 0 || aligned !== tracks.aligned) this.#stage.stale();
+    this.#alignedFor = { selected, stand: stand() };
   }
 
   /** The present moment, estimated from the events that have arrived. It is never before the newest event. */
@@ -328,12 +363,16 @@ export class Camera {
     const { tracks } = this.#stage;
     tracks.sync(filter, axis);
     let [from, to] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+    const acts: number[] = [];
     for (const id of ids) {
       const event = history.event(id);
       if (event === undefined) continue;
-      const x = tracks.xOf(event);
-      [from, to] = [Math.min(from, x), Math.max(to, x)];
+      if (event.node === labLane) acts.push(this.placeOf(event.at));
+      else [from, to] = [Math.min(from, tracks.xOf(event)), Math.max(to, tracks.xOf(event))];
     }
+    // A fault that began long before would squeeze the rest against the edge, and its band is in view anyway.
+    const near = acts.filter((x) => from > to || x >= from - (to - from));
+    for (const x of near) [from, to] = [Math.min(from, x), Math.max(to, x)];
     if (from > to) return;
     const air = (to - from) * 0.06;
     this.#leave();

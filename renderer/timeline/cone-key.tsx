@@ -7,9 +7,15 @@ export function ConeKey() {
   const setCauses = useLab((state) => state.setCauses);
   return (
     <div className={styles["coneKey"]}>
-      <span data-side="past">it could have known</span>
-      <span data-side="future">could have known it</span>
-      <span data-side="concurrent">neither</span>
+      <span data-side="past" title="The selected event could have known these">
+        past
+      </span>
+      <span data-side="future" title="These could have known the selected event">
+        future
+      </span>
+      <span data-side="concurrent" title="Neither could have known the other">
+        concurrent
+      </span>
       <label>
         by{" "}
         <select

@@ -18,7 +18,7 @@ import { Camera } from "./camera.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { countedClock } from "./counted-clock.ts";
 import { hitAt, type Hit } from "./hit.ts";
-import { type Layout, layoutLanes, partitionIn } from "./layout.ts";
+import { goneDuring, type Layout, layoutLanes, partitionIn } from "./layout.ts";
 import { runDueWork } from "../base/next-frame.ts";
 import { LaneStack } from "./lane-stack.ts";
 import { measureOf } from "./measure.ts";
@@ -354,7 +354,14 @@ export class Engine {
       isWarned: (event) => this.#isWarned(event),
     });
     const count = Math.max(2, this.plot / (tokens.size * 9));
-    const ticks = ticksOf(this.camera.view, axis, history.first, count, this.#input.scale);
+    const ticks = ticksOf(
+      this.camera.view,
+      axis,
+      history.first,
+      count,
+      this.#input.scale,
+      this.tracks.aligned,
+    );
     const picture: Picture = {
       ...shared,
       ctx,
@@ -365,6 +372,7 @@ export class Engine {
       ends: this.#ends(),
       ticks,
       lanes: this.#lanes,
+      isWhole: this.#input.filter.membership,
       clocksFrom: this.#input.clocksFrom,
       countedOf: (event) => this.countedClock(event),
     };
@@ -472,10 +480,17 @@ export class Engine {
   #layOut(width: number, height: number, lasting: readonly Band[]): Layout {
     const { annotations, follow, live, tokens } = this.#input;
     const { from, to } = this.camera.view;
-    const cut = partitionIn(lasting, this.tracks.timeAt(from), Math.min(this.#end, this.tracks.timeAt(to)));
+    const [first, last] = [this.tracks.timeAt(from), Math.min(this.#end, this.tracks.timeAt(to))];
+    const cut = partitionIn(lasting, first, last);
+    // A node that leaves in good order hands its keys over, so it may have events after its removal.
+    const gone = goneDuring(lasting, first, last).filter((node) => {
+      const track = this.tracks.of(node);
+      return track === undefined || track.indexAt(from) === track.indexAt(to);
+    });
+    const lanes = this.#lanes.filter((node) => !gone.includes(node));
     // Under the lanes stands the explanation of the light cone, or the way back to the present.
     const hasFoot = (live && !follow) || (this.#selected?.node ?? labLane) !== labLane;
-    const layout = this.stack.layOut(this.#lanes, cut, annotations.lanes, {
+    const layout = this.stack.layOut(lanes, cut, annotations.lanes, {
       width,
       height,
       em: tokens.size,

@@ -5,6 +5,7 @@ import { text } from "../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { stepText } from "../base/words.ts";
 import { diskFlag } from "../../shared/trace/disk-words.ts";
+import { smallerSide } from "../../shared/trace/network.ts";
 import type { SceneInput } from "./scene.ts";
 import { pxOf } from "./view.ts";
 
@@ -55,7 +56,9 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
     case "partition": {
       const band = bands.find((candidate) => candidate.event === event.id);
       const groups = band?.kind === "partition" ? band.groups : [];
-      return groups.length > 1 ? `cut ${groups.map((group) => group.length).join(" | ")}` : "cut";
+      const side = smallerSide(groups);
+      if (side === null) return "network cut";
+      return `${side.length > 3 ? `${side.length} nodes` : side.join(", ")} cut off`;
     }
     case "step":
       return stepText(event.detail);

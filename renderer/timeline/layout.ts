@@ -52,10 +52,24 @@ export function sideOf(groups: readonly (readonly NodeId[])[], node: NodeId): nu
   return groups.findIndex((group) => group.includes(node));
 }
 
-/** In a partial partition, groups overlap: two nodes of different sides may still share one. */
+/**
+ * In a partial partition, groups overlap: two nodes of different sides may still share one. A node that the partition
+ * does not name, such as a removed one, is apart from nobody.
+ */
 export function areApart(groups: readonly (readonly NodeId[])[], one: NodeId, other: NodeId): boolean {
   const share = groups.some((group) => group.includes(one) && group.includes(other));
-  return !share && sideOf(groups, one) !== sideOf(groups, other);
+  return !share && sideOf(groups, one) !== -1 && sideOf(groups, other) !== -1;
+}
+
+/** The nodes that had been removed before this range of time, and did not come back within it. */
+export function goneDuring(bands: readonly Band[], from: TimeMs, to: TimeMs): NodeId[] {
+  return bands.flatMap((band) =>
+    band.kind === "down" &&
+    (band.to ?? Infinity) > to &&
+    band.signs.some(({ how, at }) => how === "removed" && at <= from)
+      ? band.node
+      : [],
+  );
 }
 
 /** The lanes in natural order, or grouped by the sides of the partition. */
@@ -109,7 +123,7 @@ function frameOf(nodes: readonly NodeId[], { width, height, em, hasNotes = false
   const axisBottom = Math.round(em * 1.75);
   const flagsBottom = axisBottom + Math.round(em * 1.65);
   const longest = Math.max(6, ...nodes.map((node) => node.length));
-  const names = Math.round(Math.min(em * 12, em * 2.2 + longest * em * 0.62));
+  const names = Math.round(Math.min(em * 13, em * 3.2 + longest * em * 0.62));
   const gutter =
     names + Math.round(Math.min(12, Math.max(0, ...groups.map(({ name }) => name.length + 1))) * em * 0.52);
   return {
@@ -201,7 +215,7 @@ export function cutBetween(
   const step = Math.sign(end - start);
   for (let index = start; index !== end; index += step) {
     const [here, next] = [layout.rows[index]!, layout.rows[index + step]!];
-    if (areApart(groups, here.node, next.node)) return step > 0 ? here.bottom : here.top;
+    if (areApart(groups, from, next.node)) return step > 0 ? here.bottom : here.top;
   }
   return null;
 }

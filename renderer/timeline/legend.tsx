@@ -35,18 +35,21 @@ export function Legend() {
         <dl>
           <dt>⟨2,0,1⟩</dt>
           <dd>
-            how many steps of each node, in the order of their names, an event could have known; a right click
-            on the timeline sets from when they are counted
+            vector clock: how many steps of each node, in the order of their names, an event could have known;
+            a right click on the timeline sets from when they are counted
           </dd>
           <dt>⋯ 0.5 s ⋯</dt>
           <dd>nothing happened for so long, and it is drawn shorter than it was</dd>
           <dt>×12</dt>
           <dd>so many events lie in this place: zoom in with Ctrl and the wheel</dd>
+          <dt>✕ to node-4</dt>
+          <dd>a message for node-4 was lost</dd>
           <dt>ribbon</dt>
           <dd>along a lane: the node leads Raft (filled), or asks for votes (dashed)</dd>
           <dt>thin lines</dt>
           <dd>
-            under each lane, what every other node thinks of it: alive, suspected (broken), dead (thick)
+            under a lane, what other nodes think of it: suspected (broken), dead (thick), and at the finest
+            detail alive
           </dd>
         </dl>
       </div>

@@ -2,7 +2,8 @@
  * The light cone of the selected event. It is shown by background, line style and words, so that one of them is visible
  * at every zoom.
  */
-import { endOfLane } from "./paint-lanes.ts";
+import type { Row } from "./layout.ts";
+import { endOfLane, strokeLane } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
 import type { ConeBounds } from "./scene.ts";
 
@@ -47,26 +48,24 @@ const clampPx = (x: number, low: number, high: number) => Math.min(Math.max(x, l
 export function paintConeLanes(picture: Picture): void {
   const { ctx, layout, radius, scene, tokens } = picture;
   if (scene.cone === null) return;
-  const line = (from: number, to: number, y: number, dash: readonly number[]) => {
+  const line = (from: number, to: number, row: Row, dash: readonly number[]) => {
     if (to <= from) return;
     ctx.setLineDash([...dash]);
-    ctx.beginPath();
-    ctx.moveTo(from, y);
-    ctx.lineTo(to, y);
-    ctx.stroke();
+    strokeLane(picture, row, from, to);
   };
-  for (const { node, y } of layout.rows) {
+  for (const row of layout.rows) {
+    const { node } = row;
     const bounds = scene.cone.get(node);
     const end = clampPx(endOfLane(picture, node), layout.gutter, layout.width + 10);
     const past = clampPx(bounds?.past ?? layout.gutter, layout.gutter, end);
     const future = clampPx(bounds?.future ?? end, layout.gutter, end);
     ctx.strokeStyle = tokens.surface;
     ctx.lineWidth = Math.min(tokens.stroke * 2, layout.lane * 0.2);
-    line(past + radius, future - radius, y, [radius * 0.8, radius * 0.5]);
+    line(past + radius, future - radius, row, [radius * 0.8, radius * 0.5]);
     ctx.strokeStyle = tokens.accent;
     ctx.lineWidth = Math.min(tokens.stroke * 2.4, layout.lane * 0.1);
-    line(layout.gutter, past, y, []);
-    line(future, end, y, [radius * 2, radius * 0.7]);
+    line(layout.gutter, past, row, []);
+    line(future, end, row, [radius * 2, radius * 0.7]);
   }
   ctx.setLineDash([]);
 }

@@ -1,5 +1,5 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
-import { plural } from "../base/words.ts";
+import { nodeTone } from "../../shared/story/tones.ts";
 import { partitionIn, type Row, scrollBarPx, sideOf } from "./layout.ts";
 import { cutToFit } from "./paint-notes.ts";
 import type { Picture } from "./paint.ts";
@@ -38,7 +38,7 @@ export function paintGutter(picture: Picture): void {
 }
 
 function paintName(picture: Picture, row: Row): void {
-  const { ctx, layout, selection, tokens } = picture;
+  const { ctx, history, layout, selection, tokens } = picture;
   const em = tokens.size;
   const mates =
     row.group?.collapsed === true ? layout.rows.filter(({ index }) => index === row.index) : [row];
@@ -48,11 +48,15 @@ function paintName(picture: Picture, row: Row): void {
   ctx.textAlign = "left";
   ctx.fillText(
     mates.length > 1 ? `${mates.length} nodes` : row.node,
-    em * 0.9,
+    em * 1.9,
     row.y,
-    layout.names - em * 1.5,
+    layout.names - em * 2.5,
   );
   if (mates.length > 1) return;
+  ctx.fillStyle = tokens.nodes[nodeTone(row.node, history.lanes)];
+  ctx.beginPath();
+  ctx.arc(em * 1.2, row.y, Math.min(em * 0.36, layout.lane * 0.35), 0, Math.PI * 2);
+  ctx.fill();
   paintStatus(picture, row.node, row.y + em * 1.25, row.stripeTop);
   if (layout.lane > em * 2.7) paintOpinion(picture, row);
 }
@@ -101,7 +105,8 @@ function paintScrollBar({ ctx, layout, tokens }: Picture): void {
 }
 
 /** Writes the worst belief at the right end of the view beside the thin lines under a lane. */
-function paintOpinion({ beliefs, ctx, lanes, layout, now, tokens, tracks, view }: Picture, row: Row): void {
+function paintOpinion(picture: Picture, row: Row): void {
+  const { beliefs, ctx, isWhole, lanes, layout, now, tokens, tracks, view } = picture;
   const at = Math.min(now, tracks.timeAt(view.to));
   const counts = { alive: 0, suspect: 0, dead: 0, left: 0 };
   for (const observer of lanes) {
@@ -109,12 +114,14 @@ function paintOpinion({ beliefs, ctx, lanes, layout, now, tokens, tracks, view }
     const status = beliefs.of(row.node, observer).findLast((change) => change.at <= at)?.status ?? null;
     if (status !== null) counts[status] += 1;
   }
+  // A count alone would read as the name of a node.
+  const of = `of ${counts.alive + counts.suspect + counts.dead}`;
   const words =
     counts.dead > 0
-      ? `${plural(counts.dead, "thinks", "think")} it dead`
+      ? `${counts.dead} ${of}: dead`
       : counts.suspect > 0
-        ? `${plural(counts.suspect, "suspects", "suspect")} it`
-        : counts.alive > 0
+        ? `${counts.suspect} ${of}: suspect`
+        : counts.alive > 0 && isWhole
           ? "seen alive"
           : "";
   const isBad = counts.dead + counts.suspect > 0;
@@ -143,6 +150,7 @@ function paintStatus(
   if (state === undefined) return;
   const word = state.kind === "down" ? state.how : "paused";
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
-  ctx.fillStyle = word === "paused" ? tokens.suspect : word === "stopped" ? tokens.left : tokens.dead;
-  ctx.fillText(word, tokens.size * 0.9, y);
+  ctx.fillStyle =
+    word === "paused" ? tokens.suspect : word === "stopped" || word === "removed" ? tokens.left : tokens.dead;
+  ctx.fillText(word, tokens.size * 1.9, y);
 }

@@ -6,6 +6,8 @@ import type { NodeId } from "../../shared/ids.ts";
 import { numbers, text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { valuesFound } from "../../shared/trace/sentences.ts";
+import type { FaultStrip } from "./paint-faults.ts";
+import type { TextBox } from "./paint-losses.ts";
 import { notchText } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
 import type { Row } from "./layout.ts";
@@ -91,7 +93,9 @@ interface Label {
   readonly isMono: boolean;
 }
 
-export function paintLabels(picture: Picture): void {
+/** Returns the room that the texts have taken. */
+export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): TextBox[] {
+  const taken: TextBox[] = [];
   const { scene, layout } = picture;
   const sparse = scene.hasWords;
   // Lanes are rounded to whole pixels. With its own room, one lane could have labels while the others have none.
@@ -106,8 +110,8 @@ export function paintLabels(picture: Picture): void {
     const marks = claims.map(({ mark }) => mark);
     // The ring around the selected event needs more room than a sign.
     const clear = picture.radius * (marks[0]?.standing === "self" ? 2.3 : 1.35);
-    const above = new Shelves(picture, roomAbove, clear, -1);
-    const below = new Shelves(picture, roomBelow, clear, 1);
+    const above = new Shelves(picture, roomAbove, clear, -1, taken);
+    const below = new Shelves(picture, roomBelow, clear, 1, taken);
     const label = (mark: Mark) => {
       const isShown =
         (sparse && (row.group?.collapsed !== true || claimOf(mark) > 0)) || mark.standing === "self";
@@ -121,11 +125,14 @@ export function paintLabels(picture: Picture): void {
     for (const { text: words, left, right, isLeader } of ribbonsIn(picture, row))
       if (right - left > picture.tokens.size * (isLeader ? 1 : 4))
         above.putNotch({ text: words, left: left + 8, tone: "consensus" }, row);
+    for (const { row: faulty, text: words, left } of strips)
+      if (faulty.index === row.index) below.putNotch({ text: words, left: left + 8, tone: "cut" }, row);
     const claiming = claims.filter(({ claim }) => claim > 0).length;
     marks.slice(0, claiming).forEach(label);
     for (const notch of notchesIn(picture, row)) above.putNotch(notch, row);
     marks.slice(claiming).forEach(label);
   }
+  return taken;
 }
 
 /** Among a few events that share a sign: the reply to a client, or else the request. */
@@ -147,11 +154,11 @@ function claimOf(mark: Mark): number {
   return toldIn(mark) === undefined ? 0 : 1;
 }
 
-/** Text about the node itself: what it had kept at a restart, or its role in Raft. */
+/** Text about the node itself: what it had kept at a restart, its role in Raft, or a lasting fault. */
 interface Notch {
   readonly text: string;
   readonly left: number;
-  readonly tone: "ok" | "warning" | "consensus";
+  readonly tone: "ok" | "warning" | "consensus" | "cut";
 }
 
 function notchesIn({ bands, history, layout, tokens, tracks, view }: Picture, row: Row): readonly Notch[] {
@@ -175,10 +182,12 @@ class Shelves {
   readonly #side: -1 | 1;
   readonly #clear: number;
   readonly #height: number;
+  readonly #taken: TextBox[];
   readonly #shelves: { readonly left: number; readonly right: number }[][];
 
   /** There is room for text up to `room` px from the lane. The signs take the first `clear` px. */
-  constructor(picture: Picture, room: number, clear: number, side: -1 | 1) {
+  constructor(picture: Picture, room: number, clear: number, side: -1 | 1, taken: TextBox[]) {
+    this.#taken = taken;
     this.#picture = picture;
     this.#side = side;
     this.#clear = clear;
@@ -197,7 +206,7 @@ class Shelves {
     // The text of a visible mark stays in view.
     const most = x > layout.width ? Number.POSITIVE_INFINITY : layout.width - label.width - 4;
     const left = Math.max(layout.gutter + 2, Math.min(x - label.width / 2, most));
-    const away = this.#take(left, left + label.width, mayClimb);
+    const away = this.#take(left, left + label.width, label.mark.row, mayClimb);
     if (away !== null) paintParts(this.#picture, label, left, label.mark.row.y + away);
   }
 
@@ -207,7 +216,7 @@ class Shelves {
     ctx.font = `600 ${smallOf(this.#picture)}px ${tokens.font}`;
     const { width } = ctx.measureText(words);
     const left = Math.min(start, layout.width - width - 4);
-    const away = this.#take(left, left + width, true);
+    const away = this.#take(left, left + width, row, true);
     if (away === null) return;
     ctx.textAlign = "left";
     ctx.textBaseline = "middle";
@@ -220,14 +229,16 @@ class Shelves {
   }
 
   /** Reserves room between two positions. Returns the distance from the lane, or null when there is no room. */
-  #take(left: number, right: number, mayClimb: boolean): number | null {
+  #take(left: number, right: number, row: Row, mayClimb: boolean): number | null {
     const shelves = mayClimb ? this.#shelves : this.#shelves.slice(0, 1);
     const level = shelves.findIndex((shelf) =>
       shelf.every((other) => right + 5 < other.left || left - 5 > other.right),
     );
     if (level === -1) return null;
     shelves[level]!.push({ left, right });
-    return this.#side * (this.#clear + this.#height * (level + 0.5));
+    const away = this.#side * (this.#clear + this.#height * (level + 0.5));
+    this.#taken.push({ left, right, y: row.y + away });
+    return away;
   }
 }
 
@@ -269,20 +280,21 @@ const monoLabel = (picture: Picture, mark: Mark, parts: readonly ClockPart[]): L
  * are.
  */
 function clockLabel(picture: Picture, mark: Mark): Label | null {
-  const { countedOf, lanes } = picture;
+  const { countedOf, isWhole, lanes } = picture;
   if (lanes.length > countersMax) return null;
   const { events } = mark.track;
   const last = mark.end - 1;
   const event = events[last]!;
   const stamp = stampOf(event);
-  if (stamp === null) return null;
+  // The application stamps events only in lessons about clocks.
+  if (stamp === null || !(isWhole || mark.standing === "self" || isOwn(event))) return null;
   if (isOwn(event) || mark.isWarned)
     return monoLabel(picture, mark, clockParts(stamp, stampBefore(events, last), lanes));
   const before = events[mark.start - 1];
   const counted = countedOf(event);
   if (counted === null || Object.keys(counted).length === 0) return null;
   const parts = clockParts(counted, before === undefined ? null : countedOf(before), lanes);
-  if (mark.standing !== "self" || event.clock === null) return monoLabel(picture, mark, parts);
+  if (!isWhole || mark.standing !== "self" || event.clock === null) return monoLabel(picture, mark, parts);
   const own = clockParts(event.clock, events[last - 1]?.clock ?? null, lanes);
   return monoLabel(picture, mark, [...parts, { text: " node’s own ", isChanged: false }, ...own]);
 }

@@ -43,6 +43,7 @@ function paintPartition(picture: Picture, band: PartitionBand): void {
     if (previous?.row.index === row.index) continue;
     const span = stretch(picture, band, row.node);
     const side = sideOf(band.groups, row.node);
+    if (side === -1 && band.groups.length > 0) continue;
     if (span !== null) {
       ctx.globalAlpha = side % 2 === 0 ? 0.1 : 0.045;
       ctx.fillStyle = tokens.cut;
@@ -103,13 +104,14 @@ export function paintStripes(picture: Picture): void {
 
 /** The beliefs of one observer that are in view. */
 function stripesOf(picture: Picture, row: Row, observer: NodeId): Stripe[] {
-  const { beliefs, layout, now } = picture;
+  const { beliefs, isWhole, layout, now } = picture;
   const changes = beliefs.of(row.node, observer);
   const stripes: Stripe[] = [];
   for (let index = 0; index < changes.length; index++) {
     const { at, status } = changes[index]!;
     if (at > now) break;
-    if (status === null || (status === "alive" && !layout.hasAllStripes)) continue;
+    const isDoubt = status === "suspect" || status === "dead";
+    if (status === null || !(isDoubt || (isWhole && layout.hasAllStripes))) continue;
     const left = Math.max(layout.gutter - 10, pxOfTime(picture, row.node, at));
     const right = Math.min(
       layout.width + 10,
@@ -156,7 +158,6 @@ function paintWorst(picture: Picture, row: Row, observers: readonly NodeId[]): v
 export function paintLanes(picture: Picture): void {
   const { ctx, layout, tokens, tracks, selection } = picture;
   for (const row of layout.rows) {
-    const own = picture.bands.filter((band) => "node" in band && band.node === row.node);
     const isSelected = selection?.kind === "node" && selection.node === row.node;
     if (isSelected) {
       ctx.fillStyle = tokens.accent;
@@ -172,7 +173,7 @@ export function paintLanes(picture: Picture): void {
     const isClose = layout.lane < tokens.size * 2;
     [ctx.lineWidth, ctx.globalAlpha] = isClose ? [1, 0.55] : [tokens.stroke, 1];
     ctx.strokeStyle = tokens.text3;
-    solidParts(picture, row, own, begin, end);
+    strokeLane(picture, row, begin, end);
     ctx.globalAlpha = 1;
   }
 }
@@ -184,20 +185,21 @@ export function paintStates(picture: Picture): void {
       if ("node" in band && band.node === row.node) paintState(picture, row, band);
 }
 
-/** The parts of a lane in which its node was alive: not before its first event, and not while it was down or paused. */
-function solidParts(picture: Picture, row: Row, own: readonly Band[], begin: number, end: number): void {
+/** Draws a stretch of a lane with the current pen. It has a gap wherever its node was down or paused. */
+export function strokeLane(picture: Picture, row: Row, begin: number, end: number): void {
   const { ctx, layout } = picture;
-  const holes = own
-    .filter((band) => band.kind === "down" || band.kind === "paused")
+  const holes = picture.bands
+    .filter((band) => (band.kind === "down" || band.kind === "paused") && band.node === row.node)
     .map((band) => stretch(picture, band, row.node))
     .filter((span) => span !== null)
     .sort((a, b) => a[0] - b[0]);
   let x = Math.max(begin, layout.gutter - 10);
   ctx.beginPath();
   for (const [left, right] of [...holes, [end, end] as const]) {
-    if (left > x) {
+    const stop = Math.min(left, end, layout.width + 10);
+    if (stop > x) {
       ctx.moveTo(x, row.y);
-      ctx.lineTo(Math.min(left, layout.width + 10), row.y);
+      ctx.lineTo(stop, row.y);
     }
     x = Math.max(x, right);
   }
@@ -213,7 +215,7 @@ function paintState(picture: Picture, row: Row, band: Band): void {
 }
 
 function paintPause(
-  { ctx, radius, tokens }: Picture,
+  { ctx, layout, radius, tokens }: Picture,
   row: Row,
   [left, right]: readonly [number, number],
 ): void {
@@ -237,7 +239,15 @@ function paintPause(
   ctx.lineWidth = tokens.stroke;
   ctx.strokeRect(left, row.y - half, right - left, half * 2);
   if (row.bottom - row.top >= tokens.size)
-    caption(ctx, tokens, "paused", left + half, right, row.y + tokens.size * 0.3, tokens.suspect);
+    caption(
+      ctx,
+      tokens,
+      "paused",
+      Math.max(left, layout.gutter) + half,
+      right,
+      row.y + tokens.size * 0.3,
+      tokens.suspect,
+    );
 }
 
 /** The first place from `x` on that no mark of the lane covers. */
@@ -261,7 +271,8 @@ function paintDown(
   const r = picture.radius * 1.41;
   ctx.fillStyle = tokens.dead;
   ctx.globalAlpha = (isViolent ? 0.08 : 0.04) * (picture.layout.lane < tokens.size ? 5 : 1);
-  ctx.fillRect(left, row.top, right - left, row.bottom - row.top);
+  // A node that was removed is not missed.
+  if (band.how !== "removed") ctx.fillRect(left, row.top, right - left, row.bottom - row.top);
   ctx.globalAlpha = 1;
   ctx.strokeStyle = isViolent ? tokens.dead : tokens.left;
   ctx.lineWidth = tokens.stroke;
@@ -269,7 +280,7 @@ function paintDown(
   ctx.moveTo(left, row.y - r);
   ctx.lineTo(left, row.y + r);
   ctx.stroke();
-  const start = freeFrom(picture, row, left);
+  const start = freeFrom(picture, row, Math.max(left, picture.layout.gutter));
   if (right - start < r * 2.6 || picture.layout.lane < tokens.size || row.group?.collapsed === true) return;
   if (isViolent) paintSkull(ctx, start + r * 1.45, row.y, r, tokens.dead, tokens.surface);
   const x = isViolent ? start + r * 2.8 : start + r * 0.6;

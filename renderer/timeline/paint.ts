@@ -3,6 +3,8 @@ import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
 import { paintCuts } from "./paint-cuts.ts";
+import { faultStripsOf, paintFaultStrips } from "./paint-faults.ts";
+import { paintReceivers } from "./paint-losses.ts";
 import { paintGutter } from "./paint-gutter.ts";
 import { traceArrowHead, traceCross, traceGlyph } from "../base/ui/glyphs.ts";
 import type { Layout, Row } from "./layout.ts";
@@ -46,6 +48,8 @@ export interface Picture {
   readonly radius: number;
   readonly selection: TimelineSelection | null;
   readonly lanes: readonly NodeId[];
+  /** True at the finest level of detail, which has all clocks and all beliefs. */
+  readonly isWhole: boolean;
   /** The moment from which clocks are counted, if a person has set one. */
   readonly clocksFrom: TimeMs | null;
   readonly countedOf: (event: RecordedEvent) => VectorClock | null;
@@ -70,6 +74,8 @@ export function paintScene(picture: Picture): void {
   paintCone(picture);
   paintStripes(picture);
   paintRoles(picture);
+  const strips = faultStripsOf(picture);
+  paintFaultStrips(picture, strips);
   paintLanes(picture);
   paintConeLanes(picture);
   paintStates(picture);
@@ -79,7 +85,7 @@ export function paintScene(picture: Picture): void {
   paintEnds(picture);
   paintCuts(picture);
   paintMarks(picture);
-  paintLabels(picture);
+  paintReceivers(picture, paintLabels(picture, strips));
   ctx.restore();
   paintAxis(picture);
   paintFlags(picture);

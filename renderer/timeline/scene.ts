@@ -355,7 +355,10 @@ function arrowStanding(send: Standing, receive: Standing): Standing {
   return send === "self" || send === "future" ? "future" : send === "none" ? "none" : "concurrent";
 }
 
-/** The height at which the arrow of a lost message ends: at the partition, just before a dead receiver, or half way. */
+/**
+ * The height at which the arrow of a lost message ends: at the partition, or else at the edge of its sender's row.
+ * Anywhere further it could end on the lane of a third node, which would seem to have dropped it.
+ */
 function deathOf(
   context: ArrowContext,
   send: RecordedEvent,
@@ -366,9 +369,7 @@ function deathOf(
   const reason = event === send ? null : text(event.detail?.["reason"]);
   const band = reason === "blocked" ? partitionAt(context.bands, event.at) : null;
   const cut = band === null ? null : cutBetween(context.layout, band.groups, row.node, peer.node);
-  if (cut !== null) return cut;
-  const share = reason === "unreachable" ? 0.82 : reason === null ? 0.3 : 0.5;
-  return row.y + (peer.y - row.y) * share;
+  return cut ?? (peer.y > row.y ? row.bottom : row.top);
 }
 
 function partitionAt(bands: readonly Band[], at: TimeMs): PartitionBand | null {

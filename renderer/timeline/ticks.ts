@@ -11,14 +11,26 @@ export interface Tick {
   readonly isBreak?: true;
 }
 
-/** Returns about `count` marks. Times are counted from `origin`, the first event of the session. */
+/**
+ * Returns about `count` marks. Times are counted from `origin`, the first event of the session. Events are counted from
+ * the place at which the lanes are `aligned`, if they are.
+ */
 export function ticksOf(
   view: View,
   axis: AxisKind,
   origin: number,
   count: number,
   scale: Scale = evenScale,
+  aligned: number | null = null,
 ): readonly Tick[] {
+  if (aligned !== null)
+    return scaleLinear([view.from - aligned, view.to - aligned], [0, 1])
+      .ticks(count)
+      .filter((value) => Number.isInteger(value))
+      .map((value) => ({
+        value: value + aligned,
+        label: value > 0 ? `+${value}` : String(value).replace("-", "−"),
+      }));
   const waits = axis === 1 ? scale.waits.filter(({ place, end }) => end > view.from && place < view.to) : [];
   // Too many breaks would hide the lanes. The uneven marks still show that time is folded.
   if (waits.length === 0 || waits.length > count * 5) return marksOf(view, axis, origin, count, scale);

@@ -1,4 +1,6 @@
 /** The style values that a canvas needs, read from the custom properties of the theme. */
+import { type NodeTone, nodeTones } from "../../shared/story/tones.ts";
+
 export interface TimelineTokens {
   readonly bg: string;
   readonly surface: string;
@@ -23,6 +25,7 @@ export interface TimelineTokens {
   readonly danger: string;
   readonly ok: string;
   readonly cut: string;
+  readonly nodes: Readonly<Record<NodeTone, string>>;
   readonly font: string;
   readonly mono: string;
   /** Base font size in px. */
@@ -60,6 +63,7 @@ export function readTokens(element: Element): TimelineTokens {
     danger: of("danger"),
     ok: of("ok"),
     cut: of("cut"),
+    nodes: Object.fromEntries(nodeTones.map((tone) => [tone, of(tone)])) as TimelineTokens["nodes"],
     font: of("font") || "sans-serif",
     mono: of("mono") || "monospace",
     size: px("size", 13),

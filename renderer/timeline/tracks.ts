@@ -50,6 +50,8 @@ export class Track {
   lost: RecordedEvent[] = [];
   /** The number of earlier events that have not been read yet. */
   missing: number;
+  /** For axis 2: how far the lane is moved to the right, to be level with the others. */
+  offset = 0;
   /** The place of each event on the axis, ascending. The array is longer than `events`. */
   xs = new Float64Array(256);
   /** Cumulative number of events by operation: before each event, and after the last. */
@@ -196,6 +198,7 @@ export class Tracks {
   /** For axis 3: the number of used depths below each depth, so that hidden events leave no gaps. */
   #ranks: number[] = [];
   #end = 0;
+  #aligned: number | null = null;
   /** The first request of a client, among the events that have been read. */
   firstRequestAt: TimeMs = Infinity;
 
@@ -207,6 +210,29 @@ export class Tracks {
 
   get axis(): AxisKind {
     return this.#axis;
+  }
+
+  /** On axis 2, the place at which the lanes were last aligned. Otherwise null. */
+  get aligned(): number | null {
+    return this.#axis === 2 ? this.#aligned : null;
+  }
+
+  /**
+   * Nodes have events at different rates, so on axis 2 their lanes drift apart. This moves them so that a moment has the
+   * same place in all, unless its places differ by at most `slack`.
+   */
+  alignAt(moment: TimeMs, slack = 0): void {
+    const tracks = [...this.#byNode.values()];
+    const counts = tracks.map((track) => track.missing + lowerBound(track.events, ({ at }) => at < moment));
+    const places = tracks.map((track, index) => counts[index]! + track.offset);
+    if (this.#aligned !== null && Math.max(...places) - Math.min(...places) <= slack) return;
+    this.#aligned = Math.max(0, ...counts);
+    for (const [index, track] of tracks.entries()) {
+      const by = this.#aligned - places[index]!;
+      track.offset += by;
+      if (by !== 0) for (let event = 0; event < track.placed; event++) track.xs[event]! += by;
+    }
+    this.#place();
   }
 
   /** How waits are drawn on the axis of time. */
@@ -300,6 +326,7 @@ export class Tracks {
     for (const [node, track] of piece) {
       const after = this.#trackOf(node);
       track.missing = after.missing - track.events.length;
+      track.offset = after.offset;
       if (this.#axis !== 3) this.#lay(track);
       after.putBefore(track);
     }
@@ -308,7 +335,7 @@ export class Tracks {
   /** Places the events of a track on axis 1 or 2, where places do not depend on other lanes. */
   #lay(track: Track): void {
     if (this.#axis === 1) track.place((event) => this.#scale.placeOf(event.at), apartMs);
-    else track.place((_event, index) => track.missing + index);
+    else track.place((_event, index) => track.offset + track.missing + index);
   }
 
   #place(): void {

@@ -1,7 +1,7 @@
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Operation } from "../../shared/trace/event.ts";
 
-/** What the horizontal axis counts: 1 real time, 2 events of each lane, 3 causal depth (Lamport's order). */
+/** What the horizontal axis counts: 1 real time, 2 events of each lane (aligned at the selection), 3 causal depth (Lamport's order). */
 export type AxisKind = 1 | 2 | 3;
 
 /** The visible stretch of the axis, in its own units: milliseconds since the epoch, or events. */

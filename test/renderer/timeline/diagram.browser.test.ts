@@ -10,6 +10,8 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { layoutLanes } from "../../../renderer/timeline/layout.ts";
 import { launchBrowser } from "../../browser.ts";
 import type { Harness } from "./harness.tsx";
+import { TraceBuilder } from "../../shared/trace/events.ts";
+import { type Painted, paintedOn } from "./painted.ts";
 import { noise } from "./synthetic.ts";
 
 const plot = "canvas[aria-roledescription]";
@@ -446,4 +448,161 @@ describe("the diagram in a browser", () => {
     await expect.poll(() => selected(page)).toBe(send);
     await page.close();
   });
+});
+
+/** Four nodes that know each other, and then whatever `story` adds. The last `spanMs` are in view. */
+async function showing(story: (trace: TraceBuilder) => void, spanMs: number): Promise<Page> {
+  const trace = new TraceBuilder();
+  for (const node of ["A", "B", "C", "D"]) trace.local(node, "start");
+  trace.local("B", "member", { op: "membership", detail: { about: "A", status: "alive" } });
+  trace.local("A", "request", { op: "put", request: "r" as never });
+  story(trace);
+  const page = await open("session=empty");
+  await page.evaluate(
+    (events) => window.harness.history.append(JSON.parse(events)),
+    JSON.stringify(trace.events),
+  );
+  await idle(page);
+  await page.evaluate(
+    ([from, to]) => window.harness.timeline.current!.showSpan(from!, to!),
+    [trace.now - spanMs, trace.now],
+  );
+  await idle(page);
+  return page;
+}
+
+function exchange(trace: TraceBuilder, from: string, to: string): RecordedEvent {
+  const message = `m${trace.events.length}`;
+  trace.now += 20;
+  trace.send(from, to, message, { op: "put" });
+  trace.now += 20;
+  return trace.receive(to, message);
+}
+
+const wordsIn = ({ texts }: Painted) => texts.map(({ text }) => text);
+const heightOf = ({ texts }: Painted, node: string) => texts.findLast(({ text }) => text === node)!.y;
+const tokenOf = (page: Page, name: string) =>
+  page.evaluate(
+    (token) => getComputedStyle(document.documentElement).getPropertyValue(token),
+    `--lc-${name}`,
+  );
+
+describe("faults on the lanes", () => {
+  it("stay named after their flags, and a lost message ends beside its sender with the receiver's name", async () => {
+    const page = await showing((trace) => {
+      trace.lab("link", { from: "A", to: "C", settings: { blocked: true } });
+      trace.lab("disk", { node: "D", slow: 300 });
+      trace.now += 60_000;
+      trace.send("A", "C", "lost", { op: "put" });
+      trace.lost("lost", "blocked");
+      exchange(trace, "D", "C");
+    }, 200);
+    const painted = await paintedOn(page);
+    expect(wordsIn(painted)).toEqual(
+      expect.arrayContaining(["link to C: cut", "disk: slow by 300 ms", "to C"]),
+    );
+    const [a, b, put] = [heightOf(painted, "A"), heightOf(painted, "B"), await tokenOf(page, "put")];
+    const arrow = painted.lines.find(({ y1, y2, colour }) => y1 === a && y2 > a + 20 && colour === put)!;
+    expect((arrow.y2 - a) / (b - a)).toBeLessThan(0.7);
+    await page.close();
+  });
+
+  it("leave a removed node out of later partitions, and fold its lane away once it is past", async () => {
+    const page = await showing((trace) => {
+      trace.lab("node-removed", { node: "D" });
+      trace.now += 5_000;
+      trace.lab("partition", { groups: [["A"], ["B", "C"]], cut: ["A>B", "B>A", "A>C", "C>A"] });
+      trace.now += 1_000;
+      exchange(trace, "B", "C");
+    }, 2_000);
+    expect(wordsIn(await paintedOn(page)).filter((text) => /^D$|removed|cut/.test(text))).toEqual([
+      "A cut off",
+    ]);
+    await page.evaluate(() => window.harness.timeline.current!.fit());
+    await idle(page);
+    const [whole, cut] = [await paintedOn(page), await tokenOf(page, "cut")];
+    const torn = whole.lines.filter(({ colour }) => colour === cut).map(({ y1 }) => y1);
+    expect(heightOf(whole, "D")).toBeGreaterThan(heightOf(whole, "C"));
+    expect(Math.max(...torn)).toBeLessThan(heightOf(whole, "B"));
+    expect(torn.length).toBeGreaterThan(0);
+    await page.close();
+  });
+
+  it("leave a gap where a node was dead, also under a light cone", async () => {
+    let last = 0;
+    const page = await showing((trace) => {
+      exchange(trace, "A", "B");
+      trace.lab("kill", { node: "B" });
+      trace.now += 1_000;
+      trace.restart("B", "keep");
+      last = exchange(trace, "A", "B").id;
+    }, 1_100);
+    await page.evaluate((id) => window.harness.select({ kind: "event", id }), last);
+    await idle(page);
+    const [painted, { middle }] = [await paintedOn(page), await placesOf(page)];
+    const covers = (node: string) =>
+      painted.lines.some(
+        ({ x1, x2, y1, y2 }) => y1 === heightOf(painted, node) && y1 === y2 && x1 < middle && x2 > middle,
+      );
+    expect([covers("A"), covers("B")]).toEqual([true, false]);
+    await page.close();
+  });
+});
+
+it("without gossip, writes a clock only at the selection, draws no beliefs without doubt, and colours each name", async () => {
+  let received = 0;
+  const page = await showing((trace) => {
+    exchange(trace, "C", "D");
+    received = exchange(trace, "A", "B").id;
+  }, 100);
+  const [alive, colour] = [await tokenOf(page, "alive"), await tokenOf(page, "node-2")];
+  const counts = async () => {
+    await idle(page);
+    const painted = await paintedOn(page);
+    const beliefs = painted.lines.filter(
+      (line) => line.colour === alive && line.y1 === line.y2 && line.x2 - line.x1 > 100,
+    );
+    return [wordsIn(painted).filter((text) => text === "⟨").length, beliefs.length];
+  };
+  expect(await counts()).toEqual([0, 0]);
+  await page.evaluate((id) => window.harness.select({ kind: "event", id }), received);
+  expect(await counts()).toEqual([1, 0]);
+  await page.evaluate(() => window.harness.setMembership(true));
+  const [clocks, beliefs] = await counts();
+  expect([clocks! > 3, beliefs]).toEqual([true, 1]);
+  const painted = await paintedOn(page);
+  expect(painted.dots).toContainEqual({ x: expect.any(Number), y: heightOf(painted, "B"), colour });
+  await page.close();
+});
+
+it("keeps arrows steep on the axis of events, however far the lanes have drifted apart", async () => {
+  let [early, late] = [0, 0];
+  const page = await showing((trace) => {
+    for (let round = 0; round < 200; round++) {
+      for (let more = 0; more < 5; more++) trace.local("A", "event");
+      late = exchange(trace, "A", "B").id;
+      if (round === 50) early = late;
+    }
+  }, 4_000);
+  const put = await tokenOf(page, "put");
+  const narrowest = async () => {
+    await idle(page);
+    const painted = await paintedOn(page);
+    const [a, b] = [heightOf(painted, "A"), heightOf(painted, "B")];
+    const arrows = painted.lines.filter(
+      ({ y1, y2, colour }) => colour === put && y1 === a && y2 > (a + b) / 2,
+    );
+    return Math.min(
+      ...arrows.filter(({ x1 }) => x1 > 100 && x1 < 1_000).map(({ x1, x2 }) => Math.abs(x2 - x1)),
+    );
+  };
+  await page.evaluate(() => window.harness.setAxis(2));
+  expect(await narrowest()).toBeLessThan(200);
+  for (const id of [early, late]) {
+    await page.evaluate((each) => window.harness.select({ kind: "event", id: each }), id);
+    await idle(page);
+    await page.evaluate((each) => window.harness.timeline.current!.centreOn(each), id);
+    expect(await narrowest()).toBeLessThan(200);
+  }
+  await page.close();
 });
