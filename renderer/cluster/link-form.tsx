@@ -27,6 +27,8 @@ export function LinkDialog(props: {
   const back = props.settings.get(`${to}>${from}`) ?? restingLink;
   const [draft, setDraft] = useState(there);
   const [both, setBoth] = useState(JSON.stringify(there) === JSON.stringify(back));
+  // The number fields keep what is typed, so a reset makes them anew.
+  const [resets, setResets] = useState(0);
   const problem = settingsProblem(draft);
 
   function save() {
@@ -42,7 +44,13 @@ export function LinkDialog(props: {
       onClose={onClose}
       actions={
         <>
-          <Button variant="quiet" onClick={() => setDraft(restingLink)}>
+          <Button
+            variant="quiet"
+            onClick={() => {
+              setDraft(restingLink);
+              setResets(resets + 1);
+            }}
+          >
             Reset the link
           </Button>
           <Button onClick={onClose}>Cancel</Button>
@@ -53,6 +61,7 @@ export function LinkDialog(props: {
       }
     >
       <form
+        key={resets}
         className={styles["form"]}
         onSubmit={(event) => {
           event.preventDefault();
@@ -164,7 +173,6 @@ function ShareField({ label, value, onChange }: NumberPart) {
       {(control) => (
         <Input
           {...control}
-          key={value === 0 ? "rest" : "set"}
           type="number"
           min={0}
           max={100}

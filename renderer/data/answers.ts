@@ -2,6 +2,8 @@
 import type { DataAnswer } from "../../shared/contract/contract.ts";
 import type { DataOperation } from "../../shared/replication/types.ts";
 import { listed } from "../../shared/text/listed.ts";
+import { linksOf, nodesLabel } from "../../shared/trace/fault-labels.ts";
+import type { Fault } from "../../shared/trace/faults.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
 export type WriteMode = "coordinator" | "read" | "blind";
@@ -40,12 +42,27 @@ export function consequence({ op }: Operation, failure: Failure): string {
 /** The lab's error codes do not tell a missing quorum from other refusals and time limits, so the sentence decides. */
 const tooFew = /cannot be reached|can be reached|had \d+ of \d+|did not answer/;
 
-/** What helps when too few replicas were reached; null for other failures. */
-export function remedy({ op }: Operation, { message }: Failure, isStrong: boolean): string | null {
+/** What helps when too few replicas were reached; null for other failures. `faults` are those in force now. */
+export function remedy(
+  { op }: Operation,
+  { message }: Failure,
+  faults: readonly Fault[],
+  isStrong: boolean,
+): string | null {
   if (!tooFew.test(message)) return null;
-  const mend = "heal the network and restart the nodes that are down";
-  if (isStrong) return `A strong request needs a majority: ${mend}.`;
-  return `Lower ${op === "get" ? "R" : "W"}, go through an owner of the key, or ${mend}.`;
+  const nodesThat = (arePaused: boolean) =>
+    faults.flatMap((fault) =>
+      fault.kind === "process" && (fault.status === "paused") === arePaused ? [fault.node] : [],
+    );
+  const [down, paused] = [nodesThat(false), nodesThat(true)];
+  const ways = [
+    !isStrong && `lower ${op === "get" ? "R" : "W"}`,
+    faults.some((fault) => linksOf(fault).length > 0) && "heal the network",
+    down.length > 0 && `restart ${nodesLabel(down)}`,
+    paused.length > 0 && `resume ${nodesLabel(paused)}`,
+  ].filter((way) => way !== false);
+  const advice = ways.length === 0 ? "try again" : listed(ways, "or");
+  return `${isStrong ? "No majority answered" : "Too few replicas answered"}: ${advice}.`;
 }
 
 const valueLengthMax = 40;

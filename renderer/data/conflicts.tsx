@@ -95,7 +95,7 @@ function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly no
   );
 }
 
-/** Reads the siblings in the data panel. There the person can write one of them, or a new value, over all. */
+/** Reads the siblings in the view of keys. There the person can write one of them, or a new value, over all. */
 function resolve(running: readonly ShownNode[], key: string): void {
   const { select, openView } = labStore.getState();
   const node = runningOf(running, useData.getState().node);

@@ -1,7 +1,9 @@
 /** The form of a write or a read: what most requests need is in sight, and the rest is folded. */
-import type { SessionModel } from "../../shared/trace/model.ts";
+import { standingFaults } from "../../shared/trace/faults.ts";
+import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { type ShownNode, shortName, shownNodes } from "../base/nodes.ts";
+import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
@@ -11,13 +13,15 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
-import { contextFor, contextOf, isStrong, useData } from "./exchanges.ts";
+import { changedCount, contextFor, contextOf, isStrong, useData } from "./exchanges.ts";
 import { MoreFields } from "./more-fields.tsx";
 import { type FormName, formOf, sendRequest } from "./requests.ts";
 import { StrongFields } from "./strong-fields.tsx";
 
 export function DataForm({ form }: { readonly form: FormName }) {
-  const model = useSteadyModel(250);
+  useSteadyModel(250);
+  // A request goes to the cluster as it is now, wherever the cursor is.
+  const model = modelAt(labStore.getState().history, null);
   const { node: chosen, key, value, mode, asked, quorum, exchanges } = useData();
   const nodes = shownNodes(model);
   const strong = isStrong(asked, model.cluster, key);
@@ -26,6 +30,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const node = nodeFor(chosen, nodes, owners);
   const isWrite = form === "put";
   const context = strong ? {} : contextFor(mode, exchanges, key);
+  const changed = useData(changedCount);
   const isReady = key !== "" && node !== null;
   return (
     <form
@@ -44,7 +49,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
         {node !== null && ` through ${node}`}
       </Button>
       {!isWrite && node !== null && <LastRead node={node} />}
-      <Fold title="More">
+      <Fold title={changed === 0 ? "More" : `More (${changed} changed)`}>
         {isWrite && (strong ? <StrongFields /> : <Replaces />)}
         {isWrite && !strong && asked.token !== "" && cluster !== null && (
           <QuorumPicker name="r" cluster={cluster} />
@@ -169,12 +174,13 @@ function QuorumPicker({ name, cluster }: { readonly name: "r" | "w"; readonly cl
 function LastFailure(props: { readonly form: FormName; readonly isStrong: boolean }) {
   const last = useData(({ exchanges }) => exchanges.find(({ op }) => formOf(op) === props.form));
   const key = useData((state) => state.key);
+  const faults = useLab(({ history }) => standingFaults(history, null));
   if (last?.failure == null || last.key !== key) return null;
   const { failure } = last;
-  const help = remedy(last, failure, props.isStrong);
+  const help = remedy(last, failure, faults, props.isStrong);
   return (
     <div className={styles["failure"]} role="alert">
-      {help !== null && <b>Too few replicas answered. {help}</b>}
+      {help !== null && <b>{help}</b>}
       <p>{failure.message}</p>
       {help === null && <p>{consequence(last, failure)}</p>}
     </div>

@@ -61,6 +61,14 @@ labStore.subscribe(({ lab }, before) => {
     useData.setState({ exchanges: [], quorum: usualQuorum });
 });
 
+/** How many of the folded settings differ from the usual ones. They apply although they are out of sight. */
+export function changedCount({ mode, condition, quorum, asked }: DataStore): number {
+  const usual = useData.getInitialState();
+  const before = [usual.mode, usual.condition, usual.quorum.n, ...Object.values(usual.asked)];
+  return [mode, condition, quorum.n, ...Object.values(asked)].filter((each, place) => each !== before[place])
+    .length;
+}
+
 /** The newest answer with a context for a key. A client would send this context back. */
 export function contextOf(exchanges: readonly Exchange[], key: string): Exchange["answer"] {
   return exchanges.find(({ answer }) => answer?.key === key && answer.raft === undefined)?.answer ?? null;

@@ -33,7 +33,7 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
               value={asked.sloppy}
               onChange={(event) => set({ sloppy: event.target.value as Asked["sloppy"] })}
             >
-              <option value="">as the cluster is set</option>
+              <option value="">as the cluster</option>
               <option value="sloppy">sloppy</option>
               <option value="strict">strict</option>
             </Select>
@@ -54,7 +54,7 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
             value={asked.consistency}
             onChange={(event) => set({ consistency: event.target.value as Asked["consistency"] })}
           >
-            <option value="">as the cluster is set</option>
+            <option value="">as the cluster</option>
             <option value="eventual">eventual</option>
             <option value="causal">causal</option>
             <option value="strong">strong</option>
@@ -87,7 +87,7 @@ function ReplicasField({ nodes }: { readonly nodes: number }) {
           value={quorum.n}
           onChange={(event) => useData.setState({ quorum: { ...quorum, n: event.target.value } })}
         >
-          <option value="">as the cluster is set</option>
+          <option value="">as the cluster</option>
           {Array.from({ length: Math.max(nodes, Number(quorum.n)) }, (_, index) => (
             <option key={index}>{index + 1}</option>
           ))}

@@ -13,7 +13,8 @@ export const formOf = (op: DataOperation): FormName => (op === "get" ? "get" : "
 
 /** The form has the given key, or else the selected one, or else the one from before. */
 export function openRequest(form: FormName, key?: string): void {
-  const { selection } = labStore.getState();
+  const { selection, openPlace } = labStore.getState();
+  openPlace("lab");
   const wanted = key ?? (selection?.kind === "key" ? selection.key : useData.getState().key);
   useData.setState({ open: form, key: wanted });
 }
@@ -30,7 +31,14 @@ export async function sendRequest(...request: Parameters<typeof ask>): Promise<v
   if (exchange !== null) report(exchange);
 }
 
-/** A failure brings the form back, where W can be lowered, unless the person is typing or choosing something else. */
+/** Whether the form can come back without interrupting: its button is in sight, and nothing is being typed or chosen. */
+function mayReturn(): boolean {
+  const { mode, place, lecture } = labStore.getState();
+  const isInSight = mode.kind === "live" && place === "lab" && lecture === "off";
+  return isInSight && ["window", "button"].includes(strokeOwner(document.activeElement));
+}
+
+/** A failure brings the form back, because there W can be lowered. */
 function report(exchange: Exchange): void {
   const { op, key, answer, failure } = exchange;
   const open = () => openRequest(formOf(op), key);
@@ -38,12 +46,12 @@ function report(exchange: Exchange): void {
     const hasSiblings = op === "get" && (answer?.shown ?? answer?.values ?? []).length > 1;
     const action = { label: "Choose one…", run: open };
     showToast({ level: "info", text: summary(exchange), ...(hasSiblings && { action }) });
-  } else if (["window", "button"].includes(strokeOwner(document.activeElement))) open();
+  } else if (mayReturn()) open();
   else
     showToast({
       level: "error",
       text: `${key}: ${failure.message}`,
-      action: { label: "Try again…", run: open },
+      action: { label: "What to do…", run: open },
     });
 }
 

@@ -16,7 +16,7 @@ import styles from "../base/ui/inspector.module.css";
 import { Menu } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { duration, groupedCount } from "../base/words.ts";
+import { duration, groupedCount, plural } from "../base/words.ts";
 import { LatestEvents } from "./latest-events.tsx";
 import { nodeSentence } from "./node-words.ts";
 import parts from "./parts.module.css";
@@ -45,7 +45,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       {live !== undefined && <Actions node={node} />}
       <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />
       {doubts.length > 0 && (
-        <Section title={`Doubted by ${doubts.length} of ${opinions.length}`}>
+        <Section title={`Doubted by ${doubts.length} of ${plural(opinions.length, "running node")}`}>
           <Opinions opinions={doubts} />
         </Section>
       )}

@@ -55,7 +55,7 @@ export function linksOf(fault: Fault): readonly string[] {
 export const concerns = (fault: Fault, node: string): boolean =>
   "node" in fault ? fault.node === node : linksOf(fault).some((link) => link.split(">").includes(node));
 
-/** The largest side counts as the cluster, and the others as cut off from it. */
+/** The larger side counts as the cluster, or else that of the first node. The other one is cut off from it. */
 function partitionLabel({ kind, groups, cut }: ModelPartition): string {
   if (kind === "majorities-ring") return "each node sees another majority";
   const sides = groups.filter((side) => side.length > 0);
@@ -67,8 +67,13 @@ function partitionLabel({ kind, groups, cut }: ModelPartition): string {
   if (bridges.length > 0) return `cut, bridged by ${nodesLabel(bridges)}`;
   if (sides.length > 2) return `cut into ${sides.length} sides`;
   const second = rest[0]!;
+  const isFirstKept =
+    first.length === second.length
+      ? first.includes(all.toSorted(naturalOrder)[0]!)
+      : first.length > second.length;
+  const apart = isFirstKept ? second : first;
   const isWhole = cut.length >= 2 * first.length * second.length;
-  return `${nodesLabel(first.length < second.length ? first : second)} ${isWhole ? "" : "partly "}cut off`;
+  return `${nodesLabel(apart)} ${isWhole ? "" : "partly "}cut off`;
 }
 
 function linksLabel(links: readonly string[]): string {

@@ -94,11 +94,12 @@ function periodsIn(history: History): readonly Period[] {
 
 function follow(history: History): () => readonly Period[] {
   const changes = new Map(history.told.filter(changesFaults).map((event) => [event.id, event]));
-  let periods: readonly Period[] | null = null;
+  let folded: Periods | null = null;
   const later = (event: RecordedEvent) => {
     if (!changesFaults(event)) return;
     changes.set(event.id, event);
-    periods = null;
+    if (folded?.isBefore(event) === true) folded.take(event);
+    else folded = null;
   };
   const following = new Following(history, {
     again: () => undefined,
@@ -107,22 +108,34 @@ function follow(history: History): () => readonly Period[] {
   });
   return () => {
     following.catchUp();
-    return (periods ??= periodsOf([...changes.values()].sort(timeOrder)));
+    return (folded ??= new Periods([...changes.values()].sort(timeOrder))).all;
   };
 }
 
-function periodsOf(changes: readonly RecordedEvent[]): Period[] {
-  const state = new FaultState();
-  const periods: Period[] = [];
-  for (const event of changes) {
+/** A change that arrives in the order of time is added. Any other one means folding them all again. */
+class Periods {
+  readonly all: Period[] = [];
+  readonly #state = new FaultState();
+  #last: Moment | null = null;
+
+  constructor(changes: readonly RecordedEvent[]) {
+    for (const event of changes) this.take(event);
+  }
+
+  isBefore(event: RecordedEvent): boolean {
+    return this.#last === null || timeOrder(this.#last, event) < 0;
+  }
+
+  take(event: RecordedEvent): void {
+    const state = this.#state;
+    this.#last = event;
     state.take(event);
     const faults = state.words();
     // The words leave out what a partition still cuts, and a second fault of the same kind on a disk.
     const isOfPart = event.name === "disk" || (event.name === "link" && state.isPartitioned);
-    if (isOfPart || faults.join() !== (periods.at(-1)?.faults ?? none).join())
-      periods.push({ from: event, faults, standing: state.standing(), ofNodes: state.ofNodes() });
+    if (isOfPart || faults.join() !== (this.all.at(-1)?.faults ?? none).join())
+      this.all.push({ from: event, faults, standing: state.standing(), ofNodes: state.ofNodes() });
   }
-  return periods;
 }
 
 class FaultState {

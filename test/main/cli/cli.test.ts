@@ -37,6 +37,8 @@ describe("lightcone", () => {
     [["fly"], /unknown command 'fly'/, 2],
     [["lab", "--nodes", "0"], /whole number from 1 to 32/, 2],
     [["lab", "--nodes", "many"], /whole number from 1 to 32/, 2],
+    [["lab", "--load", "0.01"], /0 for none, or a number from 0.1 to 1000/, 2],
+    [["lab", "--load", "much"], /0 for none, or a number from 0.1 to 1000/, 2],
     [["lab", "--preset", "wan"], /Allowed choices are lab, lan, classroom/, 2],
     [["lab", "--port", "70000"], /whole number from 1 to 65535/, 2],
     [["lab", "--host", "desktop", "--port", "24010"], /--port is for the browser/, 2],

@@ -234,6 +234,33 @@ describe("lightcone lab where a lab runs already", () => {
   });
 });
 
+describe("the load of lightcone lab", () => {
+  const loadOf = (lab: LabCommand): unknown =>
+    (JSON.parse(String(lab.call("lab.state").stdout)) as { load: unknown }).load;
+
+  it.each([
+    [[], { running: true, opsPerSecond: 4 }],
+    [["--load", "0"], { running: false }],
+    [["--load", "2.5"], { running: true, opsPerSecond: 2.5 }],
+  ])("with --no-open and %j is %j", async (flags, load) => {
+    const lab = new LabCommand(temporaryDir(), ["--nodes", "1", ...flags]);
+    await lab.running();
+    expect(loadOf(lab)).toMatchObject(load);
+  });
+
+  it.skipIf(skipped(process.platform !== "linux", "every other system would open a browser"))(
+    "does not run for a person, nor in a new cluster",
+    async () => {
+      const { DISPLAY: _x, WAYLAND_DISPLAY: _wayland, ...env } = process.env;
+      const lab = new LabCommand(temporaryDir(), ["--nodes", "1"], [process.execPath, start], env);
+      await lab.running();
+      expect(loadOf(lab)).toMatchObject({ running: false });
+      expect(lab.call("cluster.new", '{"nodes": 1, "preset": "lab"}').status).toBe(0);
+      expect(loadOf(lab)).toMatchObject({ running: false, ok: 0 });
+    },
+  );
+});
+
 describe.skipIf(skipped(process.platform !== "linux", "every other system can open an address"))(
   "lightcone lab on a desktop",
   () => {

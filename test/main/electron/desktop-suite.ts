@@ -91,6 +91,10 @@ export function desktopSuite<Kind extends Application>(
       await statusInCluster(page, "killed").waitFor({ state: "detached" });
     });
 
+    it("runs no load until somebody starts it", async () => {
+      expect((await call("lab.state", {})).load).toMatchObject({ running: false, ok: 0 });
+    });
+
     it("plays a scenario of its own on simulated and on real nodes", async () => {
       for (const world of ["simulated", "real"] as const) {
         await call("scenario.start", { scenario: "01-happens-before", world });

@@ -80,7 +80,7 @@ describe("the keys", () => {
     expect(await press("K", { lab: withStatus("killed"), selection: node1 })).toEqual([]);
     expect(said()).toMatch(/not running/);
     expect(await press("H", { lab })).toEqual([]);
-    expect(said()).toBe("No link is cut.");
+    expect(said()).toBe("No link is cut, slow or lossy.");
   });
 });
 
@@ -91,7 +91,7 @@ describe("what can be done to a node", () => {
     expect(labels(node1, withStatus("paused"))).toContain("Resume");
     expect(labels(node1, withStatus("killed"))).toEqual([
       "Start",
-      "Start without its clock",
+      "Start without its clock…",
       "Isolate from all others",
       "Wipe its disk…",
       "Remove from the cluster…",
@@ -112,8 +112,8 @@ describe("what can be done to a node", () => {
   });
 
   it("asks before what cannot be undone, and only then", () => {
-    for (const { ask, group, label } of actionsFor(node1, lab))
-      expect(ask !== undefined, label).toBe(group === "end");
+    for (const { id, ask, group, label } of actionsFor(node1, lab))
+      expect(ask !== undefined, label).toBe(group === "end" || id === "node.restart-without-clock");
   });
 
   it.each(nodeStatuses)("is always within the contract (%s)", (status) => {
@@ -150,5 +150,27 @@ describe("what can be done to a link", () => {
   it("ends impairments without healing a cut", () => {
     for (const call of calls(link, lab, "link.rest"))
       expect(call.params).not.toHaveProperty("settings.blocked");
+  });
+});
+
+describe("healing", () => {
+  const network = { kind: "network" } as const;
+  const lossy: Lab = {
+    ...lab,
+    links: lab.links.map((each) => ({ ...each, settings: { ...each.settings, loss: 0.5 } })),
+  };
+  const healAll = { command: "partition.heal", params: { all: true } };
+
+  it("the network ends latency and loss too", () => {
+    expect(calls(network, lossy, "fault.heal")).toEqual([healAll]);
+  });
+
+  it("everything ends the faults of disks too, and says which it cannot end", () => {
+    expect(calls(network, { ...lossy, brokenDisks: ["node-2"] }, "partition.heal-all")).toEqual([
+      healAll,
+      { command: "disk.fault", params: { node: "node-2", fault: { kind: "heal" } } },
+    ]);
+    const paused = actionsFor(network, { ...withStatus("paused"), brokenDisks: ["node-2"] });
+    expect(paused.find(({ id }) => id === "partition.heal-all")?.problem).toMatch(/^Resume node-2 first/);
   });
 });

@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { consequence, contextText, headline, replicaMarks } from "../../../renderer/data/answers.ts";
+import {
+  consequence,
+  contextText,
+  headline,
+  remedy,
+  replicaMarks,
+  summary,
+} from "../../../renderer/data/answers.ts";
 import type { DataAnswer } from "../../../shared/contract/contract.ts";
 
 const answer: DataAnswer = {
@@ -41,7 +48,28 @@ describe("an answer in words", () => {
   });
 });
 
+it("a request and its answer make one line", () => {
+  expect(summary(exchange)).toBe("a = “1”: written on 2 of 3 replicas in 3.4 ms.");
+  const values = [...answer.values, { value: "x".repeat(99), dot: "node-2:4" }];
+  expect(summary({ ...exchange, op: "get", value: null, answer: { ...answer, values } })).toBe(
+    `a = “1” and “${"x".repeat(40)}…”: 2 siblings, read from 2 of 3 replicas in 3.4 ms.`,
+  );
+});
+
 describe("a failure in words", () => {
+  it("names what would bring a quorum back, and only where one was missing", () => {
+    const short = { ...failure, message: "The put had 1 of 2 durable copies (w) within 2000 ms." };
+    const faults = [
+      { kind: "blocked", links: ["node-1>node-3"] },
+      { kind: "process", node: "node-2", status: "killed" },
+    ] as const;
+    expect(remedy(put, short, faults, false)).toBe(
+      "Too few replicas answered: lower W, heal the network or restart node-2.",
+    );
+    expect(remedy({ ...put, op: "get" }, short, [], false)).toBe("Too few replicas answered: lower R.");
+    expect(remedy(put, { ...failure, message: "The value is too large." }, faults, false)).toBeNull();
+  });
+
   it("tells a definite one from one that may have happened", () => {
     expect(consequence(put, { ...failure, definite: true })).toMatch(/certainly had no effect/);
     expect(consequence(put, failure)).toMatch(/may have happened/);

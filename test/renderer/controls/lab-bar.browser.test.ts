@@ -1,0 +1,206 @@
+/** The lab bar, its chips and the inspectors that act, in a real browser over three real nodes. */
+import { afterEach, describe, expect, it } from "vitest";
+import { Axe } from "../shell/axe.ts";
+import { useRealWindow } from "../shell/real-window.ts";
+
+const real = useRealWindow();
+const barSelector = '[aria-label="Lab controls"]';
+const bar = () => real.page.locator(barSelector);
+const press = (name: string) => bar().getByRole("button", { name, exact: true }).click();
+const choose = (name: string) => real.page.getByRole("menuitem", { name }).last().click();
+const form = () => real.page.getByRole("dialog");
+const inspector = () => real.panel("inspector").getByRole("article");
+const sees = (text: string | RegExp) => real.page.getByText(text).first().waitFor();
+const chips = () => bar().getByRole("listitem").allTextContents();
+const hasChips = (...labels: string[]) => expect.poll(chips).toEqual(labels);
+const statusOf = async (node: string) => (await real.running.node(node)).status;
+const blocked = async () =>
+  (await real.running.state()).links
+    .filter(({ settings }) => settings.blocked)
+    .map(({ from, to }) => `${from}>${to}`);
+
+async function write(value: string, ...options: string[]): Promise<void> {
+  await press("Write");
+  for (const name of options) await form().getByRole("radio", { name }).check();
+  await form().getByLabel("Value").fill(value);
+  await real.page.keyboard.press("Enter");
+}
+
+afterEach(() => expect(real.complaints).toEqual([]));
+
+describe("the lab bar", () => {
+  it("has nine controls, and makes a conflict by hand that the key's inspector explains", async () => {
+    const { page, running } = real;
+    const axe = new Axe(real);
+    expect(await bar().locator("button, input, [tabindex]").count()).toBe(9);
+    await bar().getByRole("button", { name: "Store · 3 nodes · N 3, R 2, W 2" }).waitFor();
+    await write("bread", "W 3");
+    await sees("cart = “bread”: written on 3 of 3 replicas");
+    expect(await form().count()).toBe(0);
+
+    await press("Partition");
+    await axe.look("partition", "dialog");
+    await form().getByRole("button", { name: "Cut between the owners of cart" }).click();
+    await hasChips("node-3 cut off");
+    await write("milk", "node-1, owner");
+    await form().getByRole("alert").getByText("lower W or heal the network").waitFor();
+    await form().getByText("More").click();
+    await axe.look("write", "dialog");
+    await form().getByRole("radio", { name: "W 1" }).check();
+    await page.keyboard.press("Enter");
+    await sees(/cart = “milk”: written/);
+    await write("eggs", "node-3");
+    await sees(/cart = “eggs”: written on 1 of 3/);
+
+    await real.openView("keys");
+    await page.getByRole("region", { name: "Keys" }).getByRole("button", { name: /^cart/ }).last().click();
+    await inspector()
+      .getByText("“milk” and “eggs” are in conflict. The network was cut between them")
+      .waitFor();
+    await expect
+      .poll(() => inspector().getByRole("listitem").allTextContents())
+      .toEqual(["node-1milk", "node-2milk", "node-3eggs"]);
+    await axe.look("key", '[data-part="inspector"]');
+
+    await press("Heal");
+    await hasChips();
+    await running.untilAlive(["node-1", "node-2", "node-3"]);
+    await inspector().getByRole("button", { name: "Read cart" }).click();
+    await form().getByRole("radio", { name: "R 3" }).check();
+    await page.keyboard.press("Enter");
+    await real.button("Choose one…").click();
+    const milk = form()
+      .getByRole("list", { name: "Siblings" })
+      .getByRole("listitem")
+      .filter({ hasText: "milk" });
+    await milk.getByRole("button", { name: "Keep this one" }).click();
+    await expect
+      .poll(async () => (await running.call("data.get", { node: "node-1", key: "cart", r: 3 })).values)
+      .toMatchObject([{ value: "milk" }]);
+    expect(axe.found).toEqual([]);
+  });
+
+  it("offers the nodes, or acts on the selected one, by keyboard too", async () => {
+    const { page } = real;
+    await press("Kill");
+    await choose("node-2");
+    await hasChips("node-2 killed");
+    await press("Restart");
+    await choose("Without its clock");
+    await choose("node-2 (killed)");
+    await form().getByRole("button", { name: "Cancel" }).click();
+    expect(await statusOf("node-2")).toBe("killed");
+    await press("End: node-2 killed");
+    await hasChips();
+
+    await real.command("Select node-3");
+    await bar().getByRole("button", { name: "Pause", exact: true }).focus();
+    await page.getByRole("tooltip", { name: /^Pause node-3/ }).waitFor({ state: "attached" });
+    await page.keyboard.press("Enter");
+    await hasChips("node-3 paused");
+    await bar().getByRole("button", { name: "Resume", exact: true }).waitFor();
+    await page.keyboard.press("Enter");
+    await hasChips();
+    expect(await statusOf("node-3")).toBe("running");
+
+    await real.command("Write a value…");
+    await form().getByLabel("Value").and(page.locator(":focus")).waitFor();
+    await page.keyboard.press("Escape");
+    await form().waitFor({ state: "detached" });
+    await inspector().getByRole("heading", { name: "node-3" }).waitFor();
+  });
+
+  it("ends exactly the fault of a chip, folds chips that do not fit, and heals disks too", async () => {
+    const { page, running } = real;
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const { height } = (await bar().boundingBox())!;
+    await running.call("link.set", { from: "node-1", to: "node-2", settings: { blocked: true, loss: 0.25 } });
+    await running.call("partition.make", { kind: "isolate", node: "node-3" });
+    await running.call("disk.fault", { node: "node-1", fault: { kind: "slow", ms: 5 } });
+    await running.call("disk.fault", { node: "node-2", fault: { kind: "slow", ms: 7 } });
+    await expect
+      .poll(async () => {
+        const more = await bar()
+          .getByRole("button", { name: /^\+\d more$/ })
+          .textContent();
+        return (await chips()).length + Number.parseInt(more!, 10);
+      })
+      .toBe(5);
+    expect((await bar().boundingBox())!.height).toBe(height);
+    const axe = new Axe(real);
+    await axe.look("chips", barSelector);
+    expect(axe.found).toEqual([]);
+
+    await press("End: node-3 cut off");
+    await expect.poll(blocked).toEqual(["node-1>node-2"]);
+    await bar().getByRole("button", { name: /more$/ }).click();
+    await form().getByRole("button", { name: "End: node-2: disk slow by 7 ms" }).click();
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await hasChips("node-1 → node-2 blocked", "node-1 → node-2: loss 25 %", "node-1: disk slow by 5 ms");
+    await press("End: node-1 → node-2 blocked");
+    await hasChips("node-1 → node-2: loss 25 %", "node-1: disk slow by 5 ms");
+    await press("Heal");
+    await choose("Heal everything");
+    await hasChips();
+    expect((await running.acts("disk")).at(-1)?.detail).toEqual({ node: "node-1", heal: true });
+  });
+
+  it("sets the pace and a link, whose share can be typed digit by digit", async () => {
+    const { page, running } = real;
+    await bar().getByRole("switch", { name: "Slow motion" }).click();
+    await bar().getByRole("switch", { checked: true }).click();
+    await bar().getByRole("switch", { checked: false }).waitFor();
+    expect((await running.acts("pace")).map(({ detail }) => detail)).toEqual([
+      { pace: "slow" },
+      { pace: "real" },
+    ]);
+    await bar()
+      .getByRole("button", { name: /^Store/ })
+      .click();
+    await choose("Block or slow a link");
+    await choose("node-1");
+    await page.getByRole("menu", { name: "node-1" }).getByRole("menuitem", { name: "node-3" }).click();
+    await form().getByLabel("Lost, %").selectText();
+    await page.keyboard.type("25\n");
+    await hasChips("node-1 ↔ node-3: loss 25 %");
+  });
+
+  it("shows the faults of a recording without buttons", async () => {
+    const { page, running } = real;
+    await running.call("partition.make", { kind: "isolate", node: "node-1" });
+    await hasChips("node-1 cut off");
+    await running.call("session.save", { name: "With a cut" });
+    await real.goTo("Recordings");
+    await page
+      .getByRole("row", { name: /With a cut/ })
+      .getByRole("button", { name: /^Open/ })
+      .click();
+    const recorded = page.getByRole("region", { name: "Cluster and faults" });
+    await recorded.getByText("node-1 cut off").waitFor();
+    await recorded.getByText("Store · 3 nodes").waitFor();
+    expect(await recorded.getByRole("button").or(bar()).count()).toBe(0);
+  });
+});
+
+describe("the inspector of a node", () => {
+  it("names its faults and who doubts it, and has its actions", async () => {
+    const { running } = real;
+    await running.untilAlive(["node-1", "node-2", "node-3"]);
+    await running.call("disk.fault", { node: "node-1", fault: { kind: "slow", ms: 5 } });
+    await real.command("Select node-1");
+    await inspector().getByText("It is running. Its disk is slow.").waitFor();
+    await real.button("Isolate node-1").click();
+    await inspector().getByText("It cannot reach node-2 or node-3.").waitFor();
+    await inspector().getByRole("listitem").filter({ hasText: "node-2 thinks: dead" }).waitFor();
+    const axe = new Axe(real);
+    await axe.look("node", '[data-part="inspector"]');
+    expect(axe.found).toEqual([]);
+    await real.button("Reconnect node-1").click();
+    await expect.poll(blocked).toEqual([]);
+    await real.button("Kill node-1").click();
+    await inspector().getByText("It was killed.").waitFor();
+    await real.button("Start node-1").click();
+    await inspector().getByText("It is running.", { exact: true }).waitFor();
+    await hasChips();
+  });
+});
