@@ -234,7 +234,14 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   unfold: () => set({ unfolding: true }),
   showSpan: (from, to) => set({ frame: { span: { from, to } }, following: false }),
   showPresent: () =>
-    set({ frame: { span: null }, following: true, cursor: null, selection: null, marked: new Set() }),
+    set({
+      frame: { span: null },
+      following: true,
+      cursor: null,
+      selection: null,
+      anchor: null,
+      marked: new Set(),
+    }),
   setCauses: (causes) => set({ causes }),
   countClocksFrom: (clocksFrom) => set({ clocksFrom }),
   setAxis: (axis) => set({ axis }),

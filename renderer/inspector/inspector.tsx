@@ -1,12 +1,9 @@
 /** Explains the selection in a sentence, offers what can be done with it, and folds the rest away. */
 import { MousePointerClick } from "lucide-react";
 import { asNodeId } from "../../shared/ids.ts";
-import { openKey } from "../base/chosen-key.ts";
-import { conesOf, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
+import { SelectedEvent } from "./selected-event.tsx";
 import { useLateSelection } from "../base/use-late-selection.ts";
-import { EventQuestions } from "../causes/event-questions.tsx";
-import { EventInspector } from "../timeline/event-inspector.tsx";
 import { KeyInspector } from "./key-inspector.tsx";
 import { LinkInspector } from "./link-inspector.tsx";
 import { NodeInspector } from "./node-inspector.tsx";
@@ -32,26 +29,4 @@ export function Inspector() {
     default:
       return selection satisfies never;
   }
-}
-
-function SelectedEvent({ id }: { readonly id: number }) {
-  const history = useLab((state) => state.history);
-  const causality = useLab((state) => state.causality);
-  const cones = useLab(conesOf);
-  const select = useLab((state) => state.select);
-  useLab((state) => state.historyVersion);
-  const event = history.event(id);
-  if (event === undefined) return <EmptyState title="This event is not in the session" />;
-  return (
-    <EventInspector
-      event={event}
-      history={history}
-      causality={causality}
-      cones={cones}
-      questions={<EventQuestions event={event} />}
-      onSelectEvent={(other) => select({ kind: "event", id: other })}
-      onSelectKey={openKey}
-      onSelectNode={(node) => select({ kind: "node", node })}
-    />
-  );
 }

@@ -1,107 +1,112 @@
-import {
-  ArrowLeft,
-  ArrowRight,
-  Check,
-  CircleAlert,
-  ClockAlert,
-  type LucideIcon,
-  Route,
-  Scissors,
-} from "lucide-react";
+/** The first minute: an invitation, and three short cards that run on the real cluster. */
+import { ArrowRight, CircleAlert, X } from "lucide-react";
+import { latestKey } from "../../shared/story/requests.ts";
 import { useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
-import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
+import parts from "../base/ui/inspector.module.css";
+import { plural } from "../base/words.ts";
 import { WhyConflict } from "../key/conflict-proof.tsx";
 import styles from "./cards.module.css";
 import { type Lesson, lessons } from "./lessons.ts";
-import { choose, goOn, perform, useProgress } from "./progress.ts";
+import { begin, choose, goOn, perform, useProgress } from "./progress.ts";
 
-const icons: Record<Lesson["id"], LucideIcon> = { follow: Route, cut: Scissors, clock: ClockAlert };
+function Invitation() {
+  const count = useLab(({ lab }) => lab?.nodes.length ?? 0);
+  const [first] = lessons as [Lesson];
+  return (
+    <section className={parts["inspector"]}>
+      <header>
+        <h2>{count === 0 ? "The lab is starting" : `A real cluster of ${plural(count, "node")}`}</h2>
+        <p>
+          Each node is a process on this machine. Write to the cluster, break it, and see what caused what.
+        </p>
+      </header>
+      <div className={parts["actions"]}>
+        <Button variant="primary" icon={ArrowRight} disabled={count === 0} onClick={() => begin(first)}>
+          {first.title}
+        </Button>
+      </div>
+    </section>
+  );
+}
 
 function Choosing() {
   return (
-    <ul className={styles["columns"]}>
-      {lessons.map((lesson) => {
-        const Icon = icons[lesson.id];
-        return (
-          <li key={lesson.id}>
-            <button type="button" className={styles["card"]} onClick={() => choose(lesson)}>
-              <Icon className={styles["icon"]} aria-hidden />
-              <span>
+    <section className={parts["inspector"]}>
+      <header>
+        <h2>Nothing is selected</h2>
+        <p>
+          Click a mark on the timeline to see its past and its future. Shift+click a second one to compare the
+          two.
+        </p>
+      </header>
+      <div>
+        <h3>Three things to try</h3>
+        <ul className={styles["cards"]}>
+          {lessons.map((lesson) => (
+            <li key={lesson.id}>
+              <button type="button" onClick={() => choose(lesson)}>
                 <b>{lesson.title}</b>
-                <span className={styles["promise"]}>{lesson.text}</span>
-              </span>
-            </button>
-          </li>
-        );
-      })}
-    </ul>
+                {lesson.text}
+              </button>
+            </li>
+          ))}
+        </ul>
+      </div>
+    </section>
   );
 }
 
+/** Shows what the last step brought and what the next one will do, and nothing else. */
 function Running({ lesson }: { readonly lesson: Lesson }) {
   const { steps, seen, busy, error } = useProgress();
-  const conflict = seen.at(-1)?.conflict;
+  const [last, step] = [seen.at(-1), steps[seen.length]];
+  const next = lessons[lessons.indexOf(lesson) + 1];
   return (
-    <>
-      <h3 className={styles["title"]}>
-        <IconButton icon={ArrowLeft} label="All three" onClick={() => choose(null)} />
-        {lesson.title}
-        {seen.length === steps.length && (
-          <span className={styles["next"]}>
-            <Next after={lesson} />
-          </span>
-        )}
-      </h3>
-      <ol className={cx(styles["columns"], styles["steps"])}>
-        {steps.map((step, index) => (
-          <li key={step.action} className={styles["step"]} data-state={stateOf(index, seen.length)}>
-            <span className={styles["number"]}>
-              {index < seen.length ? <Check aria-label="Done" /> : index + 1}
-            </span>
-            <div className={styles["what"]}>
-              {index === seen.length ? (
-                <Button variant="primary" disabled={busy} onClick={() => void perform(step)}>
-                  {busy ? "Working…" : step.action}
-                </Button>
-              ) : (
-                <b>{step.action}</b>
-              )}
-              <p>{seen[index]?.text ?? step.text}</p>
-              {index === seen.length && error !== null && (
-                <p className={styles["error"]} role="alert">
-                  <CircleAlert aria-hidden />
-                  {error}
-                </p>
-              )}
-            </div>
-          </li>
-        ))}
-      </ol>
-      {conflict !== undefined && <WhyConflict keyName={conflict.key} dots={conflict.dots} />}
-    </>
+    <section className={styles["running"]} aria-label={lesson.title} data-done={seen.length}>
+      <header>
+        <h2>{lesson.title}</h2>
+        <span
+          className={styles["dots"]}
+          role="img"
+          aria-label={`${seen.length} of ${steps.length} steps done`}
+        >
+          {steps.map(({ action }, index) => (
+            <i key={action} data-done={index < seen.length} />
+          ))}
+        </span>
+        <IconButton icon={X} label="Close the card" onClick={() => choose(null)} />
+      </header>
+      <div aria-live="polite">
+        {last !== undefined && <p className={styles["seen"]}>{last.text}</p>}
+        {step !== undefined && <p className={styles["coming"]}>{step.text}</p>}
+      </div>
+      {error !== null && (
+        <p className={styles["error"]} role="alert">
+          <CircleAlert aria-hidden />
+          {error}
+        </p>
+      )}
+      <div className={parts["actions"]}>
+        {/* One button for all steps, so that it keeps the focus. */}
+        <Button
+          variant="primary"
+          aria-disabled={busy}
+          onClick={() => (busy ? undefined : step === undefined ? goOn() : void perform(step))}
+        >
+          {busy ? "Working…" : (step?.action ?? (next === undefined ? "Go on to the lessons" : "Next card"))}
+        </Button>
+      </div>
+      {last?.conflict !== undefined && <WhyConflict keyName={last.conflict.key} dots={last.conflict.dots} />}
+    </section>
   );
 }
 
-function Next({ after }: { readonly after: Lesson }) {
-  const next = lessons[lessons.indexOf(after) + 1];
-  return (
-    <Button variant="primary" icon={ArrowRight} onClick={goOn}>
-      Next: {next?.title ?? "Play a scenario"}
-    </Button>
-  );
-}
-
-function stateOf(index: number, done: number): "done" | "latest" | "now" | "later" {
-  if (index < done) return index === done - 1 ? "latest" : "done";
-  return index === done ? "now" : "later";
-}
-
-/** The first start: three short lessons, which run on the real cluster. The help menu opens them again. */
 export function Cards() {
   const isLive = useLab((state) => state.mode.kind === "live");
-  const lesson = useProgress((state) => state.lesson);
+  const isUnused = useLab(({ history }) => !history.isPart && latestKey(history, null) === null);
+  const { lesson, wasOpened } = useProgress();
   if (!isLive) {
     return (
       <EmptyState title="These need the live cluster.">
@@ -109,7 +114,6 @@ export function Cards() {
       </EmptyState>
     );
   }
-  return (
-    <div className={styles["cards"]}>{lesson === null ? <Choosing /> : <Running lesson={lesson} />}</div>
-  );
+  if (lesson !== null) return <Running lesson={lesson} />;
+  return isUnused && !wasOpened ? <Invitation /> : <Choosing />;
 }

@@ -1,9 +1,11 @@
 import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
 import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
+import { asKey, asNodeId } from "../../shared/ids.ts";
+import { Ring } from "../../shared/ring/ring.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { flowOf } from "../../shared/trace/flow.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
-import { labStore, type LabStore, type Selection } from "../base/store.ts";
+import { labStore, type LabStore } from "../base/store.ts";
 
 /** The functions that a step of a lesson uses: for the lab, and for pointing at parts of the window. */
 export interface Guide {
@@ -17,14 +19,10 @@ export interface Guide {
    * returns those that are known.
    */
   outcomeOf(request: RecordedEvent): Promise<readonly RecordedEvent[]>;
-  /** Ends a step: brings its events into view together, marks them and selects one. */
-  show(shown: Shown): void;
-}
-
-interface Shown {
-  readonly view: readonly RecordedEvent[];
-  readonly marked?: readonly RecordedEvent[];
-  readonly selected: Selection;
+  /** The owners of a key among the nodes that run, in the order of the ring. */
+  ownersOf(key: string): readonly string[];
+  /** Ends a step: shows the latest events, with none, one or two of them selected. */
+  show(...selected: readonly RecordedEvent[]): void;
 }
 
 const waitMs = 15_000;
@@ -56,14 +54,24 @@ export const guide: Guide = {
     await untilFound(isOver, underWayMs).catch(() => {});
     return eventsOfRequest(labStore.getState().history, request);
   },
-  show({ view, marked = [], selected }) {
-    const { setSearch, setCursor, mark, select, showSpan } = labStore.getState();
+  ownersOf(key) {
+    const { nodes, cluster } = guide.lab();
+    const ring = Ring.of(
+      nodes.map(({ id }) => asNodeId(id)),
+      cluster.virtualNodes,
+    );
+    return ring.owners(asKey(key), cluster.n).filter((node) => runningNodes(guide.lab()).includes(node));
+  },
+  show(...selected) {
+    const { setSearch, showPresent } = labStore.getState();
+    const last = selected.at(-1);
     setSearch("");
-    setCursor(null);
-    mark(marked.map(({ id }) => id));
-    select(selected);
-    const times = view.map(({ at }) => at);
-    showSpan(Math.min(...times), Math.max(...times));
+    showPresent();
+    if (last === undefined) return;
+    labStore.setState({
+      anchor: selected.length > 1 ? selected[0]!.id : null,
+      selection: { kind: "event", id: last.id },
+    });
   },
 };
 

@@ -1,6 +1,8 @@
 import { listed } from "../../shared/text/listed.ts";
 import type { DataAnswer } from "../../shared/contract/contract.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { asNodeId, type NodeId } from "../../shared/ids.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { modelAt } from "../../shared/trace/model.ts";
 import { duration } from "../base/words.ts";
 import { type Guide, newestEvent, runningNodes, statusOf } from "./guide.ts";
 
@@ -49,11 +51,8 @@ async function followed(guide: Guide, node: string, key: string, since: number) 
   const request = await newest(guide, "request", key, since, node);
   const events = await guide.outcomeOf(request);
   const reply = events.find((event) => event.name === "reply" && event.node === node);
-  return { request, events, reply: reply ?? request };
+  return { request, reply: reply ?? request };
 }
-
-const lengthOf = (events: readonly RecordedEvent[]) =>
-  Math.max(...events.map(({ at }) => at)) - Math.min(...events.map(({ at }) => at));
 
 /** The id of the newest event. All later events have higher ids. */
 const here = (guide: Guide) => guide.until("the timeline", ({ history }) => history.all.at(-1)?.id ?? 0);
@@ -61,56 +60,46 @@ const here = (guide: Guide) => guide.until("the timeline", ({ history }) => hist
 function someNode(guide: Guide, among: readonly string[] = runningNodes(guide.lab())): string {
   const running = runningNodes(guide.lab());
   const node = among.find((each) => running.includes(each));
-  if (node === undefined) throw new Error("No node runs. Start one with a right click on the cluster map.");
+  if (node === undefined) throw new Error("No node runs. Start one with the button Restart.");
   return node;
 }
 
 const follow: Lesson = {
   id: "follow",
   title: "Write a value and follow it",
-  text: "One write becomes messages, copies and a reply. See which of them it caused.",
+  text: "One write becomes messages, copies and a reply. See how a reader elsewhere learns of it.",
   key: "colour",
   start(key) {
-    let owners: readonly string[] = [];
-    let written: readonly RecordedEvent[] = [];
+    let write: RecordedEvent;
     return [
       {
         action: `Write ${key} = blue`,
-        text: "A client asks one node to store a value. That node passes it on to the owners of the key.",
+        text: "A client asks one node to store a value. That node passes it on to the other owners of the key.",
         async perform(guide) {
           const since = await here(guide);
-          const node = someNode(guide);
+          const node = someNode(guide, [...guide.ownersOf(key), ...runningNodes(guide.lab())]);
           const answer = await guide.call("data.put", { node, key, value: "blue" });
-          owners = answer.replicas;
-          const { request, events, reply } = await followed(guide, node, key, since);
-          written = events;
-          guide.show({ view: events, selected: { kind: "event", id: request.id } });
+          const { request, reply } = await followed(guide, node, key, since);
+          write = request;
+          guide.show();
           return {
-            text: `The client asked ${node}, the event selected. Follow the arrows from there: ${listed(answer.replicas)} each store a copy. The client had its answer after ${duration(reply.at - request.at)}, when ${listed(answer.successful)} had stored theirs.`,
+            text: `${listed(answer.replicas)} each hold a copy: their lanes show it. The client had its answer after ${duration(reply.at - request.at)}, when ${answer.successful.length} of them had stored it.`,
           };
         },
       },
       {
         action: "Read it elsewhere",
-        text: "Ask another node for the value, and see whether it can know of the write.",
+        text: "Ask another node for the value, and see how it can know of the write.",
         async perform(guide) {
           const since = await here(guide);
+          const owners = guide.ownersOf(key);
           const others = runningNodes(guide.lab()).filter((node) => !owners.includes(node));
           const node = someNode(guide, [...others, ...owners.toReversed()]);
           const answer = await guide.call("data.get", { node, key });
-          const { events, reply } = await followed(guide, node, key, since);
-          const both = [...written, ...events];
-          // If much time lies between them, the events would be too small in one view.
-          const isNear = lengthOf(both) < 8 * lengthOf(events);
-          const write = written.slice(0, 1);
-          guide.show({
-            view: isNear ? both : events,
-            marked: write,
-            selected: { kind: "event", id: reply.id },
-          });
-          const place = isNear ? "The write, marked," : "The write, farther to the left,";
+          const { reply } = await followed(guide, node, key, since);
+          guide.show(write, reply);
           return {
-            text: `${node} answered ${quoted(answer)}; that reply is selected. ${place} is in its past: a chain of arrows leads from one to the other.`,
+            text: `${node} answered ${quoted(answer)}, because a chain of arrows leads from the write to its answer.`,
           };
         },
       },
@@ -142,56 +131,39 @@ const cut: Lesson = {
         action: "Cut the network",
         text: `Find the owners of the key “${key}” and cut between them, so that each side holds a copy.`,
         async perform(guide) {
-          const answer = await guide.call("data.get", { node: someNode(guide), key });
-          const running = runningNodes(guide.lab());
-          const owners = answer.replicas.filter((node) => running.includes(node));
+          const owners = guide.ownersOf(key);
           if (owners.length < 2)
             throw new Error("This needs two running owners of the key. Start the nodes that are down.");
-          sides = sidesAround(owners, running);
-          const since = await here(guide);
+          sides = sidesAround(owners, runningNodes(guide.lab()));
           await guide.call("partition.make", { kind: "custom", groups: sides.map((side) => [...side]) });
-          await showAct(guide, "partition", since);
+          guide.show();
           return { text: `${listed(sides[0])} on one side, ${listed(sides[1])} on the other.` };
         },
       },
       {
         action: "Write on both sides",
-        text: "Each write waits for one copy only (W = 1), so both succeed. Neither client has read anything before.",
+        text: "Each write waits for one copy only (W = 1), so both succeed.",
         async perform(guide) {
-          const since = await here(guide);
-          const [left, right] = [someNode(guide, sides[0]), someNode(guide, sides[1])];
-          const write = (node: string, value: string) =>
-            guide.call("data.put", { node, key, value, context: {}, w: 1 });
-          await Promise.all([write(left, "noon"), write(right, "six")]);
-          const outcomes = await Promise.all([left, right].map((node) => followed(guide, node, key, since)));
-          writes = outcomes.map(({ request }) => request);
-          guide.show({
-            view: outcomes.flatMap(({ events }) => events),
-            marked: writes,
-            selected: { kind: "event", id: writes[0]!.id },
-          });
-          return {
-            text: `Both clients were told that their value is stored. Both writes are marked, at ${left} and at ${right}. No chain of arrows leads from one to the other: they are concurrent.`,
+          const write = async (side: readonly string[], value: string) => {
+            const [since, node] = [await here(guide), someNode(guide, side)];
+            await guide.call("data.put", { node, key, value, context: {}, w: 1 });
+            return (await followed(guide, node, key, since)).request;
           };
+          writes = [await write(sides[0], "noon"), await write(sides[1], "six")];
+          guide.show(...writes);
+          return { text: "Both clients were told that their value is stored. No arrow crosses the cut." };
         },
       },
       {
         action: "Heal and read",
         text: "The sides find each other again. A read that asks every owner brings their copies together.",
         async perform(guide) {
-          const since = await here(guide);
           await guide.call("partition.heal", {});
-          const owners = [...sides[0], ...sides[1]];
-          const node = someNode(guide, owners);
-          const answer = await readUntilBoth(guide, node, key);
-          const { events, reply } = await followed(guide, node, key, since);
-          const both = [...writes, ...events];
-          const isNear = lengthOf(both) < 8 * lengthOf(events);
-          guide.show({
-            view: isNear ? both : events,
-            marked: writes,
-            selected: { kind: "event", id: reply.id },
-          });
+          await untilAllAlive(guide);
+          const [since, node] = [await here(guide), someNode(guide, sides[0])];
+          const answer = await guide.call("data.get", { node, key, r: guide.ownersOf(key).length });
+          await followed(guide, node, key, since);
+          guide.show(...writes);
           return {
             text: `${node} answered ${quoted(answer)}. Neither write could have known of the other, so neither is thrown away.`,
             conflict: { key, dots: answer.values.map(({ dot }) => dot) },
@@ -202,66 +174,52 @@ const cut: Lesson = {
   },
 };
 
-/**
- * Right after a heal, an owner may still be thought dead, so a read may miss its version. Then the read is repeated.
- */
-async function readUntilBoth(guide: Guide, node: string, key: string): Promise<DataAnswer> {
-  const tries = 12;
-  for (let left = tries; ; left--) {
-    try {
-      const answer = await guide.call("data.get", { node, key, r: guide.lab().cluster.n });
-      if (answer.values.length > 1 || left === 0) return answer;
-    } catch (error) {
-      if (left === 0) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 500));
-  }
-}
+/** Right after a heal, an owner may still be thought dead, and a read would miss its version. */
+const untilAllAlive = (guide: Guide) =>
+  guide.until("the nodes to find each other", ({ history }) => {
+    const { beliefs } = modelAt(history, null);
+    const nodes = runningNodes(guide.lab()).map(asNodeId);
+    const isAlive = (observer: NodeId, node: NodeId) =>
+      observer === node || beliefs.get(observer)?.get(node)?.status === "alive";
+    return nodes.every((observer) => nodes.every((node) => isAlive(observer, node))) || null;
+  });
 
 const clock: Lesson = {
   id: "clock",
   title: "Kill a node and lose its clock",
   text: "A node that forgets its clock gives new events old numbers. See what that does.",
-  key: "counter",
+  key: "lamp",
   start(key) {
     let node = "";
-    let before: RecordedEvent | undefined;
+    let write: RecordedEvent;
     return [
       {
         action: "Write through one node",
-        text: "Each event gets the node's vector clock, and the clock is kept on disk before anything leaves the node.",
+        text: "A node numbers all its events. It saves that clock on disk before anything leaves the node.",
         async perform(guide) {
           const since = await here(guide);
-          const asked = someNode(guide);
-          const answer = await guide.call("data.put", { node: asked, key, value: "1" });
-          node = someNode(guide, answer.replicas);
-          const { events } = await followed(guide, asked, key, since);
-          const own = events.findLast((event) => event.node === node && event.clock !== null);
-          guide.show({
-            view: events,
-            selected: own === undefined ? { kind: "node", node } : { kind: "event", id: own.id },
-          });
-          return {
-            text: `${listed(answer.successful)} stored it. Watch ${node}: by the event selected it had counted to ${countAt(own)}.`,
-          };
+          node = someNode(guide, [...guide.ownersOf(key), ...runningNodes(guide.lab())]);
+          await guide.call("data.put", { node, key, value: "on" });
+          write = (await followed(guide, node, key, since)).request;
+          guide.show();
+          return { text: `Watch ${node}. It gave the write the number ${countAt(write)}.` };
         },
       },
       {
         action: "Kill it",
         text: "SIGKILL: no goodbye, no flush. What was on disk is all that is left.",
         async perform(guide) {
-          const since = await here(guide);
           await guide.call("node.kill", { node });
           await guide.until(`${node} to be gone`, (state) =>
             statusOf(state, node) === "killed" ? true : null,
           );
-          await showAct(guide, "kill", since);
+          guide.show();
           return { text: `${node} is dead: its lane ends. The others will notice by its silence.` };
         },
       },
       {
         action: "Start it without its clock",
-        text: "Its data is still there; its clock store is emptied, as after restoring an old backup.",
+        text: "Its data is still there, but its clock store is emptied, as after restoring an old backup.",
         async perform(guide) {
           const since = await here(guide);
           await guide.call("node.restart", { node, clock: "lose" });
@@ -272,24 +230,9 @@ const clock: Lesson = {
               (event) => event.id > since && event.node === node && event.name === "start",
             ),
           );
-          const wrong = await guide.until(`a stamp of ${node} that is wrong`, ({ history, causality }) => {
-            const lane = history.lane(start.node);
-            // An event must be about the key to be marked, because the timeline hides events of other keys while a card
-            // is open.
-            before = lane.findLast((event) => event.life !== start.life && event.key === key);
-            return lane
-              .filter((event) => event.life === start.life)
-              .slice(0, 500)
-              .find((event) => causality.mismatch(event.id) !== null);
-          });
-          const view = before === undefined ? [start, wrong] : [before, start, wrong];
-          guide.show({
-            view,
-            marked: before === undefined ? [] : [before],
-            selected: { kind: "event", id: wrong.id },
-          });
+          guide.show(write, start);
           return {
-            text: `The event marked, before the kill, is number ${countAt(before)} of ${node}. The one selected came later and is number ${countAt(wrong)}: whoever compares their clocks takes the new event for the older one.`,
+            text: `The write was number ${countAt(write)} of ${node}. Its restart came later, and is number ${countAt(start)}.`,
           };
         },
       },
@@ -298,17 +241,6 @@ const clock: Lesson = {
 };
 
 /** The counter of the event's own node in its clock. */
-const countAt = (event: RecordedEvent | undefined) => event?.clock?.[event.node] ?? 0;
-
-/** Ends a step by selecting an action of the lab, with the seconds before and after it in view. */
-async function showAct(guide: Guide, name: string, since: number): Promise<void> {
-  const act = await guide.until(`the event “${name}”`, ({ history }) =>
-    newestEvent(history.all, (event) => event.id > since && event.node === labLane && event.name === name),
-  );
-  const around = [act.at - actMs, act.at + actMs].map((at) => ({ ...act, at }));
-  guide.show({ view: around, selected: { kind: "event", id: act.id } });
-}
-
-const actMs = 3_000;
+const countAt = (event: RecordedEvent) => event.clock?.[event.node] ?? 0;
 
 export const lessons: readonly Lesson[] = [follow, cut, clock];

@@ -15,9 +15,19 @@ interface Progress {
   readonly seen: readonly Seen[];
   readonly busy: boolean;
   readonly error: string | null;
+  /** Whether a card has been open. Until then the lab offers only the first one. */
+  readonly wasOpened: boolean;
 }
 
-const nothing: Progress = { lesson: null, key: "", steps: [], seen: [], busy: false, error: null };
+const nothing: Progress = {
+  lesson: null,
+  key: "",
+  steps: [],
+  seen: [],
+  busy: false,
+  error: null,
+  wasOpened: false,
+};
 
 export const useProgress = create<Progress>()(() => nothing);
 
@@ -35,10 +45,16 @@ function unused(name: string): string {
 
 /** Opens a card, or closes the open one with null. The timeline then shows the present again. */
 export function choose(lesson: Lesson | null): void {
-  if (useProgress.getState().lesson !== null) labStore.getState().showPresent();
+  labStore.getState().showPresent();
   const key = lesson === null ? "" : unused(lesson.key);
   pointTo(lesson === null ? {} : aloneOf(key));
-  useProgress.setState({ ...nothing, lesson, key, steps: lesson?.start(key) ?? [] });
+  useProgress.setState({ ...nothing, lesson, key, steps: lesson?.start(key) ?? [], wasOpened: true });
+}
+
+/** Opens a card and does its first step. */
+export function begin(lesson: Lesson): void {
+  choose(lesson);
+  void perform(useProgress.getState().steps[0]!);
 }
 
 /** Opens the next card, or the scenarios after the last one. */

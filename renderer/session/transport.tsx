@@ -1,100 +1,117 @@
-import { ChevronsRight, Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
-import { isGoingOn, useLab } from "../base/store.ts";
-import { IconButton } from "../base/ui/button.tsx";
+import { Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
+import { isGoingOn, labStore, useLab } from "../base/store.ts";
+import { Button, IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
+import { elapsed } from "../base/words.ts";
+import { Overview, type Span } from "./overview.tsx";
 import { speeds, step, useReplay } from "./replay.ts";
 import styles from "./transport.module.css";
-import { elapsed } from "../base/words.ts";
 
-/** The controls for the time cursor. They are the same for live and recorded sessions. */
-export function Transport() {
-  const history = useLab((state) => state.history);
+interface Props {
+  /** False where the timeline has an overview of its own. */
+  readonly hasOverview: boolean;
+  /** The time that the timeline shows. */
+  readonly inSight: Span | null;
+}
+
+/**
+ * The controls for the time cursor. They are the same for live and recorded sessions. While the present is shown, only
+ * those that leave it are there.
+ */
+export function Transport({ hasOverview, inSight }: Props) {
   const empty = useLab((state) => state.history.size === 0);
   const isAtEnd = useLab((state) => state.cursor === null);
-  const setCursor = useLab((state) => state.setCursor);
   const following = useLab((state) => state.following);
-  const follow = useLab((state) => state.follow);
   const isLive = useLab(isGoingOn);
   const { playing, speed, toggle, setSpeed } = useReplay();
+  const isPresent = isLive && isAtEnd;
+  const { follow, setCursor } = labStore.getState();
   return (
     <section className={styles["transport"]} aria-label="Time">
       <IconButton
-        icon={SkipBack}
-        label="Jump to the start"
-        keys={isLive ? undefined : "Home"}
-        disabled={empty}
-        onClick={() => setCursor(history.first)}
-      />
-      <IconButton icon={StepBack} label="One event back" disabled={empty} onClick={() => step(-1)} />
-      <IconButton
         icon={playing ? Pause : Play}
-        label={playing ? "Pause the replay" : "Play from here"}
+        label={playing ? "Pause the replay" : isAtEnd ? "Replay from the start" : "Play from here"}
         keys={isLive ? undefined : "Space"}
         disabled={empty}
         onClick={toggle}
       />
-      <IconButton
-        icon={StepForward}
-        label="One event forward"
-        disabled={empty || isAtEnd}
-        onClick={() => step(1)}
-      />
-      <IconButton
-        icon={ChevronsRight}
-        label={isLive ? "Follow the present" : "Jump to the end"}
-        pressed={isLive ? following : isAtEnd}
-        keys={isLive ? "N" : undefined}
-        disabled={empty || (isAtEnd && !isLive)}
-        onClick={() => follow(!isLive || !following)}
-      />
       <Moment />
-      <Select
-        aria-label="Replay speed"
-        value={speed}
-        onChange={(event) => setSpeed(Number(event.target.value))}
-      >
-        {speeds.map((each) => (
-          <option key={each} value={each}>
-            {each}×
-          </option>
-        ))}
-      </Select>
+      <div className={styles["strip"]} data-plain={!hasOverview}>
+        {hasOverview && <Overview inSight={inSight} />}
+        <Slider />
+      </div>
+      {!isPresent && (
+        <>
+          <IconButton
+            icon={SkipBack}
+            label="Jump to the start"
+            keys={isLive ? undefined : "Home"}
+            disabled={empty}
+            onClick={() => setCursor(labStore.getState().history.first)}
+          />
+          <IconButton icon={StepBack} label="One event back" disabled={empty} onClick={() => step(-1)} />
+          <IconButton
+            icon={StepForward}
+            label="One event forward"
+            disabled={empty || isAtEnd}
+            onClick={() => step(1)}
+          />
+          <Select
+            aria-label="Replay speed"
+            value={speed}
+            onChange={(event) => setSpeed(Number(event.target.value))}
+          >
+            {speeds.map((each) => (
+              <option key={each} value={each}>
+                {each}×
+              </option>
+            ))}
+          </Select>
+        </>
+      )}
+      {(isLive ? !isAtEnd || (hasOverview && !following) : true) && (
+        <Button variant="quiet" disabled={!isLive && isAtEnd} onClick={() => follow(true)}>
+          {isLive ? "Back to the present" : "Jump to the end"}
+        </Button>
+      )}
     </section>
   );
 }
 
-/** The slider and its time. They change in every frame, and the buttons beside them do not. */
 function Moment() {
+  const words = useLab((state) => {
+    const { cursor, history } = state;
+    return cursor === null && isGoingOn(state) ? null : elapsed((cursor ?? history.last) - history.first, 1);
+  });
+  return (
+    <output className={styles["time"]} aria-live="off" data-live={words === null}>
+      {words ?? "live"}
+    </output>
+  );
+}
+
+/** It changes in every frame, and the buttons beside it do not. */
+function Slider() {
   const first = useLab(({ history }) => history.first);
   const last = useLab(({ history }) => history.last);
-  const empty = useLab(({ history }) => history.size === 0);
   const cursor = useLab((state) => state.cursor);
-  const setCursor = useLab((state) => state.setCursor);
+  const empty = useLab(({ history }) => history.size === 0);
   const isLive = useLab(isGoingOn);
   return (
-    <>
-      <input
-        className={styles["slider"]}
-        type="range"
-        aria-label="Moment shown"
-        aria-valuetext={cursor === null ? (isLive ? "now" : "the end") : elapsed(cursor - first, 1)}
-        min={first}
-        max={last}
-        step="any"
-        disabled={empty}
-        value={cursor ?? last}
-        onChange={(event) => {
-          const moment = event.target.valueAsNumber;
-          setCursor(moment >= last ? null : moment);
-        }}
-      />
-      <output className={styles["time"]}>
-        {cursor === null && isLive ? (
-          <span className={styles["now"]}>now</span>
-        ) : (
-          elapsed((cursor ?? last) - first, 1)
-        )}
-      </output>
-    </>
+    <input
+      className={styles["slider"]}
+      type="range"
+      aria-label="Moment shown"
+      aria-valuetext={cursor === null ? (isLive ? "now" : "the end") : elapsed(cursor - first, 1)}
+      min={first}
+      max={last}
+      step="any"
+      disabled={empty}
+      value={cursor ?? last}
+      data-at-end={cursor === null}
+      onChange={({ target: { valueAsNumber: moment } }) =>
+        labStore.getState().setCursor(moment >= last ? null : moment)
+      }
+    />
   );
 }

@@ -1,14 +1,15 @@
-import { Eye, EyeOff, FilterX } from "lucide-react";
-import { runCommand } from "../base/commands.ts";
+import { FilterX } from "lucide-react";
 import { usePointed } from "../base/pointed.ts";
-import { useLab, showsMembership } from "../base/store.ts";
+import { type Detail, details } from "../base/prefs.ts";
+import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { Asked } from "../scenarios/asked.tsx";
 import { Opening } from "../scenarios/opening.tsx";
 import { StepStrip } from "../scenarios/step-strip.tsx";
-import { AnnotationMenus } from "../timeline/menus.tsx";
+import { TimelineMenu } from "../timeline/menus.tsx";
+import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import { axisTitles } from "./view-commands.ts";
 import styles from "./timeline-panel.module.css";
@@ -17,14 +18,36 @@ import { Transport } from "../session/transport.tsx";
 const axes = ["1", "2", "3"] as const;
 const axisLabels = { "1": "Time", "2": "Events", "3": "Depth" } as const;
 
-function Tools() {
+const abouts: Readonly<Record<Detail, string>> = {
+  story: "Requests, values and faults, and the messages that carried them",
+  messages: "Every data message with its name",
+  everything: "Gossip, beliefs, heartbeats, and each recorded event (key G)",
+};
+
+function AxisChoice() {
   const axis = useLab((state) => state.axis);
   const setAxis = useLab((state) => state.setAxis);
-  const membershipShown = useLab(showsMembership);
+  return (
+    <Choice
+      label="Axis"
+      options={axes.map((name) => ({
+        name,
+        label: axisLabels[name],
+        title: `${axisTitles[Number(name) as 1 | 2 | 3]} (key ${name})`,
+      }))}
+      value={String(axis) as (typeof axes)[number]}
+      onChange={(name) => setAxis(Number(name) as 1 | 2 | 3)}
+    />
+  );
+}
+
+function Tools() {
+  const detail = useLab((state) => state.detail);
+  const setDetail = useLab((state) => state.setDetail);
   const only = usePointed((state) => state.only);
   return (
     <>
-      {only !== null && (
+      {detail !== "story" && only !== null && (
         <Button
           variant="quiet"
           icon={FilterX}
@@ -34,33 +57,34 @@ function Tools() {
           Only {only}
         </Button>
       )}
-      <Button
-        variant="quiet"
-        icon={membershipShown ? Eye : EyeOff}
-        aria-label="Membership"
-        aria-pressed={membershipShown}
-        onClick={() => runCommand("membership")}
-      >
-        <span className={styles["word"]}>Membership</span>
-      </Button>
-      <AnnotationMenus />
-      <Choice
-        label="Axis"
-        options={axes.map((name) => ({
-          name,
-          label: axisLabels[name],
-          title: `${axisTitles[Number(name) as 1 | 2 | 3]} (key ${name})`,
-        }))}
-        value={String(axis) as (typeof axes)[number]}
-        onChange={(name) => setAxis(Number(name) as 1 | 2 | 3)}
-      />
+      {detail !== "story" && <AxisChoice />}
+      <span className={styles["detail"]}>
+        <span aria-hidden>Detail:</span>
+        <Choice
+          label="Detail"
+          options={details.map((name) => ({ name, label: name, about: abouts[name] }))}
+          value={detail}
+          onChange={setDetail}
+        />
+      </span>
+      <TimelineMenu />
     </>
   );
 }
 
+function About() {
+  return useShownStory(({ about }) => about);
+}
+
+function Time() {
+  const isStory = useLab((state) => state.detail === "story");
+  const span = useShownStory((shown) => shown.span);
+  return <Transport hasOverview={isStory} inSight={span} />;
+}
+
 export function TimelinePanel() {
   return (
-    <Panel name="timeline" title="Timeline" toolbar={<Tools />}>
+    <Panel name="timeline" title="Timeline" subtitle={<About />} toolbar={<Tools />}>
       <div className={styles["column"]}>
         <Asked />
         <div className={styles["canvas"]}>
@@ -68,7 +92,7 @@ export function TimelinePanel() {
           <Opening />
         </div>
         <StepStrip />
-        <Transport />
+        <Time />
       </div>
     </Panel>
   );

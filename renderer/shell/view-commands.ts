@@ -132,7 +132,11 @@ export const viewCommands: readonly WindowCommand[] = [
     title: `Axis: ${axisTitles[axis].toLowerCase()}`,
     group: "Timeline",
     keys: [String(axis)],
-    run: (state) => state.setAxis(axis),
+    run(state) {
+      // The story has an axis of its own.
+      if (state.detail === "story") state.setDetail("messages");
+      state.setAxis(axis);
+    },
   })),
   ...details.map((detail): WindowCommand => ({
     id: `detail.${detail}`,

@@ -229,6 +229,7 @@ function handleOf(
     },
     laneOrder: () => engine.current?.stack.order ?? [],
     focus: () => overlay.current?.focus(),
+    clockOf: (event) => engine.current?.countedClock(event) ?? null,
   };
 }
 

@@ -7,46 +7,54 @@ import { reasonOf, sentenceOf } from "../../shared/trace/sentences.ts";
 import styles from "../base/ui/inspector.module.css";
 import { Fact, Link } from "../base/ui/event-parts.tsx";
 import { shortName } from "./paint-labels.ts";
-import { RequestFlowSection } from "./request-flow.tsx";
 import { Sign } from "../base/ui/sign.tsx";
 import { groupedCount, duration, elapsed, timeOfDay } from "../base/words.ts";
-import type { ReactNode } from "react";
 import { faultsAt } from "../../shared/trace/faults.ts";
-import { requestOf } from "../../shared/trace/raft/flow.ts";
 
-export interface EventInspectorProps {
+interface EventInspectorProps {
   readonly event: RecordedEvent;
   readonly history: History;
   readonly causality: Causality;
   /** The order that the timeline uses for the light cone. When absent, the order by all messages. */
   readonly cones?: Causality;
-  /** What can be asked about the event. */
-  readonly questions?: ReactNode;
   readonly onSelectEvent: (id: number) => void;
   readonly onSelectKey: (key: string) => void;
   readonly onSelectNode: (node: string) => void;
 }
 
-/** Everything that is known about one event: its type, its clocks, its causes and its effects. */
-export function EventInspector(props: EventInspectorProps) {
-  const { event, history, onSelectKey, onSelectNode } = props;
-  const faults = faultsAt(history, event);
-  const request = requestOf(event);
-  const inLab = event.op === "lab";
+/** The name of an event and its sentence. `title` replaces the recorded name. */
+export function EventHeader(
+  props: Pick<EventInspectorProps, "event" | "history" | "causality"> & {
+    readonly title?: string | undefined;
+  },
+) {
+  const { event, history, title } = props;
   const mismatch = event.clock === null ? null : props.causality.mismatch(event.id);
   return (
-    <article className={styles["inspector"]} aria-label="Selected event">
-      <header>
-        <h2>
-          <Sign op={event.op} size="1.05em" /> {shortName(event)}
-          <span className={styles["type"]}>
-            {event.op === event.name ? event.type : `${event.op}, ${event.type}`}
-          </span>
-        </h2>
-        <p>{sentenceOf(event, history)}</p>
-        {mismatch !== null && <p className={styles["warning"]}>{mismatch.sentence}</p>}
-        {props.questions}
-      </header>
+    <header>
+      <h2>
+        {title ?? (
+          <>
+            <Sign op={event.op} size="1.05em" /> {shortName(event)}
+            <span className={styles["type"]}>
+              {event.op === event.name ? event.type : `${event.op}, ${event.type}`}
+            </span>
+          </>
+        )}
+      </h2>
+      <p>{sentenceOf(event, history)}</p>
+      {mismatch !== null && <p className={styles["warning"]}>{mismatch.sentence}</p>}
+    </header>
+  );
+}
+
+/** Everything that is recorded about one event: its place, the node's own clock, its causes and its effects. */
+export function EventDetails(props: EventInspectorProps) {
+  const { event, history, onSelectKey, onSelectNode } = props;
+  const faults = faultsAt(history, event);
+  const inLab = event.op === "lab";
+  return (
+    <>
       <dl className={styles["facts"]}>
         <Fact name="Event">{event.id}</Fact>
         <Fact name="Node">
@@ -78,14 +86,6 @@ export function EventInspector(props: EventInspectorProps) {
           </Fact>
         )}
       </dl>
-      {request !== undefined && (
-        <RequestFlowSection
-          history={history}
-          request={request}
-          selected={event.id}
-          onSelectEvent={props.onSelectEvent}
-        />
-      )}
       <Clocks {...props} />
       <Message {...props} />
       {!inLab && <Relations {...props} />}
@@ -101,7 +101,7 @@ export function EventInspector(props: EventInspectorProps) {
           </dl>
         </section>
       )}
-    </article>
+    </>
   );
 }
 
@@ -147,7 +147,7 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
     if (event.op === "lab") return null;
     return (
       <section>
-        <h3>Clock</h3>
+        <h3>The node's own clock</h3>
         <p className={styles["quiet"]}>
           {event.type === "lost"
             ? "None: this happened in the network, where no node can stamp it."
@@ -163,7 +163,7 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
   const differs = compare(event.clock, truth) !== "equal";
   return (
     <section>
-      <h3>Clock</h3>
+      <h3>The node's own clock</h3>
       <p className={styles["clock"]}>
         <ClockLabel clock={event.clock} before={before} lanes={history.lanes} />
       </p>

@@ -1,10 +1,11 @@
-import { Bookmark, Rows3 } from "lucide-react";
+import { Ellipsis } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { useAnnotations } from "../base/annotations.ts";
 import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
+import { plural } from "../base/words.ts";
 import { toggleHidden } from "./lane-commands.ts";
 import { goToNote, noteTitle } from "./notes.ts";
 
@@ -15,12 +16,15 @@ const items = (...ids: readonly string[]): MenuEntry[] =>
 export const laneEntries = (): MenuEntry[] =>
   items("lane.up", "lane.down", "lane.pin", "lane.hide", "lanes.group", "lane.collapse");
 
-/** The menus for lanes and notes, above the timeline. */
-export function AnnotationMenus() {
+/** The menu above the timeline: its axis, its lanes, and its notes. */
+export function TimelineMenu() {
   const { lanes, notes } = useAnnotations();
   // The titles of the entries depend on these.
-  const [nodes] = useLab(
-    useShallow(({ history, selection, loading }) => [history.lanes, selection, loading === null] as const),
+  const [nodes, isStory] = useLab(
+    useShallow(
+      ({ history, detail, selection, loading }) =>
+        [history.lanes, detail === "story", selection, loading === null] as const,
+    ),
   );
   const shown = nodes.map((node) => ({
     label: node,
@@ -28,49 +32,39 @@ export function AnnotationMenus() {
     run: () => toggleHidden(node),
   }));
   const hidden = shown.filter(({ checked }) => !checked).length;
+  const counts = [
+    ...(hidden > 0 ? [`${hidden} hidden`] : []),
+    ...(notes.length > 0 ? [plural(notes.length, "note")] : []),
+  ].join(", ");
   return (
-    <>
-      <Menu
-        entries={[
-          ...items("fold.idle", "fold.chains"),
-          "separator",
-          ...laneEntries(),
-          "separator",
-          { label: "Visible lanes", entries: shown },
-          ...items("lanes.show", "lanes.fit", "lanes.reset"),
-        ]}
+    <Menu
+      entries={[
+        ...items("timeline.zoom-in", "timeline.zoom-out", "timeline.fit"),
+        ...(isStory ? [] : items("fold.idle", "fold.chains")),
+        "separator",
+        {
+          label: "Lanes",
+          entries: [...laneEntries(), "separator", ...items("lanes.show", "lanes.fit", "lanes.reset")],
+        },
+        { label: "Visible lanes", entries: shown },
+        "separator",
+        ...items("note", "note.bookmark", "note.next", "note.previous"),
+        "separator",
+        { heading: notes.length === 0 ? "Your notes and bookmarks will be listed here" : "In this session" },
+        ...notes.map((note, index) => ({
+          label: `${index + 1}. ${noteTitle(note)}`,
+          run: () => goToNote(note),
+        })),
+      ]}
+    >
+      <Button
+        variant="quiet"
+        icon={Ellipsis}
+        title="Zoom, lanes and notes"
+        aria-label={`Zoom, lanes and notes${counts && `: ${counts}`}`}
       >
-        <Button
-          variant="quiet"
-          icon={Rows3}
-          title="Lanes and folding"
-          aria-label={`Lanes and folding, ${hidden} hidden`}
-        >
-          {hidden > 0 && `${hidden} hidden`}
-        </Button>
-      </Menu>
-      <Menu
-        entries={[
-          ...items("note", "note.bookmark", "note.next", "note.previous"),
-          "separator",
-          {
-            heading: notes.length === 0 ? "Your notes and bookmarks will be listed here" : "In this session",
-          },
-          ...notes.map((note, index) => ({
-            label: `${index + 1}. ${noteTitle(note)}`,
-            run: () => goToNote(note),
-          })),
-        ]}
-      >
-        <Button
-          variant="quiet"
-          icon={Bookmark}
-          title="Notes and bookmarks"
-          aria-label={`Notes and bookmarks, ${notes.length}`}
-        >
-          {notes.length > 0 && notes.length}
-        </Button>
-      </Menu>
-    </>
+        {counts}
+      </Button>
+    </Menu>
   );
 }

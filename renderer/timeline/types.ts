@@ -1,5 +1,6 @@
+import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { Operation } from "../../shared/trace/event.ts";
+import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
 
 /** What the horizontal axis counts: 1 real time, 2 events of each lane (aligned at the selection), 3 causal depth (Lamport's order). */
 export type AxisKind = 1 | 2 | 3;
@@ -61,6 +62,8 @@ export interface TimelineHandle {
   /** All lanes from top to bottom, hidden ones included. */
   laneOrder(): readonly string[];
   focus(): void;
+  /** The clock that the timeline shows for an event; null when it shows none. */
+  clockOf(event: RecordedEvent): VectorClock | null;
   /** The span that was chosen with Shift and drag; null when there is none. */
   chosenSpan(): { readonly from: TimeMs; readonly to: TimeMs } | null;
   /** The size of the view in px. */

@@ -16,6 +16,12 @@ function lastRequests(history: History, at: TimeMs | null, count: number): reado
   return all.slice(Math.max(0, end - count), end);
 }
 
+/** The number of requests between two moments. */
+export function requestsBetween(history: History, from: TimeMs, to: TimeMs): number {
+  const all = requestsIn(history)();
+  return lowerBound(all, ({ at }) => at < to) - lowerBound(all, ({ at }) => at < from);
+}
+
 /** Nobody can follow this many requests within `holdMs`. */
 const busyCount = 12;
 /** While the cluster is busy, the followed key stays for this long. */

@@ -102,7 +102,7 @@ class Folded {
   readonly #requests: ReadonlyMap<string, RecordedEvent>;
   readonly #replaced = new Set<string>();
   /** Oldest first. Needed because a node hands over what it held when it sent the message. */
-  readonly #held = new Map<NodeId, Held[]>();
+  readonly held = new Map<NodeId, Held[]>();
   /** For each version: the context of a replica that holds it. */
   readonly #contexts = new Map<string, Context>();
   /** Events at which a node began or ended to keep a hint, oldest first. */
@@ -157,7 +157,7 @@ class Folded {
   }
 
   #heldAt(event: RecordedEvent): Held | undefined {
-    const held = this.#held.get(event.node) ?? [];
+    const held = this.held.get(event.node) ?? [];
     return held[lowerBound(held, (each) => timeOrder(each.event, event) <= 0) - 1];
   }
 
@@ -189,13 +189,13 @@ class Folded {
     if (versions.length === 0) this.copies.delete(node);
     else this.copies.set(node, versions);
     const contexts = versions.flatMap(({ dot }) => this.#contextOfVersion(dot));
-    const held = this.#held.get(node) ?? [];
-    this.#held.set(node, held);
+    const held = this.held.get(node) ?? [];
+    this.held.set(node, held);
     held.push({ event, versions, context: merged([met, ...contexts]) });
   }
 
   #contextOf(node: NodeId): Context {
-    return this.#held.get(node)?.at(-1)?.context ?? none;
+    return this.held.get(node)?.at(-1)?.context ?? none;
   }
 
   #stored(event: RecordedEvent): void {
@@ -237,7 +237,7 @@ class Folded {
     const giver = (text(event.detail?.["from"]) ?? "") as NodeId;
     const sent = this.#sendingOf(event, "HANDOVER");
     // Where the history lacks the message: the sender held something then.
-    const given = this.#held
+    const given = this.held
       .get(giver)
       ?.findLast((held) => (sent === undefined ? held.versions.length > 0 : timeOrder(held.event, sent) < 0));
     if (given === undefined) return;
@@ -371,10 +371,11 @@ export function copiesAt(
   return { writes, copies, newest, hints: [...hints.values()], losses: [...losses.values()] };
 }
 
-export type KeyPast = Pick<Folded, "writes" | "holdingAt" | "gainOf">;
+export type KeyPast = Pick<Folded, "writes" | "held" | "holdingAt" | "gainOf">;
 
-/** The key over the whole history, for questions about many moments. */
-export const keyPast = (history: History, key: Key): KeyPast => foldedUntil(history, key, null);
+/** The key over the history, or over its part up to a moment, for questions about many moments. */
+export const keyPast = (history: History, key: Key, until: TimeMs | null = null): KeyPast =>
+  foldedUntil(history, key, until);
 
 function foldedUntil(history: History, key: Key, at: TimeMs | null): Folded {
   const told = eventsOfKey(history, key);

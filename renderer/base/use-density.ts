@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { Density } from "../../shared/trace/density.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { labStore, useLab } from "./store.ts";
 
 /** The lab closes a session that nobody has read for a minute. So asking also keeps it open. */
 const everyMs = 30_000;

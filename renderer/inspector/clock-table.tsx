@@ -1,0 +1,81 @@
+/** The vector clocks of one or two events, with a column for each node. */
+import type { ReactNode } from "react";
+import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/story/numbering.ts";
+import type { Story } from "../../shared/story/types.ts";
+import { colourOf, useNodeColours } from "../base/colours.ts";
+import { shortName } from "../base/nodes.ts";
+import { useLab } from "../base/store.ts";
+import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import styles from "./clock-table.module.css";
+import type { ShownEvent } from "./shown-event.ts";
+
+interface Props {
+  readonly events: readonly ShownEvent[];
+  /** Null at the finer levels of the timeline. */
+  readonly story: Story | null;
+  /** A sentence below the table. */
+  readonly children: ReactNode;
+}
+
+/** An entry stands out where it is ahead of the other event's. */
+export function ClockTable({ events, story, children }: Props) {
+  const lanes = useLab((state) => state.history.lanes);
+  const colourOfNode = useNodeColours();
+  const scrolled = useScrollFocus<HTMLDivElement>();
+  const marks = events.flatMap(({ mark }) => mark ?? []);
+  const isOwn = story !== null && showsOwnCounters(story, marks);
+  const nodes = isOwn
+    ? [...new Set(marks.map(({ node }) => node))]
+    : story === null
+      ? lanes
+      : clockNodes(story);
+  const entryOf = ({ clock, mark }: ShownEvent, node: string) =>
+    isOwn ? (mark?.node === node ? ownCounter(mark) : null) : (clock?.[node] ?? 0);
+  return (
+    <section className={styles["clocks"]}>
+      <h3>{isOwn ? "The node's own clock" : events.length === 1 ? "Vector clock" : "Vector clocks"}</h3>
+      <div ref={scrolled} className={styles["scrolled"]}>
+        <table>
+          <thead>
+            <tr>
+              <td />
+              {nodes.map((node) => (
+                <th key={node} scope="col" aria-label={node}>
+                  <span style={{ background: colourOfNode(node).strong }}>{shortName(node)}</span>
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {events.map((shown) => {
+              const { strong, soft } = colourOf(shown.tone);
+              const other = events.find((each) => each !== shown);
+              return (
+                <tr key={shown.event.id}>
+                  <th scope="row" style={{ color: strong }} title={shown.name}>
+                    {shown.short}
+                  </th>
+                  {nodes.map((node) => {
+                    const entry = entryOf(shown, node);
+                    const isAhead =
+                      other !== undefined && entry !== null && entry > (entryOf(other, node) ?? Infinity);
+                    return (
+                      <td key={node}>
+                        {isAhead ? <b style={{ color: strong, background: soft }}>{entry}</b> : entry}
+                      </td>
+                    );
+                  })}
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      </div>
+      <p>
+        {isOwn
+          ? "It counts all events of the node, gossip included. It began again when the node lost its clock."
+          : children}
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,97 @@
+/** Compares two selected events in one sentence and a table of their clocks. */
+import { pairWords } from "../../shared/causes/pair.ts";
+import { ownCounter, showsOwnCounters } from "../../shared/story/numbering.ts";
+import { relationOf } from "../../shared/story/order.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { timeOrder } from "../../shared/trace/history.ts";
+import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { runCommand } from "../base/commands.ts";
+import { conesOf, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Fact } from "../base/ui/event-parts.tsx";
+import { Fold } from "../base/ui/fold.tsx";
+import styles from "../base/ui/inspector.module.css";
+import { useSteadyModel } from "../base/use-steady-model.ts";
+import { duration, elapsed } from "../base/words.ts";
+import { useShownStory } from "../timeline/story/shown-story.ts";
+import { ClockTable } from "./clock-table.tsx";
+import { EventList } from "./event-list.tsx";
+import { shownEvent } from "./shown-event.ts";
+
+export function EventPair({ one, other }: { readonly one: RecordedEvent; readonly other: RecordedEvent }) {
+  const history = useLab((state) => state.history);
+  const causality = useLab((state) => state.causality);
+  const cones = useLab(conesOf);
+  const cursor = useLab((state) => state.cursor);
+  const canHeal = useLab((state) => state.mode.kind === "live" && state.cursor === null);
+  const { partition } = useSteadyModel(250);
+  const story = useShownStory((shown) => shown.story);
+  const hasCones = useShownStory((shown) => shown.hasCones);
+  const [first, last] = timeOrder(one, other) <= 0 ? [one, other] : [other, one];
+  const [a, b] = [shownEvent(story, first), shownEvent(story, last)];
+  const marks = a.mark !== undefined && b.mark !== undefined ? ([a.mark, b.mark] as const) : null;
+  const relation = marks === null ? cones.relation(first.id, last.id) : relationOf(...marks);
+  const isSetBack =
+    story !== null &&
+    marks !== null &&
+    showsOwnCounters(story, marks) &&
+    first.node === last.node &&
+    ownCounter(marks[1]) <= ownCounter(marks[0]);
+  const { title, sentence, caveat } = isSetBack
+    ? {
+        title: "A clock that ran backwards",
+        sentence: `${first.node} lost its clock between the two. Whoever compares their clocks takes the later event for the older one.`,
+        caveat: null,
+      }
+    : pairWords(history, causality, [a, b], relation, cursor);
+  const lost = [...new Set([first.request, last.request])].flatMap((request) =>
+    request === undefined ? [] : eventsOfRequest(history, request).filter(({ type }) => type === "lost"),
+  );
+  return (
+    <article className={styles["inspector"]} aria-label="Two selected events">
+      <header aria-live="polite">
+        <h2>{title}</h2>
+        <p>{sentence}</p>
+      </header>
+      {a.clock !== null && b.clock !== null && (
+        <ClockTable events={[a, b]} story={story}>
+          {relation === "concurrent"
+            ? "Each is ahead of the other somewhere."
+            : relation === "same"
+              ? "One step has one clock."
+              : "The earlier one is nowhere ahead."}{" "}
+          {caveat}
+        </ClockTable>
+      )}
+      <div className={styles["actions"]}>
+        {canHeal && partition !== null && (
+          <Button variant="primary" onClick={() => runCommand("heal")}>
+            Heal the network
+          </Button>
+        )}
+        {relation !== "concurrent" && <Button onClick={() => runCommand("path.to")}>Find the path</Button>}
+        {story !== null && (
+          <Button aria-pressed={hasCones} onClick={() => useShownStory.setState({ hasCones: !hasCones })}>
+            {hasCones ? "Hide the cones" : "Light cones"}
+          </Button>
+        )}
+      </div>
+      <div>
+        {lost.length > 0 && <EventList title="Lost messages" events={lost} />}
+        <Fold title="Details">
+          <dl className={styles["facts"]}>
+            {[a, b].map(({ event, name }) => (
+              <Fact key={event.id} name={name}>
+                {event.node}, {elapsed(event.at - history.first, 1)}
+              </Fact>
+            ))}
+            <Fact name="Between them">{duration(last.at - first.at)}</Fact>
+          </dl>
+          {relation === "concurrent" && (
+            <Button onClick={() => runCommand("path.to")}>Why is there no path?</Button>
+          )}
+        </Fold>
+      </div>
+    </article>
+  );
+}

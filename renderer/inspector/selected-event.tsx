@@ -1,0 +1,81 @@
+/** Explains the selected event, or compares it with a second one. */
+import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { openKey } from "../base/chosen-key.ts";
+import { conesOf, useLab } from "../base/store.ts";
+import { EmptyState } from "../base/ui/empty-state.tsx";
+import { EventQuestions } from "../causes/event-questions.tsx";
+import { EventDetails, EventHeader } from "../timeline/event-inspector.tsx";
+import { useShownStory } from "../timeline/story/shown-story.ts";
+import { Fold } from "../base/ui/fold.tsx";
+import styles from "../base/ui/inspector.module.css";
+import { useSteadyModel } from "../base/use-steady-model.ts";
+import { ClockTable } from "./clock-table.tsx";
+import { EventList } from "./event-list.tsx";
+import { EventPair } from "./event-pair.tsx";
+import { shownEvent } from "./shown-event.ts";
+import { requestOf } from "../../shared/trace/raft/flow.ts";
+import { RequestFlowSection } from "../timeline/request-flow.tsx";
+
+export function SelectedEvent({ id }: { readonly id: number }) {
+  const history = useLab((state) => state.history);
+  const anchor = useLab((state) => state.anchor);
+  useSteadyModel(250);
+  const [event, other] = [history.event(id), history.event(anchor ?? 0)];
+  if (event === undefined) return <EmptyState title="This event is not in the session" />;
+  const isPair = other !== undefined && other !== event && other.node !== labLane && event.node !== labLane;
+  return isPair ? <EventPair one={other} other={event} /> : <OneEvent event={event} />;
+}
+
+function OneEvent({ event }: { readonly event: RecordedEvent }) {
+  const history = useLab((state) => state.history);
+  const causality = useLab((state) => state.causality);
+  const cones = useLab(conesOf);
+  const select = useLab((state) => state.select);
+  const story = useShownStory((shown) => shown.story);
+  const shown = shownEvent(story, event);
+  const request = requestOf(event);
+  const onSelectEvent = (id: number) => select({ kind: "event", id });
+  return (
+    <article className={styles["inspector"]} aria-label="Selected event">
+      <EventHeader
+        event={event}
+        history={history}
+        causality={causality}
+        title={story === null ? undefined : shown.title}
+      />
+      {shown.clock !== null && (
+        <ClockTable events={[shown]} story={story}>
+          For each node, the number of its {story === null ? "events" : "marks"} that lead here. Shift+click
+          another one to compare.
+        </ClockTable>
+      )}
+      <EventQuestions event={event} />
+      <div>
+        {shown.mark !== undefined && (
+          <EventList title="Recorded events of this step" events={shown.mark.events} />
+        )}
+        {request !== undefined && (
+          <Fold title="The way of its request">
+            <RequestFlowSection
+              history={history}
+              request={request}
+              selected={event.id}
+              onSelectEvent={onSelectEvent}
+            />
+          </Fold>
+        )}
+        <Fold title="Details">
+          <EventDetails
+            event={event}
+            history={history}
+            causality={causality}
+            cones={cones}
+            onSelectEvent={onSelectEvent}
+            onSelectKey={openKey}
+            onSelectNode={(node) => select({ kind: "node", node })}
+          />
+        </Fold>
+      </div>
+    </article>
+  );
+}

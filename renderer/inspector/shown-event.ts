@@ -1,0 +1,55 @@
+/** An event as the timeline shows it, so that the inspector uses the same words, colour and clock. */
+import type { VectorClock } from "../../shared/clock/vector-clock.ts";
+import type { ValueTone } from "../../shared/story/tones.ts";
+import type { Mark, Story } from "../../shared/story/types.ts";
+import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { shortName } from "../timeline/paint-labels.ts";
+import { shownTimeline } from "../timeline/shown.ts";
+
+export interface ShownEvent {
+  readonly event: RecordedEvent;
+  readonly mark: Mark | undefined;
+  /** A few words, for a sentence. */
+  readonly name: string;
+  /** The same as a heading. */
+  readonly title: string;
+  /** As few words as possible, for a table. */
+  readonly short: string;
+  readonly tone: ValueTone;
+  readonly clock: VectorClock | null;
+}
+
+function nameOf(story: Story | null, mark: Mark | undefined, event: RecordedEvent): string {
+  const fault = story?.faults.find((each) => each.event === event.id);
+  if (fault !== undefined)
+    return fault.kind === "partition" || fault.kind === "link" ? fault.text : `${fault.node} ${fault.text}`;
+  if (mark === undefined) return shortName(event);
+  if (event.type === "lost") return "message lost";
+  const answer = story?.bars.find(({ answered }) => answered === mark)?.text;
+  const otherwise =
+    mark.value !== null
+      ? `store ${mark.value.text}`
+      : mark.events[0]!.type === "receive"
+        ? "receive a message"
+        : "send a message";
+  return mark.label ?? answer ?? otherwise;
+}
+
+export function shownEvent(story: Story | null, event: RecordedEvent): ShownEvent {
+  const mark = story?.markOf.get(event.id);
+  const name = nameOf(story, mark, event);
+  const isCounted = event.node !== labLane && event.type !== "lost";
+  return {
+    event,
+    mark,
+    name,
+    title: name.startsWith(event.node) || event.node === labLane ? name : `${event.node}: ${name}`,
+    short: mark?.kind === "write" && mark.value !== null ? mark.value.text : name,
+    tone: mark?.value?.tone ?? "value-old",
+    clock: !isCounted
+      ? null
+      : story === null
+        ? (shownTimeline.current?.clockOf(event) ?? null)
+        : (mark?.clock ?? null),
+  };
+}

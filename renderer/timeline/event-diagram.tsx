@@ -1,0 +1,111 @@
+/** The finer levels of the timeline, "messages" and "everything", with data from the window's store. */
+import { type Ref, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { labLane } from "../../shared/trace/event.ts";
+import { useAnnotations } from "../base/annotations.ts";
+import { usePointed } from "../base/pointed.ts";
+import { conesOf, isGoingOn, labStore, type LabStore, showsMembership, useLab } from "../base/store.ts";
+import { useDensity } from "../base/use-density.ts";
+import { ConeKey } from "./cone-key.tsx";
+import { Diagram } from "./diagram.tsx";
+import type { Edits } from "./gestures.ts";
+import { Legend } from "./legend.tsx";
+import styles from "./timeline.module.css";
+import type { TimelineHandle, TimelineTarget } from "./types.ts";
+import { useScale } from "./use-scale.ts";
+import { useTokens } from "./use-tokens.ts";
+
+/** What each level of the timeline is given. */
+export interface LevelProps {
+  /** Events of a search or a proof. */
+  readonly matches: ReadonlySet<number>;
+  /** Why events may be missing; null when all are here. */
+  readonly waitsFor: string | null;
+  readonly edits: Edits;
+  readonly onContextMenu: (target: TimelineTarget) => void;
+  readonly ref: Ref<TimelineHandle>;
+}
+
+/** The store without what changes in every frame. The engine watches the events by itself. */
+function steadyPart({ historyVersion: _version, lab: _lab, loading: _loading, ...state }: LabStore) {
+  return { ...state, lanes: state.history.lanes };
+}
+
+/**
+ * Reads events that the page does not hold, when the person looks at them. `isUnread`: such events are in view, and too
+ * many to be read.
+ */
+function useUnread() {
+  const looked = useRef<{ from: number; to: number } | null>(null);
+  const [isUnread, setUnread] = useState(false);
+  const isReading = useLab((state) => state.loading !== null);
+  const look = useCallback(() => {
+    if (looked.current === null) return;
+    const { from, to } = looked.current;
+    const { following, history, loading, lookAt } = labStore.getState();
+    if (!following) lookAt(from, to);
+    const { wholeFrom, wholeTo } = history;
+    const isOutside = (wholeFrom !== null && from < wholeFrom) || (wholeTo !== null && to > wholeTo);
+    setUnread(loading === null && isOutside && to > history.first);
+  }, []);
+  useEffect(look, [look, isReading]);
+  const onLook = useCallback(
+    (from: number, to: number) => {
+      looked.current = { from, to };
+      look();
+    },
+    [look],
+  );
+  return { isUnread, onLook };
+}
+
+export function EventDiagram(props: LevelProps) {
+  const state = useLab(useShallow(steadyPart));
+  const { history, selection } = state;
+  const annotations = useAnnotations();
+  const membership = useLab(showsMembership);
+  const isHappening = useLab(isGoingOn);
+  const tokens = useTokens();
+  const key = usePointed((pointed) => pointed.only);
+  const filter = useMemo(() => ({ membership, key }), [membership, key]);
+  const scale = useScale(filter);
+  const cones = useLab(conesOf);
+  const { isUnread, onLook } = useUnread();
+  const density = useDensity();
+  return (
+    <>
+      <Diagram
+        {...props}
+        session={state.session}
+        history={history}
+        density={density}
+        causality={state.causality}
+        cones={cones}
+        clocksFrom={state.clocksFrom}
+        tokens={tokens}
+        live={isHappening}
+        follow={state.following}
+        onFollowChange={state.follow}
+        onLook={onLook}
+        axis={state.axis}
+        scale={scale}
+        anchor={state.anchor}
+        annotations={annotations}
+        filter={filter}
+        selection={selection}
+        onSelect={state.select}
+        cursor={state.cursor}
+        unfolding={state.unfolding}
+        onCursor={state.setCursor}
+      />
+      {isUnread && (
+        <p className={styles["unread"]}>
+          This window holds a part of the session. To read the hatched part, zoom in on it, or click in the
+          strip above.
+        </p>
+      )}
+      <Legend />
+      {selection?.kind === "event" && history.event(selection.id)?.node !== labLane && <ConeKey />}
+    </>
+  );
+}

@@ -1,0 +1,140 @@
+/** Moves the story level and its selection, for keys, menus and the pointer. */
+import type { TimeMs } from "../../../shared/ids.ts";
+import { type Direction, markFrom, markNear } from "../../../shared/story/navigate.ts";
+import { latest, moved, type View } from "../../../shared/story/picture/view.ts";
+import type { Mark } from "../../../shared/story/types.ts";
+import { isGoingOn, labStore } from "../../base/store.ts";
+import { readTokens } from "../tokens.ts";
+import type { TimelineHandle } from "../types.ts";
+import { type Scene, spanOf } from "./scene.ts";
+import { paintShapes } from "./shapes.tsx";
+
+export interface Stage {
+  /** Null until the element has a size. */
+  scene(): Scene | null;
+  setView(view: View): void;
+  focus(): void;
+}
+
+export function move(stage: Stage, how: Parameters<typeof moved>[3]): void {
+  const scene = stage.scene();
+  if (scene === null) return;
+  const { follow, following, history, lookAt } = labStore.getState();
+  const { story, sight, room } = scene;
+  stage.setView(moved(story, sight, room, how));
+  if (following) follow(false);
+  // At the edge of the part that the page holds, the next part is read.
+  const isAtStart = (how.by ?? 0) < 0 && sight.left <= (story.columns[0]?.x ?? 0);
+  if (isAtStart && history.wholeFrom !== null) lookAt(history.wholeFrom - 1, history.wholeFrom - 1);
+}
+
+function selectedMark({ story }: Scene): Mark | undefined {
+  const { selection } = labStore.getState();
+  return selection?.kind === "event" ? story.markOf.get(selection.id) : undefined;
+}
+
+/** Without a selection, every step goes to the mark in the middle. */
+function go(stage: Stage, next: (scene: Scene, mark: Mark) => Mark | undefined): void {
+  const scene = stage.scene();
+  if (scene === null) return;
+  const { story, sight, room, picture } = scene;
+  const mark = selectedMark(scene);
+  const nodes = picture.rows.flatMap((row) => row.nodes);
+  const goal =
+    mark === undefined ? markNear(story, nodes, sight.left + room.width / 2 / sight.unit) : next(scene, mark);
+  if (goal !== undefined) labStore.getState().select({ kind: "event", id: goal.lead.id });
+}
+
+const step = (stage: Stage, direction: Direction): void =>
+  go(stage, ({ story }, mark) => markFrom(story, mark, direction));
+
+function changeLane(stage: Stage, isUp: boolean): void {
+  go(stage, ({ story, picture }, mark) => {
+    const nodes = picture.rows.flatMap((row) => row.nodes);
+    const place = nodes.indexOf(mark.node);
+    return markNear(story, isUp ? nodes.slice(0, place).toReversed() : nodes.slice(place + 1), mark.x);
+  });
+}
+
+export function handleOf(stage: Stage): TimelineHandle {
+  const showSpan = (from: TimeMs, to: TimeMs) => stage.setView({ kind: "span", from, to });
+  const showAll = (ids: Iterable<number>) => {
+    const { history } = labStore.getState();
+    const times = [...ids].flatMap((id) => history.event(id)?.at ?? []).sort((a, b) => a - b);
+    if (times.length > 0) showSpan(times[0]!, times.at(-1)!);
+  };
+  const showSelected = (id: number) => {
+    const [scene, { anchor, following }] = [stage.scene(), labStore.getState()];
+    const ids = anchor === null ? [id] : [anchor, id];
+    const isInSight = (each: number) => {
+      const share =
+        scene &&
+        (((scene.story.markOf.get(each)?.x ?? Number.NaN) - scene.sight.left) * scene.sight.unit) /
+          scene.room.width;
+      return share !== null && share > 0.02 && share < 0.98;
+    };
+    if (scene !== null && !following && ids.every(isInSight))
+      stage.setView(moved(scene.story, scene.sight, scene.room, {}));
+    else showAll(ids);
+  };
+  return {
+    fit: () => showSpan(Number.NEGATIVE_INFINITY, labStore.getState().history.last),
+    showFrom: (moment) => showSpan(moment, labStore.getState().history.last),
+    showSpan,
+    showPresent: () => stage.setView(latest),
+    zoomBy: (factor) => move(stage, { factor }),
+    panBy: (share) => move(stage, { by: share * (stage.scene()?.room.width ?? 0) }),
+    centreOn: (id) => showAll([id]),
+    zoomTo: (id) => showAll([id]),
+    showSelected,
+    showAll,
+    step: (direction) => step(stage, direction),
+    revealMoment: (at) => showSpan(at, at),
+    shownSpan() {
+      const scene = stage.scene();
+      return scene && spanOf(scene);
+    },
+    laneOrder: () => stage.scene()?.order ?? [],
+    focus: () => stage.focus(),
+    clockOf: ({ id }) => stage.scene()?.story.markOf.get(id)?.clock ?? null,
+    chosenSpan() {
+      const { anchor, selection, history } = labStore.getState();
+      const ends = [anchor, selection?.kind === "event" ? selection.id : null].flatMap(
+        (id) => history.event(id ?? 0)?.at ?? [],
+      );
+      return ends.length === 2 && ends[0] !== ends[1]
+        ? { from: Math.min(...ends), to: Math.max(...ends) }
+        : null;
+    },
+    size: () => stage.scene()?.size ?? { width: 0, height: 0 },
+    paintOn(ctx) {
+      const scene = stage.scene();
+      if (scene === null) return;
+      const ground = {
+        kind: "box",
+        box: { left: 0, top: 0, right: scene.size.width, bottom: scene.size.height },
+        fill: "surface",
+      } as const;
+      paintShapes(ctx, [ground, ...scene.picture.shapes], readTokens(document.body));
+    },
+  };
+}
+
+/** Handles the keys of the picture while it has the focus. Returns whether the key was handled. */
+export function onKey(stage: Stage, key: string): boolean {
+  const state = labStore.getState();
+  const handle = handleOf(stage);
+  const deeds: Readonly<Record<string, (() => void) | false>> = {
+    ArrowLeft: () => step(stage, "previous"),
+    ArrowRight: () => step(stage, "next"),
+    ArrowUp: () => changeLane(stage, true),
+    ArrowDown: () => changeLane(stage, false),
+    Enter: state.selection?.kind === "event" && (() => state.setDetail("messages")),
+    Home: () => handle.fit(),
+    End: isGoingOn(state) && state.showPresent,
+    Escape: state.selection !== null && (() => state.select(null)),
+  };
+  const deed = deeds[key];
+  if (deed) deed();
+  return Boolean(deed);
+}

@@ -1,0 +1,95 @@
+/** The pointer on the story level: click, Shift+click, drag and wheel. */
+import type { Target } from "../../../shared/story/picture/shapes.ts";
+import { useAnnotations } from "../../base/annotations.ts";
+import { labStore } from "../../base/store.ts";
+import type { Edits } from "../gestures.ts";
+import type { TimelineTarget } from "../types.ts";
+import { move, type Stage } from "./controls.ts";
+import { momentAt } from "./scene.ts";
+
+/** A press that moves further than this many pixels is a drag. */
+const dragPx = 4;
+
+export interface Hands {
+  readonly edits: Edits;
+  onContextMenu(target: TimelineTarget): void;
+  onHover(event: number | null, x: number, y: number): void;
+}
+
+function targetOf(event: Event): Target | null {
+  const text = (event.target as Element).closest("[data-target]")?.getAttribute("data-target");
+  return text == null ? null : (JSON.parse(text) as Target);
+}
+
+function click(target: Target | null, isSecond: boolean, edits: Edits): void {
+  if (target?.kind === "note")
+    edits.openNote(useAnnotations.getState().notes.find(({ id }) => id === target.id)!);
+  else if (target?.kind === "event" && isSecond) edits.measureTo(target.id);
+  else {
+    // While a path is being chosen, its first event stays. Otherwise a plain click ends a comparison.
+    const { anchor, selection, select } = labStore.getState();
+    if (selection?.kind !== "event" || anchor !== selection.id) labStore.setState({ anchor: null });
+    select(target);
+  }
+}
+
+/** Returns the function that detaches them. */
+export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands): () => void {
+  const end = new AbortController();
+  const on = <Name extends keyof HTMLElementEventMap>(
+    name: Name,
+    listener: (event: HTMLElementEventMap[Name]) => void,
+  ) => element.addEventListener(name, listener, { signal: end.signal, passive: false });
+  const pointOf = ({ clientX, clientY }: MouseEvent) => {
+    const { left, top } = element.getBoundingClientRect();
+    return [clientX - left, clientY - top] as const;
+  };
+  const rowAt = (y: number) =>
+    stage.scene()?.picture.rows.toSorted((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0];
+  let press: { target: Target | null; x: number; y: number; isDrag: boolean } | null = null;
+
+  on("pointerdown", (event) => {
+    if (event.button === 0)
+      press = { target: targetOf(event), x: event.clientX, y: event.clientY, isDrag: false };
+  });
+  on("pointermove", (event) => {
+    if (press === null || event.buttons === 0) {
+      const target = targetOf(event);
+      return hands.onHover(target?.kind === "event" ? target.id : null, ...pointOf(event));
+    }
+    if (!press.isDrag && Math.hypot(event.clientX - press.x, event.clientY - press.y) < dragPx) return;
+    element.setPointerCapture(event.pointerId);
+    if (press.target?.kind !== "node") move(stage, { by: press.x - event.clientX });
+    press = { ...press, x: event.clientX, isDrag: true };
+  });
+  on("pointerup", (event) => {
+    if (press === null) return;
+    const { target, isDrag } = press;
+    const past = rowAt(pointOf(event)[1])?.nodes[0];
+    press = null;
+    if (!isDrag) click(target, event.shiftKey, hands.edits);
+    else if (target?.kind === "node" && past !== undefined && past !== target.node)
+      hands.edits.moveLane(target.node, past);
+  });
+  on("pointerleave", () => hands.onHover(null, 0, 0));
+  on("dblclick", (event) => {
+    const [x, y] = pointOf(event);
+    const node = rowAt(y)?.nodes[0];
+    if (targetOf(event)?.kind === "event") labStore.getState().setDetail("messages");
+    else if (node !== undefined && x < (stage.scene()?.picture.plot.left ?? 0)) hands.edits.toggleGroup(node);
+  });
+  on("wheel", (event) => {
+    event.preventDefault();
+    const scale = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : 30;
+    const pivot = pointOf(event)[0] - (stage.scene()?.picture.plot.left ?? 0);
+    if (event.ctrlKey || event.metaKey)
+      move(stage, { factor: Math.exp(-event.deltaY * scale * 0.003), pivot });
+    else move(stage, { by: (event.deltaX + event.deltaY) * scale });
+  });
+  on("contextmenu", (event) => {
+    const [target, scene] = [targetOf(event), stage.scene()];
+    const at = (scene && momentAt(scene, pointOf(event)[0])) ?? labStore.getState().history.last;
+    hands.onContextMenu(target === null || target.kind === "note" ? { kind: "time", at } : target);
+  });
+  return () => end.abort();
+}

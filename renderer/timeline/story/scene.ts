@@ -1,0 +1,88 @@
+/** Puts together what the story level shows: the story, the lanes as the reader has arranged them, and the selection. */
+import type { Annotations } from "../../../shared/contract/annotations.ts";
+import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import { timeAt } from "../../../shared/story/axis.ts";
+import { isRequest } from "../../../shared/story/marks.ts";
+import { type Picture, pictureOf } from "../../../shared/story/picture/picture.ts";
+import type { Lane } from "../../../shared/story/picture/rows.ts";
+import type { Measure } from "../../../shared/story/picture/shapes.ts";
+import { type Focus, plotOf } from "../../../shared/story/picture/sheet.ts";
+import { type Room, type Sight, sightOf, type View } from "../../../shared/story/picture/view.ts";
+import type { Story } from "../../../shared/story/types.ts";
+import type { Size } from "../../base/ui/use-size.ts";
+import { arranged, groupOf } from "../lanes.ts";
+import { orderLanes } from "../layout.ts";
+
+export interface Scene {
+  readonly story: Story;
+  readonly size: Size;
+  readonly room: Room;
+  readonly sight: Sight;
+  readonly picture: Picture;
+  /** All lanes from top to bottom, hidden ones included. */
+  readonly order: readonly NodeId[];
+}
+
+export interface Given {
+  readonly story: Story;
+  readonly view: View;
+  readonly size: Size;
+  readonly measure: Measure;
+  readonly annotations: Pick<Annotations, "lanes" | "notes">;
+  /** Ids of the selected events, and of those that are marked. */
+  readonly selected: readonly number[];
+  readonly marked: ReadonlySet<number>;
+  readonly hasCones: boolean;
+  /** The time cursor, if the story goes on behind it. */
+  readonly cursor: TimeMs | null;
+}
+
+export function sceneOf(given: Given): Scene {
+  const { story, view, size, measure, annotations, cursor } = given;
+  const groups = story.faults.findLast((fault) => fault.kind === "partition")?.groups ?? null;
+  // The sides keep the natural order of their first nodes, so that lanes move only where they must.
+  const firstOf = (group: readonly NodeId[]) => story.nodes.findIndex((node) => group.includes(node));
+  const order = arranged(
+    orderLanes(story.nodes, groups?.toSorted((a, b) => firstOf(a) - firstOf(b)) ?? null),
+    annotations.lanes,
+  );
+  const frame = { ...size, measure, lanes: lanesOf(order, annotations.lanes) };
+  const { left, right } = plotOf(frame);
+  const room = { width: right - left, em: size.em };
+  const sight = sightOf(story, view, room);
+  const picture = pictureOf(story, { ...frame, ...sight, notes: annotations.notes, cursor }, focusOf(given));
+  return { story, size, room, sight, picture, order };
+}
+
+function lanesOf(order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] {
+  const shown = order.filter((node) => !lanes.hidden.includes(node));
+  const rows = Map.groupBy(shown, (node) =>
+    groupOf(lanes, node)?.collapsed === true ? groupOf(lanes, node)! : node,
+  );
+  return [...rows].map(([row, nodes]) => ({ name: typeof row === "string" ? row : row.name, nodes }));
+}
+
+function focusOf({ story, selected: ids, marked, hasCones }: Given): Focus {
+  const selected = [...new Set(ids.flatMap((id) => story.markOf.get(id) ?? []))];
+  const latest =
+    selected.length > 0
+      ? selected.toSorted((a, b) => a.x - b.x).at(-1)
+      : story.marks.findLast(({ lead }) => isRequest(lead));
+  return {
+    selected,
+    marked: new Set(
+      marked.size === 0 ? [] : story.marks.filter(({ events }) => events.some(({ id }) => marked.has(id))),
+    ),
+    request: latest?.request ?? null,
+    hasCones: hasCones || selected.length === 1,
+  };
+}
+
+/** The moment at so many pixels from the left edge of the picture. */
+export const momentAt = ({ story, sight, picture }: Scene, px: number): TimeMs | null =>
+  timeAt(story.columns, sight.left + (px - picture.plot.left) / sight.unit);
+
+export function spanOf(scene: Scene): { readonly from: TimeMs; readonly to: TimeMs } | null {
+  const [from, to] = [momentAt(scene, scene.picture.plot.left), momentAt(scene, scene.picture.plot.right)];
+  return from === null || to === null ? null : { from, to };
+}

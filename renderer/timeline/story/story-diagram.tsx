@@ -1,0 +1,186 @@
+/** The story level of the timeline. */
+import { useEffect, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { walkSentence } from "../../../shared/causes/walk.ts";
+import { latest, momentOf, type View } from "../../../shared/story/picture/view.ts";
+import { summaryOf } from "../../../shared/story/summary.ts";
+import { sentenceOf } from "../../../shared/trace/sentences.ts";
+import { useAnnotations } from "../../base/annotations.ts";
+import { isGoingOn, labStore, useLab } from "../../base/store.ts";
+import { Aloud } from "../../base/ui/aloud.tsx";
+import { useSize } from "../../base/ui/use-size.ts";
+import { elapsed } from "../../base/words.ts";
+import type { LevelProps } from "../event-diagram.tsx";
+import { useTokens } from "../use-tokens.ts";
+import { handleOf, onKey, type Stage } from "./controls.ts";
+import { attachGestures } from "./gestures.ts";
+import { type Scene, sceneOf, spanOf } from "./scene.ts";
+import { measureIn, Shapes } from "./shapes.tsx";
+import { noStory, useShownStory } from "./shown-story.ts";
+import styles from "./story.module.css";
+import { useStory } from "./use-story.ts";
+
+interface Hover {
+  readonly event: number;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The view, which returns to the latest events with the session, and goes along with the time cursor. */
+function useView(): readonly [View, (view: View) => void] {
+  const [view, setView] = useState(latest);
+  useEffect(
+    () =>
+      labStore.subscribe((now, before) => {
+        const isFree = now.following && now.selection?.kind !== "event" && now.marked.size === 0;
+        const wasFree = before.following && before.selection?.kind !== "event" && before.marked.size === 0;
+        if (now.session !== before.session || (isFree && !wasFree) || (now.following && !before.following))
+          setView(latest);
+        else if (now.cursor !== before.cursor && now.cursor !== null && now.marked.size === 0)
+          setView({ kind: "span", from: now.cursor, to: now.cursor });
+      }),
+    [],
+  );
+  return [view, setView];
+}
+
+export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: LevelProps) {
+  const [element, box] = useSize<HTMLDivElement>();
+  const tokens = useTokens();
+  const [view, setView] = useView();
+  const { story, about } = useStory(momentOf(view), matches);
+  const annotations = useAnnotations();
+  const selected = useLab(({ selection }) => (selection?.kind === "event" ? selection.id : null));
+  const anchor = useLab((state) => state.anchor);
+  const cursor = useLab(({ cursor: at }) =>
+    at !== null && at < (story.columns.at(-1)?.at ?? at) ? at : null,
+  );
+  const hasCones = useShownStory((shown) => shown.hasCones);
+  const measure = useMemo(() => measureIn(tokens), [tokens]);
+  const [hover, setHover] = useState<Hover | null>(null);
+
+  const scene = useMemo(() => {
+    if (box === null || box.width < 50 || box.height < 30) return null;
+    const ids = [anchor, selected].filter((id) => id !== null);
+    const size = { ...box, em: tokens.size };
+    return sceneOf({
+      story,
+      view,
+      size,
+      measure,
+      annotations,
+      selected: ids,
+      marked: matches,
+      hasCones,
+      cursor,
+    });
+  }, [story, view, box, tokens, measure, annotations, anchor, selected, matches, hasCones, cursor]);
+
+  const shown = useRef<Scene | null>(null);
+  const menu = useRef(onContextMenu);
+  useLayoutEffect(() => {
+    [shown.current, menu.current] = [scene, onContextMenu];
+  });
+  useLayoutEffect(
+    () => useShownStory.setState({ story, about, span: scene && spanOf(scene) }),
+    [story, about, scene],
+  );
+  useEffect(() => () => useShownStory.setState(noStory), []);
+
+  const stage = useMemo(
+    (): Stage => ({ scene: () => shown.current, setView, focus: () => element.current?.focus() }),
+    [element, setView],
+  );
+  useImperativeHandle(ref, () => handleOf(stage), [stage]);
+  useEffect(
+    () =>
+      attachGestures(element.current!, stage, {
+        edits,
+        onContextMenu: (target) => menu.current(target),
+        onHover: (event, x, y) =>
+          setHover((before) => (event === null ? null : before?.event === event ? before : { event, x, y })),
+      }),
+    [element, stage, edits],
+  );
+
+  return (
+    <div className={styles["story"]} data-idle={box !== null}>
+      <div
+        ref={element}
+        className={styles["picture"]}
+        role="application"
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+        tabIndex={0}
+        aria-roledescription="space-time diagram"
+        aria-label={`Timeline of ${story.nodes.length} nodes. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
+        onKeyDown={(event) => {
+          const isPlain = !(event.ctrlKey || event.metaKey || event.altKey || event.shiftKey);
+          if (isPlain && onKey(stage, event.key)) event.preventDefault();
+        }}
+      >
+        <svg aria-hidden="true">{scene !== null && <Shapes shapes={scene.picture.shapes} />}</svg>
+      </div>
+      {story.columns.length === 0 && <Empty waitsFor={waitsFor} />}
+      {hover !== null && box !== null && (
+        <Tip hover={hover} isLeft={hover.x > box.width / 2} isAbove={hover.y > box.height / 2} />
+      )}
+      <Spoken selected={selected} />
+    </div>
+  );
+}
+
+function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
+  const isLive = useLab((state) => isGoingOn(state) && state.cursor === null);
+  const isUnfolding = useLab((state) => state.unfolding);
+  if (isUnfolding) return null;
+  return (
+    <p className={styles["empty"]}>
+      <b>
+        {waitsFor ??
+          (isLive ? "Each node has a lane. Time runs to the right." : "No requests or faults up to here.")}
+      </b>
+      {waitsFor === null &&
+        (isLive
+          ? "A write will appear here, with the messages that carry it."
+          : "The level “everything” shows what the nodes did meanwhile.")}
+    </p>
+  );
+}
+
+function Tip({
+  hover,
+  isLeft,
+  isAbove,
+}: {
+  readonly hover: Hover;
+  readonly isLeft: boolean;
+  readonly isAbove: boolean;
+}) {
+  const history = useLab((state) => state.history);
+  const event = history.event(hover.event);
+  if (event === undefined) return null;
+  const translate = `${isLeft ? "calc(-100% - 1em)" : "1em"} ${isAbove ? "calc(-100% - 1em)" : "1em"}`;
+  return (
+    <p role="tooltip" className={styles["tip"]} style={{ left: hover.x, top: hover.y, translate }}>
+      {sentenceOf(event, history)} <span>{elapsed(event.at - history.first, 1)}</span>
+    </p>
+  );
+}
+
+function Spoken({ selected }: { readonly selected: number | null }) {
+  const history = useLab((state) => state.history);
+  const causality = useLab((state) => state.causality);
+  const [sentence, setSentence] = useState("");
+  // The causal order may take a moment to calculate, so the picture is shown first.
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      const event = history.event(selected ?? 0);
+      setSentence(event === undefined ? "" : walkSentence(event, history, causality));
+    });
+    return () => clearTimeout(timer);
+  }, [history, causality, selected]);
+  return (
+    <div className={styles["spoken"]} aria-live="polite">
+      <Aloud>{sentence}</Aloud>
+    </div>
+  );
+}

@@ -1,0 +1,148 @@
+/** Builds the story of the open session, and builds it again when something of it has changed. */
+import { useEffect, useMemo, useReducer, useRef } from "react";
+import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
+import { choose, type Chosen } from "../../../shared/story/choose.ts";
+import { isRequest } from "../../../shared/story/marks.ts";
+import { recentKeys } from "../../../shared/story/requests.ts";
+import { storyOf } from "../../../shared/story/story.ts";
+import type { Story } from "../../../shared/story/types.ts";
+import { labLane } from "../../../shared/trace/event.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";
+import { useFollowedKey } from "../../base/followed-key.ts";
+import { usePointed } from "../../base/pointed.ts";
+import { isGoingOn, labStore, type LabStore, useLab } from "../../base/store.ts";
+import { useKeyPast } from "../../base/use-key-past.ts";
+
+/** A key that gets this many requests within `heldMs` moves too fast to be read. Its picture then stands that long. */
+const hurriedCount = 4;
+const heldMs = 2_000;
+
+interface Built {
+  readonly history: History;
+  /** Differs whenever the story does. */
+  readonly signature: string;
+  readonly story: Story;
+  readonly about: string;
+  readonly isHurried: boolean;
+}
+
+type Pointed = ReturnType<typeof usePointed.getState>;
+
+/** The events that somebody points at. */
+function askedOf({ selection, anchor, marked }: LabStore): number[] {
+  return [
+    ...(selection?.kind === "event" ? [selection.id] : []),
+    ...(anchor === null ? [] : [anchor]),
+    ...marked,
+  ];
+}
+
+/** The story ends at the cursor, unless something later is pointed at. */
+function untilOf(state: LabStore): TimeMs | null {
+  const { cursor, history, unfolding } = state;
+  if (cursor === null || unfolding) return cursor;
+  return askedOf(state).reduce((until, id) => Math.max(until, history.event(id)?.at ?? until), cursor);
+}
+
+function keysOf(
+  state: LabStore,
+  followed: string | null,
+  { keys, only }: Pointed,
+): { keys: Key[]; isThinned: boolean } {
+  const { history, cursor, anchor, selection } = state;
+  const recent = only === null ? recentKeys(history, cursor) : [];
+  const compared = [anchor, selection?.kind === "event" ? selection.id : null].map(
+    (id) => history.event(id ?? 0)?.key,
+  );
+  const all = [followed, ...compared, ...keys, ...(recent ?? [])].filter((key) => key != null);
+  return { keys: [...new Set(all)].map(asKey), isThinned: recent === null };
+}
+
+function signatureOf(history: History, { keys, events, asked, bands, until, hasLater }: Chosen): string {
+  const [first, last] = [events[0]?.id, events.at(-1)?.id];
+  // A message that is under way gets its end without a new chosen event.
+  const ended = events.filter(({ message }) => {
+    const end = message === undefined ? undefined : (history.receives(message)[0] ?? history.lost(message));
+    return end !== undefined && end.at <= (until ?? Infinity);
+  });
+  const faults = bands.map((band) => `${band.event}-${band.to}${band.kind === "down" ? band.how : ""}`);
+  const acts = history.lab.findLast(
+    ({ name, at }) => (name === "disk" || name === "clock") && at <= (until ?? Infinity),
+  );
+  const known = keys.map((key) => eventsOfKey(history, key)[0]?.id);
+  const others = [holdingsOf(history).length, history.lanes.length, acts?.id, hasLater];
+  return [keys, events.length, first, last, ended.length, [...asked], faults, known, others].join("|");
+}
+
+function isHurried({ marks }: Story, state: LabStore): boolean {
+  const earliest = marks.filter(({ lead }) => isRequest(lead)).at(-hurriedCount);
+  return (
+    isGoingOn(state) && state.following && state.history.last - (earliest?.lead.at ?? -Infinity) < heldMs
+  );
+}
+
+function aboutOf(keys: readonly string[], isThinned: boolean, isHeld: boolean): string {
+  if (keys.length === 0) return "";
+  return [
+    `following the key ${keys[0]!}`,
+    ...(isThinned ? ["other keys are left out"] : []),
+    ...(isHeld ? [`a new picture every ${heldMs / 1000} s`] : []),
+  ].join(" · ");
+}
+
+/** `around`: the moment that is looked at. `matches`: events of a search, which are drawn whatever they are about. */
+export function useStory(
+  around: TimeMs | null,
+  matches: ReadonlySet<number>,
+): Pick<Built, "story" | "about"> {
+  const followed = useFollowedKey();
+  const pointed = usePointed();
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  const built = useRef<Built | null>(null);
+  useKeyPast(followed === null ? [] : [followed]);
+  // The story depends on these. It reads them from the store when it is built.
+  useLab(({ history }) => history);
+  useLab((state) => `${askedOf(state).slice(0, 3).join()} ${state.marked.size} ${untilOf(state)}`);
+
+  const build = useMemo(
+    () => (): Built => {
+      const state = labStore.getState();
+      const { history } = state;
+      const { keys, isThinned } = keysOf(state, followed, pointed);
+      const also = [...askedOf(state), ...(matches.size <= 12 ? matches : [])].filter(
+        (id) => history.event(id)?.node !== labLane,
+      );
+      const beliefs = pointed.show?.panel === "members";
+      const chosen = choose(history, { keys, until: untilOf(state), around, also, beliefs });
+      const signature = signatureOf(history, chosen);
+      const before = built.current;
+      const isSame = before?.history === history && before.signature === signature;
+      const story = isSame ? before.story : storyOf(history, chosen);
+      const hurried = isHurried(story, state);
+      return { history, signature, story, isHurried: hurried, about: aboutOf(keys, isThinned, hurried) };
+    },
+    [followed, pointed, around, matches],
+  );
+
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    const look = () => {
+      timer = null;
+      const [before, next] = [built.current, build()];
+      built.current = next;
+      if (next.story !== before?.story || next.about !== before.about) redraw();
+      if (next.isHurried) timer = setTimeout(look, heldMs);
+    };
+    const unsubscribe = labStore.subscribe((now, before) => {
+      if (now.historyVersion !== before.historyVersion && timer === null) look();
+    });
+    return () => {
+      unsubscribe();
+      if (timer !== null) clearTimeout(timer);
+    };
+  }, [build]);
+
+  // oxlint-disable-next-line react/refs
+  return (built.current = build());
+}

@@ -1,0 +1,78 @@
+/** Says in a title and a sentence how two events are related. */
+import type { TimeMs } from "../ids.ts";
+import type { Causality, Relation } from "../trace/causality.ts";
+import { copiesAt } from "../trace/copies.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import type { History } from "../trace/history.ts";
+import { modelAt } from "../trace/model.ts";
+import { whyApart } from "./apart.ts";
+
+export interface Named {
+  readonly event: RecordedEvent;
+  /** What the picture calls it. */
+  readonly name: string;
+}
+
+export interface PairWords {
+  readonly title: string;
+  readonly sentence: string;
+  /** Says that messages which are not drawn order the two; null when none do. */
+  readonly caveat: string | null;
+}
+
+const isWrite = ({ name, op }: RecordedEvent): boolean => name === "request" && op !== "get";
+
+/**
+ * `shown`: how the first stands to the second by the messages that are drawn. `causality` knows all messages. `at` is
+ * the moment that is looked at.
+ */
+export function pairWords(
+  history: History,
+  causality: Causality,
+  [a, b]: readonly [Named, Named],
+  shown: Relation,
+  at: TimeMs | null,
+): PairWords {
+  if (shown === "same")
+    return { title: "One step", sentence: `${a.event.node} did both in one step.`, caveat: null };
+  if (shown !== "concurrent") {
+    const [first, last] = shown === "before" ? [a, b] : [b, a];
+    const sentence =
+      first.event.node === last.event.node
+        ? `${first.event.node} did both: first “${first.name}”, then “${last.name}”.`
+        : `Messages lead from “${first.name}” at ${first.event.node} to “${last.name}” at ${last.event.node}, so the second could know of the first.`;
+    return { title: "One happened before the other", sentence, caveat: null };
+  }
+  const isOrdered = causality.relation(a.event.id, b.event.id) !== "concurrent";
+  const areWrites = isWrite(a.event) && isWrite(b.event);
+  const reason = whyApart(history, a.event, b.event) ?? "No arrows lead from one to the other";
+  const outcome = areWrites ? outcomeOf(history, a.event, b.event, at) : "";
+  return {
+    title: areWrites ? "Two concurrent writes" : "Two concurrent events",
+    sentence: `${reason}, so neither knew of the other.${outcome}`,
+    caveat: isOrdered
+      ? "Messages that are left out here, such as gossip, do lead from one to the other."
+      : null,
+  };
+}
+
+/** What becomes of two writes, as far as the session shows it. */
+function outcomeOf(history: History, a: RecordedEvent, b: RecordedEvent, at: TimeMs | null): string {
+  const { key } = a;
+  if (key === undefined || key !== b.key) return "";
+  const { writes, newest, copies, losses } = copiesAt(history, key, at);
+  const dots = [...writes.values()]
+    .filter(({ request }) => request === a.id || request === b.id)
+    .map(({ dot }) => dot);
+  if (losses.some(({ dot, by }) => dots.includes(dot) && dots.includes(by)))
+    return " Last write wins kept only one of them.";
+  if (dots.length !== 2 || !dots.every((dot) => newest.includes(dot))) return "";
+  const { cluster, partition } = modelAt(history, at);
+  // Other strategies choose one of the versions, or merge them.
+  if (Object.keys(cluster?.conflicts ?? {}).some((prefix) => key.startsWith(prefix))) return "";
+  if (copies.some(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot))))
+    return ` So ${key} holds both values.`;
+  return partition === null
+    ? ` When the copies meet, ${key} will hold both values.`
+    : ` After healing, ${key} will hold both values.`;
+}

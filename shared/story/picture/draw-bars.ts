@@ -1,0 +1,66 @@
+/** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
+import type { Bar } from "../types.ts";
+import type { Places } from "./labels.ts";
+import type { Sheet } from "./sheet.ts";
+
+function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong: string, soft: string] {
+  if (outcome === "failed") return ["danger", "danger-soft"];
+  if (value !== null && value.tone !== "value-old") return [value.tone, `${value.tone}-soft`];
+  return [isAsked ? "text" : "text-3", "surface-2"];
+}
+
+export function drawBars(sheet: Sheet): void {
+  const { em, rows, layers, thin, focus } = sheet;
+  for (const [bar, y] of rows.barY) {
+    const span = sheet.spanOf(bar);
+    if (span === null) continue;
+    const [left, right] = span;
+    const isAsked = bar.request === focus.request;
+    const [strong, soft] = coloursOf(bar, isAsked);
+    const box = { left, right, top: y - rows.barHeight / 2, bottom: y + rows.barHeight / 2 };
+    const target = { kind: "event", id: (bar.answered ?? bar.asked).lead.id } as const;
+    layers.bands.push({
+      kind: "box",
+      box,
+      radius: em * 0.35,
+      fill: soft,
+      stroke: isAsked || strong !== "text-3" ? strong : "faint",
+      width: thin * (isAsked ? 1.5 : 0.9),
+      target,
+      ...(bar.outcome === "open" && { dash: [em * 0.4, em * 0.3] }),
+    });
+    // Dotted lines lead to the steps that took the request and answered it.
+    for (const mark of isAsked ? [bar.asked, bar.answered] : []) {
+      const point = mark === null || !sheet.sees(mark.x) ? null : sheet.pointOf(mark);
+      if (point !== null)
+        layers.lanes.push({
+          kind: "path",
+          points: [[point[0], box.bottom], point],
+          stroke: "text-3",
+          width: thin * 0.9,
+          dash: [1.5, em * 0.3],
+        });
+    }
+    const outcome = bar.text.slice(bar.asked.label!.length + ": ".length);
+    const text = [bar.text, outcome].find((words) => fits(sheet, words, right - left)) ?? bar.text;
+    const isInside = fits(sheet, text, right - left);
+    const places: Places = (width, height) =>
+      (isInside ? [(left + right - width) / 2] : [right + em * 0.4, left - em * 0.4 - width]).map((x) => [
+        x,
+        y - height / 2,
+      ]);
+    if (!isInside) sheet.taken.push(box);
+    sheet.labels.push({
+      lines: [{ text, fill: strong, font: fontOf(sheet) }],
+      importance: isInside ? 95 : isAsked ? 75 : 10,
+      places,
+      halo: null,
+      target,
+    });
+  }
+}
+
+const fontOf = (sheet: Sheet) => sheet.font(Math.min(1.1, sheet.rows.barHeight / sheet.em / 1.3), 650);
+
+const fits = (sheet: Sheet, text: string, width: number): boolean =>
+  sheet.frame.measure(text, fontOf(sheet)) + sheet.em * 0.6 <= width;

@@ -1,0 +1,131 @@
+/** Draws faults where they act: a cut between its sides, a death on its lane. */
+import type { Fault } from "../types.ts";
+import { beside, either, level, type Places } from "./labels.ts";
+import type { Row } from "./rows.ts";
+import { around, cross, type Point, zigzag } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+type Partition = Extract<Fault, { kind: "partition" }>;
+
+export function drawFaults(sheet: Sheet): void {
+  for (const fault of sheet.story.faults) {
+    const span = sheet.spanOf(fault);
+    if (span === null) continue;
+    if (fault.kind === "partition") drawPartition(sheet, fault, span);
+    else drawOnLane(sheet, fault, span);
+  }
+}
+
+/** The heights at which a partition runs between two lanes that it separates. */
+export function bordersOf({ rows }: Sheet, { cut }: Partition): number[] {
+  const isCut = (a: Row, b: Row) =>
+    cut.includes(`${a.nodes[0]}>${b.nodes[0]}`) || cut.includes(`${b.nodes[0]}>${a.nodes[0]}`);
+  return rows.rows.flatMap((row, index) => {
+    const next = rows.rows[index + 1];
+    return next !== undefined && isCut(row, next) ? [(row.y + next.y) / 2] : [];
+  });
+}
+
+/** Along a line, from its left end on: above it, or else below. */
+const along =
+  ([left, right]: readonly [number, number], y: number, em: number): Places =>
+  (width, height) =>
+    [0, 1, 2, 3, 4, 6, 8, 11, 14]
+      .map((step) => left + em * (0.5 + step * 1.5))
+      .filter((x, index) => index === 0 || x + width < right)
+      .flatMap((x): Point[] => [
+        [x, y - em * 0.3 - height],
+        [x, y + em * 0.3],
+      ]);
+
+function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, number]): void {
+  const { em, layers, rows, plot } = sheet;
+  const [left, right] = span;
+  const target = { kind: "event", id: fault.event } as const;
+  layers.ground.push({
+    kind: "box",
+    box: { left, right, top: rows.top, bottom: plot.bottom },
+    fill: "cut-soft",
+  });
+  const borders = bordersOf(sheet, fault);
+  for (const y of borders) {
+    layers.bands.push({
+      kind: "path",
+      points: zigzag(left, right, y, em * 0.7),
+      stroke: "cut",
+      width: sheet.thin * 1.35,
+      target,
+    });
+    sheet.taken.push({ left, right, top: y - em * 0.22, bottom: y + em * 0.22 });
+  }
+  const places = either(...[...borders, rows.top + em * 1.8].map((y) => along(span, y, em)));
+  sheet.labels.push({
+    lines: [{ text: fault.text, fill: "cut", font: sheet.font(1.05, 650) }],
+    importance: 85,
+    places,
+    target,
+  });
+  if (fault.to === null || !sheet.sees(fault.to)) return;
+  const ends = [...borders, rows.top + em].map((y): Point => [right, y]);
+  sheet.labels.push({
+    lines: [{ text: "healed", fill: "cut", font: sheet.font(1, 550) }],
+    importance: 60,
+    places: either(level(ends, em * 0.4), beside(ends[0]!, em * 0.5)),
+  });
+}
+
+function drawOnLane(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readonly [number, number]): void {
+  const { em, layers, half, rows } = sheet;
+  const row = rows.rowOf.get(fault.node);
+  if (row === undefined) return;
+  const target = { kind: "event", id: fault.event } as const;
+  const start: Point = [span[0], row.y];
+  const say = (fill: string, places: Places) =>
+    sheet.labels.push({
+      lines: [{ text: fault.text, fill, font: sheet.font(1.05, 650) }],
+      importance: 84,
+      places,
+      target,
+    });
+  if (fault.kind === "down") {
+    const colour = fault.text === "killed" || fault.text === "crashed" ? "danger" : "text-3";
+    if (sheet.sees(fault.from)) {
+      layers.marks.push(...cross(start, em * 0.45, { stroke: colour, width: sheet.thin * 1.8, target }));
+      sheet.taken.push(around(start, em * 0.55));
+    }
+    const inGap: Places = (width, height) =>
+      start[0] + em + width < span[1] + em ? [[start[0] + em, row.y - height / 2]] : [];
+    say(colour, either(inGap, beside(start, half + em * 0.2), level([start], em)));
+  } else if (fault.kind === "paused") {
+    const box = { left: span[0], right: span[1], top: row.y - half - 2, bottom: row.y + half + 2 };
+    layers.bands.push({
+      kind: "box",
+      box,
+      radius: em * 0.25,
+      stroke: "warning",
+      width: sheet.thin,
+      dash: [em * 0.35, em * 0.25],
+      target,
+    });
+    say("warning", either(along(span, box.top + em * 0.2, em), along(span, box.bottom, em)));
+  } else {
+    // A link's fault lies on the side of its sender that the messages leave by.
+    const isUp = fault.kind === "link" && (rows.rowOf.get(fault.peer)?.y ?? Infinity) < row.y;
+    const y = row.y + (isUp ? -1 : 1) * (fault.kind === "link" ? rows.pitch * stubShare : half + em * 0.15);
+    const [stroke, points] =
+      fault.kind === "link"
+        ? ["cut", zigzag(...span, y, em * 0.45)]
+        : ["warning", span.map((x): Point => [x, y])];
+    layers.bands.push({
+      kind: "path",
+      points,
+      stroke,
+      width: sheet.thin * (fault.kind === "link" ? 1 : 2),
+      target,
+    });
+    say(stroke, along(span, y, em));
+  }
+}
+
+/** A message that is lost without a partition ends this far on its way to the next lane. */
+export const stubShare = 0.55;

@@ -1,0 +1,116 @@
+/** Draws the marks of a story with their labels, and the clocks of the selected ones. */
+import { shownClock } from "../numbering.ts";
+import type { Mark } from "../types.ts";
+import { beside, either, level, type Line } from "./labels.ts";
+import { around, cross, type Point, type Shape } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+const hasNewValue = ({ value }: Mark): boolean => value !== null && value.tone !== "value-old";
+
+function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
+  if (focus.selected.includes(mark) || focus.marked.has(mark)) return true;
+  if (mark.kind === "discard" || mark.kind === "start") return true;
+  if (story.key === null)
+    return mark.label !== null && focus.selected.length === 0 && focus.marked.size === 0;
+  return (
+    hasNewValue(mark) || (mark.request !== null && mark.request === focus.request && mark.label !== null)
+  );
+}
+
+function colourOf(sheet: Sheet, mark: Mark): string {
+  if (mark.kind === "discard") return "danger";
+  if (mark.kind === "start") return mark.lead.detail?.["clock"] === "lost" ? "danger" : "text-2";
+  return hasNewValue(mark) ? mark.value!.tone : isLoud(sheet, mark) ? "text" : "text-3";
+}
+
+/** Arrows end at this distance from the middle of a mark. */
+export function radiusOf({ focus, em, rows, frame }: Sheet, mark: Mark): number {
+  if (focus.selected.includes(mark)) return Math.min(em * 1.2, rows.pitch * 0.48);
+  if (focus.marked.has(mark)) return Math.min(em * 0.8, rows.pitch * 0.42);
+  const most = Math.min(rows.pitch * 0.3, frame.unit * 0.5);
+  return Math.max(2, Math.min(most, em * (mark.kind !== "step" ? 0.55 : mark.label === null ? 0.29 : 0.38)));
+}
+
+export function drawMarks(sheet: Sheet): void {
+  const { focus, layers, em, thin } = sheet;
+  const withBar = new Set(
+    sheet.story.bars.filter((bar) => sheet.rows.barY.has(bar)).map(({ asked }) => asked),
+  );
+  for (const mark of sheet.story.marks) {
+    const centre = sheet.pointOf(mark);
+    if (centre === null || !sheet.sees(mark.x)) continue;
+    const [radius, colour] = [radiusOf(sheet, mark), colourOf(sheet, mark)];
+    const [isSelected, isMarked] = [focus.selected.includes(mark), focus.marked.has(mark)];
+    const target = { kind: "event", id: mark.lead.id } as const;
+    if (isSelected || isMarked)
+      layers.marks.push({
+        kind: "circle",
+        centre,
+        radius,
+        fill: "surface",
+        stroke: isSelected ? colour : "accent",
+        width: thin * 1.7,
+      });
+    layers.marks.push(...signOf(mark, centre, isSelected || isMarked ? radius * 0.52 : radius, colour, thin));
+    // The pointer finds a small mark too.
+    layers.marks.push({
+      kind: "circle",
+      centre,
+      radius: Math.max(radius, Math.min(em * 0.9, sheet.frame.unit * 0.5)),
+      target,
+    });
+    sheet.taken.push(around(centre, radius + 1));
+    const lines = linesOf(sheet, mark, colour);
+    if (lines.length === 0) continue;
+    const distance = Math.max(radius, sheet.half) + em * 0.15;
+    const places = either(beside(centre, distance), ...(isSelected ? [level([centre], distance)] : []));
+    const importance = isSelected
+      ? 100
+      : isMarked
+        ? 90
+        : isLoud(sheet, mark)
+          ? 80
+          : withBar.has(mark)
+            ? 18
+            : 40;
+    // Among equals, the latest label matters most.
+    sheet.labels.push({ lines, importance: importance + centre[0] / 1e5, places, target });
+  }
+}
+
+function signOf({ kind }: Mark, centre: Point, radius: number, colour: string, thin: number): Shape[] {
+  const [x, y] = centre;
+  const corners = (...points: readonly Point[]): Shape[] => [
+    {
+      kind: "path",
+      points: points.map(([dx, dy]) => [x + dx * radius, y + dy * radius]),
+      isClosed: true,
+      fill: colour,
+    },
+  ];
+  if (kind === "write") return corners([0, -1.1], [1.1, 0.85], [-1.1, 0.85]);
+  if (kind === "start") return corners([-0.8, -1], [1, 0], [-0.8, 1]);
+  if (kind === "discard") return cross(centre, radius * 0.85, { stroke: colour, width: thin * 1.9 });
+  if (kind === "read")
+    return [
+      { kind: "circle", centre, radius: radius * 0.8, fill: "surface", stroke: colour, width: thin * 1.7 },
+    ];
+  return [{ kind: "circle", centre, radius, fill: colour }];
+}
+
+function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
+  const { story, focus, em } = sheet;
+  const isSelected = focus.selected.includes(mark);
+  const answer = story.bars.find(({ answered }) => answered === mark);
+  const text = mark.label ?? (isSelected || focus.marked.has(mark) ? (answer?.text ?? null) : null);
+  const font = isSelected
+    ? sheet.font(1.3, 700)
+    : isLoud(sheet, mark)
+      ? sheet.font(1.15, 650)
+      : sheet.font(1.05, 450);
+  const words = text === null ? [] : [{ text, fill, font }];
+  if (!isSelected) return words;
+  const clock = shownClock(story, focus.selected, mark);
+  const clockFont = clock.isOwn ? sheet.font(1.3, 700) : { size: em * 1.08, weight: 500, isMono: true };
+  return [...words, { text: clock.text, fill, font: clockFont }];
+}

@@ -1,0 +1,161 @@
+/** Draws the messages of a story: arrows, and those that end before they arrive. */
+import { relationOf, wayBetween } from "../order.ts";
+import type { Arrow, Stub, Value } from "../types.ts";
+import { nodeWords } from "../words.ts";
+import { bordersOf, stubShare } from "./draw-faults.ts";
+import { radiusOf } from "./draw-marks.ts";
+import { beside, either, level } from "./labels.ts";
+import { around, between, cross, type Point, type Shape } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+interface Pen {
+  readonly colour: string;
+  readonly isLoud: boolean;
+}
+
+const isNew = (value: Value | null): value is Value => value !== null && value.tone !== "value-old";
+
+export function drawMessages(sheet: Sheet): void {
+  const { story, focus } = sheet;
+  const way = new Set(wayOf(sheet));
+  const hasValues = story.key !== null;
+  for (const arrow of story.arrows) {
+    const { from, to, value } = arrow;
+    const isAnswer = from.events.some(({ name }) => name === "READ_REPLY");
+    const isAsked = to.request !== null && to.request === focus.request;
+    const isMarked = focus.marked.has(from) && focus.marked.has(to);
+    const hasColour = value !== null && (isAnswer ? isAsked : isNew(value) || isAsked);
+    const isLoud = hasColour || way.has(arrow) || isMarked || (!hasValues && from.lead.op !== "consensus");
+    const colour = hasColour
+      ? value.tone
+      : way.has(arrow) || isMarked
+        ? "accent"
+        : isLoud
+          ? "text-3"
+          : "faint";
+    drawArrow(sheet, arrow, { colour, isLoud }, isAnswer && !isAsked ? null : arrow.label, way.has(arrow));
+  }
+  for (const stub of story.stubs) {
+    const isLoud =
+      isNew(stub.value) ||
+      (stub.from.request !== null && stub.from.request === focus.request && stub.fate !== "under way");
+    drawStub(sheet, stub, { colour: isLoud ? (stub.value?.tone ?? "text-3") : "faint", isLoud });
+  }
+}
+
+/** The arrows that lead from one of two selected marks to the other. */
+function wayOf({ story, focus: { selected } }: Sheet): readonly Arrow[] {
+  const [first, last] = selected.toSorted((a, b) => a.x - b.x);
+  return first !== undefined && last !== undefined && relationOf(first, last) === "before"
+    ? wayBetween(story, first, last)
+    : [];
+}
+
+function drawArrow(sheet: Sheet, { from, to }: Arrow, pen: Pen, label: string | null, isWay: boolean): void {
+  const [start, end] = [sheet.pointOf(from), sheet.pointOf(to)];
+  if (start === null || end === null || start[1] === end[1]) return;
+  if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
+  const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
+  const tip = between(start, end, 1 - (radiusOf(sheet, to) + 1.5) / length);
+  if (isWay)
+    sheet.layers.faint.push({
+      kind: "path",
+      points: [start, end],
+      stroke: "accent",
+      width: sheet.em * 0.8,
+      opacity: 0.2,
+    });
+  drawLine(sheet, start, tip, pen);
+  drawHead(sheet, start, tip, pen);
+  if (label === null) return;
+  const points = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => between(start, tip, share));
+  sheet.labels.push({
+    lines: [
+      { text: label, fill: pen.isLoud ? pen.colour : "text-3", font: sheet.font(1, pen.isLoud ? 650 : 450) },
+    ],
+    importance: pen.isLoud ? 55 : 15,
+    places: either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4)),
+  });
+}
+
+function drawLine(
+  sheet: Sheet,
+  start: Point,
+  end: Point,
+  { colour, isLoud }: Pen,
+  dash?: readonly number[],
+): void {
+  const shape: Shape = {
+    kind: "path",
+    points: [start, end],
+    stroke: colour,
+    width: sheet.thin * (isLoud ? 1.7 : 1),
+    ...(dash && { dash }),
+  };
+  sheet.layers[isLoud ? "loud" : "faint"].push(shape);
+  sheet.lines.push([start, end]);
+}
+
+function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, isLoud }: Pen): void {
+  const size = Math.min(sheet.em * (isLoud ? 0.8 : 0.62), sheet.rows.pitch * 0.4);
+  const angle = Math.atan2(tip[1] - y1, tip[0] - x1);
+  const corner = (turn: number): Point => [
+    tip[0] - size * Math.cos(angle + turn),
+    tip[1] - size * Math.sin(angle + turn),
+  ];
+  sheet.layers[isLoud ? "loud" : "faint"].push({
+    kind: "path",
+    points: [tip, corner(0.42), corner(-0.42)],
+    isClosed: true,
+    fill: colour,
+  });
+  sheet.taken.push(around(between(tip, corner(0), 0.5), size * 0.62));
+}
+
+/** A stub ends at the cut that stopped it, or else before the next lane. It never ends on a lane. */
+function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
+  const { em, rows, story, frame } = sheet;
+  const start = sheet.pointOf(stub.from);
+  if (start === null || !sheet.sees(stub.from.x)) return;
+  const partition = story.faults.findLast(
+    ({ kind, from, to }) =>
+      kind === "partition" && from <= stub.from.x + 1.5 && stub.from.x <= (to ?? Infinity),
+  );
+  const borders = stub.fate === "cut" && partition?.kind === "partition" ? bordersOf(sheet, partition) : [];
+  const ends = Map.groupBy(
+    stub.receivers.filter((node) => (rows.rowOf.get(node)?.y ?? start[1]) !== start[1]),
+    (node) => {
+      const goal = rows.rowOf.get(node)!.y;
+      const passed = borders.filter((y) => (y - start[1]) * (y - goal) < 0);
+      return (
+        (goal < start[1] ? passed.at(-1) : passed[0]) ??
+        start[1] + Math.sign(goal - start[1]) * rows.pitch * stubShare
+      );
+    },
+  );
+  for (const [y, receivers] of ends) {
+    const end: Point = [start[0] + Math.min(em * 3.6, frame.unit * 0.95), y];
+    const isOpen = stub.fate === "under way";
+    const target = { kind: "event", id: stub.events[0]!.id } as const;
+    drawLine(sheet, start, end, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
+    if (isOpen) drawHead(sheet, start, end, pen);
+    else {
+      const radius = Math.min(em * (pen.isLoud ? 0.44 : 0.3), rows.pitch * 0.16);
+      sheet.layers.marks.push(
+        ...cross(end, radius, { stroke: "cut", width: sheet.thin * (pen.isLoud ? 1.8 : 1.1), target }),
+      );
+      sheet.taken.push(around(end, radius + 1));
+    }
+    const text =
+      `${stub.label === null ? "" : `${stub.label} `}${isOpen ? "on its way" : "lost:"} to ${nodeWords(receivers)}`.replace(
+        "lost: to",
+        "lost, to",
+      );
+    sheet.labels.push({
+      lines: [{ text, fill: isOpen ? "text-3" : "cut", font: sheet.font(0.95, 450) }],
+      importance: pen.isLoud ? 58 : 12,
+      places: either(level([end], em * 0.7), beside(end, em * 0.55)),
+      target,
+    });
+  }
+}

@@ -1,0 +1,99 @@
+/** Draws how the selected marks stand to the others: their light cones, and that two of them are concurrent. */
+import { showsOwnCounters, ownCounter } from "../numbering.ts";
+import { coneOf, relationOf } from "../order.ts";
+import type { Mark } from "../types.ts";
+import { beside, either, level } from "./labels.ts";
+import { between, type Point } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+export function drawOrder(sheet: Sheet): void {
+  const { selected, hasCones } = sheet.focus;
+  if (hasCones) for (const mark of selected) drawCone(sheet, mark, selected.length === 1);
+  const [first, last] = selected.toSorted((a, b) => a.x - b.x);
+  if (first === undefined || last === undefined) return;
+  if (relationOf(first, last) === "concurrent") drawTie(sheet, first, last);
+  else if (showsOwnCounters(sheet.story, selected) && first.node === last.node)
+    drawSetback(sheet, first, last);
+}
+
+/** A lane without marks has no edge of its own: the cone passes over it. */
+function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
+  const { plot, rows, em } = sheet;
+  const cone = coneOf(sheet.story, mark);
+  const fill = isNamed || mark.value === null ? "accent" : mark.value.tone;
+  for (const side of ["past", "future"] as const) {
+    const far = side === "past" ? plot.left : plot.right;
+    const edge = rows.rows.flatMap(({ nodes, y }): Point[] => {
+      const ends = nodes.flatMap((node) => cone.get(node) ?? []);
+      const places = ends.flatMap((end) => (side === "past" ? end.lastPast : end.firstFuture)?.x ?? []);
+      if (ends.length === 0) return [];
+      const x =
+        places.length === 0 ? far : sheet.px(side === "past" ? Math.max(...places) : Math.min(...places));
+      return [[Math.min(plot.right, Math.max(plot.left, x)), y]];
+    });
+    const [top, bottom] = [edge[0], edge.at(-1)];
+    if (top === undefined || bottom === undefined) continue;
+    const reach = rows.pitch * 0.45;
+    const points: Point[] = [
+      [far, top[1] - reach],
+      [top[0], top[1] - reach],
+      ...edge,
+      [bottom[0], bottom[1] + reach],
+      [far, bottom[1] + reach],
+    ];
+    sheet.layers.ground.push({
+      kind: "path",
+      points,
+      isClosed: true,
+      fill,
+      opacity: side === "past" ? 0.14 : 0.07,
+    });
+    const inside = edge
+      .filter(([x]) => Math.abs(x - far) > em * 5)
+      .flatMap(([, y]) => [y - reach * 0.72, y + reach * 0.72]);
+    if (isNamed)
+      sheet.labels.push({
+        lines: [{ text: side, fill, font: sheet.font(1, 650) }],
+        importance: 50,
+        places: (width, height) =>
+          inside.map((y) => [side === "past" ? far + em * 0.4 : far - em * 0.4 - width, y - height / 2]),
+        halo: null,
+      });
+  }
+}
+
+function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
+  const [a, b] = [sheet.pointOf(first), sheet.pointOf(last)];
+  if (a === null || b === null) return;
+  const { em } = sheet;
+  sheet.layers.faint.push({
+    kind: "path",
+    points: [a, b],
+    stroke: "text-2",
+    width: sheet.thin * 1.2,
+    dash: [1.5, em * 0.4],
+  });
+  const points = [0.5, 0.38, 0.62, 0.26, 0.74].map((share) => between(a, b, share));
+  sheet.labels.push({
+    lines: [{ text: "concurrent", fill: "text", font: sheet.font(1.15, 650) }],
+    importance: 92,
+    places: either(level(points, em * 0.6), beside(points[0]!, em * 0.6)),
+  });
+}
+
+/** A later event of a node has a lower counter than an earlier one. */
+function drawSetback(sheet: Sheet, first: Mark, last: Mark): void {
+  const [a, b] = [sheet.pointOf(first), sheet.pointOf(last)];
+  if (a === null || b === null || ownCounter(last) > ownCounter(first)) return;
+  sheet.labels.push({
+    lines: [
+      {
+        text: `later, but ${ownCounter(last)} is not more than ${ownCounter(first)}`,
+        fill: "danger",
+        font: sheet.font(1.3, 700),
+      },
+    ],
+    importance: 96,
+    places: either(beside(b, sheet.em * 1.5), level([b], sheet.em * 1.6)),
+  });
+}

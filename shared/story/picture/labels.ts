@@ -1,0 +1,127 @@
+/**
+ * Places labels by their importance. Each label takes the best of its places that is still free, and is left out when
+ * there is none. So a label never covers another one, a mark or an arrowhead. It crosses lines only where it must.
+ */
+import {
+  type Box,
+  type Font,
+  type Measure,
+  overlaps,
+  type Point,
+  type Shape,
+  type Target,
+} from "./shapes.ts";
+
+export interface Line {
+  readonly text: string;
+  readonly font: Font;
+  readonly fill: string;
+}
+
+/** The top left corners at which a label of this size may stand, the best one first. */
+export type Places = (width: number, height: number) => readonly Point[];
+
+export interface Label {
+  readonly lines: readonly Line[];
+  /** A larger number is placed earlier. */
+  readonly importance: number;
+  readonly places: Places;
+  readonly target?: Target;
+  /** Null draws no halo. When absent, the halo has the colour of the ground. */
+  readonly halo?: string | null;
+}
+
+export interface Room {
+  readonly bounds: Box;
+  /** Marks and arrowheads. */
+  readonly taken: readonly Box[];
+  /** Labels avoid these if they can. */
+  readonly lines: readonly (readonly [Point, Point])[];
+  readonly groundAt: (point: Point) => string;
+}
+
+const leading = 1.25;
+/** Crossing one line is as bad as going this far down the list of places. */
+const crossingCost = 5;
+
+export function placeLabels(labels: readonly Label[], room: Room, measure: Measure): Shape[] {
+  const taken = [...room.taken];
+  const { bounds } = room;
+  return labels
+    .toSorted((a, b) => b.importance - a.importance)
+    .flatMap(({ lines, places, target, halo }) => {
+      const widths = lines.map(({ text, font }) => measure(text, font));
+      const width = Math.max(...widths);
+      const height = lines.reduce((sum, { font }) => sum + font.size * leading, 0);
+      let best: { box: Box; cost: number } | null = null;
+      for (const [rank, [left, top]] of places(width, height).entries()) {
+        if (best !== null && best.cost <= rank) break;
+        const box = { left, top, right: left + width, bottom: top + height };
+        const isInside =
+          left >= bounds.left &&
+          box.right <= bounds.right &&
+          top >= bounds.top &&
+          box.bottom <= bounds.bottom;
+        if (!isInside || taken.some((other) => overlaps(box, other))) continue;
+        const cost = rank + crossingCost * room.lines.filter((line) => crosses(line, box)).length;
+        if (best === null || cost < best.cost) best = { box, cost };
+      }
+      if (best === null) return [];
+      const { box } = best;
+      // Two labels side by side must not read as one.
+      taken.push({ ...box, left: box.left - height * 0.4, right: box.right + height * 0.4 });
+      let top = box.top;
+      return lines.map(({ text, font, fill }, index): Shape => {
+        const at: Point = [box.left + (width - widths[index]!) / 2, top + (font.size * leading) / 2];
+        top += font.size * leading;
+        return {
+          kind: "text",
+          at,
+          text,
+          font,
+          fill,
+          ...(halo !== null && { halo: halo ?? room.groundAt(at) }),
+          ...(target && { target }),
+        };
+      });
+    });
+}
+
+/** Whether a line passes through a box (Liang and Barsky's clipping). */
+function crosses([[x1, y1], [x2, y2]]: readonly [Point, Point], { left, top, right, bottom }: Box): boolean {
+  let [enter, leave] = [0, 1];
+  const clip = (start: number, way: number, low: number, high: number): boolean => {
+    if (way === 0) return start >= low && start <= high;
+    const [a, b] = [(low - start) / way, (high - start) / way];
+    [enter, leave] = [Math.max(enter, Math.min(a, b)), Math.min(leave, Math.max(a, b))];
+    return enter <= leave;
+  };
+  return clip(x1, x2 - x1, left, right) && clip(y1, y2 - y1, top, bottom);
+}
+
+/** Above and below a point, at a distance: centred first, then moved to either side. */
+export const beside =
+  ([x, y]: Point, distance: number): Places =>
+  (width, height) =>
+    [0, distance * 0.9].flatMap((further) =>
+      [-width / 2, -width + distance * 0.3, -distance * 0.3, distance * 0.9, -width - distance * 0.9].flatMap(
+        (dx): Point[] => [
+          [x + dx, y - distance - further - height],
+          [x + dx, y + distance + further],
+        ],
+      ),
+    );
+
+/** Right or left of each of these points, on its height. */
+export const level =
+  (points: readonly Point[], distance: number): Places =>
+  (width, height) =>
+    points.flatMap(([x, y]): Point[] => [
+      [x + distance, y - height / 2],
+      [x - distance - width, y - height / 2],
+    ]);
+
+export const either =
+  (...all: readonly Places[]): Places =>
+  (width, height) =>
+    all.flatMap((places) => places(width, height));

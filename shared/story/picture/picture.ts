@@ -1,0 +1,80 @@
+/** Draws a story. One thing is loud: the newest values, and what is selected. Their context is thin and grey. */
+import { placeOf } from "../axis.ts";
+import type { Story } from "../types.ts";
+import { drawBars } from "./draw-bars.ts";
+import { drawFaults } from "./draw-faults.ts";
+import { drawLanes, namesOf } from "./draw-lanes.ts";
+import { drawMarks } from "./draw-marks.ts";
+import { drawMessages } from "./draw-messages.ts";
+import { drawOrder } from "./draw-order.ts";
+import { placeLabels } from "./labels.ts";
+import type { Row } from "./rows.ts";
+import { around, type Box, overlaps, type Point, type Shape } from "./shapes.ts";
+import { type Focus, type Frame, Sheet } from "./sheet.ts";
+
+export interface Picture {
+  /** From the back to the front. */
+  readonly shapes: readonly Shape[];
+  readonly rows: readonly Row[];
+  /** The part right of the lanes' names. */
+  readonly plot: Box;
+}
+
+export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
+  const sheet = new Sheet(story, frame, focus);
+  for (const draw of [drawFaults, drawOrder, drawLanes, drawBars, drawMessages, drawMarks, drawMoments])
+    draw(sheet);
+  const { plot, em, taken, lines, layers } = sheet;
+  const groundAt = (point: Point) =>
+    layers.ground.find((shape) => shape.kind === "box" && overlaps(shape.box, around(point, 1)))?.fill ??
+    "surface";
+  const bounds = { ...plot, right: plot.right + em * 0.5 };
+  const labels = placeLabels(sheet.labels, { bounds, taken, lines, groundAt }, frame.measure);
+  return { shapes: [...sheet.shapes, ...labels, ...namesOf(sheet)], rows: sheet.rows.rows, plot };
+}
+
+const noteMax = 36;
+
+/** The time cursor, and the notes and bookmarks of readers. */
+function drawMoments(sheet: Sheet): void {
+  const { em, frame, layers, plot, rows, story, thin } = sheet;
+  const lineAt = (x: number, stroke: string): Shape => ({
+    kind: "path",
+    points: [
+      [x, rows.top],
+      [x, plot.bottom],
+    ],
+    stroke,
+    width: thin,
+    dash: [em * 0.3, em * 0.3],
+  });
+  if (frame.cursor != null)
+    layers.lanes.push(lineAt(sheet.px(placeOf(story.columns, frame.cursor)), "accent"));
+  for (const { id, at, text } of frame.notes ?? []) {
+    const isOutside =
+      (story.hasEarlier && at < (story.columns[0]?.at ?? 0)) ||
+      (story.hasLater && at > (story.columns.at(-1)?.at ?? 0));
+    const place = placeOf(story.columns, at);
+    if (isOutside || !sheet.sees(place)) continue;
+    const [x, y, target] = [sheet.px(place), rows.top, { kind: "note", id } as const];
+    const flag: Point[] = [
+      [x, y],
+      [x + em * 0.9, y + em * 0.5],
+      [x, y + em],
+    ];
+    layers.lanes.push(lineAt(x, "warning"));
+    layers.marks.push({ kind: "path", points: flag, isClosed: true, fill: "warning", target });
+    if (text === "") continue;
+    const words = text.length > noteMax ? `${text.slice(0, noteMax - 1).toWellFormed()}…` : text;
+    sheet.labels.push({
+      lines: [{ text: words, fill: "warning", font: sheet.font(1, 550) }],
+      importance: 82,
+      places: (width) => [
+        [x + em * 1.1, y],
+        [x - em * 0.3 - width, y],
+        [x + em * 0.3, y + em * 1.3],
+      ],
+      target,
+    });
+  }
+}

@@ -1,0 +1,87 @@
+/** The rows of a story's picture from top to bottom: the clients' bars, and below them the lanes. */
+import type { NodeId } from "../../ids.ts";
+import type { Bar, Story } from "../types.ts";
+
+/** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
+export interface Lane {
+  readonly name: string;
+  readonly nodes: readonly NodeId[];
+}
+
+export interface Row extends Lane {
+  readonly y: number;
+}
+
+export interface Rows {
+  readonly rows: readonly Row[];
+  readonly rowOf: ReadonlyMap<string, Row>;
+  /** The distance between two lanes. */
+  readonly pitch: number;
+  /** Where the lanes' part of the picture begins. */
+  readonly top: number;
+  readonly barHeight: number;
+  /** The middle of each bar that has a row. */
+  readonly barY: ReadonlyMap<Bar, number>;
+}
+
+const barRowsMax = 3;
+/** In multiples of the font size. */
+const pitches = { most: 5.6, roomy: 3.2 };
+
+export function rowsOf(story: Story, lanes: readonly Lane[], height: number, em: number): Rows {
+  const barRows = packed(story.bars);
+  const count = Math.max(0, ...[...barRows.values()].map((row) => row + 1));
+  const barHeight = Math.min(em * 1.9, Math.max(em * 1.3, height / 16));
+  const top = count === 0 ? 0 : count * (barHeight + em * 0.3) + em * 0.5;
+  const barY = new Map(
+    [...barRows].map(([bar, row]) => [bar, em * 0.3 + row * (barHeight + em * 0.3) + barHeight / 2]),
+  );
+  // A label of two lines needs room above the first lane and below the last one.
+  const margins = Math.min(em * 7.4, (height - top) * 0.28);
+  const room = height - top - margins;
+  const shown =
+    room / Math.max(1, lanes.length - 1) < pitches.roomy * em ? withIdleFolded(story, lanes) : lanes;
+  const pitch = Math.min(pitches.most * em, room / Math.max(1, shown.length - 1));
+  const first = top + margins * 0.58 + (room - pitch * (shown.length - 1)) / 2;
+  const rows = shown.map((lane, index) => ({ ...lane, y: first + index * pitch }));
+  const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  return { rows, rowOf, pitch, top, barHeight, barY };
+}
+
+/** Bars that overlap in time get different rows. The mark of a request without a row still tells of it. */
+function packed(bars: readonly Bar[]): ReadonlyMap<Bar, number> {
+  const ends: number[] = [];
+  const rows = new Map<Bar, number>();
+  for (const bar of bars) {
+    const free = ends.findIndex((end) => end < bar.from);
+    const row = free === -1 ? ends.length : free;
+    if (row >= barRowsMax) continue;
+    ends[row] = bar.to ?? Infinity;
+    rows.set(bar, row);
+  }
+  return rows;
+}
+
+const foldedMin = 3;
+
+/** The nodes that have no part in the story share one lane on each side of the latest partition. */
+function withIdleFolded({ marks, bands, faults, stubs }: Story, lanes: readonly Lane[]): readonly Lane[] {
+  const busy = new Set<string>([
+    ...[...marks, ...bands].map(({ node }) => node),
+    ...stubs.flatMap(({ receivers }) => receivers),
+    ...faults.flatMap((fault) =>
+      fault.kind === "partition" ? [] : fault.kind === "link" ? [fault.node, fault.peer] : fault.node,
+    ),
+  ]);
+  if (busy.size === 0) return lanes;
+  const groups = faults.findLast((fault) => fault.kind === "partition")?.groups ?? [];
+  const idle = lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));
+  const sides = Map.groupBy(idle, ({ nodes }) => groups.findIndex((group) => group.includes(nodes[0]!)));
+  return [...sides.values()]
+    .filter((side) => side.length >= foldedMin)
+    .reduce((rest, side) => {
+      const nodes = side.flatMap((lane) => lane.nodes);
+      const folded = { name: `${nodes.length} others`, nodes };
+      return rest.flatMap((lane) => (lane === side.at(-1) ? [folded] : side.includes(lane) ? [] : [lane]));
+    }, lanes);
+}

@@ -1,0 +1,86 @@
+/**
+ * The picture of a story as plain shapes in pixels, so that the window, a canvas and an exported file all show the
+ * same. Colours are names of the window's tokens, such as "value-1-soft".
+ */
+
+export type Point = readonly [x: number, y: number];
+
+export interface Box {
+  readonly left: number;
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+}
+
+/** What a click on a shape selects. */
+export type Target =
+  | { readonly kind: "event"; readonly id: number }
+  | { readonly kind: "node"; readonly node: string }
+  | { readonly kind: "note"; readonly id: string };
+
+interface Look {
+  readonly fill?: string;
+  readonly stroke?: string;
+  readonly width?: number;
+  readonly dash?: readonly number[];
+  readonly opacity?: number;
+  readonly target?: Target;
+}
+
+export interface Font {
+  readonly size: number;
+  readonly weight: number;
+  readonly isMono?: boolean;
+}
+
+export type Shape = Look &
+  (
+    | { readonly kind: "box"; readonly box: Box; readonly radius?: number }
+    | { readonly kind: "circle"; readonly centre: Point; readonly radius: number }
+    | { readonly kind: "path"; readonly points: readonly Point[]; readonly isClosed?: boolean }
+    /** `at` is the middle of the text's left edge. `halo` is a colour around the letters, which lines do not cross. */
+    | {
+        readonly kind: "text";
+        readonly at: Point;
+        readonly text: string;
+        readonly font: Font;
+        readonly halo?: string;
+      }
+  );
+
+/** The width of a text in pixels. */
+export type Measure = (text: string, font: Font) => number;
+
+export const around = ([x, y]: Point, radius: number): Box => ({
+  left: x - radius,
+  top: y - radius,
+  right: x + radius,
+  bottom: y + radius,
+});
+
+export const overlaps = (a: Box, b: Box): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+export const between = (a: Point, b: Point, share: number): Point => [
+  a[0] + (b[0] - a[0]) * share,
+  a[1] + (b[1] - a[1]) * share,
+];
+
+export function cross([x, y]: Point, radius: number, look: Look): Shape[] {
+  return [radius, -radius].map((rise) => ({
+    kind: "path",
+    points: [
+      [x - radius, y - rise],
+      [x + radius, y + rise],
+    ],
+    ...look,
+  }));
+}
+
+export function zigzag(left: number, right: number, y: number, tooth: number): Point[] {
+  const count = Math.max(2, Math.round((right - left) / tooth));
+  return Array.from({ length: count + 1 }, (_, index) => [
+    left + ((right - left) * index) / count,
+    y + (index % 2 === 0 ? tooth : -tooth) * 0.3,
+  ]);
+}

@@ -1,0 +1,107 @@
+/** What the parts of a story's picture share while they draw: its geometry, its type, and the room that is taken. */
+import type { RequestId, TimeMs } from "../../ids.ts";
+import type { Mark, Story, Stretch } from "../types.ts";
+import type { Label } from "./labels.ts";
+import { type Lane, type Rows, rowsOf } from "./rows.ts";
+import type { Box, Font, Measure, Point, Shape } from "./shapes.ts";
+
+/** What the person asked about. It is drawn loud. */
+export interface Focus {
+  /** One selected mark, or two that are compared. */
+  readonly selected: readonly Mark[];
+  /** Marks of a proof or a search. */
+  readonly marked: ReadonlySet<Mark>;
+  /** The request whose way is drawn in full. */
+  readonly request: RequestId | null;
+  /** Whether the light cones of the selected marks are drawn. */
+  readonly hasCones: boolean;
+}
+
+export interface Frame {
+  readonly width: number;
+  readonly height: number;
+  /** The font size in pixels. Everything grows with it. */
+  readonly em: number;
+  /** From top to bottom. Nodes that are not here are hidden. */
+  readonly lanes: readonly Lane[];
+  /** The place on the axis at the left edge, and the pixels for one unit of the axis. */
+  readonly left: number;
+  readonly unit: number;
+  readonly measure: Measure;
+  readonly notes?: readonly { readonly id: string; readonly at: TimeMs; readonly text: string }[];
+  /** A moment that is marked by a line. */
+  readonly cursor?: TimeMs | null;
+}
+
+/** The part of the picture right of the lanes' names. */
+export function plotOf({ lanes, em, measure, width, height }: Omit<Frame, "left" | "unit">): Box {
+  const widest = Math.max(
+    em * 3.4,
+    ...lanes.map(({ name }) => measure(name, { size: em * 1.1, weight: 600 })),
+  );
+  return { left: Math.min(width * 0.3, widest + em * 4.3), top: 0, right: width - em * 1.5, bottom: height };
+}
+
+/** Later layers cover earlier ones. */
+const layers = ["ground", "lanes", "bands", "faint", "loud", "marks"] as const;
+
+export class Sheet {
+  readonly story: Story;
+  readonly frame: Frame;
+  readonly focus: Focus;
+  readonly rows: Rows;
+  readonly em: number;
+  /** The part right of the lanes' names. */
+  readonly plot: Box;
+  /** Half the height of a band. */
+  readonly half: number;
+  /** The width of a thin line. */
+  readonly thin: number;
+  readonly layers = Object.fromEntries(layers.map((name) => [name, [] as Shape[]])) as Record<
+    (typeof layers)[number],
+    Shape[]
+  >;
+  readonly labels: Label[] = [];
+  readonly taken: Box[] = [];
+  readonly lines: (readonly [Point, Point])[] = [];
+
+  constructor(story: Story, frame: Frame, focus: Focus) {
+    [this.story, this.frame, this.focus, this.em] = [story, frame, focus, frame.em];
+    this.rows = rowsOf(story, frame.lanes, frame.height, frame.em);
+    this.plot = plotOf(frame);
+    this.half = Math.min(frame.em * 0.88, this.rows.pitch * 0.4);
+    this.thin = Math.max(1.25, frame.em * 0.11);
+  }
+
+  px(x: number): number {
+    return this.plot.left + (x - this.frame.left) * this.frame.unit;
+  }
+
+  /** Null when the mark's lane is hidden. */
+  pointOf({ node, x }: Pick<Mark, "node" | "x">): Point | null {
+    const row = this.rows.rowOf.get(node);
+    return row === undefined ? null : [this.px(x), row.y];
+  }
+
+  /** The part of a stretch that is in sight, in pixels; null when there is none. */
+  spanOf({ from, to }: Stretch): readonly [left: number, right: number] | null {
+    const [left, right] = [
+      Math.max(this.plot.left, this.px(from)),
+      Math.min(this.plot.right, this.px(to ?? Infinity)),
+    ];
+    return left < right ? [left, right] : null;
+  }
+
+  sees(x: number): boolean {
+    return this.px(x) >= this.plot.left && this.px(x) <= this.plot.right;
+  }
+
+  /** `scale` is in multiples of the font size. */
+  font(scale: number, weight = 500): Font {
+    return { size: this.em * scale, weight };
+  }
+
+  get shapes(): Shape[] {
+    return layers.flatMap((name) => this.layers[name]);
+  }
+}

@@ -1,0 +1,109 @@
+/** The versions of the followed key: their words and colours, and which node held which of them when. */
+import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
+import { copiesAt, keyPast } from "../trace/copies.ts";
+import { number, text } from "../trace/detail.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { type History, lowerBound, timeOrder } from "../trace/history.ts";
+import { strongVersions } from "../trace/raft/versions.ts";
+import { eventsOfKey } from "../trace/subjects.ts";
+import { valueTones } from "./tones.ts";
+import type { Value } from "./types.ts";
+import { valueWords } from "./words.ts";
+
+/** From this event on, a node held these versions. */
+export interface Change {
+  readonly event: RecordedEvent;
+  readonly values: readonly Value[];
+}
+
+export interface Values {
+  /** By node, oldest first. */
+  readonly changes: ReadonlyMap<NodeId, readonly Change[]>;
+  /** The version that a client's request wrote. */
+  readonly written: ReadonlyMap<RequestId, Value>;
+  /** The version that this event stored, kept for another node, or discarded. */
+  at(event: RecordedEvent): Value | null;
+}
+
+export const noValues: Values = { changes: new Map(), written: new Map(), at: () => null };
+
+export function valuesOf(history: History, key: Key, until: TimeMs | null): Values {
+  const isStrong = eventsOfKey(history, key).findLast(({ name }) => name === "request")?.detail?.[
+    "consistency"
+  ];
+  return isStrong === "strong" ? strongValues(history, key, until) : eventualValues(history, key, until);
+}
+
+/** What the node of this event held just then. */
+export function heldAt({ changes }: Values, event: RecordedEvent): readonly Value[] {
+  const own = changes.get(event.node) ?? [];
+  return own[lowerBound(own, (change) => timeOrder(change.event, event) <= 0) - 1]?.values ?? [];
+}
+
+function eventualValues(history: History, key: Key, until: TimeMs | null): Values {
+  const copies = copiesAt(history, key, until);
+  const toneOf = valueTones(copies);
+  const values = new Map<string, Value>();
+  const valueOf = (dot: string): Value => {
+    if (!values.has(dot)) {
+      const write = copies.writes.get(dot);
+      const digest = text(history.event(write?.request ?? 0)?.detail?.["digest"]);
+      const words = write?.op === "delete" ? "deleted" : valueWords(write?.value ?? digest);
+      values.set(dot, { id: dot, text: words, tone: toneOf(dot) });
+    }
+    return values.get(dot)!;
+  };
+  const order = (dot: string) => copies.writes.get(dot)?.at ?? 0;
+  const changes = new Map<NodeId, Change[]>();
+  for (const [node, held] of keyPast(history, key, until).held)
+    changes.set(
+      node,
+      held.map(({ event, versions }) => ({
+        event,
+        values: versions
+          .map(({ dot }) => dot)
+          .sort((a, b) => order(a) - order(b))
+          .map(valueOf),
+      })),
+    );
+  const written = new Map<RequestId, Value>();
+  for (const { dot, request } of copies.writes.values()) {
+    const id = history.event(request ?? 0)?.request;
+    if (id !== undefined) written.set(id, valueOf(dot));
+  }
+  return {
+    changes,
+    written,
+    at({ name, key: its, detail }) {
+      if (its !== key) return null;
+      const dots = detail?.["dots"];
+      if (name === "hint-kept") return Array.isArray(dots) ? valueOf(String(dots.at(-1))) : null;
+      const dot = name === "stored" || name === "discarded" ? text(detail?.["dot"]) : null;
+      return dot === null ? null : valueOf(dot);
+    },
+  };
+}
+
+function strongValues(history: History, key: Key, until: TimeMs | null): Values {
+  const versions = strongVersions(history, key, until);
+  const written = new Map<RequestId, Value>();
+  for (const version of versions) {
+    const tone = version === versions.at(-1) ? "value-1" : "value-old";
+    const words = version.value === null ? "deleted" : valueWords(version.value);
+    written.set(version.request, { id: String(version.index), text: words, tone });
+  }
+  const at = ({ name, detail }: RecordedEvent): Value | null => {
+    const value = name === "raft-apply" ? written.get(text(detail?.["request"]) as RequestId) : undefined;
+    return value?.id === String(number(detail?.["index"])) ? value : null;
+  };
+  const applied = eventsOfKey(history, key).filter(
+    (event) => event.at <= (until ?? Infinity) && at(event) !== null,
+  );
+  const changes = new Map<NodeId, Change[]>();
+  for (const [node, events] of Map.groupBy(applied, (event) => event.node))
+    changes.set(
+      node,
+      events.map((event) => ({ event, values: [at(event)!] })),
+    );
+  return { changes, written, at };
+}
