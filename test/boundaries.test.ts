@@ -193,7 +193,7 @@ const allowed: Record<string, readonly string[]> = {
   "renderer/controls": ["shared", "renderer/base", "renderer/actions", "renderer/cluster", "renderer/data"],
   "renderer/data": ["shared", "renderer/base", "renderer/actions"],
   "renderer/key": ["shared", "renderer/base", "renderer/actions", "renderer/causes", "renderer/data"],
-  "renderer/lessons": ["shared", "renderer/base", "renderer/actions", "renderer/key"],
+  "renderer/lessons": ["shared", "renderer/base", "renderer/actions"],
   "renderer/merkle": ["shared", "renderer/base", "renderer/actions"],
   "renderer/raft": ["shared", "renderer/base", "renderer/actions"],
   "renderer/speed": ["shared", "renderer/base", "renderer/scenarios"],

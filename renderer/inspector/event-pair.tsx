@@ -65,7 +65,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
       )}
       <div className={styles["actions"]}>
         {canHeal && partition !== null && (
-          <Button variant="primary" onClick={() => runCommand("heal")}>
+          <Button variant="primary" onClick={() => runCommand("fault.heal")}>
             Heal the network
           </Button>
         )}

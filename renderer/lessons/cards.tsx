@@ -6,7 +6,6 @@ import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import parts from "../base/ui/inspector.module.css";
 import { plural } from "../base/words.ts";
-import { WhyConflict } from "../key/conflict-proof.tsx";
 import styles from "./cards.module.css";
 import { type Lesson, lessons } from "./lessons.ts";
 import { begin, choose, goOn, perform, useProgress } from "./progress.ts";
@@ -98,7 +97,6 @@ function Running({ lesson }: { readonly lesson: Lesson }) {
           {busy ? "Working…" : (step?.action ?? (next === undefined ? "Go on to the lessons" : "Next card"))}
         </Button>
       </div>
-      {last?.conflict !== undefined && <WhyConflict keyName={last.conflict.key} dots={last.conflict.dots} />}
     </section>
   );
 }

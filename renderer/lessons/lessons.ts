@@ -6,10 +6,9 @@ import { modelAt } from "../../shared/trace/model.ts";
 import { duration } from "../base/words.ts";
 import { type Guide, newestEvent, runningNodes, statusOf } from "./guide.ts";
 
-/** The result of a step: a sentence, and for a conflict its two versions, so that the window can explain it. */
+/** The result of a step. */
 export interface Seen {
   readonly text: string;
-  readonly conflict?: { readonly key: string; readonly dots: readonly string[] };
 }
 
 export interface Step {
@@ -166,7 +165,6 @@ const cut: Lesson = {
           guide.show(...writes);
           return {
             text: `${node} answered ${quoted(answer)}. Neither write could have known of the other, so neither is thrown away.`,
-            conflict: { key, dots: answer.values.map(({ dot }) => dot) },
           };
         },
       },
