@@ -25,6 +25,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/clock",
     "shared/trace",
   ],
+  "shared/divergence": ["shared/ids.ts", "shared/ring", "shared/merkle", "shared/trace"],
   "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
   "shared/membership": [
     "shared/ids.ts",

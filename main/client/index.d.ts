@@ -76,6 +76,7 @@ export type CommandName =
   | "links.set"
   | "load.set"
   | "merkle.compare"
+  | "merkle.differ"
   | "node.add"
   | "node.kill"
   | "node.pause"
@@ -359,6 +360,7 @@ export type CommandParams = {
   "load.set": { running: boolean; opsPerSecond?: number | undefined };
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": { from: string; to: string };
+  "merkle.differ": { from: string; to: string };
   "node.add": Record<string, never>;
   "node.kill": { node: string };
   "node.pause": { node: string };
@@ -530,6 +532,7 @@ export interface CommandResults
   "data.delete": DataAnswer;
   /** Id of the exchange that began, by which its events are found. Null when the node did not name it. */
   "merkle.compare": { exchange: string | null };
+  "merkle.differ": { key: string };
   "load.set": Record<string, never>;
   "pace.set": Record<string, never>;
   note: Record<string, never>;

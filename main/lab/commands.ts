@@ -8,6 +8,7 @@ import { userPath } from "../files/path.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Clusters } from "./clusters.ts";
 import { compareKeys } from "./compare.ts";
+import { allowComparison, makeDiffer } from "./differ.ts";
 import { diskHandlers } from "./disk-commands.ts";
 import { type DataRequest, sendData } from "./data.ts";
 import type { Sessions } from "./sessions.ts";
@@ -273,10 +274,13 @@ function dataHandlers({ cluster }: CommandContext) {
     "data.put": ({ node, ...request }) => send(node, { op: "put", ...request }),
     "data.get": ({ node, ...request }) => send(node, { op: "get", ...request }),
     "data.delete": ({ node, ...request }) => send(node, { op: "delete", ...request }),
-    "merkle.compare": ({ from, to }) => {
+    "merkle.compare": async ({ from, to }) => {
       if (from === to) throw new LabError("bad_input", "A node is compared with another one: choose two.");
-      return compareKeys(running(from), cluster().supervisor.get(to).id);
+      const [asker, peer] = [running(from), cluster().supervisor.get(to).id];
+      await allowComparison(cluster(), [from, to]);
+      return compareKeys(asker, peer);
     },
+    "merkle.differ": ({ from, to }) => makeDiffer(cluster(), from, to),
   } satisfies Partial<Handlers>;
 }
 

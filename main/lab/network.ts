@@ -109,6 +109,11 @@ export class Network {
     this.#supervisor.sendRules();
   }
 
+  /** The rules in force that have this name. */
+  rulesNamed(name: string): readonly MessageRule[] {
+    return this.#rules.named(name);
+  }
+
   /** Ends the rules with this name. Messages that they held leave now. */
   endRule(name: string): void {
     this.#recorder.lab("end-rule", { name });

@@ -28,6 +28,10 @@ export class RuleTable {
     this.#rules.push({ id: this.#lastId, rule, seen: {} });
   }
 
+  named(name: string): MessageRule[] {
+    return this.#rules.map(({ rule }) => rule).filter((rule) => rule.name === name);
+  }
+
   /** Ends the rules with this name. */
   end(name: string): void {
     this.#rules = this.#rules.filter(({ rule }) => rule.name !== name);

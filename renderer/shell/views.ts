@@ -8,7 +8,7 @@ import { Statistics } from "../cluster/statistics.tsx";
 import { EventLog } from "../data/event-log.tsx";
 import { KeyPanel } from "../key/key-panel.tsx";
 import { KeysView } from "../key/keys-view.tsx";
-import { MerklePanel } from "../merkle/merkle-panel.tsx";
+import { MerklePair, MerklePanel } from "../merkle/merkle-panel.tsx";
 import { RaftPanel } from "../raft/raft-panel.tsx";
 import { RingView } from "../ring/ring-view.tsx";
 import { SqlPanel } from "../sql/sql-panel.tsx";
@@ -101,6 +101,7 @@ export const views: readonly View[] = [
     words: "tree repair anti-entropy",
     needs: "cluster",
     usual: { when: "ring", rank: 3 },
+    Subtitle: MerklePair,
     Content: MerklePanel,
   },
   {

@@ -169,6 +169,11 @@ export const commandSchemas = {
   "data.delete": z.object({ node: nodeIdSchema, key: keySchema, ...written }),
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": z.object(linkPair),
+  /**
+   * Leaves `to` with an older value of one key than `from`, until `merkle.compare` names `to`. If the two hold few keys,
+   * it writes some first. All its keys begin with "demo-".
+   */
+  "merkle.differ": z.object(linkPair),
   "load.set": z.object({ running: z.boolean(), opsPerSecond: z.number().min(0.1).max(1000).optional() }),
   /**
    * Sets slow motion or real speed for the running cluster and all later ones. Resolves when every node has changed its
@@ -309,6 +314,8 @@ export interface CommandResults
   "data.delete": DataAnswer;
   /** Id of the exchange that began, by which its events are found. Null when the node did not name it. */
   "merkle.compare": { exchange: string | null };
+  /** The key that differs now. */
+  "merkle.differ": { key: string };
   "load.set": Record<string, never>;
   "pace.set": Record<string, never>;
   note: Record<string, never>;

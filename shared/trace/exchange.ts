@@ -71,7 +71,9 @@ export interface Exchange {
     readonly event: RecordedEvent;
     readonly outcome: string;
     readonly hashes: number;
+    /** The keys that were repaired, or the first thousand. */
     readonly keys: readonly string[];
+    readonly repaired: number;
     readonly bytes: number;
     /** Number of bytes that sending every key would have taken. */
     readonly everything: number;
@@ -145,9 +147,22 @@ function endOf(event: RecordedEvent): Exchange["ended"] {
     outcome: text(detail["outcome"]) ?? "",
     hashes: count("hashes"),
     keys: texts(detail["keys"]),
+    repaired: texts(detail["keys"]).length + count("more"),
     bytes: count("bytes"),
     everything: count("everything"),
   };
+}
+
+/** Whether the roots differed, as far as the asking node has heard. */
+export const foundIn = (exchange: Exchange): boolean =>
+  exchange.messages.some(
+    (message) => message.kind === "COMPARED" && message.hashes > 0 && isHeard(exchange, message),
+  );
+
+/** False for a message that was lost, or that had not arrived when the asking node gave up. */
+export function isHeard({ ended }: Exchange, { lost, arrivedAt }: ExchangeMessage): boolean {
+  if (ended?.outcome !== "given up") return lost === null;
+  return arrivedAt !== null && arrivedAt <= ended.event.at;
 }
 
 const entriesOf = (value: Json | undefined): [string, Json][] =>
@@ -167,7 +182,7 @@ export function treesAfter(
   digitsOf: (key: string) => string,
 ): Branch | null {
   const trees = new Trees(digitsOf);
-  for (const message of exchange.messages.slice(0, count)) trees.take(message);
+  for (const message of exchange.messages.slice(0, count)) trees.take(message, isHeard(exchange, message));
   return trees.root;
 }
 
@@ -191,13 +206,13 @@ class Trees {
     this.#digitsOf = digitsOf;
   }
 
-  take({ kind, send, lost }: ExchangeMessage): void {
+  take({ kind, send }: ExchangeMessage, hasArrived: boolean): void {
     const { detail = {} } = send;
     const step = number(detail["step"]) ?? 0;
     const question = this.#questions.get(step);
     if (kind === "COMPARE") this.#questions.set(step, this.#asked(detail));
     else if (kind === "COMPARE_KEYS") this.#questions.set(step, this.#askedKeys(detail));
-    else if (lost !== null) return;
+    else if (!hasArrived) return;
     else if (kind === "COMPARED" && question !== undefined) this.#compared(question, detail);
     else if (kind === "COMPARED_KEYS" && question !== undefined) this.#comparedKeys(question, detail);
     else if (kind === "REPAIR" || kind === "REPAIRED") this.#repaired(kind, texts(detail["keys"]));
@@ -245,7 +260,9 @@ class Trees {
     const level = number(detail["level"]) ?? 0;
     const differ = new Map(entriesOf(detail["differ"]));
     const leaves = texts(detail["leaves"]);
-    for (const branch of branches) {
+    // The asking node does not name a range in which it has no keys.
+    const unasked = level === 1 ? [...differ.keys()].map((range) => this.#branch(1, range, "", "")) : [];
+    for (const branch of [...branches, ...unasked]) {
       const name = level === 1 ? branch.range : branch.prefix;
       const hash = text(differ.get(name));
       // If the list was cut off, a missing entry means nothing.
@@ -260,8 +277,8 @@ class Trees {
     const range = text(detail["range"]) ?? "";
     const keys = entriesOf(detail["keys"]).map(([key, digest]) => {
       const pair = this.#pair(key, range);
-      // The question is repeated after a wait, because writes under way may have arrived.
-      return Object.assign(pair, { asked: text(digest) ?? "", answered: null, verdict: "open" });
+      // A key that is asked about again after a wait keeps its verdict until the new answer.
+      return Object.assign(pair, { asked: text(digest) ?? "" });
     });
     return { branches: [], keys, range };
   }
@@ -276,13 +293,14 @@ class Trees {
   }
 
   #comparedKeys({ keys, range }: Question, detail: Detail): void {
-    for (const [key, digests] of entriesOf(detail["differ"])) {
+    const differ = new Map(entriesOf(detail["differ"]));
+    for (const [key, digests] of differ) {
       const [asked = "", answered = ""] = texts(digests);
       Object.assign(this.#pair(key, range), { asked, answered, verdict: "differs" });
     }
     if (detail["more"] !== undefined) return;
     for (const pair of keys) {
-      if (pair.verdict === "open") Object.assign(pair, { answered: pair.asked, verdict: "equal" });
+      if (!differ.has(pair.key)) Object.assign(pair, { answered: pair.asked, verdict: "equal" });
     }
   }
 

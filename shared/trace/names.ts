@@ -250,7 +250,7 @@ export interface LabEventDetails {
   /** Proof that faults work, recorded at most once a second: totals since each fault began, by ordered pair "a>b". */
   effect: { blocked: Record<string, number>; lost: Record<string, number>; delayed: Record<string, number> };
   /**
-   * A message rule of a scenario is in force from now on, until "end-rule" with its name, or a "heal" of everything.
+   * A message rule is in force from now on, until "end-rule" with its name, or a "heal" of everything.
    */
   rule: {
     do: string;

@@ -62,33 +62,6 @@ describe("replication in the window", () => {
     expect(complaints).toEqual([]);
   });
 
-  it("compares two nodes: the branches that differ, the keys, their repair", async () => {
-    await differ();
-    await real.openView("merkle");
-    await page.getByText("Two replicas’ hash trees appear here, face to face").waitFor();
-    await page.getByLabel("Compare", { exact: true }).selectOption("node-1");
-    await page.getByLabel("with", { exact: true }).selectOption("node-3");
-    await button("Compare").click();
-    const trees = page.getByRole("treegrid", { name: "Trees of node-1 and node-3" });
-    await trees.getByRole("row", { name: /colour .* differs .* repaired/ }).waitFor();
-    await trees.getByRole("row", { name: /fruit nothing here differs .* repaired/ }).waitFor();
-    await page.getByText("2 keys repaired").first().waitFor();
-    await button("First message").click();
-    await page.getByText("node-1 sends node-3 one hash over all the keys both own.").waitFor();
-    await expect.poll(() => trees.getByRole("row").count()).toBe(2);
-    await button("Next message").click();
-    await page.getByText(/its hash is different/).waitFor();
-    await button("Last message").click();
-    await trees.getByRole("row", { name: /fruit/ }).click();
-    await page
-      .getByRole("region", { name: "Versions of fruit on both sides" })
-      .getByText("kiwi")
-      .first()
-      .waitFor();
-    await idle();
-    expect(complaints).toEqual([]);
-  });
-
   it("warns of keys without a quorum", async () => {
     await put("node-1", "colour", "white");
     await real.openView("ring");

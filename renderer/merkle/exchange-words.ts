@@ -1,19 +1,20 @@
-/** The messages of two nodes that compare their trees, in sentences. */
+/** The messages and the outcome of a comparison, in words. */
+import { mendDuring } from "../../shared/divergence/focus.ts";
+import type { Carrier } from "../../shared/divergence/ledger.ts";
 import { number, texts } from "../../shared/trace/detail.ts";
-import type { Exchange, ExchangeMessage } from "../../shared/trace/exchange.ts";
+import { type Exchange, type ExchangeMessage, foundIn, isHeard } from "../../shared/trace/exchange.ts";
+import type { History } from "../../shared/trace/history.ts";
 import { bytesText, plural } from "../base/words.ts";
 
-const separator = /[,|+\s]+/;
-
-/** The name of a range: the owners of its keys. */
-export const rangeWords = (range: string) => range.split(separator).join(", ");
-
-export function messageWords({ kind, from, to, send, hashes, lost }: ExchangeMessage): string {
+export function messageWords(exchange: Exchange, message: ExchangeMessage): string {
+  const { kind, from, to, send, hashes, lost } = message;
   const { detail = {} } = send;
   const said = saidWords(kind, from, to, number(detail["level"]) ?? 0, hashes, detail["again"] === true);
   const keys = texts(detail["keys"]).length;
   const told = kind === "REPAIR" || kind === "REPAIRED" ? repairWords(kind, from, to, keys) : said;
-  return lost === null ? told : `${told} The message was lost.`;
+  if (isHeard(exchange, message)) return told;
+  const what = from === exchange.asker ? told : `${from} answers.`;
+  return `${what} ${lost === null ? "The message did not arrive in time." : "The message was lost."}`;
 }
 
 function saidWords(
@@ -30,7 +31,8 @@ function saidWords(
       if (level === 1) return `${from} sends the root hash of each range, ${plural(count, "range")}.`;
       return `${from} opens what differs: ${plural(count, "hash", "hashes")} of level ${level}.`;
     case "COMPARED":
-      if (count === 0) return `${from} answers: all equal. Nothing below needs to be looked at.`;
+      if (count === 0 && level === 0) return `${from} answers: its hash is the same, so no key differs.`;
+      if (count === 0) return `${from} answers: these hashes are the same now.`;
       if (level === 0) return `${from} answers: its hash is different, so some key differs.`;
       return `${from} answers: ${count === 1 ? "1 differs" : `${count} differ`}, the others are equal and stay closed.`;
     case "COMPARE_KEYS":
@@ -59,16 +61,22 @@ function repairWords(kind: "REPAIR" | "REPAIRED", from: string, to: string, keys
     : `${from} has merged them, and sends back ${plural(keys, "key")} of which it knew more.`;
 }
 
-export function outcomeWords({ ended }: Exchange): string {
+/** What repaired a difference that no comparison repaired. */
+export const carrierWords = (by: Carrier): string => (by === "hint" ? "a hint" : "a read repair");
+
+export function outcomeWords(history: History, exchange: Exchange): string {
+  const { ended } = exchange;
   if (ended === null) return "under way";
-  if (ended.outcome !== "repaired") return ended.outcome;
-  return `${plural(ended.keys.length, "key")} repaired`;
+  if (ended.outcome === "repaired") return `${plural(ended.repaired, "key")} repaired`;
+  if (ended.outcome !== "equal" || !foundIn(exchange)) return ended.outcome;
+  const mend = mendDuring(history, exchange);
+  return mend === null ? "a write was under way" : `repaired meanwhile by ${carrierWords(mend.by)}`;
 }
 
-/** "1.2 kB of 48 kB, 2.5 %". Null when there was nothing to send. */
-export function savingWords(bytes: number, everything: number): string | null {
-  if (everything <= 0) return null;
+/** The bytes of a comparison, and what it saved if it saved anything. */
+export function costWords(bytes: number, everything: number): string {
+  if (bytes >= everything) return bytesText(bytes);
   const share = (bytes / everything) * 100;
   const percent = share >= 10 ? share.toFixed(0) : share >= 0.1 ? share.toFixed(1) : share.toPrecision(1);
-  return `${bytesText(bytes)} instead of ${bytesText(everything)} for everything, ${percent} %`;
+  return `${bytesText(bytes)} instead of ${bytesText(everything)} for all keys (${percent} %)`;
 }
