@@ -1,14 +1,15 @@
-import { CircleHelp, GitFork, LocateFixed } from "lucide-react";
+import { GitFork } from "lucide-react";
 import type { Loss } from "../../shared/trace/copies.ts";
 import type { ModelConflict, SessionModel } from "../../shared/trace/model.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { agoText } from "../base/words.ts";
-import { type ShownNode, shownNodes } from "../base/nodes.ts";
+import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./conflicts.module.css";
 import { openKey, openWhy } from "../base/chosen-key.ts";
-import { readKey, runningOf, useData } from "./exchanges.ts";
+import { useData } from "./exchanges.ts";
+import { showRead } from "./show-read.ts";
 
 /** Keys with concurrent versions at the time of the cursor, and versions that last-write-wins dropped. */
 export function ConflictAlerts() {
@@ -49,14 +50,10 @@ function Alert(props: {
           {conflict.holders.join(", ")}, noticed {agoText(model.at - conflict.at)} ago
         </span>
       </div>
-      <Button icon={CircleHelp} onClick={() => openWhy(keyName)}>
-        Why
-      </Button>
-      <Button icon={LocateFixed} onClick={() => select({ kind: "event", id: conflict.event })}>
-        Show on the timeline
-      </Button>
+      <Button onClick={() => openWhy(keyName)}>Why</Button>
+      <Button onClick={() => select({ kind: "event", id: conflict.event })}>Show on the timeline</Button>
       {isLive && running.length > 0 && (
-        <Button variant="primary" onClick={() => resolve(running, keyName)}>
+        <Button variant="primary" onClick={() => resolve(keyName)}>
           Resolve
         </Button>
       )}
@@ -95,13 +92,8 @@ function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly no
   );
 }
 
-/** Reads the siblings in the view of keys. There the person can write one of them, or a new value, over all. */
-function resolve(running: readonly ShownNode[], key: string): void {
-  const { select, openView } = labStore.getState();
-  const node = runningOf(running, useData.getState().node);
-  if (node === null) return;
-  useData.setState({ mode: "read", node });
-  readKey(node, key);
-  select({ kind: "key", key });
-  openView("keys");
+/** Reads the siblings. The person can then write one of them, or a new value, over all. */
+function resolve(key: string): void {
+  useData.setState({ mode: "read" });
+  showRead(key);
 }

@@ -1,26 +1,19 @@
-import { KeyRound } from "lucide-react";
 import { useMemo, useState } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { naturalOrder } from "../../shared/trace/history.ts";
 import { useLab } from "../base/store.ts";
-import { IconButton } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { Input } from "../base/ui/field.tsx";
 import { agoText } from "../base/words.ts";
-import { openKey } from "../base/chosen-key.ts";
 import styles from "./data.module.css";
-import { readKey } from "./exchanges.ts";
+import { showRead } from "./show-read.ts";
 
 /** Most rows that are drawn. The filter finds the others. */
 const rowsMax = 200;
 
 /** All keys that were written or read so far, with the last operation and a sign for concurrent versions. */
-export function KeyList(props: {
-  readonly model: SessionModel;
-  readonly node: string;
-  readonly isLive: boolean;
-}) {
-  const { model, node, isLive } = props;
+export function KeyList(props: { readonly model: SessionModel; readonly isLive: boolean }) {
+  const { model, isLive } = props;
   const [filter, setFilter] = useState("");
   const select = useLab((state) => state.select);
   const selected = useLab((state) => (state.selection?.kind === "key" ? state.selection.key : null));
@@ -40,27 +33,27 @@ export function KeyList(props: {
           placeholder="Find a key"
           value={filter}
           onChange={(event) => setFilter(event.target.value)}
+          onKeyDown={(event) => {
+            if (event.key === "Enter" && filter !== "") select({ kind: "key", key: filter });
+          }}
         />
       </div>
-      {count === 0 && (
-        <p className={styles["hint"]}>
-          Keys appear here once one is written or read:{" "}
-          {isLive ? "put one, or switch the load on." : "none was by now."}
-        </p>
+      {names.length === 0 && filter !== "" && (
+        <p className={styles["hint"]}>No key contains “{filter}”. Enter shows where it would be stored.</p>
       )}
       <ul>
         {names.slice(0, rowsMax).map((key) => {
           const { op, at, node: last, siblings } = model.keys.get(key)!;
           const isConflict = siblings > 1 || model.conflicts.has(key);
           return (
-            <li key={key} className={styles["keyRow"]}>
+            <li key={key}>
               <button
                 type="button"
                 className={cx(styles["key"], selected === key && styles["selected"])}
                 aria-pressed={selected === key}
                 onClick={() => select({ kind: "key", key })}
                 onDoubleClick={() => {
-                  if (isLive) readKey(node, key);
+                  if (isLive) showRead(key);
                 }}
               >
                 <code>{key}</code>
@@ -69,11 +62,6 @@ export function KeyList(props: {
                   {op.toUpperCase()} on {last}, {agoText(model.at - at)} ago
                 </span>
               </button>
-              <IconButton
-                icon={KeyRound}
-                label={`Show ${key} on all its replicas`}
-                onClick={() => openKey(key)}
-              />
             </li>
           );
         })}

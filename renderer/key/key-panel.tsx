@@ -2,11 +2,9 @@ import { KeyRound } from "lucide-react";
 import { useMemo, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
 import { copiesAt, type KeyCopies } from "../../shared/trace/copies.ts";
-import { naturalOrder } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { Input } from "../base/ui/field.tsx";
 import { agoText } from "../base/words.ts";
 import { Button } from "../base/ui/button.tsx";
 import { useKeyPast } from "../base/use-key-past.ts";
@@ -29,13 +27,12 @@ export function KeyPanel() {
   if (key === null)
     return (
       <EmptyState icon={KeyRound} title="One key on all its replicas appears here">
-        Write a key in the data panel, or switch the load on: its versions, hints and conflicts are shown
-        replica by replica.
+        Once a key is written, its versions, hints and conflicts are shown replica by replica.
       </EmptyState>
     );
   return (
     <div className={styles["panel"]}>
-      <KeyField key={key} keyName={key} model={model} />
+      <KeyTitle keyName={key} />
       <OneKey model={model} keyName={key} />
     </div>
   );
@@ -54,42 +51,16 @@ function useNewestKey(model: SessionModel): string | null {
   return newest;
 }
 
-function KeyField({ keyName, model }: { readonly keyName: string; readonly model: SessionModel }) {
-  const [typed, setTyped] = useState(keyName);
+function KeyTitle({ keyName }: { readonly keyName: string }) {
   const isLive = useLab((state) => state.mode.kind === "live");
-  const cursor = useLab((state) => state.cursor);
-  const choose = (key: string) => {
-    if (key !== "" && key !== keyName) labStore.getState().select({ kind: "key", key });
-  };
-  const known = useMemo(() => [...model.keys.keys()].sort(naturalOrder), [model.keys]);
+  const hasCursor = useLab((state) => state.cursor !== null);
   return (
-    <search className={styles["bar"]}>
-      <Input
-        mono
-        type="search"
-        aria-label="Key"
-        placeholder="Find a key"
-        list="key-names"
-        value={typed}
-        onChange={(event) => {
-          setTyped(event.target.value);
-          if (model.keys.has(asKey(event.target.value || " "))) choose(event.target.value);
-        }}
-        onKeyDown={(event) => {
-          if (event.key === "Enter") choose(typed);
-        }}
-      />
-      <datalist id="key-names">
-        {known.slice(0, 500).map((name) => (
-          <option key={name} value={name}>
-            {name}
-          </option>
-        ))}
-      </datalist>
+    <header className={styles["bar"]}>
+      <h3>{keyName}</h3>
       <span className={styles["quiet"]}>
-        {cursor !== null ? "at the moment looked at" : isLive ? "now" : "at the end of the recording"}
+        {hasCursor ? "at the moment looked at" : isLive ? "now" : "at the end of the recording"}
       </span>
-    </search>
+    </header>
   );
 }
 

@@ -8,7 +8,6 @@ import { Inspector } from "../inspector/inspector.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
 import { PlayedRun } from "../scenarios/played-run.tsx";
-import { useShownRun } from "../scenarios/use-steps.ts";
 import styles from "./inspector-column.module.css";
 
 export function InspectorColumn() {
@@ -17,7 +16,12 @@ export function InspectorColumn() {
   const isAsking = useLab((state) => state.isAsking);
   const hasSelection = useLab((state) => state.selection !== null);
   const isInCard = useProgress((progress) => progress.lesson !== null);
-  const run = useShownRun();
+  // A run on real processes can be watched before it has a recording of its own.
+  const run = useLab(({ lab, mode }) => {
+    const last = lab?.studio.run ?? null;
+    const shown = mode.kind === "recorded" ? mode.session.id : "";
+    return last !== null && [last.session, last.watchable].includes(shown) ? last : null;
+  });
   const hasCards = isLive && (isInCard || (!hasSelection && !isAsking));
   return (
     <aside ref={column} className={styles["column"]} aria-label="Inspector" data-part="inspector">

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { eventually } from "../../eventually.ts";
 import type { CommandName, CommandParams, CommandResults } from "../../../shared/contract/contract.ts";
 import { isRunning } from "../lab/running-lab.ts";
-import { liveSign, statusInCluster } from "../../renderer/shell/ways.ts";
+import { liveSign, statusInCluster, undoOffered } from "../../renderer/shell/ways.ts";
 
 /** A running application with three nodes, and what a person does outside of its page. */
 export interface Application {
@@ -86,7 +86,7 @@ export function desktopSuite<Kind extends Application>(
       await page.getByRole("article", { name: "Selected node node-3" }).waitFor();
       await page.keyboard.press("k");
       await statusInCluster(page, "killed").waitFor();
-      await page.getByRole("button", { name: "Undo and restart node-3" }).waitFor();
+      await expect.poll(() => undoOffered(page)).toContain("Undo and restart node-3");
       await application.chooseInMenu("undo");
       await statusInCluster(page, "killed").waitFor({ state: "detached" });
     });

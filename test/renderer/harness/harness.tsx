@@ -14,9 +14,9 @@ import { ClusterMap } from "../../../renderer/cluster/cluster-map.tsx";
 import { LinkMatrix } from "../../../renderer/cluster/link-matrix.tsx";
 import { Members } from "../../../renderer/cluster/members.tsx";
 import { Statistics } from "../../../renderer/cluster/statistics.tsx";
-import { ConflictAlerts } from "../../../renderer/data/conflicts.tsx";
-import { DataPanel } from "../../../renderer/data/data-panel.tsx";
+import { LabBar } from "../../../renderer/controls/lab-bar.tsx";
 import { EventLog } from "../../../renderer/data/event-log.tsx";
+import { KeysView } from "../../../renderer/key/keys-view.tsx";
 import { RingView } from "../../../renderer/ring/ring-view.tsx";
 import { StoragePanel } from "../../../renderer/storage/storage-panel.tsx";
 import type { Place } from "../../../renderer/storage/pages.ts";
@@ -35,9 +35,13 @@ const panels: Readonly<Record<string, FunctionComponent>> = {
   members: Members,
   statistics: Statistics,
   ring: RingView,
-  data: DataPanel,
+  keys: () => (
+    <>
+      <LabBar />
+      <KeysView />
+    </>
+  ),
   log: EventLog,
-  conflicts: ConflictAlerts,
   storage: StoragePanel,
 };
 

@@ -53,8 +53,9 @@ async function drag(from: { x: number; y: number }, to: { x: number; y: number }
   await page.mouse.move(to.x, to.y, { steps: 4 });
 }
 
-/** Fills in the form of the data panel. */
+/** Opens the form Write, and fills it in. */
 const fill = async (key: string, value: string) => {
+  await button("Write").click();
   await page.getByLabel("Key", { exact: true }).fill(key);
   await page.getByLabel("Value", { exact: true }).fill(value);
 };
@@ -248,17 +249,25 @@ describe("ring", () => {
 });
 
 describe("data", () => {
+  const send = () => button(/^(Write|Read) through/, false).click();
+  const more = () => page.getByRole("dialog").getByText(/^More/).click();
+
   it("writes through the chosen node, with the quorum and the context that were chosen", async () => {
-    await open("panel=data&calm");
-    await page.getByLabel("Through").selectOption("node-3");
+    await open("panel=keys&calm");
     await fill("a", "1");
-    await button("Put").click();
+    await page.getByRole("radio", { name: "node-3" }).check();
+    await send();
+    await fill("a", "1");
+    await page.getByText("Answers (1)").click();
     await page.getByText("Written on 2 of 3 replicas in 3.4 ms").waitFor();
-    await page.getByLabel("W, copies a write waits for").fill("3");
-    await page.getByRole("radio", { name: "Nothing (blind)" }).click();
-    await button("Put").click();
-    await page.getByRole("radio", { name: "What I read" }).click();
-    await button("Delete").click();
+    await page.getByRole("radio", { name: "W 3" }).check();
+    await more();
+    await page.getByLabel("This write replaces").selectOption("blind");
+    await send();
+    await fill("a", "1");
+    await more();
+    await page.getByLabel("This write replaces").selectOption("read");
+    await button("Delete the key").click();
     const context = { "node-1": 41, "node-4": 28 };
     await expect.poll(calls).toEqual([
       { command: "data.put", params: { node: "node-3", key: "a", value: "1" } },
@@ -267,37 +276,29 @@ describe("data", () => {
     ]);
   });
 
-  it("ends a conflict by writing one sibling with the context of all", async () => {
-    await open("panel=data&calm");
-    await fill("cart:1", "");
-    await button("Get").click();
-    await page.getByText("2 siblings, read from 2 of 3 replicas").waitFor();
-    await button("Keep this one").nth(1).click();
-    const params = { node: "node-1", key: "cart:1", value: "green, from the right side" };
-    await expect
-      .poll(async () => (await calls()).at(-1))
-      .toEqual({ command: "data.put", params: { ...params, context: { "node-1": 41, "node-4": 28 } } });
-  });
-
   it("tells whether a failed write may have happened", async () => {
-    await open("panel=data&calm");
+    await open("panel=keys&calm");
     const fail = (definite: boolean) =>
       page.evaluate((definite) => {
         (window as unknown as HarnessWindow).failNext = { message: "No quorum.", definite };
       }, definite);
     await fail(false);
-    await button("Put").click();
-    await page.getByText("It may have happened, or may still happen.").waitFor();
+    await fill("a", "1");
+    await send();
+    await page.getByText("Answers (1)").click();
+    await page.getByText("It may have happened, or may still happen.").first().waitFor();
     await fail(true);
-    await button("Put").click();
-    await page.getByText("It certainly had no effect").waitFor();
+    await send();
+    await page.getByText("Answers (2)").click();
+    await page.getByText("It certainly had no effect").first().waitFor();
   });
 
   it("has no form in a recording, but the keys as they were", async () => {
-    await open("panel=data&recorded");
+    await open("panel=keys&recorded");
     await button(/^user:1 /, false).click();
     await expect.poll(selection).toEqual({ kind: "key", key: "user:1" });
-    expect(await button("Put").count()).toBe(0);
+    await page.getByRole("table", { name: "Replicas of user:1" }).waitFor();
+    expect(await button("Write").or(button("Resolve")).count()).toBe(0);
   });
 });
 
@@ -336,8 +337,8 @@ describe("log", () => {
 });
 
 describe("conflicts", () => {
-  it("leads to the event, and to the siblings in the data panel", async () => {
-    await open("panel=conflicts");
+  it("leads to the event, and ends the conflict by writing one sibling with the context of all", async () => {
+    await open("panel=keys");
     const list = page.getByRole("list", { name: "Keys in conflict" });
     const conflict = list.getByRole("listitem").filter({ hasText: "cart:alice" });
     await conflict.getByText("2 concurrent versions, written at node-1:41 and node-4:29").waitFor();
@@ -347,8 +348,15 @@ describe("conflicts", () => {
     await expect
       .poll(async () => (await calls()).at(-1))
       .toMatchObject({ command: "data.get", params: { key: "cart:alice" } });
-    const tab = () => page.evaluate(() => (window as unknown as HarnessWindow).lab.getState().drawerTab);
-    await expect.poll(tab).toBe("data");
+    await page.getByText("2 siblings, read from 2 of 3 replicas").waitFor();
+    await button("Keep this one").nth(1).click();
+    const context = { "node-1": 41, "node-4": 28 };
+    await expect
+      .poll(async () => (await calls()).at(-1))
+      .toMatchObject({
+        command: "data.put",
+        params: { key: "cart:alice", value: "green, from the right side", context },
+      });
   });
 });
 
@@ -358,9 +366,8 @@ it.each([
   ["members", "What each node believes of the others appears here"],
   ["statistics", "Throughput, latency and messages appear here"],
   ["ring", "The hash ring appears here"],
-  ["data", "Values are written and read here"],
+  ["keys", "Keys and their conflicts appear here"],
   ["log", "Every event appears here, in the order it was recorded"],
-  ["conflicts", "Keys with concurrent versions appear here"],
 ])("an empty %s says what will appear and how", async (panel, title) => {
   await open(`panel=${panel}&empty`);
   await page.getByText(title).waitFor();

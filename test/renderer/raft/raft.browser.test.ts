@@ -1,6 +1,7 @@
 /** Strong keys and Raft in the window, over real nodes. */
 import { describe, expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
+import { fillWrite } from "../shell/ways.ts";
 
 describe("Raft in the window", () => {
   const real = useRealWindow();
@@ -34,13 +35,18 @@ describe("Raft in the window", () => {
       running.call("data.get", { node: follower, key: "k", forward: false }),
     ).rejects.toMatchObject({ code: "not_leader" });
 
-    await real.openView("keys");
-    await page.getByRole("textbox", { name: "Value" }).fill("ann");
-    await page.getByRole("radio", { name: "If it has no value" }).click();
-    await button("Put").click();
-    await sees(/Committed as entry \d+/);
-    await button("Put").click();
-    await sees("Get shows the version that the key has now.");
+    const form = await fillWrite(page, "user:1", "ann");
+    await form.getByText(/^More/).click();
+    await form.getByRole("radio", { name: "If it has no value" }).click();
+    await form.getByLabel("Value", { exact: true }).press("Enter");
+    await page
+      .getByText(/committed as entry \d+/)
+      .first()
+      .waitFor();
+    await fillWrite(page, "user:1", "ann");
+    await page.keyboard.press("Enter");
+    await form.getByRole("alert").getByText("shows the version that the key has now.").waitFor();
+    await page.keyboard.press("Escape");
 
     await real.openView("raft");
     await page.getByRole("button", { name: "committed and applied: put user:1 = ann" }).first().click();

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { eventually, type RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow } from "./real-window.ts";
+import { fillWrite } from "./ways.ts";
 
 const nodes = ["node-1", "node-2", "node-3"];
 
@@ -38,7 +39,7 @@ describe("replication in the window", () => {
 
   async function chooseKey(key: string): Promise<void> {
     await real.openView("keys");
-    const field = page.getByRole("combobox", { name: "Key", exact: true });
+    const field = page.getByLabel("Find a key");
     await field.fill(key);
     await field.press("Enter");
     await page.getByRole("table", { name: `Replicas of ${key}` }).waitFor();
@@ -75,11 +76,13 @@ describe("replication in the window", () => {
   });
 
   it("draws a request as it fanned out", async () => {
-    await real.openView("keys");
-    await page.getByLabel("Key", { exact: true }).first().fill("colour");
-    await page.getByLabel("Value", { exact: true }).fill("blue");
-    await button("Put").click();
-    await button("Show the request on the timeline").first().click();
+    await (await fillWrite(page, "colour", "blue")).getByLabel("Value").press("Enter");
+    const form = await fillWrite(page, "colour", "blue");
+    await form.getByText("Answers (1)").click();
+    await form.getByText(/^Written on/).waitFor();
+    await idle();
+    await button("Show the request on the timeline").click();
+    await page.keyboard.press("Escape");
     const inspector = panel("inspector");
     await inspector.getByText(/^Done after .*, when node-\d.* had answered\.$/).waitFor();
     const asked = inspector.getByRole("list", { name: "Who was asked" });

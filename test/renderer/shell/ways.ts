@@ -41,3 +41,21 @@ export const enlarge = (page: Page, view: ViewName): Promise<void> =>
 /** Chooses how much the timeline draws. */
 export const showDetail = (page: Page, detail: Detail): Promise<void> =>
   fromPalette(page, "detail", (palette) => palette.locator(`[data-value="detail.${detail}"]`));
+
+/** What the cluster's menu offers to undo at this moment. */
+export async function undoOffered(page: Page): Promise<string> {
+  await liveSign(page).click();
+  const words = await page.getByRole("menuitem").last().innerText();
+  await page.keyboard.press("Escape");
+  await page.getByRole("menu").waitFor({ state: "detached" });
+  return words;
+}
+
+/** Opens the form Write and fills it in. Enter sends it. */
+export async function fillWrite(page: Page, key: string, value: string): Promise<Locator> {
+  await page.getByRole("region", { name: "Lab controls" }).getByRole("button", { name: "Write" }).click();
+  const form = page.getByRole("dialog");
+  await form.getByLabel("Key", { exact: true }).fill(key);
+  await form.getByLabel("Value", { exact: true }).fill(value);
+  return form;
+}

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow } from "./real-window.ts";
-import { statusInCluster } from "./ways.ts";
+import { statusInCluster, undoOffered } from "./ways.ts";
 
 const countOf = (events: readonly string[], name: string) =>
   events.filter((event) => event.startsWith(name)).length;
@@ -113,13 +113,13 @@ describe("the window", () => {
     // What a key does depends on what the window knows: the next is pressed when it has heard of the one before.
     await page.keyboard.press("k");
     await statusInCluster(page, "killed").waitFor();
-    await button("Undo and restart node-3").waitFor();
+    await expect.poll(() => undoOffered(page)).toContain("Undo and restart node-3");
     expect(await status()).toBe("killed");
     await page.keyboard.press("r");
     await statusInCluster(page, "killed").waitFor({ state: "detached" });
     await expect.poll(status).toBe("running");
     await page.keyboard.press("x");
-    await button("Undo and heal the partition").waitFor();
+    await expect.poll(() => undoOffered(page)).toContain("Undo and heal the partition");
     expect(await partition()).toBe("isolate");
     await page.keyboard.press("ControlOrMeta+z");
     await page.getByText("Undone: the partition is healed.", { exact: true }).waitFor();
@@ -156,17 +156,18 @@ describe("the window", () => {
   it("runs and holds the load with Space, also right after a button was clicked", async () => {
     await real.enlarge("ring");
     await page.keyboard.press("Space");
-    await page.getByRole("button", { name: /^Pause the load/ }).waitFor();
+    await real.live().getByText("ops/s").waitFor();
     await expect.poll(isLoaded).toBe(true);
     await page.keyboard.press("Space");
-    await page.getByRole("button", { name: /^Run the load/ }).waitFor();
+    await real.live().getByText("ops/s").waitFor({ state: "detached" });
     await expect.poll(isLoaded).toBe(false);
   });
 
-  it("chooses the load beside the button that pauses it", async () => {
-    await button("Choose the load").click();
+  it("chooses the load in the menu of the cluster", async () => {
+    await real.live().click();
+    await page.getByRole("menuitem", { name: "Rate of the load" }).click();
     await page.getByRole("menuitemcheckbox", { name: "20", exact: true }).click();
-    await page.getByRole("button", { name: "Pause the load: 20 ops/s" }).waitFor();
+    await real.live().getByText("20 ops/s").waitFor();
     expect((await running.state()).load).toMatchObject({ running: true, opsPerSecond: 20 });
     await page.keyboard.press("ControlOrMeta+z");
     await expect.poll(isLoaded).toBe(false);

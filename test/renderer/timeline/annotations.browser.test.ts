@@ -3,6 +3,7 @@ import { beforeEach, expect, it } from "vitest";
 import { layoutLanes } from "../../../renderer/timeline/layout.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { useRealWindow } from "../shell/real-window.ts";
+import { undoOffered } from "../shell/ways.ts";
 
 const real = useRealWindow();
 beforeEach(() => real.showDetail("messages"));
@@ -41,14 +42,14 @@ it("arranges lanes by mouse and keys, and undoes faults and changes in their ord
   await keyboard.press("Shift+ArrowDown");
   await expect.poll(lanes).toMatchObject({ order: ["node-1", "node-3", "node-2"] });
   await keyboard.press("x");
-  await real.button("Undo and heal the partition").waitFor();
+  await expect.poll(() => undoOffered(real.page)).toContain("Undo and heal the partition");
   await keyboard.press("v");
   await expect.poll(lanes).toMatchObject({ hidden: ["node-3"] });
   await keyboard.press("Control+z");
   await expect.poll(lanes).toMatchObject({ hidden: [] });
   expect((await state()).partition).not.toBeNull();
   await keyboard.press("Control+z");
-  await real.button("Undo: move the lane of node-3").waitFor();
+  await expect.poll(() => undoOffered(real.page)).toContain("Undo: move the lane of node-3");
   expect((await state()).partition).toBeNull();
   await keyboard.press("Shift+G");
   await real.page.getByRole("checkbox", { name: "node-2" }).check();

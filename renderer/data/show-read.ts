@@ -1,0 +1,15 @@
+/** Reads a key at once, and opens the form Read, where the answer appears. */
+import { modelAt } from "../../shared/trace/model.ts";
+import { shownNodes } from "../base/nodes.ts";
+import { labStore } from "../base/store.ts";
+import { readKey, runningOf, useData } from "./exchanges.ts";
+import { openRequest } from "./requests.ts";
+
+export function showRead(key: string): void {
+  const { history, select } = labStore.getState();
+  const running = shownNodes(modelAt(history, null)).filter(({ status }) => status === "running");
+  const node = runningOf(running, useData.getState().node);
+  select({ kind: "key", key });
+  if (node !== null) readKey(node, key);
+  openRequest("get", key);
+}
