@@ -22,7 +22,7 @@ export function Statistics() {
   if (history.size === 0)
     return (
       <EmptyState icon={ChartNoAxesColumn} title="Throughput, latency and messages appear here">
-        Write a value in the data panel, or switch the load on in the toolbar.
+        Write a value, or run the load with Space.
       </EmptyState>
     );
   const to = Math.floor(model.at / 1000) * 1000;
