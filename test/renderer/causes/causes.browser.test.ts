@@ -1,5 +1,9 @@
 /** Reading causes and comparing runs, in the whole window over real nodes. */
-import { expect, it } from "vitest";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, it, onTestFinished } from "vitest";
 import { Axe } from "../shell/axe.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
@@ -57,11 +61,51 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
   await page.keyboard.press("Shift+E");
   await explanation().getByText("node-2 → node-3").waitFor();
 
+  await explanation().getByText("More", { exact: true }).click();
   await button("List what else can be explained").click();
   await page.getByRole("button", { name: "put door failed" }).click();
   await explanation().getByRole("button", { name: "The lab cut the network" }).waitFor();
 
   expect([...axe.found, ...real.complaints]).toEqual([]);
+});
+
+it("a why names the cause, shows its moment until it is closed, and opens again in an exported page", async () => {
+  const { page, running } = real;
+  await running.call("partition.make", { kind: "isolate", node: "node-3" });
+  await expect(running.call("data.put", { node: "node-3", key: "gate", value: "shut" })).rejects.toThrow(/./);
+  await running.call("partition.heal", { all: true });
+  await real.showDetail("messages");
+  await real.openView("why");
+  const ask = async () => {
+    await page.getByRole("button", { name: "put gate failed" }).click();
+    await explanation().getByText("node-3 was cut off.", { exact: true }).waitFor();
+    await explanation().getByText("The cluster is shown as it was at").waitFor();
+  };
+  const moment = () => page.getByLabel("Moment shown").getAttribute("aria-valuetext");
+  await expect
+    .poll(async () => {
+      await button("Look again").click();
+      return page.getByRole("button", { name: "put gate failed" }).count();
+    })
+    .toBe(1);
+  await ask();
+  expect(await moment()).not.toBe("now");
+
+  await button("Export").click();
+  await page.getByRole("menuitem", { name: "Export…" }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("dialog").getByRole("button", { name: "Export", exact: true }).click();
+  const dir = mkdtempSync(join(tmpdir(), "lightcone-why-"));
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
+  await (await download).saveAs(join(dir, "why.html"));
+  await button("Close the explanation").click();
+  await expect.poll(moment).toBe("now");
+
+  await page.goto(pathToFileURL(join(dir, "why.html")).href);
+  await explanation().getByText("node-3 was cut off.", { exact: true }).waitFor();
+  await explanation().getByRole("button", { name: "put gate failed" }).click();
+  await panel("inspector").getByRole("article", { name: "Selected event" }).waitFor();
+  expect(real.complaints).toEqual([]);
 });
 
 it("runs SQL over the live session, and cancels it while the lab goes on", async () => {
