@@ -76,7 +76,6 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
           </Button>
         )}
       </div>
-      <div>
         {lost.length > 0 && <EventList title="Lost messages" events={lost} />}
         <Fold title="Details">
           <dl className={styles["facts"]}>
@@ -91,7 +90,6 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
             <Button onClick={() => runCommand("path.to")}>Why is there no path?</Button>
           )}
         </Fold>
-      </div>
     </article>
   );
 }

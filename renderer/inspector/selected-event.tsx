@@ -50,7 +50,6 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         </ClockTable>
       )}
       <EventQuestions event={event} />
-      <div>
         {shown.mark !== undefined && (
           <EventList title="Recorded events of this step" events={shown.mark.events} />
         )}
@@ -75,7 +74,6 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
             onSelectNode={(node) => select({ kind: "node", node })}
           />
         </Fold>
-      </div>
     </article>
   );
 }

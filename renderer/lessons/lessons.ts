@@ -76,7 +76,8 @@ const follow: Lesson = {
         text: "A client asks one node to store a value. That node passes it on to the other owners of the key.",
         async perform(guide) {
           const since = await here(guide);
-          const node = someNode(guide, [...guide.ownersOf(key), ...runningNodes(guide.lab())]);
+          // The first owner will coordinate the read. If another one takes the write, the way between them can be seen.
+          const node = someNode(guide, [...guide.ownersOf(key).toReversed(), ...runningNodes(guide.lab())]);
           const answer = await guide.call("data.put", { node, key, value: "blue" });
           const { request, reply } = await followed(guide, node, key, since);
           write = request;
@@ -93,7 +94,7 @@ const follow: Lesson = {
           const since = await here(guide);
           const owners = guide.ownersOf(key);
           const others = runningNodes(guide.lab()).filter((node) => !owners.includes(node));
-          const node = someNode(guide, [...others, ...owners.toReversed()]);
+          const node = someNode(guide, [...others, ...owners]);
           const answer = await guide.call("data.get", { node, key });
           const { reply } = await followed(guide, node, key, since);
           guide.show(write, reply);
@@ -186,7 +187,7 @@ const clock: Lesson = {
   id: "clock",
   title: "Kill a node and lose its clock",
   text: "A node that forgets its clock gives new events old numbers. See what that does.",
-  key: "lamp",
+  key: "greeting",
   start(key) {
     let node = "";
     let write: RecordedEvent;
@@ -197,7 +198,7 @@ const clock: Lesson = {
         async perform(guide) {
           const since = await here(guide);
           node = someNode(guide, [...guide.ownersOf(key), ...runningNodes(guide.lab())]);
-          await guide.call("data.put", { node, key, value: "on" });
+          await guide.call("data.put", { node, key, value: "hello" });
           write = (await followed(guide, node, key, since)).request;
           guide.show();
           return { text: `Watch ${node}. It gave the write the number ${countAt(write)}.` };

@@ -49,7 +49,7 @@ export function pairWords(
   const outcome = areWrites ? outcomeOf(history, a.event, b.event, at) : "";
   return {
     title: areWrites ? "Two concurrent writes" : "Two concurrent events",
-    sentence: `${reason}, so neither knew of the other.${outcome}`,
+    sentence: `${reason}${isOrdered && !outcome ? "" : ", so neither knew of the other"}.${outcome}`,
     caveat: isOrdered
       ? "Messages that are left out here, such as gossip, do lead from one to the other."
       : null,
@@ -71,7 +71,7 @@ function outcomeOf(history: History, a: RecordedEvent, b: RecordedEvent, at: Tim
   // Other strategies choose one of the versions, or merge them.
   if (Object.keys(cluster?.conflicts ?? {}).some((prefix) => key.startsWith(prefix))) return "";
   if (copies.some(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot))))
-    return ` So ${key} holds both values.`;
+    return ` Now ${key} holds both values.`;
   return partition === null
     ? ` When the copies meet, ${key} will hold both values.`
     : ` After healing, ${key} will hold both values.`;

@@ -33,7 +33,7 @@ export class Axis {
     const last = this.columns.at(-1);
     const pause = last !== undefined && at - last.at > pauseMs ? gaps.pause : 0;
     const x = Math.max(
-      this.#least,
+      this.#least + (isOpening && last !== undefined ? gaps.any * 2 : 0),
       last === undefined ? 0 : last.x + (isOpening ? gaps.opening : gaps.any) + pause,
       (lane ?? -Infinity) + gaps.lane,
       (sender ?? -Infinity) + gaps.message,

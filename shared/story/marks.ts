@@ -4,6 +4,7 @@ import type { RecordedEvent } from "../trace/event.ts";
 import { type History, programOrder, timeOrder } from "../trace/history.ts";
 import { isReply, requestOf } from "../trace/raft/flow.ts";
 import type { Chosen } from "./choose.ts";
+import { withoutDetours } from "./detours.ts";
 import { isForeign, stepOf } from "./steps.ts";
 import type { Mark, MarkKind } from "./types.ts";
 import type { Values } from "./values.ts";
@@ -33,8 +34,8 @@ export function stepsOf(history: History, { events, asked, from }: Chosen): read
     if (!step.chosen.includes(event)) step.chosen.push(event);
     return step;
   };
-  const lostBefore = new Set<string>();
-  for (const event of events) if (asked.has(event.id) || !isLostAgain(history, event, lostBefore)) add(event);
+  const told = new Set(withoutDetours(history, events));
+  for (const event of events) if (told.has(event) || asked.has(event.id)) add(event);
   // A step that a message began is drawn with that message, unless it is gossip.
   for (const {
     events: [first],
@@ -58,16 +59,6 @@ export function stepsOf(history: History, { events, asked, from }: Chosen): read
 
 export const sendOf = (history: History, { type, message }: RecordedEvent): RecordedEvent | undefined =>
   type === "receive" && message !== undefined ? history.send(message) : undefined;
-
-/** A node repeats a message until it gets through. Only the first loss says something new. */
-function isLostAgain(history: History, event: RecordedEvent, lostBefore: Set<string>): boolean {
-  const { type, message, node, name, peer } = event;
-  if (type !== "send" || message === undefined || history.lost(message) === undefined) return false;
-  const request = requestOf(event);
-  if (request === undefined) return false;
-  const kind = `${node} ${name} ${peer} ${request}`;
-  return lostBefore.size === lostBefore.add(kind).size;
-}
 
 /** Keeps the order of time, except where a clock that was wrong puts an effect before its cause. */
 function causesFirst(steps: readonly Step[]): readonly Step[] {

@@ -3,10 +3,10 @@ import type { NodeId } from "../ids.ts";
 import { text } from "../trace/detail.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type History, naturalOrder } from "../trace/history.ts";
-import { requestOf } from "../trace/raft/flow.ts";
+import { isReply, requestOf } from "../trace/raft/flow.ts";
 import type { Arrow, Mark, Stub, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { messageWords } from "./words.ts";
+import { messageWords, readValues } from "./words.ts";
 
 /** The messages that take a client's value to the replicas. */
 const ofWrite: ReadonlySet<string> = new Set(["FORWARD", "REPLICATE", "PROPOSE", "APPEND"]);
@@ -28,6 +28,11 @@ export function arrowOf(
     const held = heldAt(values, send);
     const label = held.length === 0 || held.length > 2 ? null : held.map((value) => value.text).join(", ");
     return { from, to, value: held.length === 1 ? held[0]! : null, label };
+  }
+  if (send.name === "FORWARD_REPLY" && send.op === "get" && send.key === key) {
+    const [read, ...others] = readValues(to.events.find(isReply) ?? send) ?? [];
+    const value = heldAt(values, send).find(({ text: words }) => words === read && others.length === 0) ?? null;
+    return { from, to, value, label: value?.text ?? null };
   }
   const isCarried = to.kind !== "write" && send.op !== "consensus" && to.value !== null;
   const value = isCarried ? to.value : carriedBy(send, values);

@@ -37,7 +37,7 @@ export function shownClock(
   selected: readonly Mark[],
   mark: Mark,
 ): { text: string; isOwn: boolean } {
-  if (showsOwnCounters(story, selected)) return { text: `own clock: ${ownCounter(mark)}`, isOwn: true };
+  if (showsOwnCounters(story, selected)) return { text: `clock = ${ownCounter(mark)}`, isOwn: true };
   const entries = clockNodes(story).map((node) => mark.clock[node] ?? 0);
   return { text: `⟨${entries.join(",")}⟩`, isOwn: false };
 }

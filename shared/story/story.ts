@@ -106,7 +106,7 @@ function arrange(
   const addEdges = (before: Moment) => {
     while (waiting[0] !== undefined && timeOrder(waiting[0], before) < 0) {
       edges.set(waiting[0], axis.add(waiting.shift()!, { isOpening: true }));
-      axis.reserve(1.6);
+      axis.reserve(1.2);
     }
   };
   for (const step of steps) {
@@ -121,7 +121,7 @@ function arrange(
       isOpening: isRequest(meant.lead) || meant.kind === "start",
     });
     if (meant.kind === "start" || step.chosen.some(({ message }) => message && history.lost(message)))
-      axis.reserve(0.8);
+      axis.reserve(1);
     if (meant.label !== null) labels.set(first.node, x);
     const clock: VectorClock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
     byStep.set(step, { ...meant, node: first.node, events: step.events, clock, x });

@@ -48,7 +48,11 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
     stage.scene()?.picture.rows.toSorted((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0];
   let press: { target: Target | null; x: number; y: number; isDrag: boolean } | null = null;
 
+  // Shift+click must not look as if the keyboard had moved the focus here.
+  on("keydown", ({ key }) => key === "Shift" || element.removeAttribute("data-pointed"));
+  on("blur", () => element.removeAttribute("data-pointed"));
   on("pointerdown", (event) => {
+    element.toggleAttribute("data-pointed", true);
     if (event.button === 0)
       press = { target: targetOf(event), x: event.clientX, y: event.clientY, isDrag: false };
   });

@@ -37,6 +37,12 @@ export interface Given {
   readonly cursor: TimeMs | null;
 }
 
+/** The type grows with the room that the picture has. In a lecture it is as large as the lanes allow. */
+export function typeSizeOf({ width, height }: Size, lanes: number, least: number, isLecture: boolean): number {
+  const fitting = isLecture ? Math.min(height / (lanes * 3.1 + 8), width / 46) : Math.min(height / (Math.max(5, lanes) * 3.8 + 10), width / 70);
+  return Math.max(least, Math.floor(Math.min(fitting, least * 1.7)));
+}
+
 export function sceneOf(given: Given): Scene {
   const { story, view, size, measure, annotations, cursor } = given;
   const groups = story.faults.findLast((fault) => fault.kind === "partition")?.groups ?? null;

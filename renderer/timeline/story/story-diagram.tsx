@@ -13,7 +13,7 @@ import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../use-tokens.ts";
 import { handleOf, onKey, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
-import { type Scene, sceneOf, spanOf } from "./scene.ts";
+import { type Scene, sceneOf, spanOf, typeSizeOf } from "./scene.ts";
 import { measureIn, Shapes } from "./shapes.tsx";
 import { noStory, useShownStory } from "./shown-story.ts";
 import styles from "./story.module.css";
@@ -55,13 +55,14 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
     at !== null && at < (story.columns.at(-1)?.at ?? at) ? at : null,
   );
   const hasCones = useShownStory((shown) => shown.hasCones);
+  const isLecture = useLab((state) => state.lecture !== "off");
   const measure = useMemo(() => measureIn(tokens), [tokens]);
   const [hover, setHover] = useState<Hover | null>(null);
 
   const scene = useMemo(() => {
     if (box === null || box.width < 50 || box.height < 30) return null;
     const ids = [anchor, selected].filter((id) => id !== null);
-    const size = { ...box, em: tokens.size };
+    const size = { ...box, em: typeSizeOf(box, story.nodes.length, tokens.size, isLecture) };
     return sceneOf({
       story,
       view,
@@ -73,7 +74,7 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
       hasCones,
       cursor,
     });
-  }, [story, view, box, tokens, measure, annotations, anchor, selected, matches, hasCones, cursor]);
+  }, [story, view, box, tokens, measure, annotations, anchor, selected, matches, hasCones, cursor, isLecture]);
 
   const shown = useRef<Scene | null>(null);
   const menu = useRef(onContextMenu);

@@ -1,4 +1,5 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
+import { isRequest } from "../marks.ts";
 import type { Bar } from "../types.ts";
 import type { Places } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
@@ -15,7 +16,7 @@ export function drawBars(sheet: Sheet): void {
     const span = sheet.spanOf(bar);
     if (span === null) continue;
     const [left, right] = span;
-    const isAsked = bar.request === focus.request;
+    const isAsked = bar.request === focus.request || bar.asked === sheet.story.marks.findLast(({ lead }) => isRequest(lead));
     const [strong, soft] = coloursOf(bar, isAsked);
     const box = { left, right, top: y - rows.barHeight / 2, bottom: y + rows.barHeight / 2 };
     const target = { kind: "event", id: (bar.answered ?? bar.asked).lead.id } as const;

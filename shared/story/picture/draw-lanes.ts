@@ -42,7 +42,7 @@ const within =
   (width, height) =>
     Array.from(
       { length: Math.max(0, Math.min(24, Math.floor((right - left - width - step) / step) + 1)) },
-      (_, index) => [right - width - step * (index + 0.6), y - height / 2],
+      (_, index) => [right - width - step * (index + 0.8), y - height / 2],
     );
 
 /** Concurrent versions lie side by side as stripes. */
@@ -50,7 +50,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
   const { em, half, layers } = sheet;
   const [row, span] = [sheet.rows.rowOf.get(band.node), sheet.spanOf(band)];
   if (row === undefined || row.nodes.length > 1 || span === null) return;
-  const [left, right] = [span[0], Math.max(span[0] + 1, span[1] - 1)];
+  const [left, right] = [span[0], Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : 1))];
   const values = band.values.slice(-3);
   const stripe = Math.min(
     values.length === 1 ? half * 2 : em * 1.3,

@@ -5,11 +5,15 @@ import { beside, either, level, type Line } from "./labels.ts";
 import { around, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
-const hasNewValue = ({ value }: Mark): boolean => value !== null && value.tone !== "value-old";
+/** A hint changes no lane, so it stays in the background. */
+export const isAside = ({ lead }: Mark): boolean => lead.name === "hint-kept";
+
+const hasNewValue = (mark: Mark): boolean => mark.value !== null && mark.value.tone !== "value-old" && !isAside(mark);
 
 function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
   if (focus.selected.includes(mark) || focus.marked.has(mark)) return true;
   if (mark.kind === "discard" || mark.kind === "start") return true;
+  if (isAside(mark)) return false;
   if (story.key === null)
     return mark.label !== null && focus.selected.length === 0 && focus.marked.size === 0;
   return (
@@ -20,6 +24,8 @@ function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
 function colourOf(sheet: Sheet, mark: Mark): string {
   if (mark.kind === "discard") return "danger";
   if (mark.kind === "start") return mark.lead.detail?.["clock"] === "lost" ? "danger" : "text-2";
+  const read = sheet.focus.selected.includes(mark) ? sheet.story.bars.find(({ answered }) => answered === mark)?.value : null;
+  if (read != null && read.tone !== "value-old") return read.tone;
   return hasNewValue(mark) ? mark.value!.tone : isLoud(sheet, mark) ? "text" : "text-3";
 }
 
@@ -112,5 +118,7 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
   if (!isSelected) return words;
   const clock = shownClock(story, focus.selected, mark);
   const clockFont = clock.isOwn ? sheet.font(1.3, 700) : { size: em * 1.08, weight: 500, isMono: true };
+  // Between lanes that are close together there is room for one line only.
+  if (text !== null && sheet.rows.pitch < em * 3) return [{ text: `${text} ${clock.text}`, fill, font: sheet.font(1.1, 650) }];
   return [...words, { text: clock.text, fill, font: clockFont }];
 }

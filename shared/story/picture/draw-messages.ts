@@ -3,7 +3,7 @@ import { relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Stub, Value } from "../types.ts";
 import { nodeWords } from "../words.ts";
 import { bordersOf, stubShare } from "./draw-faults.ts";
-import { radiusOf } from "./draw-marks.ts";
+import { isAside, radiusOf } from "./draw-marks.ts";
 import { beside, either, level } from "./labels.ts";
 import { around, between, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -17,23 +17,22 @@ const isNew = (value: Value | null): value is Value => value !== null && value.t
 
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
-  const way = new Set(wayOf(sheet));
-  const hasValues = story.key !== null;
+  const way = new Set(drawWay(sheet));
+  const answers = new Map(story.bars.map(({ request, answered }) => [request, answered?.x ?? Infinity]));
+  const said = new Set<string>();
   for (const arrow of story.arrows) {
-    const { from, to, value } = arrow;
-    const isAnswer = from.events.some(({ name }) => name === "READ_REPLY");
+    const { from, to, value, label } = arrow;
+    const isAnswer = /^(READ|FORWARD)_REPLY$/.test(to.events[0]!.name);
     const isAsked = to.request !== null && to.request === focus.request;
     const isMarked = focus.marked.has(from) && focus.marked.has(to);
-    const hasColour = value !== null && (isAnswer ? isAsked : isNew(value) || isAsked);
-    const isLoud = hasColour || way.has(arrow) || isMarked || (!hasValues && from.lead.op !== "consensus");
-    const colour = hasColour
-      ? value.tone
-      : way.has(arrow) || isMarked
-        ? "accent"
-        : isLoud
-          ? "text-3"
-          : "faint";
-    drawArrow(sheet, arrow, { colour, isLoud }, isAnswer && !isAsked ? null : arrow.label, way.has(arrow));
+    // An answer that comes after the client's has no part in it.
+    const counts = isAnswer ? isAsked && to.x <= (answers.get(to.request!) ?? -Infinity) : !isAside(to) && (isNew(value) || isAsked);
+    const hasColour = value !== null && counts;
+    const isLoud = hasColour || way.has(arrow) || isMarked || (story.key === null && from.lead.op !== "consensus");
+    const colour = hasColour ? value.tone : way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
+    // Arrows side by side share their word.
+    const isRepeated = !isAnswer && value !== null && said.size === said.add(`${label} ${Math.floor(to.x / 12)}`).size;
+    drawArrow(sheet, arrow, { colour, isLoud }, (isAnswer && !counts) || isRepeated ? null : label);
   }
   for (const stub of story.stubs) {
     const isLoud =
@@ -43,28 +42,23 @@ export function drawMessages(sheet: Sheet): void {
   }
 }
 
-/** The arrows that lead from one of two selected marks to the other. */
-function wayOf({ story, focus: { selected } }: Sheet): readonly Arrow[] {
-  const [first, last] = selected.toSorted((a, b) => a.x - b.x);
-  return first !== undefined && last !== undefined && relationOf(first, last) === "before"
-    ? wayBetween(story, first, last)
-    : [];
+/** Marks the way from one of two selected marks to the other, if there is one, and returns its arrows. */
+function drawWay(sheet: Sheet): readonly Arrow[] {
+  const [first, last] = sheet.focus.selected.toSorted((a, b) => a.x - b.x);
+  if (first === undefined || last === undefined || relationOf(first, last) !== "before") return [];
+  const arrows = wayBetween(sheet.story, first, last);
+  const points = [first, ...arrows.flatMap(({ from, to }) => [from, to]), last].map((mark) => sheet.pointOf(mark));
+  if (arrows.length > 0 && points.every((point) => point !== null))
+    sheet.layers.faint.push({ kind: "path", points, stroke: "accent", width: sheet.em * 0.75, opacity: 0.25 });
+  return arrows;
 }
 
-function drawArrow(sheet: Sheet, { from, to }: Arrow, pen: Pen, label: string | null, isWay: boolean): void {
+function drawArrow(sheet: Sheet, { from, to }: Arrow, pen: Pen, label: string | null): void {
   const [start, end] = [sheet.pointOf(from), sheet.pointOf(to)];
   if (start === null || end === null || start[1] === end[1]) return;
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
   const tip = between(start, end, 1 - (radiusOf(sheet, to) + 1.5) / length);
-  if (isWay)
-    sheet.layers.faint.push({
-      kind: "path",
-      points: [start, end],
-      stroke: "accent",
-      width: sheet.em * 0.8,
-      opacity: 0.2,
-    });
   drawLine(sheet, start, tip, pen);
   drawHead(sheet, start, tip, pen);
   if (label === null) return;
@@ -146,11 +140,8 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
       );
       sheet.taken.push(around(end, radius + 1));
     }
-    const text =
-      `${stub.label === null ? "" : `${stub.label} `}${isOpen ? "on its way" : "lost:"} to ${nodeWords(receivers)}`.replace(
-        "lost: to",
-        "lost, to",
-      );
+    const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodeWords(receivers)}`;
+    const text = `${goal}: ${isOpen ? "under way" : "lost"}`;
     sheet.labels.push({
       lines: [{ text, fill: isOpen ? "text-3" : "cut", font: sheet.font(0.95, 450) }],
       importance: pen.isLoud ? 58 : 12,

@@ -23,34 +23,23 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
   const fill = isNamed || mark.value === null ? "accent" : mark.value.tone;
   for (const side of ["past", "future"] as const) {
     const far = side === "past" ? plot.left : plot.right;
-    const edge = rows.rows.flatMap(({ nodes, y }): Point[] => {
+    const reach = rows.pitch * 0.5;
+    const lanes = rows.rows.flatMap(({ nodes, y }) => {
       const ends = nodes.flatMap((node) => cone.get(node) ?? []);
       const places = ends.flatMap((end) => (side === "past" ? end.lastPast : end.firstFuture)?.x ?? []);
-      if (ends.length === 0) return [];
-      const x =
-        places.length === 0 ? far : sheet.px(side === "past" ? Math.max(...places) : Math.min(...places));
-      return [[Math.min(plot.right, Math.max(plot.left, x)), y]];
+      const x = sheet.px(side === "past" ? Math.max(...places) : Math.min(...places));
+      return ends.length === 0 ? [] : [{ y, x: places.length === 0 ? null : Math.min(plot.right, Math.max(plot.left, x)) }];
     });
-    const [top, bottom] = [edge[0], edge.at(-1)];
-    if (top === undefined || bottom === undefined) continue;
-    const reach = rows.pitch * 0.45;
-    const points: Point[] = [
-      [far, top[1] - reach],
-      [top[0], top[1] - reach],
-      ...edge,
-      [bottom[0], bottom[1] + reach],
-      [far, bottom[1] + reach],
-    ];
-    sheet.layers.ground.push({
-      kind: "path",
-      points,
-      isClosed: true,
-      fill,
-      opacity: side === "past" ? 0.14 : 0.07,
+    // The cone ends half a lane before a lane that it does not reach.
+    const points = lanes.flatMap(({ x, y }, index): Point[] => {
+      if (x === null) return [];
+      const bevel = x + Math.sign(far - x) * Math.min(Math.abs(far - x), reach * 1.5);
+      const opening: Point[] = lanes[index - 1]?.x == null ? [[far, y - reach], [bevel, y - reach]] : [];
+      const closing: Point[] = lanes[index + 1]?.x == null ? [[bevel, y + reach], [far, y + reach]] : [];
+      return [...opening, [x, y], ...closing];
     });
-    const inside = edge
-      .filter(([x]) => Math.abs(x - far) > em * 5)
-      .flatMap(([, y]) => [y - reach * 0.72, y + reach * 0.72]);
+    sheet.layers.ground.push({ kind: "path", points, isClosed: true, fill, opacity: 0.1 });
+    const inside = lanes.filter(({ x }) => x !== null && Math.abs(x - far) > em * 4).flatMap(({ y }) => [y - reach * 0.68, y + reach * 0.68]);
     if (isNamed)
       sheet.labels.push({
         lines: [{ text: side, fill, font: sheet.font(1, 650) }],
@@ -73,6 +62,7 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
     width: sheet.thin * 1.2,
     dash: [1.5, em * 0.4],
   });
+  sheet.lines.push([a, b]);
   const points = [0.5, 0.38, 0.62, 0.26, 0.74].map((share) => between(a, b, share));
   sheet.labels.push({
     lines: [{ text: "concurrent", fill: "text", font: sheet.font(1.15, 650) }],
@@ -88,7 +78,7 @@ function drawSetback(sheet: Sheet, first: Mark, last: Mark): void {
   sheet.labels.push({
     lines: [
       {
-        text: `later, but ${ownCounter(last)} is not more than ${ownCounter(first)}`,
+        text: "later event, but a lower clock",
         fill: "danger",
         font: sheet.font(1.3, 700),
       },

@@ -42,7 +42,7 @@ export interface Room {
 
 const leading = 1.25;
 /** Crossing one line is as bad as going this far down the list of places. */
-const crossingCost = 5;
+const crossingCost = 7;
 
 export function placeLabels(labels: readonly Label[], room: Room, measure: Measure): Shape[] {
   const taken = [...room.taken];

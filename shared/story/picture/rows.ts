@@ -37,12 +37,12 @@ export function rowsOf(story: Story, lanes: readonly Lane[], height: number, em:
     [...barRows].map(([bar, row]) => [bar, em * 0.3 + row * (barHeight + em * 0.3) + barHeight / 2]),
   );
   // A label of two lines needs room above the first lane and below the last one.
-  const margins = Math.min(em * 7.4, (height - top) * 0.28);
+  const margins = Math.min(em * 8.9, (height - top) * 0.36);
   const room = height - top - margins;
   const shown =
     room / Math.max(1, lanes.length - 1) < pitches.roomy * em ? withIdleFolded(story, lanes) : lanes;
   const pitch = Math.min(pitches.most * em, room / Math.max(1, shown.length - 1));
-  const first = top + margins * 0.58 + (room - pitch * (shown.length - 1)) / 2;
+  const first = top + margins / 2 + (room - pitch * (shown.length - 1)) / 2;
   const rows = shown.map((lane, index) => ({ ...lane, y: first + index * pitch }));
   const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
   return { rows, rowOf, pitch, top, barHeight, barY };
