@@ -1,7 +1,8 @@
 /** Compares the nodes' beliefs about each other with what the lab knows, and with each other. */
 import type { NodeStatus } from "../../shared/contract/state.ts";
+import type { NodeId } from "../../shared/ids.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
-import { plural } from "../base/words.ts";
 
 /**
  * - `agrees`: the belief equals what the lab knows.
@@ -42,15 +43,24 @@ export function isSplit(beliefs: readonly MemberStatus[]): boolean {
   return new Set(beliefs).size > 1;
 }
 
+/** Which of the other running nodes suspect a node or think it is dead, and how many others run. */
 export interface Doubt {
-  readonly suspect: number;
-  readonly dead: number;
+  readonly suspect: readonly string[];
+  readonly dead: readonly string[];
+  readonly of: number;
 }
 
-/** "2 think it is dead" (short: "2 say dead"): the worst belief about a node. Null when no other node doubts it. */
-export function doubtText({ suspect, dead }: Doubt, isShort = false): string | null {
-  if (dead > 0)
-    return isShort ? `${plural(dead, "says", "say")} dead` : `${plural(dead, "thinks", "think")} it is dead`;
-  if (suspect > 0) return plural(suspect, "suspects", "suspect") + (isShort ? "" : " it");
-  return null;
+export function doubtsAbout(model: SessionModel, about: NodeId): Doubt {
+  const observers = [...model.nodes.values()]
+    .filter(({ node, status }) => node !== about && status === "running")
+    .map(({ node }) => node);
+  const holding = (status: MemberStatus) =>
+    observers.filter((observer) => model.beliefs.get(observer)?.get(about)?.status === status);
+  return { suspect: holding("suspect"), dead: holding("dead"), of: observers.length };
+}
+
+/** "suspected by 2 of 4": the worst belief about a node. Null when no other node doubts it. */
+export function doubtText({ suspect, dead, of }: Doubt): string | null {
+  if (dead.length > 0) return `thought dead by ${dead.length} of ${of}`;
+  return suspect.length > 0 ? `suspected by ${suspect.length} of ${of}` : null;
 }

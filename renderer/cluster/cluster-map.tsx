@@ -1,67 +1,80 @@
+/** The cluster picture: the nodes, what they hold of the followed key, and the faults of the network. */
 import { Network } from "lucide-react";
-import { type RefObject, useMemo, useRef, useState } from "react";
+import { type ComponentProps, useMemo, useRef, useState } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { useLab } from "../base/store.ts";
-import { EmptyState } from "../base/ui/empty-state.tsx";
-import { NoCluster } from "../base/ui/no-cluster.tsx";
-import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
-import { useDiskFaults } from "../actions/use-disk-faults.ts";
 import { act } from "../actions/act.ts";
-import styles from "./cluster-map.module.css";
-import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut } from "./cut.ts";
-import { pairName, shownNodes, useNames } from "../base/nodes.ts";
-import { LinkDialog } from "./link-form.tsx";
-import { MapCopies } from "./map-copies.tsx";
-import { MapDrawing } from "./map-drawing.tsx";
-import { layoutMap, type MapLayout } from "./map-layout.ts";
-import { backgroundEntries, linkEntries, nodeEntries } from "./map-menu.ts";
-import { MapButtons } from "./map-buttons.tsx";
-import { MessageDots } from "./message-dots.tsx";
-import { blockedPairs, settingsOf } from "./network.ts";
-import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
-import { type Copies, useCopies } from "./use-copies.ts";
-import { countWords, type Spread, useNews } from "./use-news.ts";
+import { useDiskFaults } from "../actions/use-disk-faults.ts";
+import { shownNodes, useNames } from "../base/nodes.ts";
+import { useLab } from "../base/store.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
+import { EmptyState } from "../base/ui/empty-state.tsx";
+import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
+import { NoCluster } from "../base/ui/no-cluster.tsx";
 import { type Size, useSize } from "../base/ui/use-size.ts";
 import { useLateSelection } from "../base/use-late-selection.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
+import { plural } from "../base/words.ts";
+import styles from "./cluster-map.module.css";
+import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf, sidesWords } from "./cut.ts";
+import { LinkDialog } from "./link-form.tsx";
+import { describeLink } from "./link-words.ts";
+import { MapButtons } from "./map-buttons.tsx";
+import { MapDrawing } from "./map-drawing.tsx";
+import { onMapKey } from "./map-keys.ts";
+import { wordedLinksMax } from "./map-labels.tsx";
+import { layoutMap, type MapLayout } from "./map-layout.ts";
+import { backgroundEntries, linkEntries, nodeEntries } from "./map-menu.ts";
+import { MessageDots } from "./message-dots.tsx";
+import { blockedPairs, settingsOf } from "./network.ts";
+import { describeNode, factsOf, type NodeFacts } from "./node-facts.ts";
 
-export function ClusterMap() {
+import { type ShownLink, shownLinks } from "./shown-links.ts";
+import { useCopies, useShownKeys } from "./use-copies.ts";
+import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
+import { countWords, useNews } from "./use-news.ts";
+
+export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) {
   const [box, size] = useSize<HTMLDivElement>();
   const model = useSteadyModel();
   const hasNodes = shownNodes(model).length > 0;
   return (
     <div ref={box} className={styles["map"]}>
-      {size !== null && hasNodes && <Map size={size} model={model} />}
+      {size !== null && hasNodes && <Picture whole={size} model={model} isLarge={isLarge} />}
       {!hasNodes && (
         <EmptyState icon={Network} title="The nodes and their links appear here">
-          <NoCluster>Start a cluster from the toolbar; draw a line across the links to cut them.</NoCluster>
+          <NoCluster>
+            Start a cluster from the cluster menu; draw a line across the links to cut them.
+          </NoCluster>
         </EmptyState>
       )}
     </div>
   );
 }
 
-function Map({ size, model }: { readonly size: Size; readonly model: SessionModel }) {
+/** The height of the caption, in em. */
+const captionEms = 2;
+
+function Picture(props: { readonly whole: Size; readonly model: SessionModel; readonly isLarge: boolean }) {
+  const { whole, model, isLarge } = props;
   const stage = useRef<HTMLDivElement>(null);
   const selection = useLateSelection();
   const isLive = useLab((state) => state.mode.kind === "live");
   const select = useLab((state) => state.select);
   const [entries, setEntries] = useState<readonly MenuEntry[]>([]);
   const [dialog, setDialog] = useState<{ readonly from: string; readonly to: string } | null>(null);
-  const nodes = shownNodes(model);
+  const copies = useCopies(model, useShownKeys());
+  const nodes = factsOf(model, copies, useDiskFaults(model));
   const names = useNames(nodes);
-  const copies = useCopies(model, selection);
-  const held = copies.keys.length;
   const news = useNews(model);
-  const heard = useMemo(
-    () => (news === null ? null : new Set<string>(news.heard.map(({ node }) => node))),
-    [news],
-  );
-  const isTold = held > 0 || news !== null;
-  const layout = useMemo(() => layoutMap(names, size, held, isTold), [names, size, held, isTold]);
   const settings = settingsOf(model);
   const blocked = blockedPairs(settings);
-  const diskFaults = useDiskFaults(model);
+  const sides = sidesOf(names, blocked);
+  const size = useMemo(
+    () => ({ ...whole, height: Math.max(0, whole.height - captionEms * whole.em) }),
+    [whole],
+  );
+  const layout = useLayout(names, sides, size, Math.max(1, copies.length));
+  const links = shownLinks(nodes, layout, settings, selection);
   const openLink = (from: string, to: string) => setDialog({ from, to });
 
   const gesture = useMapGesture(stage, isLive, {
@@ -72,8 +85,7 @@ function Map({ size, model }: { readonly size: Size; readonly model: SessionMode
     clicked: choose,
     menu(target) {
       choose(target);
-      const found = nodes.find((candidate) => candidate.node === target.node);
-      if (found !== undefined) setEntries(nodeEntries(found.node, nodes, openLink));
+      if (target.node !== null) setEntries(nodeEntries(target.node, nodes, openLink));
       else if (target.link !== null) setEntries(linkEntries(target.link.from, target.link.to, openLink));
       else setEntries(backgroundEntries());
     },
@@ -86,57 +98,92 @@ function Map({ size, model }: { readonly size: Size; readonly model: SessionMode
   }
 
   const plan = planOf(gesture, layout, blocked);
-  const selected = selection?.kind === "node" ? selection.node : null;
+  const chosen = nodes.find(({ node }) => selection?.kind === "node" && selection.node === node);
+  const selected = chosen?.node ?? null;
+  const current = chosen ?? nodes[0]!;
+  const oneControl: ComponentProps<"div"> = {
+    role: "application",
+    tabIndex: 0,
+    "aria-label": `Nodes: arrow keys select one${isLive ? ", Enter opens its menu" : ""}`,
+    onKeyDown: (event) => onMapKey(event, names, current.node, isLive),
+  };
   const drawing = (
-    <Stage stage={stage} gesture={gesture}>
+    <div
+      ref={stage}
+      className={styles["stage"]}
+      data-stage
+      data-drawing={gesture?.kind}
+      {...(!isLarge && oneControl)}
+    >
       <MapDrawing
-        model={model}
-        nodes={nodes}
-        layout={layout}
-        size={size}
-        settings={settings}
-        selection={selection}
-        gesture={gesture}
-        diskFaults={diskFaults}
-        heard={heard}
-        crossed={new Set(plan.kind === "nothing" ? [] : plan.pairs.map(({ a, b }) => pairName(a, b)))}
+        {...{ model, nodes, links, layout, size, selected, gesture }}
+        current={isLarge ? null : current.node}
+        namesKeys={copies.length > 1}
+        heard={news === null ? null : new Set([news.about, ...news.heard.map(({ node }) => node)])}
+        crossed={plan.kind === "nothing" ? [] : plan.pairs}
       />
-      <MapButtons
-        model={model}
-        nodes={nodes}
-        layout={layout}
-        selected={selected}
-        isLive={isLive}
-        diskFaults={diskFaults}
-      />
-      <MapCopies {...{ model, nodes, layout, size, copies, diskFaults }} />
+      {isLarge && <MapButtons {...{ nodes, layout, selected, isLive }} current={current.node} />}
       <MessageDots layout={layout} size={size} />
-    </Stage>
+    </div>
   );
+  const keys = copies.map(({ key }) => key);
+  const resting = news === null ? restingCaption(keys, sides, links, isLive) : countWords(news);
 
   return (
     <>
       {isLive ? <ContextMenu entries={entries}>{drawing}</ContextMenu> : drawing}
-      <p className={styles["caption"]} data-drawing={gesture?.kind} aria-live="polite">
-        {captionOf(
-          gesture,
-          plan,
-          restingCaption(copies, news, isLive && layout.hasCaption && nodes.length > 1),
-        )}
+      <p className={styles["caption"]} data-drawing={gesture?.kind}>
+        <span aria-live="polite">{gesture !== null && gestureCaption(gesture, plan)}</span>
+        {gesture === null && resting}
       </p>
+      <InWords nodes={isLarge ? [] : nodes} links={links} current={current} />
       {dialog !== null && <LinkDialog {...dialog} settings={settings} onClose={() => setDialog(null)} />}
     </>
   );
 }
 
-/** The area that handles pointers. It also passes the handlers of the context menu through. */
-function Stage(props: {
-  readonly stage: RefObject<HTMLDivElement | null>;
-  readonly gesture: Gesture | null;
-  readonly children: React.ReactNode;
+/** The same layout as long as the sides are the same. */
+function useLayout(
+  names: readonly string[],
+  sides: readonly (readonly string[])[],
+  size: Size,
+  rows: number,
+) {
+  const text = JSON.stringify(sides);
+  return useMemo(
+    () => layoutMap(names, JSON.parse(text) as string[][], size, rows),
+    [names, text, size, rows],
+  );
+}
+
+const spokenLinksMax = 20;
+
+/** The picture for screen readers. The node that the arrow keys have reached is announced while it has the focus. */
+function InWords(props: {
+  readonly nodes: readonly NodeFacts[];
+  readonly links: readonly ShownLink[];
+  readonly current: NodeFacts;
 }) {
-  const { stage, gesture, ...rest } = props;
-  return <div {...rest} ref={stage} className={styles["stage"]} data-drawing={gesture?.kind} />;
+  const faults = props.links
+    .filter(({ isLoud }) => isLoud)
+    .slice(0, spokenLinksMax)
+    .flatMap(({ a, b, there, back }) => [
+      there && describeLink(a, b, there, null),
+      back && describeLink(b, a, back, null),
+    ]);
+  const sentences = [...props.nodes.map(describeNode), ...faults].filter((text) => text !== undefined);
+  return (
+    <Aloud>
+      {sentences.map((text) => (
+        <span key={text}>{`${text}. `}</span>
+      ))}
+      {props.nodes.length > 0 && (
+        <output>
+          <span className={styles["announced"]}>{describeNode(props.current)}</span>
+        </output>
+      )}
+    </Aloud>
+  );
 }
 
 function planOf(gesture: Gesture | null, layout: MapLayout, blocked: ReadonlySet<string>): CutPlan {
@@ -144,17 +191,25 @@ function planOf(gesture: Gesture | null, layout: MapLayout, blocked: ReadonlySet
   return planCut([...layout.places.keys()], crossedPairs(gesture.points, layout.places), blocked);
 }
 
-function restingCaption({ keys }: Copies, news: Spread | null, isMovable: boolean): string {
-  if (news !== null) return countWords(news);
-  if (keys.length > 0) return keys.length === 1 ? `Copies of ${keys[0]}` : "Copies on each node";
-  return isMovable ? "Draw across links to cut them. Right-click a node or a link." : "";
+function restingCaption(
+  keys: readonly string[],
+  sides: readonly (readonly string[])[],
+  links: readonly ShownLink[],
+  isLive: boolean,
+): string {
+  const faults = links.filter(({ isLoud }) => isLoud).length;
+  const parts = [
+    keys.length > 0 ? `Copies of ${keys.join(", ")}` : null,
+    sidesWords(sides),
+    faults > wordedLinksMax ? `${plural(faults, "link")} with faults` : null,
+  ].filter((part) => part !== null);
+  if (parts.length > 0) return parts.join(" · ");
+  return isLive && sides.flat().length > 1 ? "Drag a line between nodes to cut the network" : "";
 }
 
-function captionOf(gesture: Gesture | null, plan: CutPlan, resting: string): string {
-  if (gesture?.kind === "stroke") return describeCut(plan);
-  if (gesture?.kind === "link")
-    return gesture.over === null
-      ? "Drop on another node to set the link between them."
-      : `Set the link from ${gesture.from} to ${gesture.over}`;
-  return resting;
+function gestureCaption(gesture: Gesture, plan: CutPlan): string {
+  if (gesture.kind === "stroke") return describeCut(plan);
+  return gesture.over === null
+    ? "Drop on another node to set the link between them."
+    : `Set the link from ${gesture.from} to ${gesture.over}`;
 }

@@ -1,4 +1,5 @@
 /** Finds out what a stroke over the map means for the network. */
+import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import type { Call } from "../actions/actions.ts";
 import { pairName } from "../base/nodes.ts";
 import { type Point, strokeCrosses } from "./geometry.ts";
@@ -37,6 +38,22 @@ export function groupsAfter(nodes: readonly string[], isCut: (a: string, b: stri
     groups.push(nodes.filter((node) => reached.includes(node)));
   }
   return groups;
+}
+
+/**
+ * The sides of the network: groups with no open link between them in either direction. They are found from the links,
+ * because a bridge or a one-way cut has groups too, but no line that nothing crosses.
+ */
+export function sidesOf(nodes: readonly string[], blocked: ReadonlySet<string>): string[][] {
+  return groupsAfter(nodes, (a, b) => blocked.has(pairName(a, b)) && blocked.has(pairName(b, a)));
+}
+
+/** "node-4 cut off": the smaller side is the one that is cut off. Null when the network is whole. */
+export function sidesWords(sides: readonly (readonly string[])[]): string | null {
+  const [first, second] = sides;
+  if (first === undefined || second === undefined) return null;
+  if (sides.length > 2) return `cut into ${sides.length} sides`;
+  return `${nodesLabel(first.length < second.length ? first : second)} cut off`;
 }
 
 /**
@@ -79,9 +96,9 @@ export function planCut(
 export function describeCut(plan: CutPlan): string {
   switch (plan.kind) {
     case "nothing":
-      return "Draw across links to cut them.";
+      return "Draw the line between the nodes.";
     case "partition":
-      return `Splits ${plan.groups.map((group) => group.join(", ")).join("  |  ")}`;
+      return `Release for a partition: ${sidesWords(plan.groups)}`;
     case "links":
       return plan.pairs.length === 1
         ? `Cuts ${plan.pairs[0]!.a} – ${plan.pairs[0]!.b} both ways`

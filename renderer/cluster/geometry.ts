@@ -10,12 +10,6 @@ export interface Segment {
   readonly to: Point;
 }
 
-/** `count` places on a circle, clockwise, with the first at the top. A single place is in the middle. */
-export function placesOnCircle(count: number, centre: Point, radius: number): Point[] {
-  if (count === 1) return [centre];
-  return Array.from({ length: count }, (_, index) => onCircle(centre, radius, index / count));
-}
-
 /** The point on a circle at a share of a full turn, clockwise from the top. */
 export function onCircle(centre: Point, radius: number, turn: number): Point {
   const angle = turn * 2 * Math.PI;
@@ -78,13 +72,13 @@ export function shifted({ from, to }: Segment, offset: number): Segment {
   return { from: { x: from.x + dx, y: from.y + dy }, to: { x: to.x + dx, y: to.y + dy } };
 }
 
-/** Distance of a point from a segment. */
-export function distanceToSegment(point: Point, segment: Segment): number {
-  const length = distance(segment.from, segment.to);
-  if (length === 0) return distance(point, segment.from);
-  const along =
-    ((point.x - segment.from.x) * (segment.to.x - segment.from.x) +
-      (point.y - segment.from.y) * (segment.to.y - segment.from.y)) /
-    (length * length);
-  return distance(point, between(segment, Math.min(1, Math.max(0, along))));
+export const pathOf = ({ from, to }: Segment): string => `M${from.x},${from.y}L${to.x},${to.y}`;
+
+/** SVG path of a torn line along the segment, whose teeth reach `depth` to either side. */
+export function zigzag(segment: Segment, depth: number): string {
+  const teeth = Math.max(2, Math.round(distance(segment.from, segment.to) / (depth * 2.4)));
+  const corners = Array.from({ length: teeth + 1 }, (_, index) =>
+    between(shifted(segment, index % 2 === 0 ? depth : -depth), index / teeth),
+  );
+  return `M${corners.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join("L")}`;
 }

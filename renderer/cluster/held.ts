@@ -1,40 +1,42 @@
 /** Describes what a node holds of a key, in so few words that they fit beside the node on the map. */
 import type { NodeId } from "../../shared/ids.ts";
-import { shortName } from "../base/nodes.ts";
+import { type ValueTone, valueTones } from "../../shared/story/tones.ts";
 import type { KeyCopies } from "../../shared/trace/copies.ts";
 import type { RaftMember } from "../../shared/trace/raft/state.ts";
 import { type StrongVersion, versionAt } from "../../shared/trace/raft/versions.ts";
 
-/**
- * One version, or the fact that there is none. `hint`: the version is kept for another node that could not be reached.
- */
+/** One version, or the fact that there is none. */
 export interface Held {
-  readonly kind: "value" | "deleted" | "nothing" | "hint";
+  readonly kind: "value" | "deleted" | "nothing";
   readonly text: string;
+  readonly tone: ValueTone;
+  /** Of a hint: the owners that could not be reached, for which this node keeps the version. */
+  readonly keptFor?: readonly string[];
 }
 
 /** If there are more concurrent versions than this, only their number is shown. */
 const listedMax = 3;
 
+const nothing: Held = { kind: "nothing", text: "nothing", tone: "value-old" };
+
 /** Empty when the node neither owns nor holds the key. */
 export function heldBy(node: NodeId, copies: KeyCopies, owners: readonly NodeId[]): readonly Held[] {
-  const { writes, hints } = copies;
-  const textOf = (dot: string) => writes.get(dot)?.value ?? "a value";
-  const versions = copies.copies.find((copy) => copy.node === node)?.versions ?? [];
-  const kept = hints
-    .filter(({ holder }) => holder === node)
-    .map(({ target }): Held => ({ kind: "hint", text: `for ${shortName(target)}` }));
-  if (versions.length > listedMax) return [{ kind: "value", text: `${versions.length} values` }];
-  if (versions.length === 0 && kept.length === 0)
-    return owners.includes(node) && writes.size > 0 ? [{ kind: "nothing", text: "nothing" }] : [];
+  const { writes } = copies;
+  const own = copies.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot) ?? [];
   // Versions that a node keeps for others are shown only when it has none of its own.
-  return [
-    ...versions.map(({ dot }): Held => {
-      const isDeleted = writes.get(dot)?.op === "delete";
-      return isDeleted ? { kind: "deleted", text: "deleted" } : { kind: "value", text: textOf(dot) };
-    }),
-    ...(versions.length === 0 ? kept : []),
-  ];
+  const hints = own.length > 0 ? [] : copies.hints.filter(({ holder }) => holder === node);
+  const dots = [...new Set([...own, ...hints.flatMap((hint) => hint.dots)])];
+  if (dots.length === 0) return owners.includes(node) && writes.size > 0 ? [nothing] : [];
+  const toneOf = valueTones(copies);
+  const kept = hints.length > 0 && { keptFor: hints.map(({ target }) => target) };
+  if (dots.length > listedMax)
+    return [{ kind: "value", text: `${dots.length} values`, tone: toneOf(dots.at(-1)!), ...kept }];
+  return dots.map((dot): Held => {
+    const write = writes.get(dot);
+    return write?.op === "delete"
+      ? { kind: "deleted", text: "deleted", tone: toneOf(dot), ...kept }
+      : { kind: "value", text: write?.value ?? "a value", tone: toneOf(dot), ...kept };
+  });
 }
 
 /** For a strong key: the version that the node has applied. */
@@ -43,7 +45,8 @@ export function strongHeldBy(
   versions: readonly StrongVersion[],
 ): readonly Held[] {
   if (member === undefined) return [];
-  const value = versionAt(member, versions)?.value;
-  const kind = value === undefined ? "nothing" : value === null ? "deleted" : "value";
-  return [{ kind, text: value ?? kind }];
+  const version = versionAt(member, versions);
+  if (version === undefined) return [nothing];
+  const tone = version === versions.at(-1) ? "value-1" : "value-old";
+  return [{ kind: version.value === null ? "deleted" : "value", text: version.value ?? "deleted", tone }];
 }

@@ -22,7 +22,7 @@ export function LinkMatrix() {
   if (nodes.length < 2)
     return (
       <EmptyState icon={Grid3x3} title="Every link from each node to each other appears here">
-        Links exist between two nodes: add a node on the map, or start a cluster from the toolbar.
+        Links exist between two nodes: add a node, or start a new cluster, from the cluster menu.
       </EmptyState>
     );
   return <Matrix model={model} nodes={nodes} />;
@@ -152,8 +152,16 @@ function Cell(props: CellProps) {
       </span>{" "}
       <span className={styles["counts"]}>
         {shortCount(counts.sent)} sent
-        {counts.blocked > 0 && <b>, {shortCount(counts.blocked)} blocked</b>}
-        {counts.lost > 0 && <b>, {shortCount(counts.lost)} lost</b>}
+        {counts.blocked > 0 && (
+          <>
+            , <b>{shortCount(counts.blocked)} blocked</b>
+          </>
+        )}
+        {counts.lost > 0 && (
+          <>
+            , <b>{shortCount(counts.lost)} lost</b>
+          </>
+        )}
       </span>
     </>
   );

@@ -1,95 +1,127 @@
-import { placesOnCircle, type Point } from "./geometry.ts";
+/** Where the nodes of the cluster picture stand: each side of a partition in a cell of its own, on an ellipse. */
 import type { Size } from "../base/ui/use-size.ts";
+import { distance, type Point, type Segment } from "./geometry.ts";
+import type { Box } from "./labels.ts";
 
-/** Height of a line of text about the versions on a node, in em. */
-const copyEm = 1.6;
+interface Place extends Point {
+  /** The direction away from the other nodes of its side. */
+  readonly outward: Point;
+  readonly side: number;
+}
 
 export interface MapLayout {
-  readonly places: ReadonlyMap<string, Point>;
-  readonly centre: Point;
-  /** Radius of a node's sign. */
+  /** In the order of the nodes. */
+  readonly places: ReadonlyMap<string, Place>;
+  /** Radius of a node's disc. */
   readonly radius: number;
-  /**
-   * The text that fits beside a node. "full": its name and everything unusual about it. "short": the same in fewer
-   * words. "notes": only what is unusual, because the number in the sign names the node. "none": no text.
-   */
-  readonly labels: "full" | "short" | "notes" | "none";
-  /** False in a small panel, where texts on links would cover the links. */
-  readonly hasLinkTexts: boolean;
-  readonly hasCaption: boolean;
+  /** The size of type, which grows with the picture. */
+  readonly em: number;
+  /** The lines between the sides. */
+  readonly borders: readonly Segment[];
 }
+
+/** Radii in em. The largest one at which the discs stay apart is taken. */
+const radii = [1.6, 1.4, 1.2, 1.05, 0.92, 0.8, 0.7, 0.6, 0.5, 0.4];
+/** Discs below this radius use the whole cell, and their labels stand inside the ellipse. */
+const roomyRadiusMin = 1.05;
+const sidesInRowMax = 4;
 
 /**
- * Places the nodes on an ellipse that uses the panel's room, with one axis at most half as long again as the other.
- * `copies` is the number of keys whose versions are shown: one beside each node, or several in a table at the bottom.
- * `isTold`: there must be room for a sentence below the map, however small it is.
+ * `rows` is the number of lines of values beside a node. Nothing else about the nodes is asked, so they move only when
+ * the sides change.
  */
-export function layoutMap(nodes: readonly string[], size: Size, copies = 0, isTold = copies > 0): MapLayout {
-  const { width, em } = size;
-  const height = size.height - (copies > 1 ? (copies + 1) * copyEm * em : 0);
-  const isCrowded = nodes.length > 14;
-  const isSmall = Math.min(width, height) < em * 26;
-  const hasCaption = !isSmall || isTold;
-  const more = copies === 1 ? copyEm : 0;
-  if (isCrowded) return layoutIn(nodes, { width, height, em }, { x: 1.6, y: 1.8 }, hasCaption, () => "none");
-  const wide = layoutIn(
-    nodes,
-    { width, height, em },
-    isSmall ? { x: 3.4, y: 4.4 + more } : { x: 4.4, y: 4.9 + more },
-    hasCaption,
-    (gap) => (gap > em * 9 ? "full" : gap > em * 5.4 ? "short" : "notes"),
-  );
-  // Without names, the nodes can use the room for them.
-  return wide.labels === "notes"
-    ? layoutIn(nodes, { width, height, em }, { x: 2.6, y: 3.4 + more }, hasCaption, () => "notes")
-    : wide;
-}
-
-function layoutIn(
+export function layoutMap(
   nodes: readonly string[],
-  { width, height, em }: Size,
-  room: Point,
-  hasCaption: boolean,
-  labelsFor: (gap: number) => MapLayout["labels"],
+  sides: readonly (readonly string[])[],
+  size: Size,
+  rows = 1,
 ): MapLayout {
-  const caption = hasCaption ? em * 1.8 : 0;
-  const half = {
-    x: Math.max(20, width / 2 - room.x * em),
-    y: Math.max(20, (height - caption) / 2 - room.y * em),
+  const fitting = Math.min(size.width / 28, size.height / 20);
+  const em = Math.min(Math.max(fitting, Math.min(size.em * 0.85, 13)), size.em * 1.7);
+  const { cells, borders } = cellsOf(sides, size, em);
+  const layoutWith = (ems: number) => {
+    const radius = ems * em;
+    const room = ems >= roomyRadiusMin ? { x: 1.3, y: 1.7 + 1.55 * rows } : { x: 0.7, y: 0.35 };
+    const margin = { x: radius + room.x * em, y: radius + room.y * em };
+    const found = new Map(
+      sides.flatMap((group, side) =>
+        placesIn(cells[side]!, group.length, margin, em).map((place, i) => [group[i]!, { ...place, side }]),
+      ),
+    );
+    return { places: new Map(nodes.map((node) => [node, found.get(node)!])), radius, em, borders };
   };
-  const short = Math.min(half.x, half.y);
-  const stretch = { x: Math.min(half.x, short * 1.5), y: Math.min(half.y, short * 1.5) };
-  const centre = { x: width / 2, y: (height - caption) / 2 };
-  const unit = placesOnCircle(nodes.length, { x: 0, y: 0 }, 1);
-  const places = new Map(
-    nodes.map((node, i) => [
-      node,
-      { x: centre.x + unit[i]!.x * stretch.x, y: centre.y + unit[i]!.y * stretch.y },
-    ]),
-  );
-  const gap = (2 * Math.PI * short) / Math.max(1, nodes.length);
-  const least = Math.min(em * 0.7, gap * 0.46);
-  const radius = Math.max(least, Math.min(em * 1.75, gap * 0.36, short * 0.27));
-  return {
-    places,
-    centre,
-    radius,
-    labels: labelsFor(labelRoom([...places.values()], width, em)),
-    hasLinkTexts: short > em * 7.5,
-    hasCaption,
-  };
+  for (const ems of radii.slice(0, -1)) {
+    const layout = layoutWith(ems);
+    const gap = (ems > roomyRadiusMin ? 1.2 : 0.2) * em;
+    const fitsCells = cells.every(({ width, height }) => Math.min(width, height) >= 2 * layout.radius + em);
+    if (fitsCells && nearest([...layout.places.values()]) >= 2 * layout.radius + gap) return layout;
+  }
+  return layoutWith(radii.at(-1)!);
 }
 
-/**
- * The largest width of a label, so that it does not overlap the label of a node at a similar height or the panel's
- * edge.
- */
-function labelRoom(places: readonly Point[], width: number, em: number): number {
-  let room = width;
-  places.forEach((place, index) => {
-    room = Math.min(room, 2 * place.x, 2 * (width - place.x));
-    for (const other of places.slice(index + 1))
-      if (Math.abs(other.y - place.y) < em * 3.2) room = Math.min(room, Math.abs(other.x - place.x));
+const nearest = (places: readonly Point[]) =>
+  Math.min(...places.flatMap((a, i) => places.slice(i + 1).map((b) => distance(a, b))));
+
+/** A side with more nodes gets a wider cell. Many sides stand in several rows. */
+function cellsOf(sides: readonly (readonly string[])[], { width, height }: Size, em: number) {
+  const wanted = sides.length <= sidesInRowMax ? 1 : Math.round(Math.sqrt((sides.length * height) / width));
+  const perRow = Math.ceil(sides.length / Math.max(1, wanted));
+  const rowHeight = height / Math.ceil(sides.length / perRow);
+  const cells: Box[] = [];
+  const borders: Segment[] = [];
+  for (let first = 0; first < sides.length; first += perRow) {
+    const weights = sides.slice(first, first + perRow).map(({ length }) => Math.sqrt(length) + 0.4);
+    const whole = weights.reduce((sum, weight) => sum + weight, 0);
+    const top = (first / perRow) * rowHeight;
+    if (first > 0) borders.push({ from: { x: em, y: top }, to: { x: width - em, y: top } });
+    let left = 0;
+    for (const weight of weights) {
+      const cellWidth = (weight / whole) * width;
+      if (left > 0)
+        borders.push({ from: { x: left, y: top + em / 2 }, to: { x: left, y: top + rowHeight - em / 2 } });
+      cells.push({ x: left + cellWidth / 2, y: top + rowHeight / 2, width: cellWidth, height: rowHeight });
+      left += cellWidth;
+    }
+  }
+  return { cells, borders };
+}
+
+/** Clockwise from the top. No node is between two others, so no link passes through a third node. */
+function placesIn(cell: Box, count: number, margin: Point, em: number): Omit<Place, "side">[] {
+  const half = { x: Math.max(0, cell.width / 2 - margin.x), y: Math.max(0, cell.height / 2 - margin.y) };
+  if (count === 1) return [{ x: cell.x, y: cell.y, outward: { x: 0, y: 1 } }];
+  if (count === 2 && half.x > half.y * 1.3) {
+    const apart = Math.min(half.x, cell.width / 5);
+    return [-apart, apart].map((x) => ({ x: cell.x + x, y: cell.y, outward: { x: 0, y: 1 } }));
+  }
+  const stretchMax = count > 6 ? 3 : 1.35;
+  const axes = {
+    x: Math.min(half.x, half.y * stretchMax),
+    y: Math.min(half.y, Math.max(half.x * stretchMax, em * 2.2 * count)),
+  };
+  const points = evenlyOnEllipse(count, axes);
+  // An odd number of nodes has none at the bottom.
+  const lowest = Math.max(...points.map(({ y }) => y));
+  const stretch = (2 * axes.y) / (axes.y + lowest || 1);
+  return points.map(({ x, y }) => ({
+    x: cell.x + x,
+    y: cell.y - axes.y + (y + axes.y) * stretch,
+    outward: count > 6 ? { x: x / (axes.x || 1), y: y / (axes.y || 1) } : { x: x / 1e4, y: y < -1 ? -1 : 1 },
+  }));
+}
+
+/** Equal angles would crowd the nodes at the ends of the long axis, so the distances along the line are equal. */
+function evenlyOnEllipse(count: number, axes: Point): Point[] {
+  const steps = 720;
+  const line = Array.from({ length: steps + 1 }, (_, step) => {
+    const angle = (step / steps) * 2 * Math.PI;
+    return { x: axes.x * Math.sin(angle), y: -axes.y * Math.cos(angle) };
   });
-  return room;
+  const walked = [0];
+  for (let step = 1; step <= steps; step++)
+    walked.push(walked.at(-1)! + distance(line[step - 1]!, line[step]!));
+  return Array.from({ length: count }, (_, index) => {
+    const wanted = (index / count) * walked.at(-1)! - 1e-6;
+    return line[walked.findIndex((length) => length >= wanted)]!;
+  });
 }

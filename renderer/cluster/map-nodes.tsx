@@ -1,200 +1,76 @@
-import {
-  CircleAlert,
-  CircleStop,
-  Crown,
-  HardDrive,
-  Hourglass,
-  type LucideIcon,
-  Pause,
-  Skull,
-} from "lucide-react";
-import { memo } from "react";
+/** A node of the cluster picture: a disc in its colour, which is hollow while the node does not run. */
+import { Crown, HardDrive, type LucideIcon, Pause } from "lucide-react";
+import type { Colour } from "../base/colours.ts";
+import { shortName } from "../base/nodes.ts";
 import { cx } from "../base/ui/cx.ts";
-import { shortName, type ShownNode, type ShownStatus } from "../base/nodes.ts";
-import { type Doubt, doubtText } from "./beliefs.ts";
 import styles from "./cluster-map.module.css";
-import type { Point } from "./geometry.ts";
 import type { MapLayout } from "./map-layout.ts";
+import { describeNode, type NodeFacts } from "./node-facts.ts";
 
-const icons: Partial<Record<ShownStatus, LucideIcon>> = {
-  starting: Hourglass,
-  paused: Pause,
-  stopped: CircleStop,
-  killed: Skull,
-  failed: CircleAlert,
-};
-
-interface MapNodeProps {
-  readonly node: ShownNode;
-  readonly place: Point;
-  readonly centre: Point;
-  readonly radius: number;
-  readonly em: number;
-  readonly labels: MapLayout["labels"];
-  readonly doubt: Doubt;
-  readonly hasDiskFault: boolean;
-  /** Which Raft groups it leads, in words; null for none. */
-  readonly leads: string | null;
-  readonly isSelected: boolean;
+export function MapNode(props: {
+  readonly facts: NodeFacts;
+  readonly layout: MapLayout;
+  readonly colour: Colour;
+  /** False when a button lies over the disc and takes the pointer. */
   readonly isTarget: boolean;
-  /** Whether the node has heard the news that a lesson is about. Undefined when there is no news. */
-  readonly hasHeard: boolean | undefined;
-}
-
-/** Describes a node in one sentence, for screen readers. */
-export function describeNode(node: ShownNode, doubt: Doubt, more: readonly string[] = []): string {
-  const parts = [node.node, node.status, ...(node.clockLost ? ["without the clock it had"] : []), ...more];
-  const doubts = doubtText(doubt);
-  return [...parts, ...(doubts === null ? [] : [doubts])].join(", ");
-}
-
-export const MapNode = memo(function MapNode(props: MapNodeProps) {
-  const { node, place, radius, em, doubt, isSelected, isTarget } = props;
-  const { status } = node;
-  const Icon = icons[status];
-  const iconSize = radius * 1.1;
-  const hasName = isNamed(props);
-  const doubted = status === "running" && doubt.suspect + doubt.dead > 0;
+  readonly isSelected: boolean;
+  /** True for the node from which the arrow keys go on. */
+  readonly isCurrent: boolean;
+  readonly isDoubted: boolean;
+  /** True when a lesson is about news that has not reached this node yet. */
+  readonly isUnaware: boolean;
+}) {
+  const { facts, colour } = props;
+  const { radius, em, places } = props.layout;
+  const { x, y } = places.get(facts.node)!;
+  const name = shortName(facts.node);
+  const isPale = facts.status === "paused" || (facts.status === "running" && props.isUnaware);
+  const isFull = facts.status === "running" && !isPale;
   return (
     <g
-      className={cx(styles["node"], styles[status], isTarget && styles["target"])}
-      data-heard={props.hasHeard}
-      transform={`translate(${place.x},${place.y})`}
+      className={cx(styles["node"], styles[facts.status], isFull && styles["full"], isPale && styles["pale"])}
+      style={{ transform: `translate(${x}px, ${y}px)`, color: colour.strong }}
+      data-node={props.isTarget ? facts.node : undefined}
     >
-      {isSelected && <circle className={styles["selected"]} r={radius + em * 0.42} />}
-      {doubted && <circle className={styles["doubted"]} r={radius + em * 0.24} />}
-      <Shape status={status} radius={radius} />
-      {status === "paused" && <circle className={styles["hatch"]} fill="url(#map-hatch)" r={radius} />}
-      {Icon === undefined ? (
-        radius > em * 0.6 && (
-          <text
-            className={styles["short"]}
-            dy="0.35em"
-            fontSize={Math.min(em * 1.15, radius * 0.95, (radius * 2.6) / shortName(node.node).length)}
-          >
-            {shortName(node.node)}
-          </text>
-        )
-      ) : (
-        <Icon
-          className={styles["icon"]}
-          x={-iconSize / 2}
-          y={-iconSize / 2}
-          width={iconSize}
-          height={iconSize}
-          aria-hidden
-        />
-      )}
-      {props.labels !== "none" && <Label {...props} />}
-      {props.hasDiskFault && <Badge kind="disk" radius={radius} em={em} />}
-      {props.leads !== null && <Badge kind="leader" radius={radius} em={em} />}
-      {!hasName && Icon !== undefined && radius > em * 0.6 && (
-        <text className={styles["corner"]} x={radius * 0.9} y={-radius * 0.7} fontSize={em * 0.8}>
-          {shortName(node.node)}
-        </text>
-      )}
+      <title>{describeNode(facts)}</title>
+      <circle className={styles["hit"]} r={radius + em * 0.4} />
+      <circle
+        className={cx(
+          styles["halo"],
+          props.isDoubted && styles["doubted"],
+          props.isSelected && styles["selected"],
+          props.isCurrent && styles["current"],
+        )}
+        r={radius + em * 0.24}
+      />
+      <circle className={styles["disc"]} r={radius} style={isPale ? { fill: colour.soft } : undefined} />
+      <text dy="0.35em" fontSize={Math.min(em * 1.25, radius * 1.1, (radius * 2.6) / name.length)}>
+        {name}
+      </text>
+      {facts.status === "paused" && <Badge icon={Pause} tone="warning" x={1} y={-1} radius={radius} />}
+      {facts.diskFaults.length > 0 && <Badge icon={HardDrive} tone="warning" x={1} y={1} radius={radius} />}
+      {facts.leads !== null && <Badge icon={Crown} tone="leader" x={-1} y={-1} radius={radius} />}
     </g>
   );
-});
+}
 
-/** The sign at a node whose disk fails, is full or is slow, and that of a Raft leader. */
-function Badge({
-  kind,
-  radius,
-  em,
-}: {
-  readonly kind: "disk" | "leader";
+/** A small sign at one corner of the disc. */
+function Badge(props: {
+  readonly icon: LucideIcon;
+  readonly tone: "warning" | "leader";
+  readonly x: 1 | -1;
+  readonly y: 1 | -1;
   readonly radius: number;
-  readonly em: number;
 }) {
-  const [Icon, x, y] = kind === "disk" ? [HardDrive, 0.75, 0.75] : [Crown, -1.3, -0.6];
-  const side = Math.max(em * 1.1, radius * 0.75);
+  const { icon: Icon, radius } = props;
+  const side = Math.max(9, radius * 0.6);
   return (
-    <g className={styles[kind]} transform={`translate(${radius * x},${radius * y})`}>
-      <circle r={side * 0.78} />
+    <g
+      className={cx(styles["badge"], styles[props.tone])}
+      transform={`translate(${props.x * radius * 0.92},${props.y * radius * 0.62})`}
+    >
+      <circle r={side * 0.76} />
       <Icon x={-side / 2} y={-side / 2} width={side} height={side} aria-hidden />
     </g>
   );
-}
-
-function Shape({ status, radius }: { readonly status: ShownStatus; readonly radius: number }) {
-  const side = radius * 1.8;
-  if (status === "stopped")
-    return (
-      <rect
-        className={styles["shape"]}
-        x={-side / 2}
-        y={-side / 2}
-        width={side}
-        height={side}
-        rx={radius * 0.25}
-      />
-    );
-  if (status === "failed") {
-    const corners = [22.5, 67.5, 112.5, 157.5, 202.5, 247.5, 292.5, 337.5].map((degrees) => {
-      const angle = (degrees * Math.PI) / 180;
-      return `${radius * 1.05 * Math.cos(angle)},${radius * 1.05 * Math.sin(angle)}`;
-    });
-    return <polygon className={styles["shape"]} points={corners.join(" ")} />;
-  }
-  return <circle className={styles["shape"]} r={radius} />;
-}
-
-/** The name of a node, outside of the circle, with everything unusual below it. */
-function Label(props: MapNodeProps) {
-  const { place, centre, radius, em } = props;
-  const above = isAbove(place, centre, em);
-  const lines = linesOf(props);
-  const first = above ? -(radius + em * 0.75 + (lines.length - 1) * em * 1.05) : radius + em * 1.45;
-  return (
-    <g className={styles["label"]}>
-      {lines.map(({ text, tone }, line) => (
-        <text
-          key={text}
-          className={styles[tone]}
-          y={first + line * em * 1.05}
-          fontSize={tone === "name" ? em : em * 0.86}
-        >
-          {text}
-        </text>
-      ))}
-    </g>
-  );
-}
-
-/** Whether a label stands above its node. Labels are outside of the circle of nodes. */
-export const isAbove = (place: Point, centre: Point, em: number): boolean => place.y < centre.y - em;
-
-type Named = Pick<MapNodeProps, "node" | "labels">;
-
-/** Whether the name is beside the sign. A short name fits into the sign, unless the sign has a picture. */
-const isNamed = ({ node, labels }: Named) =>
-  (labels === "full" || labels === "short") &&
-  (shortName(node.node) !== node.node || icons[node.status] !== undefined);
-
-interface Line {
-  readonly text: string;
-  readonly tone: "name" | "note" | "alarm";
-}
-
-/** The lines of text beside a node. */
-export function linesOf(
-  props: Named & Pick<MapNodeProps, "doubt" | "hasDiskFault" | "leads">,
-): readonly Line[] {
-  const { node, labels } = props;
-  if (labels === "none") return [];
-  const notes = notesOn(node, props.doubt, props.hasDiskFault, labels !== "full");
-  // The map has room for one note, and the crown says enough.
-  if (props.leads !== null && notes.length === 0) notes.push({ text: props.leads, tone: "note" });
-  return isNamed(props) ? [{ text: node.node, tone: "name" }, ...notes] : notes;
-}
-
-function notesOn(node: ShownNode, doubt: Doubt, hasDiskFault: boolean, isShort: boolean): Line[] {
-  const notes: Line[] = [];
-  if (node.status !== "running") notes.push({ text: node.status, tone: "note" });
-  else if (node.clockLost) notes.push({ text: "clock lost", tone: "alarm" });
-  if (hasDiskFault) notes.push({ text: "disk fault", tone: "alarm" });
-  const doubts = node.status === "running" || node.status === "paused" ? doubtText(doubt, isShort) : null;
-  if (doubts !== null) notes.push({ text: doubts, tone: "alarm" });
-  return notes;
 }

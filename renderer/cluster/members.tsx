@@ -7,6 +7,7 @@ import {
   type LucideIcon,
   TriangleAlert,
 } from "lucide-react";
+import type { NodeId } from "../../shared/ids.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import type { Belief, SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
@@ -14,7 +15,7 @@ import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
 import { agoText } from "../base/words.ts";
-import { isSplit, verdictOn, verdictText } from "./beliefs.ts";
+import { doubtsAbout, doubtText, isSplit, verdictOn, verdictText } from "./beliefs.ts";
 import styles from "./members.module.css";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import { SpreadChart } from "./spread-chart.tsx";
@@ -49,7 +50,7 @@ export function Members() {
         <thead>
           <tr>
             <th scope="col" className={styles["corner"]}>
-              observer / about
+              who thinks / about
             </th>
             {nodes.map(({ node }) => (
               <th key={node} scope="col">
@@ -123,23 +124,21 @@ function NodeName({ node }: { readonly node: string }) {
   );
 }
 
-/** Marks a column when the observers disagree about the node. */
+/** Marks a column when observers doubt the node, or disagree about it. */
 function Split(props: {
   readonly model: SessionModel;
   readonly nodes: readonly ShownNode[];
-  readonly about: string;
+  readonly about: NodeId;
 }) {
+  const { model, about } = props;
   const beliefs = props.nodes
-    .filter((observer) => isWatching(observer) && observer.node !== props.about)
-    .flatMap((observer) => {
-      for (const [node, belief] of props.model.beliefs.get(observer.node) ?? [])
-        if (node === props.about) return [belief.status];
-      return [];
-    });
-  if (!isSplit(beliefs)) return null;
+    .filter((observer) => isWatching(observer) && observer.node !== about)
+    .flatMap((observer) => model.beliefs.get(observer.node)?.get(about)?.status ?? []);
+  const words = doubtText(doubtsAbout(model, about)) ?? (isSplit(beliefs) ? "observers differ" : null);
+  if (words === null) return null;
   return (
     <span className={styles["split"]}>
-      <TriangleAlert aria-hidden className={styles["icon"]} /> observers differ
+      <TriangleAlert aria-hidden className={styles["icon"]} /> {words}
     </span>
   );
 }
@@ -158,10 +157,10 @@ function BeliefCell(props: {
   return (
     <td className={cx(isWatching(observer) && styles[verdict])}>
       <span className={cx(styles["status"], styles[belief.status])}>
-        <Icon aria-hidden className={styles["icon"]} /> {belief.status}
+        <Icon aria-hidden className={styles["icon"]} /> thinks: {belief.status}
       </span>
       <span className={styles["more"]}>
-        incarnation {belief.incarnation}, {agoText(props.at - belief.since)}
+        since {agoText(props.at - belief.since)} ago, incarnation {belief.incarnation}
       </span>
       {verdict !== "agrees" && isWatching(observer) && (
         <span className={styles["verdict"]}>{verdictText(verdict, belief.status)}</span>

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { isGoingOn, labStore, showsMembership } from "../base/store.ts";
+import { isGoingOn, labStore, type LabStore, showsMembership } from "../base/store.ts";
 import styles from "./cluster-map.module.css";
 import { between, trimmed } from "./geometry.ts";
 import type { MapLayout } from "./map-layout.ts";
@@ -45,7 +45,7 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
       context.clearRect(0, 0, size.width, size.height);
       const colours = getComputedStyle(element);
       dots = dots.filter((dot) => now - dot.start < flightMs);
-      for (const dot of dots) drawDot(context, colours, dot, layout, (now - dot.start) / flightMs, size.em);
+      for (const dot of dots) drawDot(context, colours, dot, layout, (now - dot.start) / flightMs, layout.em);
       if (dots.length > 0) frame = requestAnimationFrame(draw);
     }
 
@@ -59,7 +59,7 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
       seen = newestIn(history);
       const start = performance.now();
       for (const event of fresh) {
-        const dot = dotOf(event, showsMembership(state), start);
+        const dot = isShown(event, state) ? dotOf(event, start) : null;
         if (dot !== null && dots.length < dotsMax) dots.push(dot);
       }
       if (dots.length > 0 && frame === 0) frame = requestAnimationFrame(draw);
@@ -72,9 +72,14 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
   return <canvas ref={canvas} className={styles["dots"]} aria-hidden />;
 }
 
-function dotOf(event: RecordedEvent, membershipShown: boolean, start: number): Dot | null {
+/** The story has only the messages of requests, so that a lab in which nobody does anything is quiet. */
+function isShown({ op }: RecordedEvent, state: LabStore): boolean {
+  if (op === "membership") return showsMembership(state);
+  return state.detail !== "story" || op === "put" || op === "get" || op === "delete";
+}
+
+function dotOf(event: RecordedEvent, start: number): Dot | null {
   if ((event.type !== "send" && event.type !== "lost") || event.peer === undefined) return null;
-  if (event.op === "membership" && !membershipShown) return null;
   return { op: event.op, from: event.node, to: event.peer, start, isLost: event.type === "lost" };
 }
 

@@ -1,7 +1,6 @@
 /** The state of the network at the time of the cursor. */
 import { type LinkSettings, linkSettingsSchema, restingLink } from "../../shared/contract/state.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import type { Doubt } from "./beliefs.ts";
 import { type NodePair } from "./cut.ts";
 import { pairName } from "../base/nodes.ts";
 
@@ -19,18 +18,6 @@ export function settingsOf(model: SessionModel): ReadonlyMap<string, LinkSetting
 
 export function blockedPairs(settings: ReadonlyMap<string, LinkSettings>): ReadonlySet<string> {
   return new Set([...settings].filter(([, link]) => link.blocked).map(([pair]) => pair));
-}
-
-/** Numbers of running nodes that suspect this one or think it is dead. */
-export function doubtsAbout(model: SessionModel, about: string): Doubt {
-  const doubt = { suspect: 0, dead: 0 };
-  for (const [observer, beliefs] of model.beliefs) {
-    if (observer === about || model.nodes.get(observer)?.status !== "running") continue;
-    for (const [node, { status }] of beliefs) {
-      if (node === about && (status === "suspect" || status === "dead")) doubt[status]++;
-    }
-  }
-  return doubt;
 }
 
 /** Number of messages that were blocked in either direction since the fault began. */

@@ -1,61 +1,65 @@
+/** The keys that cluster and ring show, and their versions on each node. */
 import { useMemo } from "react";
-import { asKey, type NodeId } from "../../shared/ids.ts";
-import { copiesAt } from "../../shared/trace/copies.ts";
+import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
+import { copiesAt, type KeyCopies } from "../../shared/trace/copies.ts";
+import { type History, lowerBound } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import { type StrongVersion, strongVersions } from "../../shared/trace/raft/versions.ts";
+import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
+import { useFollowedKey } from "../base/followed-key.ts";
 import { usePointed } from "../base/pointed.ts";
-import { type Selection, useLab } from "../base/store.ts";
+import { useLab } from "../base/store.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { useOwnersOf } from "../base/use-owners.ts";
-import { type Held, heldBy, strongHeldBy } from "./held.ts";
-import { groupOfKey } from "../../shared/trace/raft/groups.ts";
-import { strongVersions } from "../../shared/trace/raft/versions.ts";
 
-/** The keys that a lesson is about, or else the selected key. */
-function useKeys(selection: Selection | null): readonly string[] {
-  const keys = usePointed((state) => state.keys);
-  const selected = useLab(({ history }) => {
-    if (selection?.kind === "key") return selection.key;
-    return selection?.kind === "event" ? (history.event(selection.id)?.key ?? null) : null;
-  });
-  return useMemo(() => (selected === null || keys.includes(selected) ? keys : [selected]), [keys, selected]);
+/** The keys that a lesson is about, unless another one is followed. */
+export function useShownKeys(): readonly string[] {
+  const pointed = usePointed(({ keys }) => keys);
+  const followed = useFollowedKey();
+  return useMemo(
+    () => (followed === null || pointed.includes(followed) ? pointed : [followed]),
+    [pointed, followed],
+  );
 }
 
-export interface Copies {
-  /** Keys of these that were written before the cursor. */
-  readonly keys: readonly string[];
-  readonly of: (node: NodeId, key: string) => readonly Held[];
+interface Versions {
+  readonly copies: KeyCopies;
+  /** Empty unless the key was written through Raft. */
+  readonly strong: readonly StrongVersion[];
 }
 
-/** The versions that each node holds of these keys, at the time of the cursor. */
-export function useCopies(model: SessionModel, selection: Selection | null): Copies {
+export interface KeyVersions extends Versions {
+  readonly key: string;
+  readonly owners: readonly NodeId[];
+}
+
+/** The versions of those keys that were written before the cursor. */
+export function useCopies(model: SessionModel, keys: readonly string[]): readonly KeyVersions[] {
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
-  const keys = useKeys(selection);
   const ownersOf = useOwnersOf(model);
-  const { isKnown } = useKeyPast(keys);
-  return useMemo(() => {
-    const known = new Map(
-      keys.flatMap((key) => {
-        const owners = ownersOf(key);
-        const copies = copiesAt(history, asKey(key), cursor, owners);
-        const strong = copies.writes.size > 0 ? [] : strongVersions(history, asKey(key), cursor);
-        return copies.writes.size + strong.length === 0 ? [] : [[key, { copies, owners, strong }]];
-      }),
-    );
-    return {
-      keys: [...known.keys()],
-      of(node, key) {
-        const told = known.get(key);
-        if (told === undefined) return [];
-        if (told.strong.length === 0) return heldBy(node, told.copies, told.owners);
-        const group = groupOfKey(model.raft, key);
-        return strongHeldBy(
-          model.raft.members.find((each) => each.node === node && each.group === group),
-          told.strong,
-        );
-      },
-    };
-    // The model is a new one whenever an event arrived or the moment changed.
-    // oxlint-disable-next-line react/exhaustive-deps
-  }, [model, history, cursor, keys, ownersOf, isKnown]);
+  useKeyPast(keys);
+  return keys
+    .map((key) => ({ key, owners: ownersOf(key), ...versionsAt(history, key, cursor) }))
+    .filter(({ copies, strong }) => copies.writes.size + strong.length > 0);
+}
+
+const keptMax = 8;
+const kept = new WeakMap<History, Map<string, { readonly stamp: string; readonly versions: Versions }>>();
+
+/** Folding a busy key takes long, so it is done again only when other events of it lie before the cursor. */
+function versionsAt(history: History, name: string, cursor: TimeMs | null): Versions {
+  const key = asKey(name);
+  const stamp = [eventsOfKey(history, key), holdingsOf(history)]
+    .map((events) => lowerBound(events, ({ at }) => cursor === null || at <= cursor))
+    .join();
+  const known = kept.get(history) ?? new Map<string, { stamp: string; versions: Versions }>();
+  kept.set(history, known);
+  const before = known.get(name);
+  if (before?.stamp === stamp) return before.versions;
+  const copies = copiesAt(history, key, cursor);
+  const versions = { copies, strong: copies.writes.size > 0 ? [] : strongVersions(history, key, cursor) };
+  if (known.size >= keptMax) known.clear();
+  known.set(name, { stamp, versions });
+  return versions;
 }

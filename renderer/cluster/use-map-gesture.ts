@@ -82,7 +82,11 @@ export function useMapGesture(
       if (event.button === 0) press = { at: pointOf(event), node: targetOf(event.target).node };
     });
     on("pointermove", follow);
-    on("pointerup", () => end(true));
+    on("pointerup", () => {
+      // The arrow keys go on moving through time after a click, as they do after a click on a button.
+      element.blur();
+      end(true);
+    });
     on("pointercancel", () => end(false));
     on("click", (event) => {
       if (!dragged) onClicked(targetOf(event.target));

@@ -73,30 +73,51 @@ export function movesBetween(before: readonly RingPoint[], after: readonly RingP
   return moves;
 }
 
-export const shareOf = (arcs: readonly Arc[]): number =>
-  arcs.reduce((sum, arc) => sum + arc.to - arc.from, 0);
+/** The share of the ring of which each node is the first owner. */
+export function sharesOf(arcs: readonly Arc[]): ReadonlyMap<string, number> {
+  const shares = new Map<string, number>();
+  for (const { node, from, to } of arcs) shares.set(node, (shares.get(node) ?? 0) + to - from);
+  return shares;
+}
 
-/** SVG path of a ring segment between two radii. */
-export function ringSegment(arc: { from: number; to: number }, inner: number, outer: number): string {
-  if (arc.to - arc.from >= 0.9999) return circle(outer, 1) + circle(inner, 0);
-  const long = arc.to - arc.from > 0.5 ? 1 : 0;
-  return (
-    `M${at(outer, arc.from)}A${outer},${outer} 0 ${long} 1 ${at(outer, arc.to)}` +
-    `L${at(inner, arc.to)}A${inner},${inner} 0 ${long} 0 ${at(inner, arc.from)}Z`
-  );
+/**
+ * Arcs that cover the ring, redrawn on `count` equal cells, because arcs thinner than a pixel blend into grey. Each
+ * cell goes to an arc in it, of the kind that has had the least of its due so far. So every kind keeps its share.
+ */
+export function coarse<Kind extends Arc>(
+  arcs: readonly Kind[],
+  count: number,
+  kindOf: (arc: Kind) => string,
+): Kind[] {
+  const inCell = Array.from({ length: count }, (): { arc: Kind; length: number }[] => []);
+  for (const arc of arcs) {
+    for (let cell = Math.floor(arc.from * count); cell < arc.to * count; cell++) {
+      const length = Math.min(arc.to * count, cell + 1) - Math.max(arc.from * count, cell);
+      inCell[(cell + count) % count]!.push({ arc, length });
+    }
+  }
+  const due = new Map<string, number>();
+  const dueOf = (arc: Kind) => due.get(kindOf(arc)) ?? 0;
+  return inCell.flatMap((parts, cell) => {
+    for (const { arc, length } of parts) due.set(kindOf(arc), dueOf(arc) + length);
+    const [chosen] = parts.map(({ arc }) => arc).sort((a, b) => dueOf(b) - dueOf(a));
+    if (chosen === undefined) return [];
+    due.set(kindOf(chosen), dueOf(chosen) - 1);
+    return [{ ...chosen, from: cell / count, to: (cell + 1) / count }];
+  });
+}
+
+/** SVG path of a part of a circle around the origin. */
+export function arcPath({ from, to }: Pick<Arc, "from" | "to">, radius: number): string {
+  // One arc command cannot draw a whole circle.
+  const stops = to - from > 0.5 ? [(from + to) / 2, to] : [to];
+  const size = fixed(radius);
+  return `M${at(radius, from)}${stops.map((turn) => `A${size},${size} 0 0 1 ${at(radius, turn)}`).join("")}`;
 }
 
 function at(radius: number, turn: number): string {
   const angle = turn * 2 * Math.PI;
   return `${fixed(radius * Math.sin(angle))},${fixed(-radius * Math.cos(angle))}`;
-}
-
-const circle = (radius: number, sweep: 0 | 1) =>
-  `M0,${-radius}A${radius},${radius} 0 1 ${sweep} 0,${radius}A${radius},${radius} 0 1 ${sweep} 0,${-radius}Z`;
-
-/** SVG path of radial ticks, one per turn. */
-export function ticks(turns: readonly number[], inner: number, outer: number): string {
-  return turns.map((turn) => `M${at(inner, turn)}L${at(outer, turn)}`).join("");
 }
 
 const fixed = (value: number): string => String(Math.round(value * 100) / 100);
@@ -105,20 +126,33 @@ const fixed = (value: number): string => String(Math.round(value * 100) / 100);
 export interface Step {
   readonly position: number;
   readonly node: string;
-  /** 1 for the first owner, and so on. Null when the node is already an owner and is passed over. */
-  readonly owner: number | null;
+  /** A place is passed over when its node was met before, or has nothing to do with the key. */
+  readonly role: "owner" | "stand-in" | "passed";
 }
 
-/** Walks clockwise from `position` until `owners` different nodes have been found. */
-export function walk(points: readonly RingPoint[], position: number, owners: number): Step[] {
-  const start = points.findIndex((point) => point.position >= position);
+/** Walks clockwise from `position` until it has met `owners` different nodes, and then on to the stand-ins. */
+export function walk(
+  points: readonly RingPoint[],
+  position: number,
+  owners: number,
+  standIns: readonly string[] = [],
+): Step[] {
+  const start = Math.max(
+    0,
+    points.findIndex((point) => point.position >= position),
+  );
   const steps: Step[] = [];
   const met = new Set<string>();
-  for (let i = 0; i < points.length && met.size < owners; i++) {
-    const point = points[(Math.max(start, 0) + i) % points.length]!;
-    const isNew = !met.has(point.node);
+  const isOver = () => met.size >= owners && standIns.every((node) => met.has(node));
+  for (let i = 0; i < points.length && !isOver(); i++) {
+    const point = points[(start + i) % points.length]!;
+    const later = standIns.includes(point.node) ? "stand-in" : "passed";
+    steps.push({ ...point, role: met.has(point.node) ? "passed" : met.size < owners ? "owner" : later });
     met.add(point.node);
-    steps.push({ ...point, owner: isNew ? met.size : null });
   }
-  return steps;
+  // With fewer nodes than wanted, the search went all the way round.
+  return steps.slice(0, steps.findLastIndex(({ role }) => role !== "passed") + 1);
 }
+
+export const ownersOn = (steps: readonly Step[]): string[] =>
+  steps.filter(({ role }) => role === "owner").map(({ node }) => node);

@@ -1,3 +1,4 @@
+/** The keys that have too few copies, or too few owners in reach. */
 import { TriangleAlert } from "lucide-react";
 import { useMemo, useState } from "react";
 import type { Key } from "../../shared/ids.ts";
@@ -7,10 +8,10 @@ import { Button } from "../base/ui/button.tsx";
 import { shownNodes } from "../base/nodes.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { plural } from "../base/words.ts";
-import { copiesWarning, healthOn, type SideHealth } from "./health.ts";
+import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { copiesWarning, healthOn, reachingGroups, type SideHealth } from "./health.ts";
 import styles from "./ring.module.css";
 
-/** Shows warnings. It is empty while every key has its copies and its quorum. */
 export function HealthPanel(props: {
   readonly model: SessionModel;
   readonly cluster: NonNullable<SessionModel["cluster"]>;
@@ -20,8 +21,7 @@ export function HealthPanel(props: {
   const { model, cluster, ring, keys } = props;
   const nodes = shownNodes(model);
   const running = nodes.filter(({ status }) => status === "running").map(({ node }) => node);
-  const groups = model.partition?.groups ?? [];
-  const sides = groups.length > 1 ? groups : [nodes.map(({ node }) => node)];
+  const sides = reachingGroups(model);
   const state = `${running.join()} ${sides.map((side) => side.join()).join("|")}`;
   const health = useMemo(
     () => healthOn(keys, ring, cluster, (node) => running.some((other) => other === node), sides),
@@ -31,7 +31,8 @@ export function HealthPanel(props: {
   );
   const warning = copiesWarning(ring.nodes.length, cluster.n);
   const short = health.filter(({ unreadable, unwritable }) => unreadable.length + unwritable.length > 0);
-  if (warning === null && short.length === 0) return null;
+  if (warning === null && short.length === 0)
+    return <p className={styles["hint"]}>Every key has enough owners in reach to be read and written.</p>;
   return (
     <section className={styles["health"]} aria-label="Keys at risk">
       {warning !== null && (
@@ -60,7 +61,7 @@ function Short(props: { readonly health: SideHealth; readonly of: number; readon
       <p className={styles["verdictWarning"]}>
         <TriangleAlert aria-hidden className={styles["icon"]} />
         <span>
-          {props.isSplit && `On the side of ${side.join(", ")}: `}
+          {props.isSplit && `On the side of ${nodesLabel(side)}: `}
           {plural(more.length, "key")} of {props.of} cannot be {both}: too few of their owners are in reach.{" "}
           <Button variant="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {isOpen ? "Hide them" : "Which"}

@@ -1,6 +1,8 @@
 /** Checks whether keys have enough copies, and whether enough owners can be reached to read and write them. */
 import type { Key } from "../../shared/ids.ts";
 import type { Ring } from "../../shared/ring/ring.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import { shownNodes } from "../base/nodes.ts";
 
 export interface QuorumSize {
   readonly n: number;
@@ -13,6 +15,12 @@ export interface SideHealth {
   readonly side: readonly string[];
   readonly unreadable: readonly Key[];
   readonly unwritable: readonly Key[];
+}
+
+/** The groups of nodes that reach each other. A group whose nodes were all removed is not a side. */
+export function reachingGroups(model: SessionModel): readonly (readonly string[])[] {
+  const groups = model.partition?.groups.filter((group) => group.length > 0) ?? [];
+  return groups.length > 1 ? groups : [shownNodes(model).map(({ node }) => node)];
 }
 
 export function healthOn(

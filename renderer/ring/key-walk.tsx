@@ -1,3 +1,4 @@
+/** The walk from a key in words, and whether its owners can answer. */
 import { ChevronRight, CircleCheck, TriangleAlert } from "lucide-react";
 import { Fragment } from "react";
 import { asKey } from "../../shared/ids.ts";
@@ -5,11 +6,12 @@ import type { Ring } from "../../shared/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { cx } from "../base/ui/cx.ts";
 import { shownNodes } from "../base/nodes.ts";
-import { type Step, turnOf } from "./geometry.ts";
+import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { ownersOn, type Step, turnOf } from "./geometry.ts";
+import { reachingGroups } from "./health.ts";
 import { quorumWarning, verdictsOn } from "./quorum.ts";
 import styles from "./ring.module.css";
 
-/** The clockwise way from a key to its owners, with a warning when there are not enough. */
 export function KeyWalk(props: {
   readonly model: SessionModel;
   readonly cluster: NonNullable<SessionModel["cluster"]>;
@@ -18,18 +20,11 @@ export function KeyWalk(props: {
   readonly steps: readonly Step[];
 }) {
   const { model, cluster, keyName, ring, steps } = props;
-  if (keyName === "")
-    return (
-      <p className={styles["hint"]}>
-        Type a key, or click one elsewhere: its place, its clockwise walk and its owners appear here.
-      </p>
-    );
   const position = ring.position(asKey(keyName));
   const nodes = shownNodes(model);
   const statusOf = (node: string) => nodes.find((candidate) => candidate.node === node)?.status ?? "stopped";
-  const owners = steps.filter((step) => step.owner !== null).map((step) => step.node);
-  const groups = model.partition?.groups ?? [];
-  const sides = groups.length > 1 ? groups : [nodes.map(({ node }) => node)];
+  const owners = ownersOn(steps);
+  const sides = reachingGroups(model);
   return (
     <section className={styles["key"]} aria-label={`Owners of ${keyName}`}>
       <p>
@@ -39,14 +34,15 @@ export function KeyWalk(props: {
       <ol className={styles["walk"]}>
         {runsOf(steps).map(({ step, count }, index) => {
           const status = statusOf(step.node);
-          const isOwner = step.owner !== null;
+          const isOwner = step.role === "owner";
           return (
             <Fragment key={`${step.position}`}>
               {index > 0 && <ChevronRight aria-hidden className={styles["arrow"]} />}
               <li className={cx(styles["step"], isOwner ? styles["isOwner"] : styles["passed"])}>
-                {isOwner && <b>{step.owner}</b>} {step.node}
+                {isOwner && <b>{owners.indexOf(step.node) + 1}.</b>} {step.node}
                 {isOwner && status !== "running" && <span className={styles["dead"]}>✕ {status}</span>}
-                {!isOwner && <span> passed over{count > 1 && ` ${count} times`}</span>}
+                {step.role === "stand-in" && <span> stands in</span>}
+                {step.role === "passed" && <span> passed over{count > 1 && ` ${count} times`}</span>}
               </li>
             </Fragment>
           );
@@ -55,7 +51,7 @@ export function KeyWalk(props: {
       {verdictsOn(owners, (node) => statusOf(node) === "running", sides, cluster).map((verdict) => {
         const warning = quorumWarning(verdict, { ...cluster, n: owners.length });
         const Icon = warning === null ? CircleCheck : TriangleAlert;
-        const where = sides.length > 1 ? `On the side of ${verdict.side.join(", ")}: ` : "";
+        const where = sides.length > 1 ? `On the side of ${nodesLabel(verdict.side)}: ` : "";
         return (
           <p
             key={verdict.side.join()}
@@ -79,7 +75,12 @@ function runsOf(steps: readonly Step[]): { step: Step; count: number }[] {
   const runs: { step: Step; count: number }[] = [];
   for (const step of steps) {
     const last = runs.at(-1);
-    if (last !== undefined && step.owner === null && last.step.owner === null && last.step.node === step.node)
+    if (
+      last !== undefined &&
+      step.role === "passed" &&
+      last.step.role === "passed" &&
+      last.step.node === step.node
+    )
       last.count++;
     else runs.push({ step, count: 1 });
   }

@@ -1,7 +1,9 @@
+/** The progress of joins and leaves. */
 import { CircleCheck, CircleX, Hourglass } from "lucide-react";
-import type { ModelMove, SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { agoText, plural } from "../base/words.ts";
+import { isOver } from "./change.ts";
 import styles from "./ring.module.css";
 
 /** How long finished moves are shown. */
@@ -17,7 +19,7 @@ export function MovesPanel({ model }: { readonly model: SessionModel }) {
   const moves = [...model.moves.values()].filter(
     (move) => !isOver(move) || (move.keys > 0 && model.at - move.at < shownForMs),
   );
-  if (moves.length === 0) return null;
+  if (moves.length === 0) return <p className={styles["hint"]}>No keys are on their way to another node.</p>;
   const about = [...new Set(moves.map((move) => move.about))];
   return (
     <section className={styles["movement"]} aria-label="Keys on their way">
@@ -25,9 +27,9 @@ export function MovesPanel({ model }: { readonly model: SessionModel }) {
         const own = moves.filter((move) => move.about === node);
         return (
           <div key={node}>
-            <h4>
+            <b>
               {node} {verbs[own[0]!.kind] ?? own[0]!.kind}
-            </h4>
+            </b>
             <ul>
               {own.map((move) => (
                 <li key={move.node}>
@@ -54,8 +56,6 @@ export function MovesPanel({ model }: { readonly model: SessionModel }) {
     </section>
   );
 }
-
-const isOver = ({ phase }: ModelMove) => phase === "done" || phase === "given up";
 
 function Sign({ phase }: { readonly phase: string }) {
   const Icon = phase === "done" ? CircleCheck : phase === "given up" ? CircleX : Hourglass;

@@ -1,34 +1,28 @@
-import type { Ring } from "../../shared/ring/ring.ts";
+/** A bar for each node's share of the ring, beside a line at the fair share. */
+import { naturalOrder } from "../../shared/trace/history.ts";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
-import type { ShownNode } from "../base/nodes.ts";
-import { plural } from "../base/words.ts";
-import type { Step } from "./geometry.ts";
-import { lookOf } from "./node-look.ts";
+import { useRingColours } from "./ring-drawing.tsx";
 import styles from "./ring.module.css";
+import type { RingSubject } from "./subject.ts";
+import { percent } from "./words.ts";
 
-/** The legend of the ring: for each node its look, its share of the ring and its state. */
 export function NodeShares(props: {
-  readonly ring: Ring;
-  readonly nodes: readonly ShownNode[];
-  readonly active: string | null;
+  readonly subject: RingSubject;
   readonly onPoint: (node: string | null) => void;
-  readonly steps: readonly Step[];
-  /** The number of the session's keys by owner. */
-  readonly load: ReadonlyMap<string, { readonly first: number; readonly any: number }>;
-  /** The number of client requests so far, by node. */
-  readonly served: ReadonlyMap<string, number>;
 }) {
-  const { ring, nodes, active, onPoint } = props;
+  const { subject, onPoint } = props;
+  const { ring, shares, down, active } = subject;
   const select = useLab((state) => state.select);
-  const shares = nodes.map(({ node }) => ring.share(node));
-  const largest = Math.max(...shares);
+  const colours = useRingColours();
+  const fair = 1 / ring.nodes.length;
+  // The scale hardly depends on the places, so that the bars even out visibly as the slider moves.
+  const scale = Math.max(Math.min(1, fair * 2.5), ...shares.values());
   return (
-    <ul className={styles["shares"]} aria-label="Share of the ring by node">
-      {nodes.map(({ node, status }, index) => {
-        const share = shares[index]!;
-        const owner = props.steps.find((step) => step.node === node)?.owner ?? null;
-        return (
+    <section className={styles["figures"]} aria-label="Share of the ring">
+      <b>Share of the ring</b>
+      <ul className={styles["shares"]}>
+        {ring.nodes.toSorted(naturalOrder).map((node) => (
           <li key={node}>
             <button
               type="button"
@@ -39,35 +33,24 @@ export function NodeShares(props: {
               onBlur={() => onPoint(null)}
               onClick={() => select({ kind: "node", node })}
             >
-              <Swatch index={index} isDown={status !== "running"} />
-              <span className={styles["who"]}>
-                {node}
-                {status !== "running" && <em className={styles["state"]}> {status}</em>}
-                {owner !== null && <em className={styles["owner"]}> owner {owner}</em>}
+              <span>
+                {node} {down.has(node) && <span className={styles["dead"]}>{down.get(node)}</span>}
+              </span>{" "}
+              <span className={styles["track"]}>
+                <span
+                  style={{
+                    width: `${((shares.get(node) ?? 0) / scale) * 100}%`,
+                    background: colours(node).strong,
+                  }}
+                />
+                <i style={{ left: `${(fair / scale) * 100}%` }} />
               </span>
-              <svg className={cx(styles["bar"], styles[`hue${lookOf(index).hue}`])} aria-hidden>
-                <rect className={styles["arc"]} height="100%" width={`${(share / largest) * 100}%`} rx="2" />
-              </svg>
-              <span className={styles["amount"]}>{(share * 100).toFixed(1)} %</span>
-              <span className={styles["load"]}>
-                {plural(props.load.get(node)?.any ?? 0, "key")},{" "}
-                {plural(props.served.get(node) ?? 0, "request")}
-              </span>
+              <b>{percent(shares.get(node) ?? 0)}</b>
             </button>
           </li>
-        );
-      })}
-    </ul>
-  );
-}
-
-function Swatch({ index, isDown }: { readonly index: number; readonly isDown: boolean }) {
-  const { hue, fill } = lookOf(index);
-  return (
-    <svg className={cx(styles["swatch"], styles[`hue${hue}`])} viewBox="0 0 14 14" aria-hidden>
-      <rect className={styles["arc"]} width="14" height="14" rx="3" />
-      {fill !== "solid" && <rect width="14" height="14" rx="3" fill={`url(#ring-${fill})`} />}
-      {isDown && <rect width="14" height="14" rx="3" fill="url(#ring-down)" />}
-    </svg>
+        ))}
+      </ul>
+      <p className={styles["hint"]}>The line is a fair share: {percent(fair)}.</p>
+    </section>
   );
 }

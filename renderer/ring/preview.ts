@@ -3,9 +3,9 @@
  * the number of nodes.
  */
 import { asKey, type Key, type NodeId } from "../../shared/ids.ts";
-import type { Ring } from "../../shared/ring/ring.ts";
+import { Ring } from "../../shared/ring/ring.ts";
 
-export interface Moved {
+interface Moved {
   readonly moved: number;
   /** Numbers of keys by old and new node, the largest first. */
   readonly ways: readonly { readonly from: NodeId; readonly to: NodeId; readonly keys: number }[];
@@ -20,11 +20,11 @@ export interface Preview {
   readonly copies: { readonly sent: number; readonly all: number };
 }
 
-export function previewOf(keys: readonly Key[], before: Ring, after: Ring, n: number): Preview {
+/** `keys` are positions on the ring. */
+export function previewOf(keys: readonly number[], before: Ring, after: Ring, n: number): Preview {
   const [byRing, byModulo] = [new Map<string, number>(), new Map<string, number>()];
   const copies = { sent: 0, all: 0 };
-  for (const key of keys) {
-    const position = before.position(key);
+  for (const position of keys) {
     const [old, now] = [before.ownersAt(position, n), after.ownersAt(position, n)];
     count(byRing, old[0], now[0]);
     count(byModulo, moduloOwner(position, before.nodes), moduloOwner(position, after.nodes));
@@ -53,14 +53,26 @@ function movedIn(counts: ReadonlyMap<string, number>): Moved {
 }
 
 const sampleSize = 10_000;
-let sample: readonly Key[] | null = null;
+/** So many keys can be counted by eye. A session with fewer has too few to show a share. */
+const fewKeys = 20;
+let sample: readonly number[] | null = null;
 
-/** The keys of the session if they are enough for reliable shares, otherwise made-up keys. */
-export function keysToCount(seen: readonly Key[]): {
-  readonly keys: readonly Key[];
+export const positionsOf = (keys: readonly Key[]): number[] => keys.map((key) => Ring.of([]).position(key));
+
+export interface CountedKeys {
+  /** Positions on the ring. */
+  readonly all: readonly number[];
+  /** Those that are drawn. Of a sample they are few and evenly spread, so that each arc has its share of them. */
+  readonly drawn: readonly number[];
   readonly isSample: boolean;
-} {
-  if (seen.length >= 200) return { keys: seen, isSample: false };
-  sample ??= Array.from({ length: sampleSize }, (_, index) => asKey(`sample-${index}`));
-  return { keys: sample, isSample: true };
+}
+
+/** The keys of the session if they are enough, otherwise made-up keys. */
+export function keysToCount(seen: readonly number[]): CountedKeys {
+  if (seen.length >= fewKeys) return { all: seen, drawn: seen, isSample: false };
+  sample ??= positionsOf(Array.from({ length: sampleSize }, (_, i) => asKey(`sample-${i}`))).sort(
+    (a, b) => a - b,
+  );
+  const every = sampleSize / fewKeys;
+  return { all: sample, drawn: sample.filter((_, index) => index % every === every / 2), isSample: true };
 }

@@ -1,235 +1,221 @@
-import { memo, useMemo } from "react";
-import type { Ring } from "../../shared/ring/ring.ts";
+/** Draws the scene of the ring. It is hidden from screen readers, which get the same in words. */
+import { Crown } from "lucide-react";
+import { nodeTone } from "../../shared/story/tones.ts";
+import { type Colour, colourOf } from "../base/colours.ts";
+import { shortName } from "../base/nodes.ts";
+import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
+import type { Size } from "../base/ui/use-size.ts";
 import { onCircle } from "../cluster/geometry.ts";
-import type { ShownNode } from "../base/nodes.ts";
-import { useSize } from "../base/ui/use-size.ts";
-import { type Arc, arcsOf, type Move, ringSegment, type Step, ticks, turnOf } from "./geometry.ts";
-import { fills, lookOf } from "./node-look.ts";
-import styles from "./ring.module.css";
-import type { RaftGroup } from "../../shared/trace/raft/groups.ts";
-import { LeaderMarks } from "./raft-leaders.tsx";
+import { textWidth } from "../cluster/labels.ts";
+import { arcPath } from "./geometry.ts";
+import styles from "./ring-drawing.module.css";
+import { type NodeDisc, noteUnits, type Scene, type Track } from "./scene.ts";
+import type { RingSubject } from "./subject.ts";
+import { type Line, middleOf } from "./words.ts";
 
-interface DrawingProps {
-  readonly ring: Ring;
-  readonly nodes: readonly ShownNode[];
-  readonly active: string | null;
-  readonly onPoint: (node: string | null) => void;
-  readonly keyPosition: number | null;
-  readonly steps: readonly Step[];
-  readonly moves: readonly Move[];
-  readonly groups?: readonly RaftGroup[];
+type Colours = (node: string) => Colour;
+
+/** The colours of the nodes, and of one that would join and has no lane yet. */
+export function useRingColours(): Colours {
+  const lanes: readonly string[] = useLab((state) => state.history.lanes);
+  const isNumbered = lanes.some((lane) => lane.startsWith("node-"));
+  return (node) =>
+    colourOf(isNumbered || lanes.includes(node) ? nodeTone(node, lanes) : nodeTone("", [...lanes, ""]));
 }
 
 const origin = { x: 0, y: 0 };
 
-/** Inner radius of the band of arcs: in a small panel the band is thinner, so that words have room inside. */
-const innerOf = (outer: number, em: number) => outer - Math.max(Math.min(em * 2, outer * 0.25), outer * 0.2);
-
-export function RingDrawing(props: DrawingProps) {
-  const [box, size] = useSize<HTMLElement>();
-  const side = size === null ? 0 : Math.min(size.width, size.height);
-  const em = size?.em ?? 13;
-  const outer = side / 2 - em * 2.1;
+export function RingDrawing(props: {
+  readonly subject: RingSubject;
+  readonly scene: Scene;
+  readonly size: Size;
+}) {
+  const { subject, scene, size } = props;
+  const { centre, unit, ring, lens } = scene;
+  const { topic } = subject;
+  const colours = useRingColours();
+  const joining = topic.kind === "change" && topic.change.kind === "join" ? topic.change.node : null;
   return (
-    <figure
-      ref={box}
-      className={styles["drawing"]}
-      aria-label={`Hash ring with ${props.nodes.length} nodes of ${props.ring.virtualNodes} virtual nodes each; the list beside it gives their shares.`}
-    >
-      {outer > 20 && (
-        <svg width={side} height={side} viewBox={`${-side / 2} ${-side / 2} ${side} ${side}`} aria-hidden>
-          <Patterns />
-          <Arcs {...props} outer={outer} em={em} />
-          <Moves moves={props.moves} nodes={props.nodes} outer={outer} em={em} />
-          <LeaderMarks ring={props.ring} groups={props.groups ?? []} outer={outer} em={em} />
-          {props.keyPosition === null ? (
-            <Middle
-              big={`${props.nodes.length}`}
-              small={props.nodes.length === 1 ? "node" : "nodes"}
-              em={em}
-              room={innerOf(outer, em)}
+    <svg className={styles["svg"]} width={size.width} height={size.height} aria-hidden>
+      <g transform={`translate(${centre.x},${centre.y})`}>
+        {lens !== null && <LensFrame lens={lens} ring={ring} />}
+        <Along track={ring} colours={colours} unit={unit} />
+        {lens !== null && (
+          <>
+            <path
+              className={styles["source"]}
+              d={arcPath(lens.source, ring.radius)}
+              strokeWidth={ring.thickness * 1.6}
             />
-          ) : (
-            <KeyMark {...props} position={props.keyPosition} outer={outer} em={em} />
-          )}
-        </svg>
-      )}
-    </figure>
+            <Along track={lens} colours={colours} unit={unit} />
+          </>
+        )}
+        {scene.dots.map(({ x, y, radius, receiver }, index) => (
+          <circle
+            key={index}
+            className={styles["dot"]}
+            data-moves={receiver ?? undefined}
+            cx={x}
+            cy={y}
+            r={radius}
+            style={receiver === null ? undefined : { fill: colours(receiver).strong }}
+          />
+        ))}
+        {scene.crowns.map(({ x, y, group, node }) => (
+          <g key={group} className={styles["leader"]} transform={`translate(${x},${y})`}>
+            <title>{`Raft group ${group}: ${node ?? "nobody"} leads`}</title>
+            <circle r={unit * 1.1} />
+            <Crown x={-unit * 0.45} y={-unit * 0.9} width={unit * 0.9} height={unit * 0.9} />
+            <text y={unit * 0.75} fontSize={unit * 0.85}>
+              {node === null ? "?" : shortName(node)}
+            </text>
+          </g>
+        ))}
+        {scene.notes.map(({ x, y, text, tone }, index) => (
+          <text
+            key={index}
+            className={cx(styles["note"], typeof tone === "string" && styles[tone])}
+            style={typeof tone === "string" ? undefined : { fill: colours(tone.node).strong }}
+            x={x}
+            y={y}
+            dy="0.35em"
+            fontSize={unit * noteUnits}
+          >
+            {text}
+          </text>
+        ))}
+        {scene.shares.map((share) => (
+          <g key={share.node}>
+            <Place disc={share} colours={colours} />
+            <text
+              className={styles["share"]}
+              x={share.x + unit * 1.1}
+              y={share.y}
+              dy="0.35em"
+              fontSize={unit * noteUnits}
+            >
+              {share.text}
+            </text>
+          </g>
+        ))}
+        <Middle
+          lines={middleOf(subject, lens === null)}
+          colour={joining === null ? undefined : colours(joining).strong}
+          widthMax={2 * (ring.radius - unit * (scene.dots.length > 0 ? 2.6 : 1.1))}
+          unit={unit}
+        />
+      </g>
+    </svg>
   );
 }
 
-interface Scale {
-  readonly outer: number;
-  readonly em: number;
-}
-
-/** For each node: its ranges as one shape, and its virtual nodes as ticks outside. */
-const Arcs = memo(function Arcs({ ring, nodes, active, onPoint, steps, outer, em }: DrawingProps & Scale) {
-  const inner = innerOf(outer, em);
-  const shapes = useMemo(() => {
-    const arcs = arcsOf(ring.points);
-    return new Map<string, { arcs: string; lifted: string; ticks: string }>(
-      ring.nodes.map((node) => {
-        const own = arcs.filter((arc) => arc.node === node);
-        const points = ring.points
-          .filter((point) => point.node === node)
-          .map((point) => turnOf(point.position));
-        return [
-          node,
-          {
-            arcs: pathOf(own, inner, outer),
-            lifted: pathOf(own, inner - em * 0.3, outer + em * 0.15),
-            ticks: ticks(points, outer + em * 0.25, outer + em * 0.7),
-          },
-        ];
-      }),
-    );
-  }, [ring, inner, outer, em]);
-  const owners = new Set(steps.map((step) => step.node));
-  return nodes.map(({ node, status }, index) => {
-    const look = lookOf(index);
-    const shape = shapes.get(node);
-    if (shape === undefined) return null;
-    const isActive = active === node;
-    const isFaint = active === null ? owners.size > 0 && !owners.has(node) : !isActive;
-    const d = isActive ? shape.lifted : shape.arcs;
-    return (
-      <g
-        key={node}
-        className={cx(styles[`hue${look.hue}`], isFaint && styles["faint"])}
-        onPointerEnter={() => onPoint(node)}
-        onPointerLeave={() => onPoint(null)}
-      >
-        <path className={styles["arc"]} d={d} />
-        {look.fill !== "solid" && <path className={styles["fill"]} d={d} fill={`url(#ring-${look.fill})`} />}
-        {status !== "running" && <path className={styles["fill"]} d={d} fill="url(#ring-down)" />}
-        <path className={styles["tick"]} d={shape.ticks} />
-      </g>
-    );
-  });
-});
-
-const pathOf = (arcs: readonly Arc[], inner: number, outer: number) =>
-  arcs.map((arc) => ringSegment(arc, inner, outer)).join("");
-
-/** The ranges that would get a new owner, in the colour of that owner. */
-function Moves({
-  moves,
-  nodes,
-  outer,
-  em,
-}: Scale & { readonly moves: readonly Move[]; readonly nodes: readonly ShownNode[] }) {
-  const receivers = [...new Set(moves.map((move) => move.receiver))];
-  return receivers.map((receiver) => {
-    const known = nodes.findIndex(({ node }) => node === receiver);
-    const hue = lookOf(known === -1 ? nodes.length : known).hue;
-    const own = moves.filter((move) => move.receiver === receiver);
-    return (
-      <path
-        key={receiver}
-        className={cx(styles["arc"], styles[`hue${hue}`])}
-        d={pathOf(own, outer + em * 0.95, outer + em * 1.75)}
-      />
-    );
-  });
-}
-
-/** The position of the key, and the way from it to its last owner. */
-function KeyMark({ position, steps, outer, em }: Scale & DrawingProps & { readonly position: number }) {
-  const turn = turnOf(position);
-  const last = steps.at(-1);
-  const end = last === undefined ? turn : turnOf(last.position);
-  const walked = { from: turn, to: end < turn ? end + 1 : end };
-  const tip = onCircle(origin, outer + em * 0.9, turn);
-  const inner = innerOf(outer, em);
-  const foot = onCircle(origin, inner - em * 0.3, turn);
-  const owners = steps.filter((step) => step.owner !== null);
+/** The wedge from the piece of the ring to the lens that magnifies it. */
+function LensFrame({ lens, ring }: { readonly lens: NonNullable<Scene["lens"]>; readonly ring: Track }) {
+  const [end, start] = [lens.source.to, lens.source.from].map((turn) => onCircle(origin, ring.radius, turn));
+  const outline = arcPath(lens.span, lens.radius);
   return (
     <>
-      <path className={styles["walked"]} d={ringSegment(walked, inner - em * 0.75, inner - em * 0.35)} />
-      <path
-        className={styles["pin"]}
-        d={`M0,0 L${-em * 0.55},${-em * 1.1} L${em * 0.55},${-em * 1.1}Z`}
-        transform={`translate(${tip.x},${tip.y}) rotate(${turn * 360})`}
-      />
-      <line className={styles["needle"]} x1={tip.x} y1={tip.y} x2={foot.x} y2={foot.y} />
-      <Middle
-        big={owners.map((step) => step.node).join("\n")}
-        small={`${(turn * 100).toFixed(2)} % round`}
-        em={em}
-        room={inner - em * 0.75}
-      />
+      <path className={styles["wedge"]} d={`${outline}L${end!.x},${end!.y}L${start!.x},${start!.y}Z`} />
+      <circle className={styles["inside"]} r={ring.radius} />
+      <path className={styles["rail"]} d={outline} strokeWidth={lens.thickness} />
     </>
   );
 }
 
-/** Text in the middle, if it fits into a circle of radius `room`. The list beside the ring says the same. */
-function Middle(props: {
-  readonly big: string;
-  readonly small: string;
-  readonly em: number;
-  readonly room: number;
+function Along({
+  track,
+  colours,
+  unit,
+}: {
+  readonly track: Track;
+  readonly colours: Colours;
+  readonly unit: number;
 }) {
-  const { big, small, em, room } = props;
-  const lines = big.split("\n");
-  if (room < em * (lines.length > 1 ? 2.6 + lines.length * 0.8 : 2.8)) return null;
-  const size = lines.length > 1 ? em * 1.1 : em * 2.6;
-  const top = -((lines.length - 1) * size * 1.35) / 2 + (lines.length > 1 ? em * 0.6 : em * 0.3);
+  const { radius, thickness, walk } = track;
+  const key = walk === null ? null : onCircle(origin, radius, walk.from);
+  const shapes = Map.groupBy(track.bands, ({ node, isLoud }) => `${isLoud} ${node}`);
   return (
-    <g className={styles["middle"]}>
-      {lines.length > 1 && (
-        <text className={styles["small"]} y={top - size * 1.5} fontSize={em * 0.9}>
-          owners, in order
+    <>
+      {Array.from(shapes, ([name, bands]) => {
+        const { node, isLoud } = bands[0]!;
+        return (
+          <path
+            key={name}
+            className={styles["band"]}
+            data-loud={isLoud ? node : undefined}
+            d={bands.map((band) => arcPath(band, radius)).join("")}
+            strokeWidth={isLoud ? thickness * 1.5 : thickness}
+            style={{ stroke: isLoud ? colours(node).strong : colours(node).soft }}
+          />
+        );
+      })}
+      {walk !== null && key !== null && (
+        <g className={styles["walk"]} strokeWidth={unit * 0.32}>
+          <path d={arcPath(walk, radius)} />
+          <path
+            d={arcPath({ from: walk.to, to: walk.beyond }, radius)}
+            strokeDasharray={`${unit * 0.25} ${unit * 0.25}`}
+          />
+          <circle cx={key.x} cy={key.y} r={unit * 0.45} />
+        </g>
+      )}
+      {track.discs.map((disc, index) => (
+        <Place key={index} disc={disc} colours={colours} />
+      ))}
+    </>
+  );
+}
+
+const namedRadiusMin = 6;
+
+function Place({ disc, colours }: { readonly disc: NodeDisc; readonly colours: Colours }) {
+  const { x, y, radius, node, look } = disc;
+  const name = shortName(node);
+  const { strong, soft } = colours(node);
+  const isPale = look === "quiet" || look === "stand-in";
+  return (
+    <g
+      className={cx(styles["place"], styles[look])}
+      data-look={look}
+      transform={`translate(${x},${y})`}
+      style={{ color: strong }}
+    >
+      <title>{node}</title>
+      <circle className={styles["inside"]} r={radius * 1.12} />
+      <circle className={styles["disc"]} r={radius * 0.97} style={isPale ? { fill: soft } : undefined} />
+      {radius >= namedRadiusMin && (
+        <text dy="0.35em" fontSize={Math.min(radius * 1.15, (radius * 2.5) / name.length)}>
+          {name}
         </text>
       )}
-      {lines.map((line, index) => (
-        <text key={line} className={styles["big"]} y={top + index * size * 1.35} fontSize={size}>
-          {lines.length > 1 ? `${index + 1}  ${line}` : line}
-        </text>
-      ))}
-      <text
-        className={styles["small"]}
-        y={top + (lines.length - 1) * size * 1.35 + em * 1.7}
-        fontSize={em * 0.9}
-      >
-        {small}
-      </text>
     </g>
   );
 }
 
-/** Fill patterns that distinguish nodes without colour, and the hatching of nodes that do not run. */
-function Patterns() {
-  const shapes = {
-    solid: null,
-    stripes: <path className={styles["grain"]} d="M0,0V6" />,
-    dots: <circle className={styles["speck"]} cx="3" cy="3" r="1.3" />,
-    cross: <path className={styles["grain"]} d="M0,3H6M3,0V6" />,
-  };
-  return (
-    <defs>
-      {fills.map((fill) => (
-        <pattern
-          key={fill}
-          id={`ring-${fill}`}
-          width="6"
-          height="6"
-          patternUnits="userSpaceOnUse"
-          patternTransform={fill === "stripes" ? "rotate(45)" : undefined}
-        >
-          {shapes[fill]}
-        </pattern>
-      ))}
-      <pattern
-        id="ring-down"
-        width="5"
-        height="5"
-        patternUnits="userSpaceOnUse"
-        patternTransform="rotate(-45)"
-      >
-        <path className={styles["down"]} d="M0,0V5" />
-      </pattern>
-    </defs>
+function Middle(props: {
+  readonly lines: readonly Line[];
+  readonly colour: string | undefined;
+  readonly widthMax: number;
+  readonly unit: number;
+}) {
+  const { lines, unit } = props;
+  const sizeOf = ({ isLoud }: Line) => unit * (isLoud ? 1.2 : 1);
+  const scale = Math.min(
+    1,
+    props.widthMax / Math.max(...lines.map((line) => textWidth(line.text, sizeOf(line)))),
   );
+  if (scale * unit < 7) return null;
+  return lines.map((line, index) => (
+    <text
+      key={line.text}
+      className={cx(styles["middle"], line.isLoud && styles["loud"])}
+      style={{ fill: props.colour }}
+      y={(index - (lines.length - 1) / 2) * unit * 1.45 * scale}
+      dy="0.35em"
+      fontSize={sizeOf(line) * scale}
+    >
+      {line.text}
+    </text>
+  ));
 }

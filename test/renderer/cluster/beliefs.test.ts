@@ -32,10 +32,9 @@ describe("several observers", () => {
   });
 
   it("are counted under the node they doubt", () => {
-    expect(doubtText({ suspect: 2, dead: 1 })).toBe("1 thinks it is dead");
-    expect(doubtText({ suspect: 2, dead: 0 })).toBe("2 suspect it");
-    expect(doubtText({ suspect: 2, dead: 1 }, true)).toBe("1 says dead");
-    expect(doubtText({ suspect: 0, dead: 0 })).toBeNull();
+    expect(doubtText({ suspect: ["A", "B"], dead: ["C"], of: 4 })).toBe("thought dead by 1 of 4");
+    expect(doubtText({ suspect: ["A", "B"], dead: [], of: 4 })).toBe("suspected by 2 of 4");
+    expect(doubtText({ suspect: [], dead: [], of: 4 })).toBeNull();
   });
 });
 

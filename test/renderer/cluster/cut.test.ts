@@ -7,14 +7,16 @@ import {
   groupsAfter,
   pairsOf,
   planCut,
+  sidesOf,
+  sidesWords,
 } from "../../../renderer/cluster/cut.ts";
 import { pairName } from "../../../renderer/base/nodes.ts";
-import { placesOnCircle } from "../../../renderer/cluster/geometry.ts";
+import { onCircle } from "../../../renderer/cluster/geometry.ts";
 
 const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"];
 const centre = { x: 200, y: 200 };
 /** node-1 at the top, then clockwise: 2 right, 3 lower right, 4 lower left, 5 left. */
-const map = new Map(placesOnCircle(5, centre, 100).map((place, i) => [nodes[i]!, place]));
+const map = new Map(nodes.map((node, i) => [node, onCircle(centre, 100, i / 5)]));
 const names = (pairs: readonly { a: string; b: string }[]) => pairs.map(({ a, b }) => `${a[5]}${b[5]}`);
 const bothWays = (pairs: readonly (readonly [string, string])[]) =>
   new Set(pairs.flatMap(([a, b]) => [pairName(a, b), pairName(b, a)]));
@@ -58,7 +60,7 @@ describe("what a cut means", () => {
         params: { kind: "custom", groups: [nodes.slice(0, 3), nodes.slice(3)] },
       },
     ]);
-    expect(describeCut(plan)).toBe("Splits node-1, node-2, node-3  |  node-4, node-5");
+    expect(describeCut(plan)).toBe("Release for a partition: nodes 4, 5 cut off");
   });
 
   it("is single links, blocked both ways, while the nodes stay connected", () => {
@@ -123,5 +125,29 @@ describe("groups", () => {
         }
       }),
     );
+  });
+});
+
+describe("the sides of the network", () => {
+  const three = ["A", "B", "C"];
+
+  it("are the groups between which every link is blocked both ways", () => {
+    expect(sidesOf(three, new Set(["A>C", "C>A", "B>C", "C>B"]))).toEqual([["A", "B"], ["C"]]);
+  });
+
+  it("are one across a bridge or a one-way cut", () => {
+    expect(sidesOf(three, new Set(["A>C", "C>A"]))).toEqual([three]);
+    expect(sidesOf(three, new Set(["C>A", "C>B"]))).toEqual([three]);
+  });
+
+  it("are named by the smaller one", () => {
+    expect(sidesWords([["node-4"], ["node-1", "node-2"]])).toBe("node-4 cut off");
+    expect(sidesWords([three, ["D", "E"]])).toBe("D, E cut off");
+    expect(sidesWords([["A"], ["B"], ["C"]])).toBe("cut into 3 sides");
+    expect(sidesWords([three])).toBeNull();
+  });
+
+  it("never include a node that was removed", () => {
+    expect(sidesOf(["A", "B"], new Set(["A>C", "C>A", "B>C", "C>B"]))).toEqual([["A", "B"]]);
   });
 });

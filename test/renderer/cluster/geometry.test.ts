@@ -1,12 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  distance,
-  distanceToSegment,
-  placesOnCircle,
-  segmentsCross,
-  shifted,
-  trimmed,
-} from "../../../renderer/cluster/geometry.ts";
+import { segmentsCross, shifted, trimmed } from "../../../renderer/cluster/geometry.ts";
 
 const segment = (x1: number, y1: number, x2: number, y2: number) => ({
   from: { x: x1, y: y1 },
@@ -34,29 +27,5 @@ describe("segments", () => {
   it("move aside by the offset, a link and its way back to different sides", () => {
     expect(shifted(segment(0, 0, 10, 0), 3)).toEqual(segment(0, 3, 10, 3));
     expect(shifted(segment(10, 0, 0, 0), 3).from.y).toBe(-3);
-  });
-
-  it("measure how far a point is away", () => {
-    expect(distanceToSegment({ x: 5, y: 4 }, segment(0, 0, 10, 0))).toBe(4);
-    expect(distanceToSegment({ x: 13, y: 4 }, segment(0, 0, 10, 0))).toBe(5);
-  });
-});
-
-describe("places on the circle", () => {
-  it("start at the top, run clockwise, and are equally far apart", () => {
-    const places = placesOnCircle(4, { x: 50, y: 50 }, 40);
-    expect(places.map(({ x, y }) => [Math.round(x), Math.round(y)])).toEqual([
-      [50, 10],
-      [90, 50],
-      [50, 90],
-      [10, 50],
-    ]);
-    const many = placesOnCircle(32, { x: 0, y: 0 }, 100);
-    const gaps = many.map((place, i) => distance(place, many[(i + 1) % 32]!));
-    for (const gap of gaps) expect(gap).toBeCloseTo(gaps[0]!, 8);
-  });
-
-  it("put a single node in the middle", () => {
-    expect(placesOnCircle(1, { x: 50, y: 50 }, 40)).toEqual([{ x: 50, y: 50 }]);
   });
 });

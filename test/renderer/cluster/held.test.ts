@@ -26,9 +26,12 @@ describe("what a node holds, in a few words", () => {
   const copies = copiesAt(history, k, null, owners);
 
   it("is each version, nothing where an owner lacks all, and what is kept for another", () => {
-    expect(heldBy(a, copies, owners)).toEqual([{ kind: "value", text: "red" }]);
-    expect(heldBy(b, copies, owners)).toEqual([{ kind: "nothing", text: "nothing" }]);
-    expect(heldBy(d, copies, owners)).toEqual([{ kind: "hint", text: "for B" }]);
+    expect(heldBy(a, copies, owners)).toEqual([{ kind: "value", text: "red", tone: "value-1" }]);
+    expect(heldBy(c, copies, owners)).toEqual([{ kind: "value", text: "blue", tone: "value-2" }]);
+    expect(heldBy(b, copies, owners)).toEqual([{ kind: "nothing", text: "nothing", tone: "value-old" }]);
+    expect(heldBy(d, copies, owners)).toEqual([
+      { kind: "value", text: "red", tone: "value-1", keptFor: ["B"] },
+    ]);
     expect(heldBy(d, { ...copies, hints: [] }, owners)).toEqual([]);
   });
 
@@ -37,9 +40,9 @@ describe("what a node holds, in a few words", () => {
     write("C", null, ["C:2"]);
     const after = copiesAt(recorded(trace.events).history, k, null, owners);
     expect(heldBy(a, after, owners).map(({ text }) => text)).toEqual(["red", "green"]);
-    expect(heldBy(c, after, owners)).toEqual([{ kind: "deleted", text: "deleted" }]);
+    expect(heldBy(c, after, owners)).toMatchObject([{ kind: "deleted", text: "deleted" }]);
     for (const dot of ["A:3", "A:4"]) write("A", "x", ["A:1", "A:2", "A:3", "A:4"], dot);
     const many = copiesAt(recorded(trace.events).history, k, null, owners);
-    expect(heldBy(a, many, owners)).toEqual([{ kind: "value", text: "4 values" }]);
+    expect(heldBy(a, many, owners)).toMatchObject([{ kind: "value", text: "4 values" }]);
   });
 });

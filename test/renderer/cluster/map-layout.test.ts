@@ -1,35 +1,55 @@
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { crossedPairs, planCut } from "../../../renderer/cluster/cut.ts";
+import { distance, segmentsCross } from "../../../renderer/cluster/geometry.ts";
 import { layoutMap } from "../../../renderer/cluster/map-layout.ts";
 
-const five = ["node-1", "node-2", "node-3", "node-4", "node-5"];
-const labelsIn = (width: number, height: number, em: number, nodes = five) =>
-  layoutMap(nodes, { width, height, em }).labels;
+const namesOf = (count: number) => Array.from({ length: count }, (_, index) => `node-${index + 1}`);
+const small = { width: 340, height: 250, em: 13 };
+const large = { width: 560, height: 740, em: 13 };
 
-describe("words on the cluster map", () => {
-  it("are whole where neighbours stand far enough apart, and fewer the less room there is", () => {
-    expect(labelsIn(900, 700, 13)).toBe("full");
-    expect(labelsIn(230, 298, 13)).toBe("short");
-    expect(labelsIn(230, 286, 18)).toBe("notes");
+/** Up to 32 nodes, each on one of up to 32 sides. */
+const anySides = fc
+  .integer({ min: 1, max: 32 })
+  .chain((sides) => fc.array(fc.nat(sides - 1), { minLength: 1, maxLength: 32, size: "max" }))
+  .map((choices) => {
+    const nodes = namesOf(choices.length);
+    return { nodes, sides: [...Map.groupBy(nodes, (_, index) => choices[index]).values()] };
   });
 
-  it("make room for the nodes when there are too many for any word", () => {
-    expect(
-      labelsIn(
-        900,
-        700,
-        13,
-        Array.from({ length: 20 }, (_, index) => `node-${index + 1}`),
-      ),
-    ).toBe("none");
+describe("the places of the nodes", () => {
+  it("are inside the picture and apart, with a border between any two of different sides", () => {
+    const property = fc.property(anySides, fc.constantFrom(small, large), ({ nodes, sides }, size) => {
+      const { places, radius, borders } = layoutMap(nodes, sides, size);
+      expect([...places.keys()]).toEqual(nodes);
+      const all = [...places.values()];
+      for (const [index, from] of all.entries()) {
+        expect(Math.min(from.x, from.y, size.width - from.x, size.height - from.y)).toBeGreaterThanOrEqual(
+          radius,
+        );
+        for (const to of all.slice(index + 1)) {
+          expect(distance(from, to)).toBeGreaterThanOrEqual(2 * radius);
+          if (sides.length <= 4)
+            expect(borders.some((border) => segmentsCross(border, { from, to }))).toBe(from.side !== to.side);
+        }
+      }
+    });
+    fc.assert(property);
   });
 
-  it("keep every node inside a small panel", () => {
-    const { places, radius } = layoutMap(five, { width: 230, height: 286, em: 18 });
-    for (const { x, y } of places.values()) {
-      expect(x - radius).toBeGreaterThan(0);
-      expect(x + radius).toBeLessThan(230);
-      expect(y - radius).toBeGreaterThan(0);
-      expect(y + radius).toBeLessThan(286);
-    }
+  it.each([
+    [5, 18],
+    [16, 12],
+    [32, 9],
+  ])("leave %d nodes in the small picture a radius of %d px", (count, radius) => {
+    const nodes = namesOf(count);
+    expect(layoutMap(nodes, [nodes], small).radius).toBeGreaterThanOrEqual(radius);
+  });
+
+  it.each([3, 5, 16, 32])("let a straight stroke split %d nodes cleanly", (count) => {
+    const nodes = namesOf(count);
+    const { places } = layoutMap(nodes, [nodes], small);
+    const stroke = [0, small.height].map((y) => ({ x: small.width / 2 + 7, y }));
+    expect(planCut(nodes, crossedPairs(stroke, places), new Set()).kind).toBe("partition");
   });
 });

@@ -1,6 +1,6 @@
 /**
  * Every panel by itself on a made-up session, with a connection that records what it is asked.
- * `?panel=map&theme=dark&nodes=5&calm&recorded&empty`; `window.calls` holds the commands in their order.
+ * `?panel=map&theme=dark&nodes=5&calm&recorded&empty&large`; `window.calls` holds the commands in their order.
  */
 import "@fontsource-variable/inter";
 import "@fontsource-variable/jetbrains-mono";
@@ -29,7 +29,7 @@ import styles from "./harness.module.css";
 import { sampleStorage } from "./sample-storage.ts";
 import { sampleSession } from "./sample.ts";
 
-const panels: Readonly<Record<string, FunctionComponent>> = {
+const panels: Readonly<Record<string, FunctionComponent<{ readonly isLarge?: boolean }>>> = {
   map: ClusterMap,
   links: LinkMatrix,
   members: Members,
@@ -165,7 +165,7 @@ function Page() {
   return (
     <TooltipProvider>
       <main className={styles["frame"]}>
-        <Panel />
+        <Panel isLarge={query.has("large")} />
       </main>
     </TooltipProvider>
   );

@@ -65,7 +65,7 @@ describe("cluster map", () => {
     await open("panel=map&calm");
     const [left, right] = [await centreOf("[data-node=node-5]"), await centreOf("[data-node=node-2]")];
     await drag({ x: left.x - 60, y: left.y + 70 }, { x: right.x + 60, y: right.y + 70 });
-    await page.getByText("Splits node-1, node-2, node-5 | node-3, node-4").waitFor();
+    await page.getByText("Release for a partition: nodes 3, 4 cut off").waitFor();
     await page.mouse.up();
     const groups = [
       ["node-1", "node-2", "node-5"],
@@ -78,7 +78,7 @@ describe("cluster map", () => {
     await open("panel=map&calm");
     const [left, right] = [await centreOf("[data-node=node-5]"), await centreOf("[data-node=node-2]")];
     await drag({ x: left.x - 60, y: left.y + 70 }, { x: right.x + 60, y: right.y + 70 });
-    const said = page.getByText(/^Splits /);
+    const said = page.getByText(/^Release for a partition/);
     await said.waitFor();
     await page.keyboard.press("Escape");
     await said.waitFor({ state: "detached" });
@@ -115,10 +115,11 @@ describe("cluster map", () => {
   it("is worked with the keyboard alone: arrows choose a node, Enter opens what can be done", async () => {
     await open("panel=map&calm");
     await page.keyboard.press("Tab");
-    await page.locator("[data-node=node-1]:focus").waitFor();
+    await page.getByRole("status").getByText("node-1, running").waitFor();
     await page.keyboard.press("ArrowRight");
     await expect.poll(selection).toEqual({ kind: "node", node: "node-2" });
-    await page.locator("[data-node=node-2]:focus").waitFor();
+    await page.getByRole("status").getByText("node-2, running").waitFor();
+    expect(await page.locator("button, [tabindex]").count()).toBe(1);
     await page.keyboard.press("Enter");
     await item("Pause").waitFor();
     await page.locator("[role=menuitem]:focus").waitFor();
@@ -145,10 +146,10 @@ describe("cluster map", () => {
   });
 
   it("says how each node is, and what the others hold of it", async () => {
-    await open("panel=map");
+    await open("panel=map&large");
     await button("node-5, killed", false).waitFor();
     await button("node-3, paused", false).waitFor();
-    await button("node-1, running, 1 thinks it is dead").waitFor();
+    await button("node-1, running, thought dead by 1 of 2", false).waitFor();
   });
 
   it("offers nothing that changes the past in a recording", async () => {
@@ -207,7 +208,7 @@ describe("members", () => {
     await page.getByText("taken for dead though it runs").first().waitFor();
     await page.getByText("suspected though it runs").first().waitFor();
     await page.getByText("not noticed yet").first().waitFor();
-    await page.getByText("observers differ").first().waitFor();
+    await page.getByText("thought dead by 1 of 2").first().waitFor();
   });
 });
 
@@ -228,7 +229,8 @@ describe("statistics", () => {
 
 describe("ring", () => {
   it("walks clockwise from a key to its owners and warns where they are too few", async () => {
-    await open("panel=ring");
+    await open("panel=ring&large");
+    await page.getByText("Follow a key").click();
     await page.getByLabel("Key", { exact: true }).fill("user:7");
     const owners = page.getByRole("region", { name: "Owners of user:7" });
     await owners.getByText(/lies at 0x[0-9a-f]{8}/).waitFor();
@@ -238,13 +240,14 @@ describe("ring", () => {
   });
 
   it("shows the key that was selected elsewhere, and what a join would move", async () => {
-    await open("panel=ring");
+    await open("panel=ring&large");
     await page.evaluate(() =>
       (window as unknown as HarnessWindow).lab.getState().select({ kind: "key", key: "cart:alice" }),
     );
-    await page.getByRole("region", { name: "Owners of cart:alice" }).waitFor();
+    await page.getByText(/^cart:alice belongs to nodes/).waitFor();
+    await page.getByText("Try a join or a leave").click();
     await page.getByLabel("What would move").selectOption("join");
-    await page.getByText(/% of all positions would change hands/).waitFor();
+    await page.getByText("node-6 would take keys from all others.").waitFor();
   });
 });
 

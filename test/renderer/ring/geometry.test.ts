@@ -1,10 +1,21 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { arcsOf, movesBetween, ringSegment, shareOf, walk } from "../../../renderer/ring/geometry.ts";
+import {
+  type Arc,
+  arcPath,
+  arcsOf,
+  coarse,
+  movesBetween,
+  ownersOn,
+  sharesOf,
+  walk,
+} from "../../../renderer/ring/geometry.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { Ring, ringSize } from "../../../shared/ring/ring.ts";
 
 const at = (share: number, node: string) => ({ position: share * ringSize, node });
+
+const shareOf = (arcs: readonly Arc[]) => arcs.reduce((sum, arc) => sum + arc.to - arc.from, 0);
 
 describe("arcs", () => {
   it("run from the virtual node before (exclusive) to the virtual node itself, over the top too", () => {
@@ -48,12 +59,34 @@ describe("the clockwise walk", () => {
 
   it("meets each node once as an owner and passes over its other virtual nodes", () => {
     const steps = walk(points, 0.15 * ringSize, 3);
-    expect(steps.map(({ node, owner }) => [node, owner])).toEqual([
-      ["b", 1],
-      ["b", null],
-      ["a", 2],
-      ["c", 3],
+    expect(steps.map(({ node, role }) => `${node} ${role}`)).toEqual([
+      "b owner",
+      "b passed",
+      "a owner",
+      "c owner",
     ]);
+  });
+
+  it("goes on to the nodes that stand in, and does not take an owner for one", () => {
+    const steps = walk(points, 0.15 * ringSize, 1, ["b", "c"]);
+    expect(steps.map(({ node, role }) => `${node} ${role}`)).toEqual([
+      "b owner",
+      "b passed",
+      "a passed",
+      "c stand-in",
+    ]);
+  });
+
+  it("finds the owners that the nodes themselves use", () => {
+    const some = fc.integer({ min: 1, max: 8 });
+    const property = fc.property(some, some, some, fc.nat(ringSize - 1), (count, places, n, position) => {
+      const ring = Ring.of(
+        Array.from({ length: count }, (_, i) => asNodeId(`node-${i + 1}`)),
+        places,
+      );
+      expect(ownersOn(walk(ring.points, position, n))).toEqual(ring.ownersAt(position, n));
+    });
+    fc.assert(property);
   });
 
   it("goes on from the top", () => {
@@ -61,7 +94,7 @@ describe("the clockwise walk", () => {
   });
 
   it("ends when there are fewer nodes than owners wanted", () => {
-    expect(walk(points, 0, 9).filter((step) => step.owner !== null)).toHaveLength(3);
+    expect(ownersOn(walk(points, 0, 9))).toHaveLength(3);
     expect(walk([], 0, 3)).toEqual([]);
   });
 });
@@ -92,13 +125,20 @@ describe("what moves", () => {
   });
 });
 
-describe("a ring segment as a path", () => {
-  it("takes the long way round only when it is more than half", () => {
-    expect(ringSegment({ from: 0, to: 0.25 }, 50, 100)).toMatch(/^M0,-100A100,100 0 0 1 100,/);
-    expect(ringSegment({ from: 0, to: 0.75 }, 50, 100)).toMatch(/A100,100 0 1 1 -100,/);
+describe("arcs too thin to be seen", () => {
+  it.each([5, 16, 32])("become cells among which each of %d nodes keeps its share", (count) => {
+    const ring = Ring.of(Array.from({ length: count }, (_, i) => asNodeId(`node-${i + 1}`)));
+    const cells = coarse(arcsOf(ring.points), 120, ({ node }) => node);
+    expect(cells).toHaveLength(120);
+    const shares = sharesOf(cells);
+    for (const node of ring.nodes)
+      expect(Math.abs((shares.get(node) ?? 0) - ring.share(node))).toBeLessThan(2 / 120);
   });
+});
 
-  it("is two circles for the whole ring", () => {
-    expect(ringSegment({ from: 0, to: 1 }, 50, 100).match(/Z/g)).toHaveLength(2);
+describe("an arc as a path", () => {
+  it("is drawn clockwise, in two halves when it is long", () => {
+    expect(arcPath({ from: 0, to: 0.25 }, 100)).toBe("M0,-100A100,100 0 0 1 100,0");
+    expect(arcPath({ from: 0, to: 1 }, 100)).toBe("M0,-100A100,100 0 0 1 0,100A100,100 0 0 1 0,-100");
   });
 });

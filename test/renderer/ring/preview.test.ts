@@ -1,12 +1,12 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { keysToCount, previewOf } from "../../../renderer/ring/preview.ts";
+import { keysToCount, positionsOf, previewOf } from "../../../renderer/ring/preview.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { Ring } from "../../../shared/ring/ring.ts";
 
 const names = (count: number) => Array.from({ length: count }, (_, index) => asNodeId(`node-${index + 1}`));
 const ringOf = (count: number) => Ring.of(names(count));
-const { keys } = keysToCount([]);
+const { all: keys } = keysToCount([]);
 
 describe("what would move", () => {
   it("is about one part in n on the ring, and nearly all by a modulus", () => {
@@ -32,7 +32,7 @@ describe("what would move", () => {
       (drawn, count, n) => {
         const [before, after] = [ringOf(count), ringOf(count + 1)];
         const wanted = drawn.map(asKey);
-        const { ring, copies } = previewOf(wanted, before, after, n);
+        const { ring, copies } = previewOf(positionsOf(wanted), before, after, n);
         const moved = wanted.filter((key) => before.owners(key, 1)[0] !== after.owners(key, 1)[0]);
         expect(ring.moved).toBe(moved.length);
         expect(ring.ways.reduce((sum, way) => sum + way.keys, 0)).toBe(moved.length);
@@ -46,8 +46,18 @@ describe("what would move", () => {
   });
 
   it("is counted on the session's own keys when they are enough", () => {
-    const many = Array.from({ length: 200 }, (_, index) => asKey(`k${index}`));
-    expect(keysToCount(many)).toEqual({ keys: many, isSample: false });
+    const many = positionsOf(Array.from({ length: 20 }, (_, index) => asKey(`k${index}`)));
+    expect(keysToCount(many)).toEqual({ all: many, drawn: many, isSample: false });
     expect(keysToCount(many.slice(1)).isSample).toBe(true);
+  });
+
+  it("is nearly the same share of the few sample keys that are drawn, while one arc moves", () => {
+    const { drawn } = keysToCount([]);
+    expect(drawn).toHaveLength(20);
+    for (let count = 1; count < 12; count++) {
+      const [before, after] = [Ring.of(names(count), 1), Ring.of(names(count + 1), 1)];
+      const shareOf = (some: readonly number[]) => previewOf(some, before, after, 1).ring.moved / some.length;
+      expect(Math.abs(shareOf(drawn) - shareOf(keys))).toBeLessThanOrEqual(1 / 20);
+    }
   });
 });

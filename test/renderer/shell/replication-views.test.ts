@@ -68,6 +68,7 @@ describe("replication in the window", () => {
     await real.openView("ring");
     await running.call("node.kill", { node: "node-2" });
     await running.call("node.kill", { node: "node-3" });
+    await page.getByText("Keys at risk").click();
     const risks = page.getByRole("region", { name: "Keys at risk" });
     await risks.getByText("1 key of 1 cannot be read or written").waitFor();
     await risks.getByRole("button", { name: "Which" }).click();
@@ -97,11 +98,12 @@ describe("replication in the window", () => {
   // The last one: a page opens on three nodes.
   it("counts what a node more would move, and adds it", async () => {
     await real.openView("ring");
+    await page.getByText("Try a join or a leave").click();
     await page.getByLabel("What would move", { exact: true }).selectOption("join");
-    const preview = page.getByRole("region", { name: "What would move" });
+    const preview = page.getByRole("region", { name: "Keys that would move" });
     await preview.getByText(/Counted on 10.000 sample keys/).waitFor();
-    await preview.getByText("By hash modulo nodes").waitFor();
-    await preview.getByRole("button", { name: "Add node-4" }).click();
+    await preview.getByText("with hash modulo n").waitFor();
+    await button("Add node-4").click();
     await eventually(async () => {
       expect((await running.state()).nodes.map(({ id }) => id)).toContain("node-4");
     });

@@ -1,0 +1,108 @@
+/** Places labels beside discs so that they cover neither each other nor anything else that matters. */
+import type { Point } from "./geometry.ts";
+
+export interface Extent {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A rectangle by its centre. */
+export type Box = Point & Extent;
+
+export interface Disc extends Point {
+  readonly radius: number;
+}
+
+export interface Wish<Form extends Extent> {
+  readonly beside: Disc;
+  /** The direction in which the label should stand. */
+  readonly towards: Point;
+  /** The label, then shorter forms of it for when there is no room. */
+  readonly forms: readonly Form[];
+  /** The distances to try, in gaps. Among many discs only the nearest says which one is meant. */
+  readonly reaches?: readonly number[];
+}
+
+const directions: readonly Point[] = [
+  { x: 0, y: 1 },
+  { x: 0, y: -1 },
+  { x: 1, y: 0 },
+  { x: -1, y: 0 },
+  ...[1, -1].flatMap((x) => [1, -1].map((y) => ({ x: x * Math.SQRT1_2, y: y * Math.SQRT1_2 }))),
+];
+
+/** Earlier wishes choose first. The answer has one entry for each wish: null when no form of it fits. */
+export function placeLabels<Form extends Extent>(
+  wishes: readonly Wish<Form>[],
+  avoided: readonly Disc[],
+  bounds: Box,
+  gap: number,
+): ((Form & Point) | null)[] {
+  const taken: Box[] = [];
+  return wishes.map(({ beside, towards, forms, reaches = [1] }) => {
+    const along = ({ x, y }: Point) => x * towards.x + y * towards.y;
+    const ordered = directions.toSorted((a, b) => along(b) - along(a));
+    const isFree = (box: Box) =>
+      distanceTo(box, beside) >= beside.radius &&
+      avoided.every((disc) => distanceTo(box, disc) >= disc.radius + gap / 2) &&
+      taken.every((other) => !overlap(box, other, gap));
+    for (const form of forms) {
+      if (form.width > bounds.width || form.height > bounds.height) continue;
+      const box = ordered
+        .flatMap((way) => reaches.map((reach) => inside(boxAt(beside, way, form, gap * reach), bounds)))
+        .find(isFree);
+      if (box === undefined) continue;
+      taken.push(box);
+      return { ...form, x: box.x, y: box.y };
+    }
+    return null;
+  });
+}
+
+function boxAt({ x, y, radius }: Disc, way: Point, { width, height }: Extent, gap: number): Box {
+  return {
+    x: x + way.x * (radius + gap) + (Math.sign(way.x) * width) / 2,
+    y: y + way.y * (radius + gap) + (Math.sign(way.y) * height) / 2,
+    width,
+    height,
+  };
+}
+
+const held = (at: number, middle: number, play: number) =>
+  Math.min(Math.max(at, middle - play / 2), middle + play / 2);
+
+function inside(box: Box, bounds: Box): Box {
+  return {
+    ...box,
+    x: held(box.x, bounds.x, bounds.width - box.width),
+    y: held(box.y, bounds.y, bounds.height - box.height),
+  };
+}
+
+export const distanceTo = (box: Box, { x, y }: Point): number =>
+  Math.hypot(
+    Math.max(0, Math.abs(x - box.x) - box.width / 2),
+    Math.max(0, Math.abs(y - box.y) - box.height / 2),
+  );
+
+export const overlap = (a: Box, b: Box, gap = 0): boolean =>
+  Math.abs(a.x - b.x) < (a.width + b.width) / 2 + gap &&
+  Math.abs(a.y - b.y) < (a.height + b.height) / 2 + gap;
+
+/** The width of a text in the window's semibold type. It is estimated, so that a layout needs no browser. */
+export function textWidth(text: string, size: number): number {
+  let ems = 0;
+  for (const letter of text) {
+    if (/[ .,:;'’ijl|]/.test(letter)) ems += 0.3;
+    else if (/[frt-]/.test(letter)) ems += 0.42;
+    else if (/[mwMW%…]/.test(letter) || letter > "\u2e7f") ems += 1;
+    else ems += /[A-Z]/.test(letter) ? 0.72 : 0.62;
+  }
+  return ems * size;
+}
+
+/** The text, cut to this many characters with an ellipsis. */
+export function clipped(text: string, lengthMax: number): string {
+  const letters = Array.from(text.slice(0, 2 * lengthMax + 2));
+  return letters.length <= lengthMax ? text : `${letters.slice(0, lengthMax - 1).join("")}…`;
+}

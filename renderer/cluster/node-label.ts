@@ -1,0 +1,101 @@
+/** The label beside a node: its values as chips, and what is unusual about it in words. */
+import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { shortName } from "../base/nodes.ts";
+import { doubtText } from "./beliefs.ts";
+import type { Held } from "./held.ts";
+import { clipped, type Extent, textWidth } from "./labels.ts";
+import type { NodeFacts } from "./node-facts.ts";
+
+export type NoteTone = "plain" | "warning" | "down";
+
+/** A word, or a value's chip. `x` and `y` are its centre, from the centre of the label. */
+interface Piece extends Extent {
+  readonly x: number;
+  readonly y: number;
+  readonly text: string;
+  readonly look: NoteTone | Held;
+}
+
+export interface Label extends Extent {
+  readonly pieces: readonly Piece[];
+}
+
+type Row = readonly Pick<Piece, "text" | "look">[];
+
+/** The size of a label's type, in em. */
+export const labelEms = 0.92;
+
+export interface LabelOptions {
+  readonly em: number;
+  /** True when several keys are shown, so that each row must name its key. */
+  readonly namesKeys: boolean;
+  readonly showsDoubt: boolean;
+}
+
+/** The whole label, then ever shorter ones. Empty when there is nothing to say. */
+export function labelForms(facts: NodeFacts, { em, namesKeys, showsDoubt }: LabelOptions): Label[] {
+  const chips = (lengthMax: number): Row[] =>
+    facts.holds.map(({ key, held }) => [
+      ...(namesKeys ? [{ text: clipped(key, Math.max(4, lengthMax)), look: "plain" as const }] : []),
+      ...held.map((look) => ({ text: lengthMax === 0 ? "" : clipped(look.text, lengthMax), look })),
+    ]);
+  const stacked = (rows: readonly Row[]) => (namesKeys ? rows : rows.flat().map((piece) => [piece]));
+  const notes = notesOn(facts, showsDoubt);
+  const broken = notes.flatMap(([note]) =>
+    note!.text.split(/ (?=by |for )/).map((text): Row => [{ text, look: note!.look }]),
+  );
+  const status = facts.status === "running" ? [] : notes.slice(0, 1);
+  return [
+    [...chips(14), ...notes],
+    [...stacked(chips(10)), ...broken],
+    [...chips(6), ...broken],
+    [...chips(6), ...status],
+    [...chips(0), ...status],
+    status,
+  ]
+    .filter((rows) => rows.length > 0)
+    .map((rows) => labelOf(rows, em));
+}
+
+/** The status comes first. */
+function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
+  const { node, status, leads } = facts;
+  const notes: Row[] = [];
+  const note = (text: string | null, look: NoteTone) => text !== null && notes.push([{ text, look }]);
+  if (status === "paused") note(status, "warning");
+  else if (status !== "running") note(status, status === "starting" ? "plain" : "down");
+  if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(clipped(node, 16), "plain");
+  const keptFor = [...new Set(facts.holds.flatMap(({ held }) => held[0]?.keptFor ?? []))];
+  if (keptFor.length > 0) note(`kept for ${nodesLabel(keptFor)}`, "plain");
+  note(leads, "plain");
+  if (status === "running" && facts.clockLost) note("clock lost", "warning");
+  if (facts.diskFaults.length > 0) note("disk fault", "warning");
+  if (showsDoubt && (status === "running" || status === "paused")) note(doubtText(facts.doubt), "warning");
+  return notes;
+}
+
+export function labelOf(rows: readonly Row[], em: number): Label {
+  const gap = em * 0.2;
+  const sized = rows.map((row) => {
+    const pieces = row.map((piece) => {
+      const isChip = typeof piece.look !== "string";
+      const padding = isChip ? em * (piece.text === "" ? 0.8 : 1.1) : 0;
+      const height = em * (isChip ? (piece.text === "" ? 0.8 : 1.5) : 1.1);
+      return { ...piece, width: textWidth(piece.text, em * labelEms) + padding, height };
+    });
+    const width = pieces.reduce((sum, piece) => sum + piece.width + gap, -gap);
+    return { pieces, width, height: Math.max(...pieces.map((piece) => piece.height)) };
+  });
+  const height = sized.reduce((sum, row) => sum + row.height + gap / 2, -gap / 2);
+  const pieces: Piece[] = [];
+  let top = -height / 2;
+  for (const row of sized) {
+    let left = -row.width / 2;
+    for (const piece of row.pieces) {
+      pieces.push({ ...piece, x: left + piece.width / 2, y: top + row.height / 2 });
+      left += piece.width + gap;
+    }
+    top += row.height + gap / 2;
+  }
+  return { pieces, width: Math.max(...sized.map((row) => row.width)), height };
+}

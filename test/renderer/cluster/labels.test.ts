@@ -1,0 +1,42 @@
+import * as fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { clipped, distanceTo, overlap, placeLabels } from "../../../renderer/cluster/labels.ts";
+
+const bounds = { x: 150, y: 100, width: 300, height: 200 };
+const down = { x: 0, y: 1 };
+
+describe("labels", () => {
+  it("stand where they are wanted, and take a shorter form where the whole one has no room", () => {
+    const beside = { x: 150, y: 100, radius: 20 };
+    const forms = [400, 40].map((width) => ({ width, height: 20 }));
+    expect(placeLabels([{ beside, towards: down, forms }], [beside], bounds, 4)).toEqual([
+      { x: 150, y: 134, width: 40, height: 20 },
+    ]);
+  });
+
+  it("stay in the picture, and cover neither a disc nor each other", () => {
+    const wish = fc.record({
+      beside: fc.record({ x: fc.nat(300), y: fc.nat(200), radius: fc.integer({ min: 5, max: 25 }) }),
+      towards: fc.constant(down),
+      forms: fc.array(
+        fc.record({ width: fc.integer({ min: 5, max: 150 }), height: fc.integer({ min: 5, max: 50 }) }),
+      ),
+    });
+    const property = fc.property(fc.array(wish, { maxLength: 16 }), (wishes) => {
+      const discs = wishes.map(({ beside }) => beside);
+      const placed = placeLabels(wishes, discs, bounds, 4).filter((label) => label !== null);
+      for (const [index, label] of placed.entries()) {
+        expect(Math.abs(label.x - bounds.x) * 2 + label.width).toBeLessThanOrEqual(bounds.width + 1e-9);
+        expect(Math.abs(label.y - bounds.y) * 2 + label.height).toBeLessThanOrEqual(bounds.height + 1e-9);
+        for (const disc of discs) expect(distanceTo(label, disc)).toBeGreaterThanOrEqual(disc.radius);
+        for (const other of placed.slice(index + 1)) expect(overlap(label, other)).toBe(false);
+      }
+    });
+    fc.assert(property);
+  });
+
+  it("cut a long text between characters", () => {
+    expect(clipped("milk", 4)).toBe("milk");
+    expect(clipped("🥛🥛🥛🥛🥛", 4)).toBe("🥛🥛🥛…");
+  });
+});
