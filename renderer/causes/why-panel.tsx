@@ -31,6 +31,18 @@ export function WhyPanel() {
   );
 }
 
+/** In a narrow column, a line would often end after "node-". */
+const unbroken = (words: string): ReactNode =>
+  words.split(/(node-\d+)/).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      <span key={index} className={styles["name"]}>
+        {part}
+      </span>
+    ),
+  );
+
 /** A longer chain is folded after this many sentences. */
 const chainMax = 6;
 
@@ -45,10 +57,10 @@ function Explained({ explanation }: { readonly explanation: Explanation }) {
   return (
     <article className={cx(frame["inspector"], styles["panel"])} aria-label="Explanation">
       <header ref={head} tabIndex={-1}>
-        <h2>{question}</h2>
+        <h2>{unbroken(question)}</h2>
         <p>
-          <strong>{cause}</strong>
-          {answer.slice(cause.length)}
+          <strong>{unbroken(cause)}</strong>
+          {unbroken(answer.slice(cause.length))}
         </p>
       </header>
       <Chain sentences={sentences.slice(0, shown)} />
@@ -80,7 +92,7 @@ function Chain({ sentences }: { readonly sentences: readonly Sentence[] }) {
     <ol className={styles["chain"]}>
       {sentences.map(({ words, events }, index) => (
         <Line key={index} id={events.at(-1)} onClick={(id) => void showEvent(id)}>
-          {words}
+          {unbroken(words)}
         </Line>
       ))}
     </ol>

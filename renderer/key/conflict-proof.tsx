@@ -1,6 +1,6 @@
 import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
-import { bothStay, conflictWords } from "../../shared/causes/conflict-words.ts";
+import { conflictWords } from "../../shared/causes/conflict-words.ts";
 import { eventsIn, Inquiry, type Sentence } from "../../shared/causes/explanation.ts";
 import { asKey } from "../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../shared/trace/conflict.ts";
@@ -89,7 +89,7 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
   return (
     <>
       <p>
-        <strong>{words.cause}</strong> {bothStay}
+        <strong>{words.cause}</strong> {words.bothStay}
       </p>
       <ol className={styles["sentences"]}>
         {words.sentences.map((sentence) => (

@@ -29,7 +29,7 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
   ctx.lineWidth = tokens.stroke * 2.4;
   ctx.strokeStyle = tokens.surface;
   ctx.fillStyle = tokens.danger;
-  for (const arrows of together(lost, radius * 3)) {
+  for (const arrows of together(lost, size * 4)) {
     const [first, last] = [arrows[0]!, arrows.at(-1)!];
     const words = `to ${[...new Set(arrows.map(({ event }) => event.peer ?? "?"))].join(", ")}`;
     const { width } = ctx.measureText(words);
@@ -51,7 +51,7 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
   }
 }
 
-/** Groups the arrows of one sender that end within `px` of each other, because their crosses look like one. */
+/** Groups the arrows of one sender that end within `px` of each other, because there is room for only one text. */
 function together(arrows: readonly Arrow[], px: number): Arrow[][] {
   const groups: Arrow[][] = [];
   for (const arrow of arrows.toSorted((a, b) => a.y1 - b.y1 || a.y2 - b.y2 || a.x2 - b.x2)) {

@@ -11,11 +11,11 @@ import { toldAt } from "./hindrance.ts";
 export interface ConflictWords {
   /** One sentence. */
   readonly cause: string;
+  /** What follows for a key that keeps siblings. */
+  readonly bothStay: string;
   /** In the order of time. */
   readonly sentences: readonly Sentence[];
 }
-
-export const bothStay = "So both stay, until a client that has read both writes again.";
 
 export function conflictWords(inquiry: Inquiry, proof: ConflictProof): ConflictWords {
   const { history } = inquiry;
@@ -39,7 +39,8 @@ export function conflictWords(inquiry: Inquiry, proof: ConflictProof): ConflictW
     cause:
       fault === null
         ? unseenWords(second, first.write)
-        : `${fault.words}, so neither of the writes ${versionWords(first.write)} and ${versionWords(second.write)} knew of the other.`,
+        : `${fault.words}, so neither write knew of the other.`,
+    bothStay: `Neither ${versionWords(first.write)} nor ${versionWords(second.write)} replaces the other. So both stay, until a client reads them and writes again.`,
     sentences: inquiry.inTime([
       ...[...reasons, ...(fault === null ? [] : [fault.event])].flatMap((id) => toldAt(inquiry, id)),
       writeSentence(inquiry, first.write, ""),

@@ -7,7 +7,7 @@ import { reasonOf } from "../trace/sentences.ts";
 import { eventsOfRequest } from "../trace/subjects.ts";
 import { versionWords } from "../trace/version-words.ts";
 import { causeOf } from "./cause.ts";
-import { bothStay, conflictWords } from "./conflict-words.ts";
+import { conflictWords } from "./conflict-words.ts";
 import type { Explanation, Inquiry } from "./explanation.ts";
 import { hindranceOf } from "./hindrance.ts";
 import { explainCopy, explainRead } from "./origin.ts";
@@ -117,7 +117,7 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Expl
   for (const pair of pairsOf(dots)) {
     const proof = proofOf(history, causality, key, pair);
     if (proof === null) continue;
-    const { cause, sentences } = conflictWords(inquiry, proof);
+    const { cause, bothStay, sentences } = conflictWords(inquiry, proof);
     const outcome = isDiscarded
       ? `Last write wins keeps the one with the higher timestamp, ${winner}, whichever was really written last.`
       : bothStay;

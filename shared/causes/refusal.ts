@@ -39,8 +39,7 @@ export function explainRefusal(inquiry: Inquiry, reply: RecordedEvent): Explanat
     question,
     answer: causeOf(inquiry.history, obstacles, reply) + meaning + count,
     sentences: distinct([
-      inquiry.tell(flow.began),
-      ...obstacles,
+      ...inquiry.inTime([inquiry.tell(flow.began), ...obstacles]),
       inquiry.tell(reply),
       ...remains(inquiry, flow),
     ]),

@@ -41,8 +41,7 @@ const arrives: Act = (trace) => [
 ];
 
 it("begins with the cut, also when the second client had read nothing", () => {
-  const cause =
-    "The network was cut between them, so neither of the writes “milk” and “eggs” knew of the other.";
+  const cause = "The network was cut between them, so neither write knew of the other.";
   const chain = ["The lab cut the network: A | B.", "A client wrote “milk” at A."];
   expect(explained({ before: cut })).toEqual([
     cause,
