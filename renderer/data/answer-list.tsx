@@ -6,7 +6,8 @@ import { cx } from "../base/ui/cx.ts";
 import { consequence, contextText, type Exchange, headline, isMerged, replicaMarks } from "./answers.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./data.module.css";
-import { ask, requestEventOf, sentBack, useData } from "./exchanges.ts";
+import { requestEventOf, sentBack, useData } from "./exchanges.ts";
+import { sendRequest } from "./requests.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 
 /** All requests with their full answers, the newest first. */
@@ -84,7 +85,9 @@ function Found(props: { readonly exchange: Exchange; readonly answer: DataAnswer
           <span className={styles["dot"]}>written at {dot}</span>
           {isConflict && isLive && (
             <Button
-              onClick={() => void ask("put", props.node, answer.key, { value, context: sentBack(answer) })}
+              onClick={() =>
+                void sendRequest("put", props.node, answer.key, { value, context: sentBack(answer) })
+              }
             >
               Keep this one
             </Button>

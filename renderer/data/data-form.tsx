@@ -193,7 +193,7 @@ function LastRead({ node }: { readonly node: string }) {
   if (last?.op !== "get" || last.answer === null) return null;
   return (
     <ol aria-label="Last answer">
-      <Answer exchange={last} node={node} isNewest={false} />
+      <Answer exchange={last} node={node} isNewest />
     </ol>
   );
 }

@@ -145,7 +145,7 @@ describe("the lab bar", () => {
     expect((await running.acts("disk")).at(-1)?.detail).toEqual({ node: "node-1", heal: true });
   });
 
-  it("sets the pace and a link, whose share can be typed digit by digit", async () => {
+  it("sets the pace, and a link in its form and in its inspector", async () => {
     const { page, running } = real;
     await bar().getByRole("switch", { name: "Slow motion" }).click();
     await bar().getByRole("switch", { checked: true }).click();
@@ -161,8 +161,24 @@ describe("the lab bar", () => {
     await choose("node-1");
     await page.getByRole("menu", { name: "node-1" }).getByRole("menuitem", { name: "node-3" }).click();
     await form().getByLabel("Lost, %").selectText();
+    // Digit by digit, because the field must keep the focus when its value leaves zero.
     await page.keyboard.type("25\n");
     await hasChips("node-1 ↔ node-3: loss 25 %");
+
+    const { x, y, width, height } = (await page
+      .locator('[data-link="node-1>node-3"] :is(line, path)')
+      .first()
+      .boundingBox())!;
+    await page.mouse.click(x + width / 2, y + height / 2);
+    await inspector().getByText("The link is open, but slow or unreliable.").waitFor();
+    await real.button("Cut only node-3 to node-1").click();
+    await inspector().getByText("Messages from node-3 to node-1 are dropped.").waitFor();
+    const axe = new Axe(real);
+    await axe.look("link", '[data-part="inspector"]');
+    expect(axe.found).toEqual([]);
+    await real.button("Reconnect").click();
+    await inspector().getByRole("button", { name: "End: node-1 ↔ node-3: loss 25 %" }).click();
+    await inspector().getByText("The link is open both ways.").waitFor();
   });
 
   it("shows the faults of a recording without buttons", async () => {
