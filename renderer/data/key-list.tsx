@@ -24,7 +24,7 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
     [model.keys, filter],
   );
   return (
-    <section className={styles["keys"]} aria-label="Keys">
+    <section className={styles["keys"]} aria-label="List of keys">
       <div className={styles["keysHead"]}>
         <h3>{count === 1 ? "1 key" : `${count} keys`}</h3>
         <Input

@@ -1,6 +1,6 @@
 /** The views below the timeline: the usual ones side by side, or the one that was opened. */
 import { Maximize2, Minimize2, X } from "lucide-react";
-import { useEffect, useRef } from "react";
+import { type FocusEvent, useEffect, useRef } from "react";
 import type { ViewId } from "../base/places.ts";
 import { usedPointer } from "../base/pointer-focus.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -14,12 +14,18 @@ import type { OpenView, View } from "./views.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
 
+/** A button that gets the focus back by itself shows no tooltip, because the next Escape would only close that. */
+function withoutTooltip(event: FocusEvent): void {
+  if (event.relatedTarget === null) event.preventDefault();
+}
+
 function Enlarge({ view, id = view.id }: { readonly view: View; readonly id?: ViewId }) {
   return (
     <IconButton
       icon={Maximize2}
       label={`Enlarge ${view.named}`}
       data-enlarges={view.id}
+      onFocus={withoutTooltip}
       onClick={() => enlarge(id)}
     />
   );
@@ -87,6 +93,7 @@ export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonl
           label={`Shrink ${named}`}
           keys="Escape"
           data-shrinks
+          onFocus={withoutTooltip}
           onClick={() => shrink(labStore.getState())}
         />
       ) : (

@@ -3,6 +3,7 @@ import type { WindowCommand } from "../base/commands.ts";
 import { type Place, places } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
 import { type LabStore, showsMembership } from "../base/store.ts";
+import { choose } from "../lessons/progress.ts";
 import { contentsOf } from "./contents.ts";
 import { sizeCommands } from "./sizes.ts";
 import { isOffered, openViewOf, usualViews, views } from "./views.ts";
@@ -116,7 +117,7 @@ export const viewCommands: readonly WindowCommand[] = [
       if (state.hidden.inspector) state.togglePanel("inspector");
       state.openPlace("lab");
       state.closeWhy();
-      state.select(null);
+      choose(null);
     },
   },
   {

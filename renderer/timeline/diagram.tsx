@@ -330,7 +330,7 @@ function Empty({ live, waitsFor }: { readonly live: boolean; readonly waitsFor: 
         arrow runs from every message sent to where it arrived. Two events that no path of lines and arrows
         connects are concurrent: neither could have known of the other.
       </p>
-      {live && waitsFor === null && <p>Write a value in the data panel, or start the load with Space.</p>}
+      {live && waitsFor === null && <p>Write a value, or start the load with Space.</p>}
       <Signs />
     </div>
   );

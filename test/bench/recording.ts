@@ -2,7 +2,7 @@
 import { linkSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Page } from "playwright-core";
-import { goTo } from "../renderer/shell/ways.ts";
+import { goTo, showDetail } from "../renderer/shell/ways.ts";
 import { keptLongSession } from "./long-session.ts";
 import { PageMeter } from "./page-meter.ts";
 import { median, percentile, report, type Result } from "./report.ts";
@@ -21,6 +21,7 @@ async function measure(name: string, events: number, openTargetMs: number): Prom
     const meter = await PageMeter.of(page);
     const lower = (what: string, value: number, unit: string, target: number, detail = {}) =>
       report({ bench: `${what}-${name}`, value, unit, target, better: "lower", detail });
+    await showDetail(page, "messages");
     await goTo(page, "Recordings");
     const open = page.getByRole("button", { name: "Open", exact: true });
     await open.waitFor();

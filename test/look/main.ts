@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Page } from "playwright-core";
 import { launchBrowser } from "../browser.ts";
-import { goTo, liveSign } from "../renderer/shell/ways.ts";
+import { command, goTo, liveSign } from "../renderer/shell/ways.ts";
 import setup from "../setup.ts";
 import { withShownLab } from "../shown-lab.ts";
 
@@ -72,29 +72,29 @@ const cardsOf = (page: Page) => page.locator('[data-part="cards"], [data-part="s
 
 async function playCards(looks: Looks): Promise<void> {
   const { page } = looks;
+  await command(page, "Three things to try");
   await turnLecture(page);
   const cards = cardsOf(page).getByRole("listitem").getByRole("button");
   const titles = await cards.locator("b").allInnerTexts();
   for (const [index, title] of titles.entries()) {
     if (!isWanted(title)) continue;
     await cards.filter({ hasText: title }).click();
-    const now = cardsOf(page).locator('li[data-state="now"]');
+    const next = cardsOf(page).getByRole("button").last();
+    const steps = await cardsOf(page).locator("i[data-done]").count();
     for (let step = 1; ; step++) {
-      const action = await now.locator("b, button").first().innerText();
-      await now.getByRole("button").first().click();
-      const done = cardsOf(page)
-        .locator('li:is([data-state="done"], [data-state="latest"])')
-        .nth(step - 1);
+      const action = await next.innerText();
+      await next.click();
+      const done = cardsOf(page).locator(`section[data-done="${step}"]`);
       const complaint = cardsOf(page).getByRole("alert");
       await done.or(complaint).first().waitFor();
       if ((await complaint.count()) > 0)
         throw new Error(`“${action}” of “${title}” failed: ${await complaint.innerText()}`);
       if (index === 0 && step === 1) await keepForReadme(looks);
-      const isLast = (await now.count()) === 0;
+      const isLast = step === steps;
       if (isLast || values["every-step"]) await keep(looks, `card-${index + 1}-${step}-${nameOf(action)}`);
       if (isLast) break;
     }
-    await page.getByRole("button", { name: "All three" }).click();
+    await page.getByRole("button", { name: "Close the card" }).click();
   }
   await turnLecture(page);
 }

@@ -83,7 +83,7 @@ describe("recordings in the window", () => {
     await expect.poll(now).toBeCloseTo(last, 0);
     // Slow enough that it cannot reach the end while one looks.
     await page.getByLabel("Replay speed").selectOption("0.1");
-    await button("Play from here").click();
+    await button("Replay from the start").click();
     await button("Pause the replay").waitFor();
     await expect.poll(now).toBeGreaterThan(first + 10);
     expect(await now()).toBeLessThan(last);
@@ -94,12 +94,13 @@ describe("recordings in the window", () => {
     await expect.poll(now).toBeCloseTo(last - 200, 0);
     await button("Play from here").click();
     await expect.poll(() => moment.getAttribute("aria-valuetext")).toBe("the end");
-    await button("Play from here").waitFor();
+    await button("Replay from the start").waitFor();
   });
 
   it("turns the timeline over to wherever the time cursor goes", async () => {
     const moment = page.getByLabel("Moment shown");
     const now = async () => Number(await moment.inputValue());
+    await real.showDetail("messages");
     await running.call("session.save", { name: "Turned" });
     await real.goTo("Recordings");
     await page

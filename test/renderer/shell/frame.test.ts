@@ -38,8 +38,6 @@ describe("the frame", () => {
 
   it("shows timeline, cluster, ring, Merkle diff and the faults without a click, with at most 30 controls", async () => {
     await page.setViewportSize({ width: 1440, height: 900 });
-    await real.running.call("data.put", { node: "node-1", key: "cart", value: "milk", w: 3 });
-    await panel("ring").getByText("cart").first().waitFor();
     await idle();
     for (const name of ["timeline", "cluster", "ring", "merkle", "inspector"]) {
       const { x, y, width, height } = await boxOf(name);
@@ -102,8 +100,9 @@ describe("the frame", () => {
   });
 
   it("searches events and finds commands in one field, and runs a command only when it was chosen", async () => {
+    await real.command("Select node-2");
     await page.keyboard.press("/");
-    await page.keyboard.type("kill node-2");
+    await page.keyboard.type("kill");
     await page.getByRole("option", { name: /^Kill node-2/ }).waitFor();
     await page.keyboard.press("Enter");
     await real.search().fill("theme dark");

@@ -5,9 +5,6 @@ import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow } from "./real-window.ts";
 import { statusInCluster, undoOffered } from "./ways.ts";
 
-const countOf = (events: readonly string[], name: string) =>
-  events.filter((event) => event.startsWith(name)).length;
-
 describe("the window", () => {
   const real = useRealWindow();
   const { idle, button, panel } = real;
@@ -29,59 +26,52 @@ describe("the window", () => {
   /** Node circles are buttons named after their node. */
   const selectNode = (node: string) => runFromPalette(`Select ${node}`);
 
-  /** Names and nodes of the events about a key that are in view, when all has been drawn. */
-  async function inView(key: string): Promise<string[]> {
-    await idle();
-    return page.evaluate((wanted) => {
-      const [from, to] = document.querySelector<HTMLElement>("[data-shown]")!.dataset["shown"]!.split(" ");
-      return window.__lightcone
-        .events()
-        .filter((event) => event.key === wanted && event.at >= Number(from) && event.at <= Number(to))
-        .map(({ name, node }) => `${name} ${node}`);
-    }, key);
+  const drawn = (words: string) => panel("timeline").locator("svg").getByText(words).first().waitFor();
+  async function openCard(title: string): Promise<void> {
+    await real.command("Three things to try");
+    await panel("cards").getByRole("button", { name: title }).click();
   }
-  it("leads through a first write and ends with the write and its read in view", async () => {
-    await page.getByText("Write a value and follow it").click();
-    await button("Write colour = blue").click();
-    await page.getByText(/each store a copy/).waitFor();
-    const written = await inView("colour");
-    expect([countOf(written, "request"), countOf(written, "stored")]).toEqual([1, 3]);
+
+  it("leads from the invitation through a first write, and ends with the write and its read in view", async () => {
+    await button("Write a value and follow it").click();
+    await page.getByText(/each hold a copy/).waitFor();
+    await drawn("write blue");
     await button("Read it elsewhere").click();
-    await page.getByText(/answered “blue”/).waitFor();
-    await panel("inspector").getByRole("heading", { name: "reply" }).waitFor();
-    expect(countOf(await inView("colour"), "reply")).toBeGreaterThanOrEqual(1);
+    await panel("cards")
+      .getByText(/answered “blue”/)
+      .waitFor();
+    await drawn("write blue");
+    await drawn("read: blue");
   });
 
   it("leads through a split brain to the conflict it causes, says why, and goes on to the next card", async () => {
-    await page.getByText("Cut the network and write on both sides").click();
+    await openCard("Cut the network and write on both sides");
     await button("Cut the network").click();
     await button("Write on both sides").click();
-    await page.getByText(/they are concurrent/).waitFor();
-    const requests = (await inView("meeting")).filter((event) => event.startsWith("request"));
-    expect(new Set(requests).size).toBe(2);
+    await page.getByText("No arrow crosses the cut.").waitFor();
+    await drawn("write noon");
+    await drawn("write six");
     await button("Heal and read").click();
     await page.getByText(/Neither write could have known of the other/).waitFor();
     await expect.poll(async () => (await running.state()).partition).toBeNull();
-    await button("Why is there a conflict here?").click();
-    await page.getByText(/So both stay/).waitFor();
-    await button("Why is there a conflict here?").click();
-    await page.getByText(/So both stay/).waitFor({ state: "detached" });
     await button("1 conflict").click();
     await button("Why").click();
-    await page.getByText(/So both stay/).waitFor();
-    await button("Next: Kill a node and lose its clock").click();
+    await page
+      .getByText(/The network was cut between/)
+      .first()
+      .waitFor();
+    await button("Next card").click();
     await button("Write through one node").waitFor();
-    // The timeline follows again, and offers it no longer.
-    await page.getByText("Follow the present").waitFor({ state: "detached" });
+    await page.getByRole("region", { name: "Time", exact: true }).getByText("live").waitFor();
   });
 
   it("leaves only what a room needs in lecture mode, and obeys a clicker", async () => {
-    await page.getByText("Write a value and follow it").click();
+    await openCard("Write a value and follow it");
     await page.keyboard.press("l");
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();
     expect(await real.live().count()).toBe(0);
     await page.keyboard.press("PageDown");
-    await page.getByText(/each store a copy/).waitFor();
+    await page.getByText(/each hold a copy/).waitFor();
     await page.keyboard.press("b");
     await page.getByText("B shows the screen again").waitFor();
     await page.keyboard.press("b");
@@ -89,15 +79,15 @@ describe("the window", () => {
     await page.keyboard.press("Escape");
     await real.live().waitFor();
     // What was seen in front of the room is still there.
-    await page.getByText(/each store a copy/).waitFor();
+    await page.getByText(/each hold a copy/).waitFor();
   });
 
   it("leads through a lost clock to the first stamp that is wrong", async () => {
-    await page.getByText("Kill a node and lose its clock").click();
+    await openCard("Kill a node and lose its clock");
     await button("Write through one node").click();
     await button("Kill it").click();
     await button("Start it without its clock").click();
-    await page.getByText(/takes the new event for the older one/).waitFor();
+    await page.getByText(/Its restart came later/).waitFor();
     const warning = panel("inspector").getByText(/its clock ran backwards|its clock has forgotten/);
     await warning.waitFor();
     // This is the point of the card, so all of it is in sight without scrolling.
@@ -175,20 +165,18 @@ describe("the window", () => {
 
   it("knows in one place whether it follows the present", async () => {
     const time = page.getByRole("region", { name: "Time", exact: true });
-    const isFollowing = () =>
-      time.getByRole("button", { name: "Follow the present" }).getAttribute("aria-pressed");
-    await expect.poll(isFollowing).toBe("true");
+    const offer = panel("timeline").getByText("Follow the present");
+    await real.showDetail("messages");
+    await time.getByText("live").waitFor();
     await page.keyboard.press("a");
-    await panel("timeline").getByText("Follow the present").waitFor();
-    await expect.poll(isFollowing).toBe("false");
+    await offer.waitFor();
     await page.keyboard.press("n");
-    await panel("timeline").getByText("Follow the present").waitFor({ state: "detached" });
-    await expect.poll(isFollowing).toBe("true");
-    await time.getByRole("button", { name: "Jump to the start" }).click();
-    await expect.poll(isFollowing).toBe("false");
-    await time.getByRole("button", { name: "Follow the present" }).click();
-    await expect.poll(isFollowing).toBe("true");
-    await time.getByText("now").waitFor();
+    await offer.waitFor({ state: "detached" });
+    await page.getByLabel("Moment shown").press("Home");
+    await offer.waitFor();
+    await time.getByRole("button", { name: "Back to the present" }).click();
+    await offer.waitFor({ state: "detached" });
+    await time.getByText("live").waitFor();
   });
 
   it("says where it is typed why a quorum cannot work", async () => {

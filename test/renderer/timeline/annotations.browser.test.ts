@@ -71,7 +71,7 @@ it("keeps a note on an event over a reload, finds it in the palette, and undoes 
     .toMatchObject({ notes: [{ text: "<i>Zebra</i> crossing", event: expect.any(Number) }] });
   const { notes } = await saved();
   await page.reload();
-  await real.button("Notes and bookmarks, 1").waitFor();
+  await real.button("Zoom, lanes and notes: 1 note").waitFor();
   await real.idle();
   await page.keyboard.press("Control+Shift+P");
   await page.getByRole("dialog").getByRole("combobox").fill("zebra");
