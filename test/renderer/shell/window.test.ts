@@ -56,10 +56,7 @@ describe("the window", () => {
     await expect.poll(async () => (await running.state()).partition).toBeNull();
     await button("1 conflict").click();
     await button("Why").click();
-    await page
-      .getByText(/The network was cut between/)
-      .first()
-      .waitFor();
+    await page.getByText(/So both stay/).waitFor();
     await button("Next card").click();
     await button("Write through one node").waitFor();
     await page.getByRole("region", { name: "Time", exact: true }).getByText("live").waitFor();
@@ -88,7 +85,7 @@ describe("the window", () => {
     await button("Kill it").click();
     await button("Start it without its clock").click();
     await page.getByText(/Its restart came later/).waitFor();
-    const warning = panel("inspector").getByText(/its clock ran backwards|its clock has forgotten/);
+    const warning = panel("inspector").getByRole("heading", { name: "A clock that ran backwards" });
     await warning.waitFor();
     // This is the point of the card, so all of it is in sight without scrolling.
     const [box, room] = [(await warning.boundingBox())!, (await panel("inspector").boundingBox())!];
