@@ -76,20 +76,20 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
           </Button>
         )}
       </div>
-        {lost.length > 0 && <EventList title="Lost messages" events={lost} />}
-        <Fold title="Details">
-          <dl className={styles["facts"]}>
-            {[a, b].map(({ event, name }) => (
-              <Fact key={event.id} name={name}>
-                {event.node}, {elapsed(event.at - history.first, 1)}
-              </Fact>
-            ))}
-            <Fact name="Between them">{duration(last.at - first.at)}</Fact>
-          </dl>
-          {relation === "concurrent" && (
-            <Button onClick={() => runCommand("path.to")}>Why is there no path?</Button>
-          )}
-        </Fold>
+      {lost.length > 0 && <EventList title="Lost messages" events={lost} />}
+      <Fold title="Details">
+        <dl className={styles["facts"]}>
+          {[a, b].map(({ event, name }) => (
+            <Fact key={event.id} name={name}>
+              {event.node}, {elapsed(event.at - history.first, 1)}
+            </Fact>
+          ))}
+          <Fact name="Between them">{duration(last.at - first.at)}</Fact>
+        </dl>
+        {relation === "concurrent" && (
+          <Button onClick={() => runCommand("path.to")}>Why is there no path?</Button>
+        )}
+      </Fold>
     </article>
   );
 }

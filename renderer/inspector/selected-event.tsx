@@ -50,30 +50,30 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         </ClockTable>
       )}
       <EventQuestions event={event} />
-        {shown.mark !== undefined && (
-          <EventList title="Recorded events of this step" events={shown.mark.events} />
-        )}
-        {request !== undefined && (
-          <Fold title="The way of its request">
-            <RequestFlowSection
-              history={history}
-              request={request}
-              selected={event.id}
-              onSelectEvent={onSelectEvent}
-            />
-          </Fold>
-        )}
-        <Fold title="Details">
-          <EventDetails
-            event={event}
+      {shown.mark !== undefined && (
+        <EventList title="Recorded events of this step" events={shown.mark.events} />
+      )}
+      {request !== undefined && (
+        <Fold title="The way of its request">
+          <RequestFlowSection
             history={history}
-            causality={causality}
-            cones={cones}
+            request={request}
+            selected={event.id}
             onSelectEvent={onSelectEvent}
-            onSelectKey={openKey}
-            onSelectNode={(node) => select({ kind: "node", node })}
           />
         </Fold>
+      )}
+      <Fold title="Details">
+        <EventDetails
+          event={event}
+          history={history}
+          causality={causality}
+          cones={cones}
+          onSelectEvent={onSelectEvent}
+          onSelectKey={openKey}
+          onSelectNode={(node) => select({ kind: "node", node })}
+        />
+      </Fold>
     </article>
   );
 }

@@ -7,6 +7,7 @@ import { IconButton } from "../base/ui/button.tsx";
 import { viewShown } from "../scenarios/look.ts";
 import { shownAlone } from "./views.ts";
 import { Cards } from "../lessons/cards.tsx";
+import { useProgress } from "../lessons/progress.ts";
 import { Asked } from "../scenarios/asked.tsx";
 import { Opening } from "../scenarios/opening.tsx";
 import { StepStrip } from "../scenarios/step-strip.tsx";
@@ -37,9 +38,10 @@ export function Lecture() {
   const show = usePointed((pointed) => pointed.show);
   const panel = show?.panel ?? null;
   const pointed = show === null ? null : createElement(shownAlone(viewShown(show)), { isLarge: true });
+  const isInCard = useProgress(({ lesson }) => lesson !== null) && !isRecorded;
   useLargeType();
   return (
-    <main className={styles["lecture"]} data-panel={panel} aria-label="Lecture mode">
+    <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
         <Asked />
         <span className={styles["leave"]}>
@@ -51,7 +53,7 @@ export function Lecture() {
           />
         </span>
       </header>
-      <div className={styles["map"]}>{panel === "ring" ? pointed : <ClusterMap />}</div>
+      {!isInCard && <div className={styles["map"]}>{panel === "ring" ? pointed : <ClusterMap />}</div>}
       <div className={styles["timeline"]}>
         <Timeline />
         <Opening />

@@ -8,7 +8,7 @@ import { lowerBound } from "../trace/history.ts";
 import type { Column } from "./types.ts";
 
 /** Least distances. A mark is about half a unit wide. */
-const gaps = { any: 0.45, lane: 1, message: 1.5, opening: 1.4, labels: 3, pause: 0.6 };
+const gaps = { any: 0.45, lane: 1, message: 1.5, opening: 1.4, labels: 3, letter: 0.17, pause: 0.6 };
 /** A longer wait gets more room, so that it is seen as one. */
 const pauseMs = 1_500;
 
@@ -18,8 +18,8 @@ export interface Neighbours {
   readonly lane?: number | undefined;
   /** The place of the mark that sent its message. */
   readonly sender?: number | undefined;
-  /** The place of the last label in its lane, if it has a label too. */
-  readonly label?: number | undefined;
+  /** The place of the last label in its lane if it has a label too, and the mean length of the two. */
+  readonly label?: { readonly x: number; readonly letters: number } | undefined;
   /** Whether something new begins here, such as a request or a fault. */
   readonly isOpening: boolean;
 }
@@ -37,7 +37,7 @@ export class Axis {
       last === undefined ? 0 : last.x + (isOpening ? gaps.opening : gaps.any) + pause,
       (lane ?? -Infinity) + gaps.lane,
       (sender ?? -Infinity) + gaps.message,
-      (label ?? -Infinity) + gaps.labels,
+      label === undefined ? 0 : label.x + Math.max(gaps.labels, label.letters * gaps.letter),
     );
     // In the log of another program, a receive may have an earlier time than its send.
     this.columns.push({ x, id, at: Math.max(at, last?.at ?? at) });

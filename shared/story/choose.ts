@@ -6,7 +6,7 @@
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import { type Band, bands, bandsUntil } from "../trace/bands.ts";
-import { text } from "../trace/detail.ts";
+import { text, texts } from "../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../trace/history.ts";
 import { beginsStrong, requestOf } from "../trace/raft/flow.ts";
@@ -122,19 +122,30 @@ export function choose(history: History, subject: Subject): Chosen {
     keys.length === 0 || told.some(({ op }) => op === "consensus") || told.some(beginsStrong);
   const context = [...(isAboutRaft ? take(elections()) : []), ...(hasBeliefs ? take(doubts()) : [])];
   const all = bandsUntil(bands(history), until ?? Number.POSITIVE_INFINITY);
-  bounds.take(all, bandsMax, ({ from }) => from);
+  // One act may change all links at once.
+  bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);
 
   const asked = also.slice(0, askedMax).flatMap((id) => withOtherEnds(history, history.event(id)));
   const from = Math.max(bounds.from, beginningOf(history, [...told, ...asked]));
   const shown = all.filter((band) => band.from <= bounds.to && (band.to ?? Number.POSITIVE_INFINITY) >= from);
   const starts = shown.flatMap((band) => (band.kind === "restart" ? (history.event(band.event) ?? []) : []));
   const ofRaft = told.filter(beginsStrong).flatMap((event) => eventsOfRequest(history, requestOf(event)!));
-  const events = [...new Set([...told, ...ofRaft, ...context, ...starts, ...asked])]
+  const events = [...new Set([...told, ...ofRaft, ...context, ...starts, ...joinsOf(history), ...asked])]
     .filter(({ at, node, type }) => at >= from && at <= bounds.to && node !== labLane && type !== "lost")
     .sort(timeOrder);
   const { to, hasEarlier, hasLater } = bounds;
   const ids = new Set(asked.map(({ id }) => id));
   return { keys, events, asked: ids, bands: shown, from, to, until, hasEarlier, hasLater };
+}
+
+/** The first starts of the nodes that were added to a running cluster. */
+function joinsOf(history: History): readonly RecordedEvent[] {
+  const founders =
+    history.lab[0]?.name === "cluster" ? texts(history.lab[0].detail?.["nodes"]) : history.lanes;
+  const firsts = history.lanes
+    .filter((node) => !founders.includes(node))
+    .flatMap((node) => history.lane(node)[0] ?? []);
+  return firsts.filter(({ name }) => name === "start");
 }
 
 /** A message is drawn with both its ends. */
@@ -145,11 +156,11 @@ function withOtherEnds(history: History, event: RecordedEvent | undefined): read
   return [...(send === undefined ? [] : [send]), ...history.receives(event.message)];
 }
 
-/** A scenario begins with its first step. Another story begins with the first event that it is about. */
+/** A story begins with the first event that it is about, or with the first step of its scenario if that is earlier. */
 function beginningOf(history: History, events: readonly RecordedEvent[]): TimeMs {
   const step = history.lab.find(({ name }) => name === "step");
-  if (step !== undefined) return step.at;
-  return events.length === 0 ? Number.NEGATIVE_INFINITY : Math.min(...events.map(({ at }) => at));
+  const times = [...(step === undefined ? [] : [step]), ...events].map(({ at }) => at);
+  return times.length === 0 ? Number.NEGATIVE_INFINITY : Math.min(...times);
 }
 
 /** The nodes that were a part of the cluster at some time of the story. */

@@ -13,9 +13,12 @@ import { stepOf } from "./steps.ts";
 export function withoutDetours(history: History, events: readonly RecordedEvent[]): readonly RecordedEvent[] {
   const lostOf = ({ type, message }: RecordedEvent) =>
     type === "send" && message !== undefined ? history.lost(message) : undefined;
-  const isHint = ({ name, detail }: RecordedEvent) => name === "hint-kept" || detail?.["hintFor"] !== undefined;
+  const isHint = ({ name, detail }: RecordedEvent) =>
+    name === "hint-kept" || detail?.["hintFor"] !== undefined;
   const cutOff = new Set(
-    events.flatMap((event) => (!isHint(event) && lostOf(event)?.detail?.["reason"] === "blocked" ? [event.request] : [])),
+    events.flatMap((event) =>
+      !isHint(event) && lostOf(event)?.detail?.["reason"] === "blocked" ? [event.request] : [],
+    ),
   );
   const delivered = new Set(
     events.flatMap((event) => {
@@ -29,13 +32,19 @@ export function withoutDetours(history: History, events: readonly RecordedEvent[
     const request = requestOf(event);
     if (request === undefined) return true;
     if (!isHint(event))
-      return lostOf(event) === undefined || lostBefore.size < lostBefore.add(`${node} ${name} ${peer} ${request}`).size;
+      return (
+        lostOf(event) === undefined ||
+        lostBefore.size < lostBefore.add(`${node} ${name} ${peer} ${request}`).size
+      );
     const isAck = name === "REPLICATE_ACK";
     const holder = type !== "local" && (type === "send") !== isAck ? peer : node;
     const answered = eventsOfRequest(history, request).find(isReply)?.detail?.["answered"];
     if (Array.isArray(answered) && answered.includes(holder ?? "") && type !== "local") return true;
     if (isAck || lostOf(event) !== undefined) return false;
     // Where a cross at the cut says that an owner lacks the write, its hint matters only when it is delivered.
-    return !cutOff.has(request) || delivered.has(`${holder}>${text(detail?.["hintFor"]) ?? text(detail?.["target"])}`);
+    return (
+      !cutOff.has(request) ||
+      delivered.has(`${holder}>${text(detail?.["hintFor"]) ?? text(detail?.["target"])}`)
+    );
   });
 }

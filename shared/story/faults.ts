@@ -45,7 +45,14 @@ export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[
   const ofLinks = linkActs(chosen.bands).map((links) => {
     const [node, peer] = links[0]!.link.split(">") as [NodeId, NodeId];
     return timed(
-      { kind: "link", event: links[0]!.event, text: linkWords(history, links), node, peer },
+      {
+        kind: "link",
+        event: links[0]!.event,
+        text: linkWords(history, links),
+        node,
+        peer,
+        isBlocked: links[0]!.isBlocked,
+      },
       links[0]!,
     );
   });

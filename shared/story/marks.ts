@@ -94,6 +94,8 @@ export function meaningOf(history: History, step: Step, chosen: Chosen, values: 
       request: id,
     };
   }
+  if (own[0] === history.lane(own[0]!.node)[0] && own[0]!.name === "start" && history.wholeFrom === null)
+    return { lead: own[0]!, kind: "join", label: "joins", value: null, request: null };
   const said = own.findLast((event) => (eventWords(event) ?? beliefWords(event)) !== null);
   const named = own.find((event) => isForeign(history) || chosen.asked.has(event.id));
   const lead = own.find(isReply) ?? said ?? stored ?? named ?? own[0]!;

@@ -60,7 +60,8 @@ export function storyOf(history: History, chosen: Chosen): Story {
     faults.find((fault) => fault.kind === "down" && fault.node === node && fault.from > x)?.from ?? null;
   const isAboutRaft = marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
   const placeOnLane = (at: number, node: NodeId) =>
-    marks.find((mark) => mark.node === node && mark.lead.at === at)?.x ?? placeOf(columns, at);
+    marks.find((mark) => mark.node === node && mark.lead.at === at)?.x ??
+    (at < chosen.from ? -Infinity : placeOf(columns, at));
   return {
     key,
     nodes,
@@ -69,7 +70,12 @@ export function storyOf(history: History, chosen: Chosen): Story {
     arrows,
     stubs,
     bars: barsOf(marks, values, deathAfter),
-    bands: valueBands(values, faults, chosen.to, ({ id, at }) => markOf.get(id)?.x ?? placeOf(columns, at)),
+    bands: valueBands(
+      values,
+      faults,
+      chosen.to,
+      ({ id, at }) => markOf.get(id)?.x ?? (at < chosen.from ? -Infinity : placeOf(columns, at)),
+    ),
     roles: isAboutRaft ? roleBands(history, key, nodes, chosen, placeOnLane) : [],
     faults,
     columns,
@@ -94,11 +100,7 @@ function arrange(
   meaning: (step: Step) => Meaning,
 ): Arranged {
   const axis = new Axis();
-  const [byStep, edges, labels] = [
-    new Map<Step, Mark>(),
-    new Map<Moment, number>(),
-    new Map<NodeId, number>(),
-  ];
+  const [byStep, edges, labels] = [new Map<Step, Mark>(), new Map<Moment, number>(), new Map<NodeId, Mark>()];
   // A node that was down begins again at the mark of its start.
   const waiting = timed
     .flatMap(({ fault, begin, end }) => [begin, ...(end === null || fault.kind === "down" ? [] : [end])])
@@ -113,18 +115,22 @@ function arrange(
     const first = step.events[0]!;
     addEdges(first);
     const [before, sender] = [step.before && byStep.get(step.before), step.sender && byStep.get(step.sender)];
-    const meant = meaning(step);
+    const [meant, labelled] = [meaning(step), labels.get(first.node)];
     const x = axis.add(first, {
       lane: before?.x,
       sender: sender?.x,
-      label: meant.label === null ? undefined : labels.get(first.node),
+      label:
+        meant.label === null || labelled === undefined
+          ? undefined
+          : { x: labelled.x, letters: (meant.label.length + labelled.label!.length) / 2 },
       isOpening: isRequest(meant.lead) || meant.kind === "start",
     });
     if (meant.kind === "start" || step.chosen.some(({ message }) => message && history.lost(message)))
       axis.reserve(1);
-    if (meant.label !== null) labels.set(first.node, x);
+
     const clock: VectorClock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
     byStep.set(step, { ...meant, node: first.node, events: step.events, clock, x });
+    if (meant.label !== null) labels.set(first.node, byStep.get(step)!);
   }
   addEdges({ at: Infinity, id: 0 });
   return { byStep, edges, columns: axis.columns };

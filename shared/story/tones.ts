@@ -4,7 +4,16 @@
  */
 import type { KeyCopies } from "../trace/copies.ts";
 
-export const nodeTones = ["node-1", "node-2", "node-3", "node-4", "node-5", "node-6", "node-7", "node-8"] as const;
+export const nodeTones = [
+  "node-1",
+  "node-2",
+  "node-3",
+  "node-4",
+  "node-5",
+  "node-6",
+  "node-7",
+  "node-8",
+] as const;
 export type NodeTone = (typeof nodeTones)[number];
 
 const newTones = ["value-1", "value-2", "value-3", "value-4"] as const;

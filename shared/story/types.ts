@@ -17,7 +17,7 @@ export interface Value {
   readonly tone: ValueTone;
 }
 
-export type MarkKind = "write" | "read" | "start" | "discard" | "step";
+export type MarkKind = "write" | "read" | "join" | "start" | "discard" | "step";
 
 /** One step of one node: what it received, what it did about that, and what it sent. */
 export interface Mark {
@@ -94,7 +94,7 @@ export type Fault = Stretch & { readonly event: number; readonly text: string } 
       }
     | { readonly kind: "down" | "paused" | "node"; readonly node: NodeId }
     /** A fault of the links from this node to others. */
-    | { readonly kind: "link"; readonly node: NodeId; readonly peer: NodeId }
+    | { readonly kind: "link"; readonly node: NodeId; readonly peer: NodeId; readonly isBlocked: boolean }
   );
 
 /** A place on the axis at which something is drawn, and its time. */

@@ -33,13 +33,21 @@ export interface Given {
   readonly selected: readonly number[];
   readonly marked: ReadonlySet<number>;
   readonly hasCones: boolean;
+  readonly isComplete: boolean;
   /** The time cursor, if the story goes on behind it. */
   readonly cursor: TimeMs | null;
 }
 
 /** The type grows with the room that the picture has. In a lecture it is as large as the lanes allow. */
-export function typeSizeOf({ width, height }: Size, lanes: number, least: number, isLecture: boolean): number {
-  const fitting = isLecture ? Math.min(height / (lanes * 3.1 + 8), width / 46) : Math.min(height / (Math.max(5, lanes) * 3.8 + 10), width / 70);
+export function typeSizeOf(
+  { width, height }: Size,
+  lanes: number,
+  least: number,
+  isLecture: boolean,
+): number {
+  const fitting = isLecture
+    ? Math.min(height / (lanes * 3.1 + 8), width / 46)
+    : Math.min(height / (Math.max(5, lanes) * 3.8 + 10), width / 70);
   return Math.max(least, Math.floor(Math.min(fitting, least * 1.7)));
 }
 
@@ -54,7 +62,7 @@ export function sceneOf(given: Given): Scene {
   );
   const frame = { ...size, measure, lanes: lanesOf(order, annotations.lanes) };
   const { left, right } = plotOf(frame);
-  const room = { width: right - left, em: size.em };
+  const room = { width: right - left, em: size.em, isComplete: given.isComplete };
   const sight = sightOf(story, view, room);
   const picture = pictureOf(story, { ...frame, ...sight, notes: annotations.notes, cursor }, focusOf(given));
   return { story, size, room, sight, picture, order };

@@ -56,6 +56,8 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
   );
   const hasCones = useShownStory((shown) => shown.hasCones);
   const isLecture = useLab((state) => state.lecture !== "off");
+  // A picture for a lecture room uses all the width too.
+  const isComplete = !useLab(isGoingOn) || isLecture;
   const measure = useMemo(() => measureIn(tokens), [tokens]);
   const [hover, setHover] = useState<Hover | null>(null);
 
@@ -73,8 +75,23 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
       marked: matches,
       hasCones,
       cursor,
+      isComplete,
     });
-  }, [story, view, box, tokens, measure, annotations, anchor, selected, matches, hasCones, cursor, isLecture]);
+  }, [
+    story,
+    view,
+    box,
+    tokens,
+    measure,
+    annotations,
+    anchor,
+    selected,
+    matches,
+    hasCones,
+    cursor,
+    isLecture,
+    isComplete,
+  ]);
 
   const shown = useRef<Scene | null>(null);
   const menu = useRef(onContextMenu);

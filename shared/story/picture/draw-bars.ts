@@ -16,7 +16,9 @@ export function drawBars(sheet: Sheet): void {
     const span = sheet.spanOf(bar);
     if (span === null) continue;
     const [left, right] = span;
-    const isAsked = bar.request === focus.request || bar.asked === sheet.story.marks.findLast(({ lead }) => isRequest(lead));
+    const isAsked =
+      bar.request === focus.request ||
+      bar.asked === sheet.story.marks.findLast(({ lead }) => isRequest(lead));
     const [strong, soft] = coloursOf(bar, isAsked);
     const box = { left, right, top: y - rows.barHeight / 2, bottom: y + rows.barHeight / 2 };
     const target = { kind: "event", id: (bar.answered ?? bar.asked).lead.id } as const;
@@ -43,7 +45,12 @@ export function drawBars(sheet: Sheet): void {
         });
     }
     const outcome = bar.text.slice(bar.asked.label!.length + ": ".length);
-    const text = [bar.text, outcome].find((words) => fits(sheet, words, right - left)) ?? bar.text;
+    const beginnings =
+      isAsked || bar.outcome === "failed"
+        ? []
+        : [12, 8, 5, 3].map((letters) => `${outcome.slice(0, letters).toWellFormed()}…`);
+    const text =
+      [bar.text, outcome, ...beginnings].find((words) => fits(sheet, words, right - left)) ?? bar.text;
     const isInside = fits(sheet, text, right - left);
     const places: Places = (width, height) =>
       (isInside ? [(left + right - width) / 2] : [right + em * 0.4, left - em * 0.4 - width]).map((x) => [

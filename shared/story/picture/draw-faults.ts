@@ -112,17 +112,18 @@ function drawOnLane(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readon
     // A link's fault lies on the side of its sender that the messages leave by.
     const isUp = fault.kind === "link" && (rows.rowOf.get(fault.peer)?.y ?? Infinity) < row.y;
     const y = row.y + (isUp ? -1 : 1) * (fault.kind === "link" ? rows.pitch * stubShare : half + em * 0.15);
-    const [stroke, points] =
-      fault.kind === "link"
-        ? ["cut", zigzag(...span, y, em * 0.45)]
-        : ["warning", span.map((x): Point => [x, y])];
+    const isBlocked = fault.kind === "link" && fault.isBlocked;
+    const stroke = isBlocked ? "cut" : "warning";
+    const points = isBlocked ? zigzag(...span, y, em * 0.45) : span.map((x): Point => [x, y]);
     layers.bands.push({
       kind: "path",
       points,
       stroke,
-      width: sheet.thin * (fault.kind === "link" ? 1 : 2),
+      width: sheet.thin * 1.2,
       target,
+      ...(!isBlocked && { dash: [1, em * 0.3] }),
     });
+    sheet.lines.push([points[0]!, points.at(-1)!]);
     say(stroke, along(span, y, em));
   }
 }

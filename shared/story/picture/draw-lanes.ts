@@ -7,8 +7,6 @@ import type { Row } from "./rows.ts";
 import type { Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
-const always: Stretch = { from: -Infinity, to: null };
-
 export function drawLanes(sheet: Sheet): void {
   const { story, rows, layers, thin, em } = sheet;
   for (const { nodes, y } of rows.rows) {
@@ -29,7 +27,8 @@ export function drawLanes(sheet: Sheet): void {
           ...(dash && { dash }),
         });
     };
-    for (const part of outside(always, gaps)) line(part);
+    const from = story.marks.find(({ kind, node }) => kind === "join" && node === nodes[0])?.x ?? -Infinity;
+    for (const part of outside({ from, to: null }, gaps)) line(part);
     for (const part of gaps) if (part.kind === "paused") line(part, [em * 0.2, em * 0.4]);
   }
   for (const band of story.bands) drawValues(sheet, band);

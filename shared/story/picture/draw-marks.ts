@@ -8,12 +8,14 @@ import type { Sheet } from "./sheet.ts";
 /** A hint changes no lane, so it stays in the background. */
 export const isAside = ({ lead }: Mark): boolean => lead.name === "hint-kept";
 
-const hasNewValue = (mark: Mark): boolean => mark.value !== null && mark.value.tone !== "value-old" && !isAside(mark);
+const hasNewValue = (mark: Mark): boolean =>
+  mark.value !== null && mark.value.tone !== "value-old" && !isAside(mark);
 
 function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
   if (focus.selected.includes(mark) || focus.marked.has(mark)) return true;
-  if (mark.kind === "discard" || mark.kind === "start") return true;
+  if (mark.kind === "discard" || mark.kind === "start" || mark.kind === "join") return true;
   if (isAside(mark)) return false;
+  if (mark.lead.op === "membership") return mark.lead.detail?.["status"] === "dead";
   if (story.key === null)
     return mark.label !== null && focus.selected.length === 0 && focus.marked.size === 0;
   return (
@@ -24,7 +26,9 @@ function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
 function colourOf(sheet: Sheet, mark: Mark): string {
   if (mark.kind === "discard") return "danger";
   if (mark.kind === "start") return mark.lead.detail?.["clock"] === "lost" ? "danger" : "text-2";
-  const read = sheet.focus.selected.includes(mark) ? sheet.story.bars.find(({ answered }) => answered === mark)?.value : null;
+  const read = sheet.focus.selected.includes(mark)
+    ? sheet.story.bars.find(({ answered }) => answered === mark)?.value
+    : null;
   if (read != null && read.tone !== "value-old") return read.tone;
   return hasNewValue(mark) ? mark.value!.tone : isLoud(sheet, mark) ? "text" : "text-3";
 }
@@ -80,7 +84,7 @@ export function drawMarks(sheet: Sheet): void {
             ? 18
             : 40;
     // Among equals, the latest label matters most.
-    sheet.labels.push({ lines, importance: importance + centre[0] / 1e5, places, target });
+    sheet.labels.push({ lines, importance: importance + centre[0] / 1e5, places, target, about: centre });
   }
 }
 
@@ -95,7 +99,7 @@ function signOf({ kind }: Mark, centre: Point, radius: number, colour: string, t
     },
   ];
   if (kind === "write") return corners([0, -1.1], [1.1, 0.85], [-1.1, 0.85]);
-  if (kind === "start") return corners([-0.8, -1], [1, 0], [-0.8, 1]);
+  if (kind === "start" || kind === "join") return corners([-0.8, -1], [1, 0], [-0.8, 1]);
   if (kind === "discard") return cross(centre, radius * 0.85, { stroke: colour, width: thin * 1.9 });
   if (kind === "read")
     return [
@@ -119,6 +123,7 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
   const clock = shownClock(story, focus.selected, mark);
   const clockFont = clock.isOwn ? sheet.font(1.3, 700) : { size: em * 1.08, weight: 500, isMono: true };
   // Between lanes that are close together there is room for one line only.
-  if (text !== null && sheet.rows.pitch < em * 3) return [{ text: `${text} ${clock.text}`, fill, font: sheet.font(1.1, 650) }];
+  if (text !== null && sheet.rows.pitch < em * 3)
+    return [{ text: `${text} ${clock.text}`, fill, font: sheet.font(1.1, 650) }];
   return [...words, { text: clock.text, fill, font: clockFont }];
 }

@@ -26,12 +26,25 @@ export function drawMessages(sheet: Sheet): void {
     const isAsked = to.request !== null && to.request === focus.request;
     const isMarked = focus.marked.has(from) && focus.marked.has(to);
     // An answer that comes after the client's has no part in it.
-    const counts = isAnswer ? isAsked && to.x <= (answers.get(to.request!) ?? -Infinity) : !isAside(to) && (isNew(value) || isAsked);
+    const counts = isAnswer
+      ? isAsked && to.x <= (answers.get(to.request!) ?? -Infinity)
+      : !isAside(to) && (isNew(value) || isAsked);
     const hasColour = value !== null && counts;
-    const isLoud = hasColour || way.has(arrow) || isMarked || (story.key === null && from.lead.op !== "consensus");
-    const colour = hasColour ? value.tone : way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
+    const isLoud =
+      hasColour ||
+      way.has(arrow) ||
+      isMarked ||
+      (story.key === null && !["consensus", "membership"].includes(to.events[0]!.op));
+    const colour = hasColour
+      ? value.tone
+      : way.has(arrow) || isMarked
+        ? "accent"
+        : isLoud
+          ? "text-3"
+          : "faint";
     // Arrows side by side share their word.
-    const isRepeated = !isAnswer && value !== null && said.size === said.add(`${label} ${Math.floor(to.x / 12)}`).size;
+    const isRepeated =
+      !isAnswer && value !== null && said.size === said.add(`${label} ${Math.floor(to.x / 12)}`).size;
     drawArrow(sheet, arrow, { colour, isLoud }, (isAnswer && !counts) || isRepeated ? null : label);
   }
   for (const stub of story.stubs) {
@@ -47,9 +60,17 @@ function drawWay(sheet: Sheet): readonly Arrow[] {
   const [first, last] = sheet.focus.selected.toSorted((a, b) => a.x - b.x);
   if (first === undefined || last === undefined || relationOf(first, last) !== "before") return [];
   const arrows = wayBetween(sheet.story, first, last);
-  const points = [first, ...arrows.flatMap(({ from, to }) => [from, to]), last].map((mark) => sheet.pointOf(mark));
+  const points = [first, ...arrows.flatMap(({ from, to }) => [from, to]), last].map((mark) =>
+    sheet.pointOf(mark),
+  );
   if (arrows.length > 0 && points.every((point) => point !== null))
-    sheet.layers.faint.push({ kind: "path", points, stroke: "accent", width: sheet.em * 0.75, opacity: 0.25 });
+    sheet.layers.faint.push({
+      kind: "path",
+      points,
+      stroke: "accent",
+      width: sheet.em * 0.75,
+      opacity: 0.25,
+    });
   return arrows;
 }
 

@@ -28,18 +28,34 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
       const ends = nodes.flatMap((node) => cone.get(node) ?? []);
       const places = ends.flatMap((end) => (side === "past" ? end.lastPast : end.firstFuture)?.x ?? []);
       const x = sheet.px(side === "past" ? Math.max(...places) : Math.min(...places));
-      return ends.length === 0 ? [] : [{ y, x: places.length === 0 ? null : Math.min(plot.right, Math.max(plot.left, x)) }];
+      return ends.length === 0
+        ? []
+        : [{ y, x: places.length === 0 ? null : Math.min(plot.right, Math.max(plot.left, x)) }];
     });
     // The cone ends half a lane before a lane that it does not reach.
     const points = lanes.flatMap(({ x, y }, index): Point[] => {
       if (x === null) return [];
       const bevel = x + Math.sign(far - x) * Math.min(Math.abs(far - x), reach * 1.5);
-      const opening: Point[] = lanes[index - 1]?.x == null ? [[far, y - reach], [bevel, y - reach]] : [];
-      const closing: Point[] = lanes[index + 1]?.x == null ? [[bevel, y + reach], [far, y + reach]] : [];
+      const opening: Point[] =
+        lanes[index - 1]?.x == null
+          ? [
+              [far, y - reach],
+              [bevel, y - reach],
+            ]
+          : [];
+      const closing: Point[] =
+        lanes[index + 1]?.x == null
+          ? [
+              [bevel, y + reach],
+              [far, y + reach],
+            ]
+          : [];
       return [...opening, [x, y], ...closing];
     });
     sheet.layers.ground.push({ kind: "path", points, isClosed: true, fill, opacity: 0.1 });
-    const inside = lanes.filter(({ x }) => x !== null && Math.abs(x - far) > em * 4).flatMap(({ y }) => [y - reach * 0.68, y + reach * 0.68]);
+    const inside = lanes
+      .filter(({ x }) => x !== null && Math.abs(x - far) > em * 4)
+      .flatMap(({ y }) => [y - reach * 0.68, y + reach * 0.68]);
     if (isNamed)
       sheet.labels.push({
         lines: [{ text: side, fill, font: sheet.font(1, 650) }],

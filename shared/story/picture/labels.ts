@@ -27,6 +27,8 @@ export interface Label {
   readonly importance: number;
   readonly places: Places;
   readonly target?: Target;
+  /** The point that it speaks of. It never stands nearer to such a point of another label. */
+  readonly about?: Point;
   /** Null draws no halo. When absent, the halo has the colour of the ground. */
   readonly halo?: string | null;
 }
@@ -40,6 +42,8 @@ export interface Room {
   readonly groundAt: (point: Point) => string;
 }
 
+const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
+
 const leading = 1.25;
 /** Crossing one line is as bad as going this far down the list of places. */
 const crossingCost = 7;
@@ -47,9 +51,10 @@ const crossingCost = 7;
 export function placeLabels(labels: readonly Label[], room: Room, measure: Measure): Shape[] {
   const taken = [...room.taken];
   const { bounds } = room;
+  const subjects = labels.flatMap(({ about }) => (about === undefined ? [] : [about]));
   return labels
     .toSorted((a, b) => b.importance - a.importance)
-    .flatMap(({ lines, places, target, halo }) => {
+    .flatMap(({ lines, places, target, about, halo }) => {
       const widths = lines.map(({ text, font }) => measure(text, font));
       const width = Math.max(...widths);
       const height = lines.reduce((sum, { font }) => sum + font.size * leading, 0);
@@ -63,6 +68,12 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
           top >= bounds.top &&
           box.bottom <= bounds.bottom;
         if (!isInside || taken.some((other) => overlaps(box, other))) continue;
+        const middle: Point = [left + width / 2, top + height / 2];
+        if (
+          about !== undefined &&
+          subjects.some((other) => distance(other, middle) < distance(about, middle))
+        )
+          continue;
         const cost = rank + crossingCost * room.lines.filter((line) => crosses(line, box)).length;
         if (best === null || cost < best.cost) best = { box, cost };
       }
@@ -99,26 +110,22 @@ function crosses([[x1, y1], [x2, y2]]: readonly [Point, Point], { left, top, rig
   return clip(x1, x2 - x1, left, right) && clip(y1, y2 - y1, top, bottom);
 }
 
-/** Above and below a point, at a distance: centred first, then moved to either side. */
+/** Above and below a point, with a gap: centred first, then moved to either side. */
 export const beside =
-  ([x, y]: Point, distance: number): Places =>
+  ([x, y]: Point, gap: number): Places =>
   (width, height) =>
-    [0, distance * 0.9].flatMap((further) =>
-      [-width / 2, -width + distance * 0.3, -distance * 0.3, distance * 0.9, -width - distance * 0.9].flatMap(
-        (dx): Point[] => [
-          [x + dx, y - distance - further - height],
-          [x + dx, y + distance + further],
-        ],
-      ),
-    );
+    [0.5, 0.75, 0.25, 1 + gap / width / 4, -gap / width / 4].flatMap((share): Point[] => [
+      [x - width * share, y - gap - height],
+      [x - width * share, y + gap],
+    ]);
 
 /** Right or left of each of these points, on its height. */
 export const level =
-  (points: readonly Point[], distance: number): Places =>
+  (points: readonly Point[], gap: number): Places =>
   (width, height) =>
     points.flatMap(([x, y]): Point[] => [
-      [x + distance, y - height / 2],
-      [x - distance - width, y - height / 2],
+      [x + gap, y - height / 2],
+      [x - gap - width, y - height / 2],
     ]);
 
 export const either =

@@ -25,10 +25,12 @@ export interface Sight {
 export interface Room {
   readonly width: number;
   readonly em: number;
+  /** A story that is complete is spread over the width. One that still grows leaves room for what comes. */
+  readonly isComplete?: boolean;
 }
 
 /** One unit of the axis in multiples of the font size. */
-const zooms = { least: 0.3, readable: 1.75, usual: 2.4, roomy: 4.4, most: 12 };
+const zooms = { least: 0.3, readable: 1.75, usual: 2.4, roomy: 4.4, spread: 9, most: 12 };
 /** In multiples of the font size: room for a label before the first mark, and for the values behind the last one. */
 const margins = { before: 4.5, behind: 7.5 };
 
@@ -53,7 +55,10 @@ function latestSight({ columns, marks, faults }: Story, room: Room): Sight {
     const unit = zooms.usual * em;
     return { unit, left: last - (width - margins.behind * em) / unit };
   }
-  const unit = Math.min(zooms.roomy * em, fitting(start, last, room));
+  const unit = Math.min(
+    (room.isComplete === true ? zooms.spread : zooms.roomy) * em,
+    fitting(start, last, room),
+  );
   return { unit, left: start - (margins.before * em) / unit };
 }
 

@@ -66,9 +66,7 @@ describe("the scene of the Merkle diff", () => {
       watched.lab.run(1_000);
     }
     const scenes = scenesOf(watched, watched.focus());
-    expect(
-      scenes.map(({ values, sentences }) => `${values}: ${sentences.join(" ")}`),
-    ).toMatchInlineSnapshot(`
+    expect(scenes.map(({ values, sentences }) => `${values}: ${sentences.join(" ")}`)).toMatchInlineSnapshot(`
       [
         "open: A sends its root. Does C have the same?",
         "open: The roots differ. So some key must differ.",
