@@ -1,7 +1,7 @@
 /** What the lanes of a story show besides its marks: the values that each node held, and its role in Raft. */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "../trace/event.ts";
-import type { History } from "../trace/history.ts";
+import { type History, naturalOrder } from "../trace/history.ts";
 import { modelAt } from "../trace/model.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
@@ -17,24 +17,27 @@ export function valueBands(
   to: TimeMs,
   placeOf: (event: RecordedEvent) => number,
 ): ValueBand[] {
-  return [...changes].flatMap(([node, all]) => {
-    const real = all.filter(
-      ({ event, values }, index) => event.at <= to && nameOf(values) !== nameOf(all[index - 1]?.values ?? []),
-    );
-    const gaps = faults.filter((fault) => fault.kind === "down" && fault.node === node);
-    return real.flatMap(({ event, values }, index) => {
-      const next = real[index + 1];
-      const whole = { from: placeOf(event), to: next === undefined ? null : placeOf(next.event) };
-      if (values.length === 0) return [];
-      return outside(whole, gaps).map(({ from, to: end }) => ({
-        from,
-        to: end,
-        node,
-        values,
-        since: event.at,
-      }));
+  return [...changes]
+    .sort(([a], [b]) => naturalOrder(a, b))
+    .flatMap(([node, all]) => {
+      const real = all.filter(
+        ({ event, values }, index) =>
+          event.at <= to && nameOf(values) !== nameOf(all[index - 1]?.values ?? []),
+      );
+      const gaps = faults.filter((fault) => fault.kind === "down" && fault.node === node);
+      return real.flatMap(({ event, values }, index) => {
+        const next = real[index + 1];
+        const whole = { from: placeOf(event), to: next === undefined ? null : placeOf(next.event) };
+        if (values.length === 0) return [];
+        return outside(whole, gaps).map(({ from, to: end }) => ({
+          from,
+          to: end,
+          node,
+          values,
+          since: event.at,
+        }));
+      });
     });
-  });
 }
 
 /** The parts of a stretch that no gap covers. The gaps are in order. */
