@@ -207,7 +207,7 @@ export class Cluster {
    * in the middle.
    */
   #introduce(): void {
-    const { name, preset, quorum, virtualNodes, replication } = this.settings;
+    const { name, preset, quorum, virtualNodes, replication, clockStore, storage = {} } = this.settings;
     const nodes = this.supervisor.all();
     this.recorder.lab("cluster", {
       name,
@@ -216,11 +216,13 @@ export class Cluster {
       virtualNodes,
       nodes: nodes.map((node) => node.id),
       ...(replication !== undefined && { replication }),
+      clockStore,
+      ...(Object.keys(storage).length > 0 && { storage }),
     });
     for (const { id, address } of nodes) this.recorder.lab("node-added", { node: id, address });
-    for (const { id, pid, life, clockStore, status } of nodes) {
+    for (const { id, pid, life, clockStore: own, status } of nodes) {
       if (pid === null || life === null) continue;
-      this.recorder.lab("node-started", { node: id, pid, life, clockStore });
+      this.recorder.lab("node-started", { node: id, pid, life, clockStore: own });
       if (status === "paused") this.recorder.lab("pause", { node: id, pid });
     }
     this.network.recordLinks();

@@ -24,6 +24,8 @@ export interface DataRequest {
   /** For a strong request. */
   readonly if?: Expected | undefined;
   readonly forward?: boolean | undefined;
+  /** Marks the request in the recording as one of the background load. */
+  readonly isLoad?: boolean;
 }
 
 const methods = { put: "PUT", get: "GET", delete: "DELETE" } as const;
@@ -128,6 +130,7 @@ export function dataExchange(request: DataRequest): Exchange {
       ...(typeof context === "string" && { "X-Lightcone-Context": context }),
       ...(token !== undefined && { "Idempotency-Key": token }),
       ...(session !== undefined && { "X-Lightcone-Session": session }),
+      ...(request.isLoad === true && { "X-Lightcone-Load": "1" }),
     },
   };
 }

@@ -2,9 +2,11 @@
  * Faults of nodes that the lab makes on purpose. Each act is recorded before it is carried out, so that the recording
  * shows the cause before its effects, even when the effect is the end of a process.
  */
+import { isDeepStrictEqual } from "node:util";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
+import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
 import type { ManagedNode } from "./managed-node.ts";
 import { loseClock, wipe } from "./node-files.ts";
 import type { Recorder } from "./recorder.ts";
@@ -72,9 +74,15 @@ export class NodeFaults {
     return this.#inTurn(id, async (node) => {
       if (isOnlyStart && node.status === "running") return;
       if (node.pid !== null) await this.kill(id);
-      this.#recorder.lab("restart", { node: id, clock });
+      const before = { ...storageDefaults, ...node.storage, clocks: node.clockStore };
       node.clockStore = stores.clockStore ?? node.clockStore;
       node.storage = { ...node.storage, ...stores.storage };
+      const storage = { ...storageDefaults, ...node.storage, clocks: node.clockStore };
+      this.#recorder.lab("restart", {
+        node: id,
+        clock,
+        ...(!isDeepStrictEqual(before, storage) && { storage }),
+      });
       if (clock === "lose") loseClock(id, node.dataDir);
       await this.#supervisor.start(node);
     });

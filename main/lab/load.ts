@@ -97,7 +97,7 @@ export class Load {
     this.#inFlight += 1;
     try {
       const value = `${1 + Math.floor(Math.random() * 9)} ${pick(words)}`;
-      await sendData(pick(targets), { op, key, ...(op === "put" && { value }) }, this.#agent);
+      await sendData(pick(targets), { op, key, isLoad: true, ...(op === "put" && { value }) }, this.#agent);
       this.#ok += 1;
     } catch (error) {
       if (!(error instanceof LabError)) throw error;

@@ -31,7 +31,8 @@ const operationOfMethod: Readonly<Record<string, DataOperation>> = {
 
 export const dataMethods = ["GET", "PUT", "DELETE"] as const;
 
-export type DataRequest = Omit<ClientRequest, "id">;
+/** `isLoad`: the request belongs to a background load, as its header `X-Lightcone-Load` says. */
+export type DataRequest = Omit<ClientRequest, "id"> & { readonly isLoad?: true };
 
 interface Body {
   readonly value?: string | undefined;
@@ -77,6 +78,7 @@ interface Head {
   readonly context: VectorClock | undefined;
   /** The session, sealed. */
   readonly sealed: string | undefined;
+  readonly isLoad: boolean;
 }
 
 function parseHead(
@@ -93,7 +95,8 @@ function parseHead(
   const token = op === "get" ? undefined : tokenOf(request);
   const sealedContext = headerOf(request, "x-lightcone-context");
   const context = sealedContext === undefined ? undefined : tokens.readContext(sealedContext);
-  return { op, key, asked, token, context, sealed: headerOf(request, "x-lightcone-session") };
+  const isLoad = headerOf(request, "x-lightcone-load") !== undefined;
+  return { op, key, asked, token, context, sealed: headerOf(request, "x-lightcone-session"), isLoad };
 }
 
 function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaults): DataRequest {
@@ -125,6 +128,7 @@ function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaul
   if (token !== undefined) parsed.token = token;
   if (consistency !== undefined) parsed.consistency = consistency;
   if (consistency === "causal") parsed.session = session ?? {};
+  if (head.isLoad) parsed.isLoad = true;
   return parsed;
 }
 

@@ -36,10 +36,12 @@ import type {
   StrongAsk,
   TableCall,
 } from "../../shared/replica/types.ts";
-import type { ClientRequest, OperationLogItem, OperationOutcome } from "../../shared/replication/types.ts";
+import type { OperationLogItem, OperationOutcome } from "../../shared/replication/types.ts";
 import type { CallOutcome } from "../../shared/runtime/runtime.ts";
 import type { Transaction } from "../../shared/runtime/types.ts";
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../shared/trace/event.ts";
+import { dataDetail, strongDetail } from "./asked-detail.ts";
+import type { DataRequest } from "./data-request.ts";
 import { notDurable } from "./call-errors.ts";
 import { NamesakeError } from "./namesake.ts";
 import { type Answer, Pending } from "./pending.ts";
@@ -105,6 +107,8 @@ const newTurn = (): Turn => ({
   isClaimed: false,
 });
 
+const withoutMark = ({ isLoad: _isLoad, ...request }: DataRequest) => request;
+
 /** A longer timeout would fire at once. So the timer fires after this long, and the core is asked again. */
 const timerMsMax = 2 ** 31 - 1;
 
@@ -115,6 +119,8 @@ export class Host {
   readonly #replies = new Pending<OperationOutcome>();
   readonly #answers = new Pending<ActAnswer>();
   readonly #calls = new Pending<CallOutcome>();
+  /** How clients asked, for the first event of each request. */
+  readonly #asked = new Map<RequestId, Detail>();
   readonly #listeners: ((events: readonly TraceEvent[]) => void)[] = [];
   #turn = newTurn();
   /** Something was stepped since the last turn. */
@@ -170,10 +176,12 @@ export class Host {
   }
 
   /** Runs a client's operation; `reply` is called once, when its outcome is durable. */
-  request(request: Omit<ClientRequest, "id">, reply: Answer<OperationOutcome>): void {
+  request(request: DataRequest, reply: Answer<OperationOutcome>): void {
     const id = this.#nextRequest();
     this.#replies.add(id, reply);
-    this.input({ kind: "request", request: { id, ...request } });
+    const detail = this.#options.isTraceKept ? dataDetail(request) : null;
+    if (detail !== null) this.#asked.set(id, detail);
+    this.input({ kind: "request", request: { id, ...(request.isLoad ? withoutMark(request) : request) } });
   }
 
   /** Carries out an act of the application. `answer` is called once, when its effect is durable. */
@@ -198,6 +206,18 @@ export class Host {
     const request = this.#nextRequest();
     if (this.#stopped) return answer({ ok: false, error: notDurable }, request);
     this.#calls.add(request, answer);
+    const detail = this.#options.isTraceKept ? strongDetail(asked, token) : null;
+    if (detail !== null && (asked.kind === "campaign" || asked.kind === "recover")) {
+      // The core has no event for these two.
+      this.emit({
+        at: this.#options.now(),
+        type: "local",
+        op: "consensus",
+        name: "ordered",
+        clock: null,
+        detail,
+      });
+    } else if (detail !== null) this.#asked.set(request, detail);
     this.input({ kind: "strong", request, asked, token });
   }
 
@@ -312,7 +332,16 @@ export class Host {
     this.#options.emitted?.(event);
     this.#seq += 1;
     const { node, life, isTraceKept, isTraceHeard } = this.#options;
-    if (isTraceKept || isTraceHeard()) this.#turn.events.push({ node, life, seq: this.#seq, ...event });
+    if (isTraceKept || isTraceHeard())
+      this.#turn.events.push({ node, life, seq: this.#seq, ...this.#withAsked(event) });
+  }
+
+  #withAsked(event: Emitted): Emitted {
+    if (this.#asked.size === 0 || (event.name !== "request" && event.name !== "raft-request")) return event;
+    const request = event.request ?? (event.detail?.["request"] as RequestId);
+    const asked = this.#asked.get(request);
+    this.#asked.delete(request);
+    return asked === undefined ? event : { ...event, detail: { ...event.detail, ...asked } };
   }
 
   #schedule(): void {

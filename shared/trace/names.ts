@@ -48,7 +48,16 @@ export interface NodeEventDetails {
     /** For a long value: its beginning, its length and its SHA-256. */ digest?: string;
     /** What the client said it had read, as "node:counter"; absent when it left that to the coordinator. */
     context?: string[];
+    /** On a lab's real nodes: the request belongs to the background load. */
+    load?: true;
+    /**
+     * On a lab's real nodes, what the client named itself: n, r, w, sloppy, consistency, token, if, forward and wait.
+     * `session` is true when it continued a causal session.
+     */
+    options?: Record<string, unknown>;
   };
+  /** op consensus, on a lab's real nodes: an operator told the node to start an election, or to recover the groups. */
+  ordered: { action: "campaign" | "recover"; options: { group?: number } };
   /** op put, get, delete: the reply left. `hash` is the causal hash of the operation. */
   reply: {
     ok: boolean;
@@ -217,6 +226,10 @@ export interface LabEventDetails {
     nodes: string[];
     /** Settings of replication that differ from the usual ones. */
     replication?: Record<string, unknown>;
+    /** Present on real nodes since version 0.2.0, whose requests have `load` and `options`. */
+    clockStore?: string;
+    /** Settings of storage that were chosen. */
+    storage?: Record<string, string>;
   };
   "node-added": { node: string; address: string };
   "node-removed": { node: string };
@@ -227,7 +240,8 @@ export interface LabEventDetails {
   pause: { node: string; pid: number; expected?: boolean };
   resume: { node: string; pid: number; expected?: boolean };
   stop: { node: string; pid: number };
-  restart: { node: string; clock: "keep" | "lose" };
+  /** `storage`: the node's settings of storage from now on, if they change. */
+  restart: { node: string; clock: "keep" | "lose"; storage?: Record<string, string> };
   /** Settings that apply from the next start of the node on. Without `node`, they apply to all nodes. */
   settings: { node?: string; n?: number; r?: number; w?: number; virtualNodes?: number };
   /** The data directory of a node that was not running was deleted. */

@@ -2,6 +2,7 @@
  * The local events of Raft, with the fields of their `detail`. All have the op "consensus". A member is a node with one
  * memory, written `node-1/k3x9a2`. The events of a node are enough to follow its role, term, vote and log.
  */
+import type { Detail } from "./event.ts";
 
 type Members = { voters: readonly string[]; outgoing: readonly string[]; learners: readonly string[] };
 
@@ -66,6 +67,13 @@ export interface RaftEventDetails {
   /** `node` belongs to groups that were founded apart from this node's. */
   "raft-rival": { node: string };
   /** A client asked for something other than a put, get or delete. `keys` are the strong keys that it may write. */
-  "raft-request": { request: string; text: string; keys: readonly string[] };
+  "raft-request": {
+    request: string;
+    text: string;
+    keys: readonly string[];
+    /** On a lab's real nodes: the request as the action of a scenario, if there is one. */
+    action?: string;
+    options?: Detail;
+  };
   "raft-reply": { request: string; ok: boolean; error?: string };
 }

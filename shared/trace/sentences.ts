@@ -139,6 +139,8 @@ function localSentence(event: RecordedEvent, history: History): string {
       return `${node} gave out the number ${text(detail?.["id"]) ?? "?"}.`;
     case "snapshot-cut":
       return cutSentence(event);
+    case "ordered":
+      return `${node} was told to ${detail?.["action"] === "recover" ? "recover the Raft groups" : "start an election"}.`;
     case "stranger":
       return `${node} refused a connection from ${text(detail?.["from"]) ?? "a stranger"}: ${text(detail?.["reason"]) ?? "no reason given"}.`;
     default:
