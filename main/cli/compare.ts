@@ -16,6 +16,7 @@ import {
 import type { Change } from "../../shared/compare/likeness.ts";
 import { type PairedRun, pairs } from "../../shared/compare/pairs.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { History } from "../../shared/trace/history.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
@@ -77,7 +78,7 @@ const withRun = (file: string, use: (run: Run) => void) =>
 
 function simulated({ title, scenario: id, seed }: PairedRun, version: string): Run {
   const { scenario } = new Library([join(import.meta.dirname, "..", "..", "assets", "scenarios")]).load(id);
-  const buggify = scenario.lesson === undefined;
+  const buggify = takesRarePaths(scenario);
   const history = new History();
   history.append(simulate({ scenario, seed, version, buggify, hasher: nativeHasher() }).record.events);
   return { title, history };

@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, extname, join } from "node:path";
 import { Command, Option } from "commander";
+import { huntsRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { hunt, type HuntProgress } from "../hunt/hunt.ts";
 import { setHuntAside } from "../hunt/hunt-folder.ts";
 import { parseSeeds, parseShard } from "../hunt/seeds.ts";
@@ -143,7 +144,7 @@ async function runHunt(file: string, flags: HuntFlags, version: string): Promise
     meter.end();
   }
   const verdict = verdictOf(progress, ended);
-  const outcome: Outcome = { progress, verdict, ended, folder, file };
+  const outcome: Outcome = { progress, verdict, ended, folder, file, rarePaths: huntsRarePaths(scenario) };
   if (flags.json) printJson(asJson(outcome));
   else print(...inWords(outcome, flags));
   return exitCodes[verdict];
@@ -163,6 +164,7 @@ interface Outcome {
   readonly ended: Ended;
   readonly folder: string;
   readonly file: string;
+  readonly rarePaths: boolean;
 }
 
 /** A hunt whose time is up has done what was asked; one that was interrupted has not. */
@@ -183,21 +185,22 @@ const asJson = ({ progress, verdict, ended, folder }: Outcome) => ({
   reached: progress.reached,
 });
 
-function inWords({ progress, ended, folder, file }: Outcome, { shard }: HuntFlags): string[] {
+function inWords({ progress, ended, folder, file, rarePaths }: Outcome, { shard }: HuntFlags): string[] {
+  const flag = rarePaths ? " --rare-paths" : "";
   const { done, total, failures, minimised, reached } = progress;
   const lines: string[] = [];
   for (const { seed, verdict, words, found } of failures.slice(0, printedMax)) {
     lines.push(`seed ${seed}: ${verdict}: ${words}: ${found}`);
     const small = minimised.get(seed);
     if (small === undefined) {
-      lines.push(`  again: lightcone simulate ${file} --seed ${seed} --rare-paths`);
+      lines.push(`  again: lightcone simulate ${file} --seed ${seed}${flag}`);
       continue;
     }
     const { before, after, isMinimal } = small;
     const sizes = `${before.nodes} → ${after.nodes} nodes, ${before.faults} → ${after.faults} faults, ${before.operations} → ${after.operations} operations`;
     lines.push(
       `  minimised: ${sizes}${isMinimal ? "" : " (the --budget was spent first)"}`,
-      `  again: lightcone simulate ${join(small.folder, "scenario.yaml")} --seed ${seed} --rare-paths`,
+      `  again: lightcone simulate ${join(small.folder, "scenario.yaml")} --seed ${seed}${flag}`,
     );
   }
   if (failures.length > printedMax) {

@@ -6,6 +6,7 @@
 import { basename, extname } from "node:path";
 import { setImmediate as breathe } from "node:timers/promises";
 import { Command } from "commander";
+import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { firstDifference } from "../../shared/simulation/canonical.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
@@ -69,7 +70,7 @@ async function runSimulation(file: string, flags: SimulateFlags, version: string
   const { seed } = flags;
   const earlier = flags.compare === undefined ? null : readRunFolder(flags.compare);
   const folder = flags.out ?? `run-${basename(file, extname(file))}-${seed}`;
-  const rarePaths = flags.rarePaths ?? scenario.lesson === undefined;
+  const rarePaths = flags.rarePaths ?? takesRarePaths(scenario);
   const left = openRunFolder(folder, { text, force: flags.force === true, rendererDir: builtRenderer });
   let result: SimulationResult;
   let page: string | null;

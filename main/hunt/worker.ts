@@ -7,6 +7,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { expand } from "../../shared/scenario/plan.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { scenarioToYaml } from "../../shared/scenario/write.ts";
+import { huntsRarePaths, takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { minimise, type Sizes, sizesOf } from "../../shared/simulation/minimise.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
@@ -23,6 +24,7 @@ const strideMs = 60_000;
 
 const { text, file, version } = workerData as WorkerSetup;
 const scenario = parseScenario(text, file);
+const buggify = huntsRarePaths(scenario);
 const port = parentPort!;
 const tell = (message: FromWorker) => port.postMessage(message);
 
@@ -33,7 +35,7 @@ port.on("message", (message: ToWorker) => {
 });
 
 function play(seed: number, folder: string): void {
-  const rarePaths = scenario.lesson === undefined;
+  const rarePaths = takesRarePaths(scenario);
   const result = simulate({
     scenario,
     seed,
@@ -62,11 +64,9 @@ function keep(folder: string, source: string, result: SimulationResult, rarePath
   }
 }
 
-/**
- * Runs one seed for its verdict. Rare paths are always on, because a hunt looks for rare events.
- */
+/** Runs one seed for its verdict. */
 const run = (candidate: Scenario, seed: number): SimulationResult =>
-  simulate({ scenario: candidate, seed, version, buggify: true, hasher: null, keepEvents: "judged" });
+  simulate({ scenario: candidate, seed, version, buggify, hasher: null, keepEvents: "judged" });
 
 function runAll(seeds: readonly number[]): void {
   const reached: Record<string, number> = {};
@@ -133,7 +133,7 @@ function makeSmall(order: Order): void {
     isMinimal: false,
   };
   const { source, result, before, after, isMinimal } = small;
-  keep(folder, source, result, true);
+  keep(folder, source, result, buggify);
   const { results } = result.verdict;
   const proof = results.find(({ verdict }) => verdict === "violated")?.proof[0] ?? null;
   tell({ kind: "minimised", minimised: { seed, folder, before, after, isMinimal, proof } });
@@ -174,7 +174,7 @@ const placeOf = (thrown: string | null) => thrown?.replaceAll(/\d+/g, "#") ?? nu
 
 /** Runs with a trace, to the end or to an error, which counts as a violation. */
 function ended(candidate: Scenario, seed: number): { result: SimulationResult; thrown: string | null } {
-  const options = { scenario: candidate, seed, version, buggify: true, hasher: nativeHasher() };
+  const options = { scenario: candidate, seed, version, buggify, hasher: nativeHasher() };
   const simulation = new Simulation(options);
   try {
     while (simulation.advance(strideMs));

@@ -190,6 +190,12 @@ export const scenarioSchema = z.strictObject({
     ),
   predict: z.string().optional().describe("The question asked before the answer is shown."),
   answer: z.string().optional().describe("The answer in one sentence, shown when all expectations hold."),
+  rarePaths: z
+    .boolean()
+    .optional()
+    .describe(
+      "Whether simulations and hunts take rare paths of the code, on which any request may time out. By default they do, except for single runs of lessons.",
+    ),
   cluster: z.strictObject({
     /** The names of the nodes, or their number (node-1, node-2 …). */
     nodes: z.union([

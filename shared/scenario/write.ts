@@ -12,7 +12,7 @@ export function scenarioToYaml(scenario: Scenario): string {
 }
 
 function sourceOf(scenario: Scenario): ScenarioSource {
-  const { name, about, lesson, setting, predict, answer, cluster, network } = scenario;
+  const { name, about, lesson, setting, predict, answer, rarePaths, cluster, network } = scenario;
   const { load, storm, planned, calm, steps, end, label, expect } = scenario;
   return given({
     name,
@@ -21,6 +21,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     setting,
     predict,
     answer,
+    rarePaths,
     cluster: clusterSource(cluster),
     network: network && linkSource(network),
     load: load && loadSource(load),

@@ -18,8 +18,11 @@ function valuesOf({ call: { request }, answer }: CallRecord): readonly string[] 
   return answer === null ? null : answer.ok ? answer.values : [];
 }
 
+const areSame = (some: readonly string[], others: readonly string[]) =>
+  JSON.stringify(some.toSorted()) === JSON.stringify(others.toSorted());
+
 export const judgeOperations: Judge<"operations"> = (value, { record }) => {
-  const { f, key, node, client, outcome, error, value: wanted, as } = value;
+  const { f, key, node, client, outcome, error, value: wanted, values: exactly, as } = value;
   const range = rangeOf(value);
   const asked = record.calls.filter(
     (call) =>
@@ -35,7 +38,8 @@ export const judgeOperations: Judge<"operations"> = (value, { record }) => {
     const isError = error === undefined || (call.answer?.ok === false && call.answer.code === error);
     const isOutcome = isError && (outcome === undefined || call.outcome === outcome);
     const values = valuesOf(call);
-    const isValue = wanted === undefined || values?.includes(wanted) === true;
+    const isExact = exactly === undefined || (call.outcome === "ok" && areSame(values ?? [], exactly));
+    const isValue = isExact && (wanted === undefined || values?.includes(wanted) === true);
     if (isOutcome && isValue) sure += 1;
     else if (isUnderWay && (isValue || values === null)) open += 1;
   }

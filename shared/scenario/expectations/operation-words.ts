@@ -24,10 +24,11 @@ const ends = {
 
 /** `kind` is what all of them are: "get", or "operation" where they differ. */
 export function operationWords(wanted: Wanted, range: Range, kind: string): string {
-  const { key, node, client, error, outcome = error === undefined ? undefined : "fail", value, as } = wanted;
+  const { key, node, client, error, outcome = error === undefined ? undefined : "fail", as } = wanted;
+  const value = valueWords(wanted);
   const verb = value === undefined ? (outcome === undefined ? happens : ends[outcome]) : verbOf(kind);
   const what = [
-    ...(value === undefined ? [] : [`"${value}"`]),
+    ...(value === undefined ? [] : [value]),
     ...(value === undefined || outcome === undefined || outcome === "ok" ? [] : [`and ${ends[outcome][1]}`]),
     ...(error === undefined ? [] : [`with ${error}`]),
   ];
@@ -50,7 +51,7 @@ export function operationsFound(
   open: number,
   kind: string,
 ): string {
-  if (wanted.outcome === undefined && wanted.error === undefined && wanted.value === undefined)
+  if (wanted.outcome === undefined && wanted.error === undefined && valueWords(wanted) === undefined)
     return asked.length === 1 ? "There was 1." : `There were ${asked.length}.`;
   const [only] = asked;
   if (only === undefined) return `There was no such ${kind}.`;
@@ -64,9 +65,15 @@ function answerWords({ answer, returnedAt }: CallRecord, kind: string): string {
   if (answer === null) return "It was not answered.";
   if (!answer.ok) return `It failed: ${answer.message}`;
   if (kind !== "get") return "It succeeded.";
-  return answer.values.length === 0
-    ? "It read nothing."
-    : `It read ${listed(answer.values.map((value) => `"${value}"`))}.`;
+  return `It read ${quoted(answer.values)}.`;
 }
+
+function valueWords({ value, values }: Wanted): string | undefined {
+  if (values !== undefined) return values.length === 0 ? quoted(values) : `exactly ${quoted(values)}`;
+  return value === undefined ? undefined : quoted([value]);
+}
+
+export const quoted = (values: readonly string[]): string =>
+  values.length === 0 ? "nothing" : listed(values.map((value) => `"${value}"`));
 
 const verbOf = (kind: string) => (kind === "get" ? reads : kind === "put" ? writes : has);

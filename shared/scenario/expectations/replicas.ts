@@ -5,10 +5,8 @@ import { Ring } from "../../ring/ring.ts";
 import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
 import type { NodeView } from "../run.types.ts";
 import { listed } from "../../text/listed.ts";
+import { quoted } from "./operation-words.ts";
 import { result, type Judge } from "./subject.ts";
-
-const quoted = (values: readonly string[]) =>
-  values.length === 0 ? "nothing" : listed(values.map((value) => `"${value}"`));
 
 export const judgeState: Judge<"state"> = ({ node, key, values }, { record, scenario }) => {
   const wanted = [...values].sort();

@@ -44,7 +44,8 @@ export function parseText(text: string, file: string): ParsedText {
   const error = document.errors[0] ?? document.warnings[0];
   if (error !== undefined) {
     const line = lineAt(error.pos[0]);
-    throw new ScenarioError(file, line, spaceProblem(text.split("\n")[line - 1]) ?? yamlProblem(error));
+    const written = text.split("\n")[line - 1];
+    throw new ScenarioError(file, line, spaceProblem(written) ?? fenceProblem(written) ?? yamlProblem(error));
   }
   guarded(file, () => checkNodes(document, text, file, lineAt));
   const source: unknown = guarded(file, () => document.toJS({ maxAliasCount: aliasesMax }) as unknown);
@@ -79,6 +80,12 @@ function spaceProblem(line = ""): string | null {
   const code = found.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
   return `this line holds a special space (U+${code}): write a plain one`;
 }
+
+/** A scenario that was copied from a chat or a README may come with the marks around it. */
+const fenceProblem = (line = ""): string | null =>
+  line.startsWith("```")
+    ? "this line is the fence of a Markdown code block: delete the lines with ```"
+    : null;
 
 function yamlProblem({ code, message }: YAMLError): string {
   switch (code) {

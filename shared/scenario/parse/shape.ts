@@ -175,7 +175,8 @@ class Shape {
       kinds,
     });
     if (misfit === 2) {
-      return is(`${subjectOf(path, this.#whole)} must be ${listed(kinds, "or")}${not(value)}`);
+      const instead = kinds.includes("a number") ? this.#instead("number", value, path) : not(value);
+      return is(`${subjectOf(path, this.#whole)} must be ${listed(kinds, "or")}${instead}`);
     }
     const isMap = typeof value === "object" && value !== null && !Array.isArray(value);
     const written = isMap ? Object.keys(value) : [];

@@ -84,6 +84,10 @@ export const expectationSchema = z.union([
       outcome: z.enum(["ok", "fail", "unknown"]).optional(),
       error: z.string().optional().describe("The code of the error, such as compare_failed."),
       value: z.string().optional(),
+      values: z
+        .array(z.string())
+        .optional()
+        .describe("The operation succeeds with exactly these values, in any order."),
       as: label.optional(),
       ...numbers,
     }),

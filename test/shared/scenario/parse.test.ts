@@ -50,6 +50,16 @@ describe("files that are no scenario", () => {
       `${head}---\n${head}`,
       "bad.yaml:3: a second document begins here: a file holds one document.",
     ],
+    [
+      "the fence of a code block",
+      `\`\`\`yaml\n${head}\`\`\`\n`,
+      "bad.yaml:1: this line is the fence of a Markdown code block: delete the lines with ```.",
+    ],
+    [
+      "a number of nodes in quotes",
+      'name: x\ncluster: { nodes: "5" }\n',
+      'bad.yaml:2: "nodes" of the cluster must be a number or a list: write 5 without quotes.',
+    ],
     ["a tab", "name: x\ncluster:\n\tnodes: 3\n", "bad.yaml:3: a tab is used for indentation: use spaces."],
     [
       "a space from a word processor",

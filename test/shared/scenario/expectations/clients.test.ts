@@ -42,6 +42,16 @@ describe("operations", () => {
     });
   });
 
+  it("may have to return exactly some values, and a failed read is not an empty one", () => {
+    expect(said({ f: "get", values: ["w", "v"], count: 1 })).toBe(
+      'holds: exactly 1 get reads exactly "w" and "v". 1 of 4 gets did.',
+    );
+    expect(said({ f: "get", values: ["v"], count: 1 })).toMatch(/^holds/);
+    expect(said({ node: "C", values: [], count: 1 })).toBe(
+      "holds: exactly 1 get at C reads nothing. 1 of 2 gets did.",
+    );
+  });
+
   it("are told as one would say it", () => {
     expect(said({ as: "write", outcome: "ok", value: "w", count: 0 })).toBe(
       'holds: "write" does not write "w". It succeeded.',
