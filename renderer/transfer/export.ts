@@ -1,7 +1,7 @@
 /** Exports the open session: into a file, to the clipboard, or to Perfetto. */
 import type { ExportFormatName, SessionPart } from "../../shared/contract/transfer.ts";
 import { formats } from "../../shared/export/formats.ts";
-import { fileNameOf } from "../../shared/text/escape.ts";
+import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { download } from "../base/bytes.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -14,7 +14,7 @@ export type Delivery = (file: Blob, name: string) => void | Promise<void>;
 export function exportName(extension: string): string {
   const { mode, lab } = labStore.getState();
   const session = mode.kind === "recorded" ? mode.session : lab?.session;
-  return `${fileNameOf(session?.name ?? "", "session")}.${extension}`;
+  return `${plainFileName(session?.name ?? "")}.${extension}`;
 }
 
 export function save(file: Blob, name: string): void {

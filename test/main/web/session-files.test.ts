@@ -55,7 +55,7 @@ describe("session files", () => {
     expect(response.status).toBe(200);
     expect(await response.text()).toBe(content);
     expect(response.headers.get("content-disposition")).toBe(
-      "attachment; filename*=UTF-8''T%C3%BCr%20_%20Tor.lightcone",
+      "attachment; filename*=UTF-8''T%C3%BCr%20Tor.lightcone",
     );
   });
 
@@ -74,7 +74,7 @@ describe("session files", () => {
       body: content,
     });
     expect(await response.json()).toEqual({ id: "two" });
-    expect(imported).toEqual([{ name: "_.._Übung 1.lightcone", content }]);
+    expect(imported).toEqual([{ name: "Übung 1.lightcone", content }]);
   });
 
   it("hands the lab's own sentence back when it refuses a file", async () => {
