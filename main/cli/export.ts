@@ -1,4 +1,4 @@
-/** `lightcone export`: a recorded session as a web page, or in the format of another tool. */
+/** `lightcone export`: a recorded session as a web page, as a scenario, or in the format of another tool. */
 import { basename, resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -28,11 +28,12 @@ const about = exportFormatNames
   .join("\n");
 const examples = `
   lightcone export lesson.lightcone --output lesson.html
-  lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s`;
+  lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s
+  lightcone export session.lightcone --output what-i-did.yaml`;
 
 export function exportCommand(): Command {
   return new Command("export")
-    .description("Write a recorded session as a web page, or in the format of another tool")
+    .description("Write a recorded session as a web page, as a scenario, or in the format of another tool")
     .argument("<file>", "a session file (.lightcone), or the folder of a run")
     .addOption(
       new Option("--format <name>", "the format; by default the ending of --output tells it").choices(
@@ -90,7 +91,10 @@ async function run(file: string, flags: ExportFlags, work: Work): Promise<void> 
 
 function formatOf(output = ""): ExportFormatName {
   const format = exportFormatNames.find((name) =>
-    output.toLowerCase().endsWith(`.${formats[name].extension}`),
+    output
+      .toLowerCase()
+      .replace(/\.yml$/, ".yaml")
+      .endsWith(`.${formats[name].extension}`),
   );
   if (format === undefined)
     throw new LabError("bad_input", `Choose a format with --format: ${exportFormatNames.join(", ")}.`);

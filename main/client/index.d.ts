@@ -99,6 +99,7 @@ export type CommandName =
   | "raft.voters"
   | "scenario.cancel"
   | "scenario.list"
+  | "scenario.open"
   | "scenario.record"
   | "scenario.start"
   | "session.delete"
@@ -360,6 +361,10 @@ export type CommandParams = {
   "load.set": { running: boolean; opsPerSecond?: number | undefined };
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": { from: string; to: string };
+  /**
+   * Leaves `to` with an older value of one key than `from`, until `merkle.compare` names `to`. If the two hold few keys,
+   * it writes some first. All its keys begin with "demo-".
+   */
   "merkle.differ": { from: string; to: string };
   "node.add": Record<string, never>;
   "node.kill": { node: string };
@@ -419,6 +424,11 @@ export type CommandParams = {
   "raft.voters": { group?: number | undefined; nodes: string[] | null };
   "scenario.cancel": Record<string, never>;
   "scenario.list": Record<string, never>;
+  /**
+   * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
+   * answer has its id, or null when the file is not a scenario. A scenario with a mistake is refused.
+   */
+  "scenario.open": { name: string; content: string };
   /** Simulates a scenario without showing it, and returns the id of its recording. */
   "scenario.record": { scenario: string; seed: number };
   /** Runs a scenario beside the running cluster. Its progress is in the state. */
@@ -464,6 +474,7 @@ export type CommandParams = {
       | "otel"
       | "perfetto"
       | "plantuml"
+      | "scenario"
       | "session"
       | "shiviz"
       | "tikz";
@@ -491,6 +502,10 @@ export type CommandParams = {
           search?: string | undefined;
           axis?: 1 | 2 | 3 | undefined;
           membership?: boolean | undefined;
+          detail?: "everything" | "messages" | "story" | undefined;
+          why?:
+            | { question: string; answer: string; sentences: { words: string; events: number[] }[] }
+            | undefined;
         }
       | undefined;
   };
@@ -532,6 +547,7 @@ export interface CommandResults
   "data.delete": DataAnswer;
   /** Id of the exchange that began, by which its events are found. Null when the node did not name it. */
   "merkle.compare": { exchange: string | null };
+  /** The key that differs now. */
   "merkle.differ": { key: string };
   "load.set": Record<string, never>;
   "pace.set": Record<string, never>;
@@ -665,6 +681,7 @@ export interface RaftLeader {
 
 export interface StudioResults {
   "scenario.list": { scenarios: ScenarioInfo[] };
+  "scenario.open": { scenario: string | null };
   "scenario.start": { run: string };
   "scenario.record": { session: string };
   "scenario.cancel": Record<string, never>;
@@ -674,9 +691,9 @@ export interface StudioResults {
   "speed.cancel": Record<string, never>;
 }
 
-/** One scenario file, from the program or from the folder `scenarios` of the lab's data directory. */
+/** One scenario file, from the program, from the folder `scenarios` of the lab's data directory, or from a window. */
 export interface ScenarioInfo {
-  /** The id that commands take: the file name without its ending. */
+  /** The id that commands take: the file name without its ending, or with it for a file from a window. */
   readonly id: string;
   readonly path: string;
   readonly name: string;

@@ -41,6 +41,7 @@ export const noStudio: StudioMaker = () => ({
   state: { run: null, hunt: null },
   handlers: {
     "scenario.list": () => ({ scenarios: [] }),
+    "scenario.open": () => ({ scenario: null }),
     "scenario.start": refuse,
     "scenario.record": refuse,
     "scenario.cancel": refuse,

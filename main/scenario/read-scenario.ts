@@ -1,9 +1,10 @@
 /** Reads a scenario from a user's file. */
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { ScenarioError } from "../../shared/scenario/parse/problem.ts";
+import { hasScenarioEnding, looksLikeScenario } from "../../shared/scenario/recognise.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { problemOfFolders } from "../files/folder-names.ts";
-import { readText } from "../files/text.ts";
+import { decodeText, readText, TextError } from "../files/text.ts";
 
 /** A scenario has at most 2^20 characters of at most four bytes each. */
 const bytesMax = 4 * 2 ** 20;
@@ -16,7 +17,23 @@ export function readScenario(
   file: string,
   name: string = file,
 ): { readonly text: string; readonly scenario: Scenario } {
-  const text = readText(file, { bytesMax, name });
+  return scenarioIn(readText(file, { bytesMax, name }), name);
+}
+
+/** Like `readScenario`, for the bytes of any file. Returns null when neither name nor content is that of a scenario. */
+export function recogniseScenario(bytes: Buffer, name: string): ReturnType<typeof readScenario> | null {
+  if (hasScenarioEnding(name)) return scenarioIn(decodeText(bytes, name), name);
+  let text: string;
+  try {
+    text = decodeText(bytes, name);
+  } catch (error) {
+    if (error instanceof TextError) return null;
+    throw error;
+  }
+  return looksLikeScenario(text) ? scenarioIn(text, name) : null;
+}
+
+function scenarioIn(text: string, name: string): ReturnType<typeof readScenario> {
   const scenario = parseScenario(text, name);
   const problem = problemOfFolders(scenario.cluster.nodes);
   if (problem !== null) throw new ScenarioError(name, null, problem);

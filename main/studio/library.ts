@@ -1,15 +1,16 @@
 /**
- * The scenarios that a lab offers: those that come with Lightcone, and the user's own in the folder `scenarios` of the
- * data directory.
+ * The scenarios that a lab offers: those that come with Lightcone, the user's own in the folder `scenarios` of the data
+ * directory, and files that were opened in a window. These are kept only in memory.
  */
 import { readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { readScenario } from "../scenario/read-scenario.ts";
+import { readScenario, recogniseScenario } from "../scenario/read-scenario.ts";
 
 const ending = /\.ya?ml$/;
+const idLengthMax = 100;
 
 export interface LoadedScenario {
   readonly id: string;
@@ -21,6 +22,7 @@ export interface LoadedScenario {
 export class Library {
   /** Files in later folders hide earlier ones of the same name. */
   readonly #folders: readonly string[];
+  readonly #opened = new Map<string, LoadedScenario>();
 
   constructor(folders: readonly string[]) {
     this.#folders = folders;
@@ -28,9 +30,11 @@ export class Library {
 
   /** All scenario files, sorted by name. One that cannot be used has the reason. They are read again each time. */
   list(): ScenarioInfo[] {
-    return [...this.#paths()].map(([id, path]) => {
+    const opened = [...this.#opened.values()].map(({ id, path }) => [id, path] as const);
+    return [...this.#paths(), ...opened].map(([id, path]) => {
       try {
-        const { name, lesson, about, setting, predict } = readScenario(path, basename(path)).scenario;
+        const { scenario } = this.#opened.get(id) ?? readScenario(path, basename(path));
+        const { name, lesson, about, setting, predict } = scenario;
         return {
           id,
           path,
@@ -50,13 +54,21 @@ export class Library {
 
   /** Throws LabError when the file does not exist, or with the mistake in it and its line. */
   load(id: string): LoadedScenario {
+    const opened = this.#opened.get(id);
+    if (opened !== undefined) return opened;
     const path = this.#paths().get(id);
     if (path === undefined) throw new LabError("bad_input", `There is no scenario "${id}" any more.`);
-    try {
-      return { id, path, ...readScenario(path, basename(path)) };
-    } catch (error) {
-      throw new LabError("bad_input", error instanceof Error ? error.message : String(error));
-    }
+    return { id, path, ...asBadInput(() => readScenario(path, basename(path))) };
+  }
+
+  /** Returns the id of the file, or null when it is not a scenario. Throws LabError with a mistake and its line. */
+  open(name: string, bytes: Buffer): string | null {
+    const read = asBadInput(() => recogniseScenario(bytes, name));
+    if (read === null) return null;
+    // The ending keeps the id apart from those of the folders.
+    const id = `${name.replace(ending, "").slice(0, idLengthMax)}.yaml`;
+    this.#opened.set(id, { id, path: name, ...read });
+    return id;
   }
 
   #paths(): Map<string, string> {
@@ -68,5 +80,13 @@ export class Library {
       }
     }
     return new Map([...found].toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  }
+}
+
+function asBadInput<Result>(read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw new LabError("bad_input", error instanceof Error ? error.message : String(error));
   }
 }

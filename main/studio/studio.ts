@@ -34,6 +34,9 @@ export function studio(options: StudioOptions): StudioMaker {
       },
       handlers: {
         "scenario.list": () => ({ scenarios: library.list() }),
+        "scenario.open": ({ name, content }) => ({
+          scenario: library.open(name, Buffer.from(content, "base64")),
+        }),
         "scenario.start": ({ scenario, world, seed }) => ({
           run: runs.start(library.load(scenario), world, seed ?? usualSeed),
         }),

@@ -8,6 +8,7 @@ import type { SessionFile } from "../lab/session-file.ts";
 import { pageOf } from "./page-file.ts";
 import { asRecording, readPart } from "./part.ts";
 import { type Report, writeRecording } from "./recording.ts";
+import { scenarioOf } from "./scenario.ts";
 
 export interface ExportWish {
   readonly format: ExportFormatName;
@@ -29,6 +30,7 @@ export async function piecesOf(
   const { format, part, report, warn } = wish;
   if (format === "session")
     throw new LabError("bad_input", "A session file cannot be printed: name a file for it.");
+  if (format === "scenario") return [await scenarioOf(session, part, report, warn)];
   const chosen = await readPart(session, part, format === "shiviz", report);
   if (format !== "html") return writers[format]({ ...chosen, name: session.meta.name, warn });
   const { recording, view } = asRecording(session, chosen, wish.view);

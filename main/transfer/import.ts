@@ -8,6 +8,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { type InputFile, placeText } from "../../shared/import/problems.ts";
 import { readExecutions } from "../../shared/import/read.ts";
+import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { isSqlite, textOf } from "../files/text.ts";
 import { isPage, readPage } from "./page-file.ts";
@@ -35,6 +36,12 @@ export async function readImport(wish: ImportWish): Promise<(string | Recording)
   for (const path of paths)
     if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
       throw new LabError("bad_input", `There is no file ${path}.`);
+  const scenario = wish.pattern === undefined ? paths.find(hasScenarioEnding) : undefined;
+  if (scenario !== undefined)
+    throw new LabError(
+      "bad_input",
+      `${basename(scenario)} is a scenario, not a recording: play it with lightcone simulate or lightcone run.`,
+    );
   const sessions = paths.filter((path) => path.endsWith(".lightcone") || isSqlite(path));
   const { files, cut } = await readTexts(
     paths.filter((path) => !sessions.includes(path)),

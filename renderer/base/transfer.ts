@@ -124,7 +124,8 @@ export function sendImport(
   );
 }
 
-async function pieceOf(file: File, offset: number): Promise<string> {
+/** In base64. */
+export async function pieceOf(file: File, offset: number): Promise<string> {
   try {
     return toBase64(new Uint8Array(await file.slice(offset, offset + pieceBytes).arrayBuffer()));
   } catch {

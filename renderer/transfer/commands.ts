@@ -6,6 +6,7 @@ import type { WindowCommand } from "../base/commands.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";
 import { importable, importFiles, pickFiles } from "./import.ts";
 import { savePicture } from "./picture.ts";
+import { saveScenario } from "./scenario.ts";
 
 const exporting = (id: string, title: string, format: ExportFormatName): WindowCommand => ({
   id,
@@ -19,9 +20,14 @@ const exporting = (id: string, title: string, format: ExportFormatName): WindowC
 
 export const transferCommands: readonly WindowCommand[] = [
   { ...exporting("export", "Export…", "html"), keys: ["Ctrl+E"] },
-  ...exportFormatNames.map((format) =>
-    exporting(`export.${format}`, `Export: ${formats[format].title}…`, format),
-  ),
+  ...exportFormatNames
+    .filter((format) => format !== "scenario")
+    .map((format) => exporting(`export.${format}`, `Export: ${formats[format].title}…`, format)),
+  {
+    ...exporting("export.scenario", "Save what I did as a scenario", "scenario"),
+    words: "export download yaml record replay repeat run again",
+    run: async () => void (await saveScenario()),
+  },
   exporting("perfetto", "Open in Perfetto…", "perfetto"),
   ...(["svg", "png"] as const).map((format): WindowCommand => ({
     id: `picture.${format}`,
@@ -35,7 +41,7 @@ export const transferCommands: readonly WindowCommand[] = [
     id: "session.import",
     title: "Import…",
     group: "Session",
-    words: "open file session recording page log shiviz govector jsonl opentelemetry",
+    words: "open file scenario yaml session recording page log shiviz govector jsonl opentelemetry",
     needsLab: true,
     run: async () => importFiles(await pickFiles()),
   },

@@ -33,7 +33,8 @@ export function ExportDialog(request: ExportRequest) {
   const index = chosen ?? (isDiagram ? 0 : parts.length - 1);
   const membership =
     withMembership ?? (!isDiagram || "events" in parts[index]!.part || showsMembership(labStore.getState()));
-  const part = { ...parts[index]!.part, membership };
+  const isScenario = format === "scenario";
+  const part = isScenario ? {} : { ...parts[index]!.part, membership };
   const viewer = /^https?:\/\//.test(address) ? URL.parse(address) : null;
   return (
     <Dialog title="Export" onClose={close}>
@@ -54,25 +55,29 @@ export function ExportDialog(request: ExportRequest) {
             </Select>
           )}
         </Field>
-        <Field
-          label="Events"
-          hint="For other parts, select an event, search, or drag over the timeline with Shift."
-        >
-          {(control) => (
-            <Select {...control} value={index} onChange={({ target }) => choose(Number(target.value))}>
-              {parts.map(({ label }, value) => (
-                <option key={label} value={value}>
-                  {label}
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
-        <Toggle
-          label="Include membership (probes and rumours)"
-          checked={membership}
-          onChange={setMembership}
-        />
+        {!isScenario && (
+          <>
+            <Field
+              label="Events"
+              hint="For other parts, select an event, search, or drag over the timeline with Shift."
+            >
+              {(control) => (
+                <Select {...control} value={index} onChange={({ target }) => choose(Number(target.value))}>
+                  {parts.map(({ label }, value) => (
+                    <option key={label} value={value}>
+                      {label}
+                    </option>
+                  ))}
+                </Select>
+              )}
+            </Field>
+            <Toggle
+              label="Include membership (probes and rumours)"
+              checked={membership}
+              onChange={setMembership}
+            />
+          </>
+        )}
         {format === "perfetto" && (
           <Field
             label="Address of Perfetto"

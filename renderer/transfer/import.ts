@@ -1,18 +1,28 @@
-/** Imports the files that somebody chooses or drops, and opens the first session. */
+/** Imports the files that somebody chooses or drops, and opens the first session. A scenario is played. */
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";
 import { sendImport } from "../base/transfer.ts";
+import { playIfScenario } from "./scenario.ts";
 
 export const importable =
-  "Lightcone opens session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";
+  "Lightcone opens scenarios, session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";
 
 /** A regular expression cannot help with files that end like this. */
 const notLog = /\.(lightcone|html?|jsonl?|png|jpe?g|pdf|zip)(\.gz)?$/i;
 
 export async function importFiles(files: readonly File[], syntax: LogSyntax = {}): Promise<void> {
   if (files.length === 0) return;
+  try {
+    if (syntax.pattern === undefined && (await playIfScenario(files))) return;
+  } catch (error) {
+    return showToast({ level: "error", text: sentenceOf(error) });
+  }
+  await importSessions(files, syntax);
+}
+
+async function importSessions(files: readonly File[], syntax: LogSyntax): Promise<void> {
   const { openRecorded, openPlace } = labStore.getState();
   try {
     const sessions = await sendImport(files, syntax);

@@ -1,4 +1,4 @@
-import { Download, ExternalLink, FileImage, FolderInput, Regex } from "lucide-react";
+import { Download, ExternalLink, FileImage, FolderInput, ListChecks, Regex } from "lucide-react";
 import { commandItem as item } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -13,6 +13,7 @@ export function TransferMenu() {
     ? pictures
     : [
         item("export", state, Download),
+        item("export.scenario", state, ListChecks),
         item("perfetto", state, ExternalLink),
         ...pictures,
         "separator",

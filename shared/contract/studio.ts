@@ -9,9 +9,9 @@ import { speedPlanSchema, type SpeedState } from "./speed.ts";
 const worlds = ["simulated", "real"] as const;
 export type World = (typeof worlds)[number];
 
-/** One scenario file, from the program or from the folder `scenarios` of the lab's data directory. */
+/** One scenario file, from the program, from the folder `scenarios` of the lab's data directory, or from a window. */
 export interface ScenarioInfo {
-  /** The id that commands take: the file name without its ending. */
+  /** The id that commands take: the file name without its ending, or with it for a file from a window. */
   readonly id: string;
   readonly path: string;
   readonly name: string;
@@ -99,6 +99,11 @@ const seed = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 
 export const studioSchemas = {
   "scenario.list": z.object({}),
+  /**
+   * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
+   * answer has its id, or null when the file is not a scenario. A scenario with a mistake is refused.
+   */
+  "scenario.open": z.object({ name: z.string().min(1).max(1_000), content: z.base64() }),
   /** Runs a scenario beside the running cluster. Its progress is in the state. */
   "scenario.start": z.object({ scenario, world: z.enum(worlds), seed: seed.optional() }),
   /** Simulates a scenario without showing it, and returns the id of its recording. */
@@ -114,6 +119,7 @@ export const studioSchemas = {
 
 export interface StudioResults {
   "scenario.list": { scenarios: ScenarioInfo[] };
+  "scenario.open": { scenario: string | null };
   "scenario.start": { run: string };
   "scenario.record": { session: string };
   "scenario.cancel": Record<string, never>;

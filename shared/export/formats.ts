@@ -22,4 +22,5 @@ export const formats: Readonly<Record<ExportFormatName, Format>> = {
   plantuml: format("PlantUML", "puml", "a sequence diagram of up to 500 steps"),
   tikz: format("TikZ", "tex", "a space-time diagram for LaTeX, of up to 300 events"),
   edn: format("Jepsen history", "edn", "the operations of the clients as a Jepsen history"),
+  scenario: format("Scenario", "yaml", "the faults and requests made by hand, to run them again"),
 };

@@ -30,6 +30,13 @@ const lightcone = (words: string) =>
 const refusal = (words: string) => ({ code: 2, stdout: "", stderr: expect.stringContaining(words) });
 
 describe.concurrent("lightcone", () => {
+  it("says what to do with a scenario that is imported", async () => {
+    writeFileSync(join(dir, "mine.yaml"), "name: mine\ncluster: { nodes: 1 }\n");
+    expect(await lightcone("import mine.yaml --data-dir lab")).toEqual(
+      refusal("play it with lightcone simulate"),
+    );
+  });
+
   it("stops a regular expression that never ends, and says where", async () => {
     writeFileSync(join(dir, "slow.log"), `a {"a":1} One\n${"a".repeat(80)}!\n`);
     expect(

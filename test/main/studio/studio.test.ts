@@ -121,6 +121,42 @@ describe("the scenarios of a lab", () => {
   });
 });
 
+describe("a file from a window", () => {
+  const open = async (name: string, bytes: Buffer | string) =>
+    (await lab.call("scenario.open", { name, content: Buffer.from(bytes).toString("base64") })).scenario;
+
+  it("is played, replaces an earlier one of its name, and hides no file of the folders", async () => {
+    expect(await open("wrong.yaml", files.wrong)).toBe("wrong.yaml");
+    expect(await open("wrong.yaml", files.wrong.replace("count: 2", "count: 1"))).toBe("wrong.yaml");
+    expect((await played("wrong.yaml", "simulated")).verdict?.verdict).toBe("holds");
+    const { scenarios } = await lab.call("scenario.list", {});
+    expect(scenarios.filter(({ name }) => name === "wrong").map(({ id }) => id)).toEqual([
+      "wrong",
+      "wrong.yaml",
+    ]);
+  });
+
+  it.each([
+    ["windows.YML", Buffer.from(`\uFEFF${files.played.replaceAll("\n", "\r\n")}`, "utf16le")],
+    ["mail.txt", `\uFEFF${files.played.replaceAll("\n", "\r\n")}`],
+    ["program.json", JSON.stringify({ name: "json", cluster: { nodes: 2 } })],
+  ])("is a scenario, however it was saved: %s", async (name, bytes) => {
+    expect(await open(name, bytes)).not.toBeNull();
+  });
+
+  it.each([
+    ["app.log", 'cluster {"cluster":1}\ncluster: started\n'],
+    ["events.jsonl", '{"node":"lab","name":"cluster","detail":{"nodes":["A"]}}\n'],
+    ["session.lightcone", "SQLite format 3\0"],
+  ])("is left to the import when it is something else: %s", async (name, text) => {
+    expect(await open(name, text)).toBeNull();
+  });
+
+  it.each(["broken.yaml", "broken.txt"])("is refused with the line of its mistake: %s", async (name) => {
+    await expect(open(name, files.broken)).rejects.toThrow(`${name}:3: `);
+  });
+});
+
 describe("a scenario in a lab", () => {
   it.each(["simulated", "real"] as const)("is played %s, judged and recorded", async (world) => {
     const state = await played("played", world);

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { afterAll, expect, it, onTestFinished } from "vitest";
@@ -160,4 +160,27 @@ it("hands the trace of the running cluster to a page that answers like Perfetto"
     real.button("Open in Perfetto").click(),
   ]);
   expect(await (await viewer.waitForFunction("window.trace")).jsonValue()).toContain("node-started node-3");
+});
+
+it("saves what was done by hand as a scenario, plays it when it is dropped, and names the line of a mistake", async () => {
+  const save = () => chooseInMenu(real.page, "Save what I did as a scenario");
+  await real.running.call("cluster.new", { nodes: 3, preset: "lab" });
+  await real.idle();
+  await save();
+  await real.page.getByText("write a key, kill a node or cut the network").first().waitFor();
+  await real.running.call("data.put", { node: "node-1", key: "cart", value: "milk", w: 3 });
+  await real.running.call("node.kill", { node: "node-3" });
+  const path = await downloaded(real.page, save);
+  expect(basename(path)).toMatch(/^cluster-\d{4}-\d\d-\d\d-\d{6}\.yaml$/);
+  const text = readFileSync(path, "utf8");
+  expect(text).toContain("put: { node: node-1, key: cart, value: milk, w: 3, as: write milk }");
+
+  await drop("mine.yaml", Buffer.from(text.replace("kill:", "kil:")));
+  const line = text.split("\n").findIndex((each) => each.includes("kill:")) + 1;
+  await real.page.getByText(`mine.yaml:${line}: `).first().waitFor();
+  expect(await real.page.getByRole("dialog").count()).toBe(0);
+  await drop("mine.yaml", Buffer.from(text));
+  await real.page.getByText("kill node-3").first().waitFor();
+  expect((await real.running.state()).studio.run).toMatchObject({ verdict: { verdict: "holds" } });
+  expect(real.complaints).toEqual([]);
 });

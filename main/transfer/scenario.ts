@@ -1,0 +1,31 @@
+/** Exports a session as the scenario of what was done in it by hand. */
+import { LabError } from "../../shared/contract/errors.ts";
+import type { SessionPart } from "../../shared/contract/transfer.ts";
+import { HandEvents } from "../../shared/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../shared/saved-scenario/saved-scenario.ts";
+import type { SessionFile } from "../lab/session-file.ts";
+import { batchEvents, type Report } from "./recording.ts";
+
+/** Returns the text of the file. Throws LabError. */
+export async function scenarioOf(
+  session: SessionFile,
+  { key, to, membership: _membership, ...others }: SessionPart,
+  report: Report,
+  warn: (sentence: string) => void,
+): Promise<string> {
+  const [other] = Object.keys(others);
+  if (other !== undefined)
+    throw new LabError(
+      "bad_input",
+      `A scenario needs every fault from the beginning, so --${other} cannot choose a part of it: use --key or --to.`,
+    );
+  const hand = new HandEvents();
+  for (let after = 0; after < session.last; after += batchEvents) {
+    await report({ words: "Reading the session", share: after / session.last });
+    hand.add(session.page(after, batchEvents));
+  }
+  await report({ words: "Trying the scenario", share: null });
+  const { text, notes } = savedScenario(hand, { name: session.meta.name, key, to });
+  for (const note of notes) warn(note);
+  return text;
+}

@@ -1,0 +1,31 @@
+/** Saves what was done by hand as a scenario, and plays a scenario file that somebody drops or chooses. */
+import { pieceBytes } from "../../shared/contract/transfer.ts";
+import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
+import { labStore } from "../base/store.ts";
+import { closeToast, showToast, useToasts } from "../base/toasts.ts";
+import { pieceOf } from "../base/transfer.ts";
+import { startRun } from "../scenarios/studio.ts";
+import { exportSession, save } from "./export.ts";
+
+export const saveScenario = (): Promise<boolean> => exportSession("scenario", {}, save);
+
+/** Resolves to false when the files are something else. Rejects with the mistake in a scenario, and its line. */
+export async function playIfScenario(files: readonly File[]): Promise<boolean> {
+  const file = files.length === 1 ? files[0] : files.find(({ name }) => hasScenarioEnding(name));
+  if (file === undefined) return false;
+  if (file.size > pieceBytes) {
+    if (hasScenarioEnding(file.name))
+      throw new Error(`${file.name} is larger than any scenario: choose another file.`);
+    return false;
+  }
+  const lab = labStore.getState().connection!;
+  const { scenario } = await lab.call("scenario.open", { name: file.name, content: await pieceOf(file, 0) });
+  if (scenario === null) return false;
+  // The mistake in an earlier version of the file has been corrected.
+  for (const { id, text } of useToasts.getState().toasts)
+    if (text.startsWith(`${file.name}:`)) closeToast(id);
+  const others = files.length === 1 ? "" : " The other files were not opened: drop them one by one.";
+  showToast({ level: "info", text: `Playing ${file.name} in the simulator.${others}` });
+  await startRun(scenario, "simulated", 1);
+  return true;
+}

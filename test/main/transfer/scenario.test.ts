@@ -1,0 +1,71 @@
+/** A session of real nodes, saved as a scenario and played again. */
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { SessionFile } from "../../../main/lab/session-file.ts";
+import { scenarioOf } from "../../../main/transfer/scenario.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
+import { RunningLab } from "../lab/running-lab.ts";
+import { expectRepeatable, twoConcurrentWrites } from "./by-hand.ts";
+import { report } from "./recordings.ts";
+
+async function saved(path: string, part = {}) {
+  const session = SessionFile.open(path, true);
+  const notes: string[] = [];
+  try {
+    const text = await scenarioOf(session, part, report, (note) => notes.push(note));
+    return { notes, ...parseScenario(text, "saved.yaml") };
+  } finally {
+    session.close();
+  }
+}
+
+it("two concurrent writes come again in simulate, run and hunt", () =>
+  expectRepeatable(twoConcurrentWrites, "real", true));
+
+it("real nodes record how clients asked, whichever way they took", async () => {
+  const lab = await RunningLab.start({ clockStore: "file" });
+  onTestFinished(() => lab.close());
+  const node = "node-1";
+  const first = await lab.call("data.put", { node, key: "k", value: "a", w: 3, token: "t", context: {} });
+  await lab.call("data.delete", { node, key: "k", context: first.context, sloppy: true });
+  const { session } = await lab.call("data.put", { node, key: "c", value: "b", consistency: "causal" });
+  await lab.call("data.get", { node: "node-2", key: "c", consistency: "causal", session });
+  await lab.call("data.put", { node, key: "s", value: "c", consistency: "strong", if: { value: null } });
+  const body = { compare: [{ key: "s", value: "c" }], success: [{ put: "s", value: "d" }, { get: "s" }] };
+  const { address } = await lab.node(node);
+  await fetch(`http://${address}/api/v1/transaction`, { method: "POST", body: JSON.stringify(body) });
+  await lab.call("raft.campaign", { node });
+  await lab.call("node.restart", { node, storage: { sync: "off" } });
+  const path = join(lab.dataDir, "mine.lightcone");
+  await lab.call("session.export", { session: (await lab.state()).session.id, path });
+  const { cluster, steps, notes } = await saved(path);
+  expect(cluster.storage).toEqual({ clocks: "file" });
+  expect(steps.flatMap((step) => step.do)).toMatchObject([
+    { name: "put", value: { w: 3, token: "t", context: "blind", as: "write a" } },
+    { name: "delete", value: { context: "write a", sloppy: true } },
+    { name: "put", value: { consistency: "causal", client: "session-1" } },
+    { name: "get", value: { node: "node-2", consistency: "causal", client: "session-1" } },
+    { name: "put", value: { consistency: "strong", if: { value: null } } },
+    { name: "transaction", value: body },
+    { name: "campaign", value: { node } },
+    { name: "restart", value: { node } },
+  ]);
+  expect(notes).toContainEqual(
+    expect.stringContaining("node-1 was restarted with other settings of storage"),
+  );
+  expect((await saved(path, { key: "c" })).steps.map((step) => step.do[0]!.name)).not.toContain("delete");
+  await expect(saved(path, { from: 1 })).rejects.toThrow(
+    "--from cannot choose a part of it: use --key or --to",
+  );
+});
+
+it("a session of 0.1.0 is saved too", async () => {
+  const { expect: expected, notes } = await saved(join(import.meta.dirname, "../lab/old/0.1.0.lightcone"));
+  expect(expected).toContainEqual({ operations: { as: "read cart", values: ["milk"], count: 1 } });
+  expect(notes).toEqual([expect.stringContaining("Version 0.1.0 did not record the options")]);
+});
+
+it("the run of a scenario is not saved as another one", async () => {
+  const run = join(import.meta.dirname, "../hunt/old/hunt/seed-1/session.lightcone");
+  await expect(saved(run)).rejects.toThrow("This session is a run of a scenario");
+});
