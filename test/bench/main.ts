@@ -14,12 +14,12 @@ import { htmlPage } from "./page.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
 import { clusterSnapshot } from "./snapshots.ts";
-import { million, tenMillion } from "./recording.ts";
+import { million, millionAsStory, tenMillion } from "./recording.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
 import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
-import { eventToScreen, frames, framesSlow, pageMemory } from "./window.ts";
+import { eventToScreen, frames, framesSlow, pageMemory, startToCluster } from "./window.ts";
 import { causes } from "./causes.ts";
 
 const benches: Record<string, () => Promise<void>> = {
@@ -52,6 +52,8 @@ const benches: Record<string, () => Promise<void>> = {
   frames,
   "frames-slow": framesSlow,
   "open-million": million,
+  "open-million-story": millionAsStory,
+  "start-to-cluster": startToCluster,
   "live-5000": liveMinute,
   "html-page": htmlPage,
   "check-kv-sound": checkKvSound,

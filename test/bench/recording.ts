@@ -2,6 +2,7 @@
 import { linkSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Page } from "playwright-core";
+import type { Detail } from "../../renderer/base/prefs.ts";
 import { goTo, showDetail } from "../renderer/shell/ways.ts";
 import { keptLongSession } from "./long-session.ts";
 import { PageMeter } from "./page-meter.ts";
@@ -12,16 +13,16 @@ const rounds = 20;
 const idle = (page: Page) => page.evaluate(() => window.__lightcone.idle());
 const canvasOf = (page: Page) => page.getByLabel(/^Timeline of/);
 
-async function measure(name: string, events: number, openTargetMs: number): Promise<void> {
+async function measure(name: string, events: number, openTargetMs: number, detail: Detail): Promise<void> {
   await withLab([], async (page, lab) => {
     await lab.call("load.set", { running: false });
     const { session, version } = await lab.call("lab.state", {});
     for (const file of await keptLongSession(events, version))
       linkSync(file, join(dirname(session.path), basename(file)));
     const meter = await PageMeter.of(page);
-    const lower = (what: string, value: number, unit: string, target: number, detail = {}) =>
-      report({ bench: `${what}-${name}`, value, unit, target, better: "lower", detail });
-    await showDetail(page, "messages");
+    const lower = (what: string, value: number, unit: string, target: number, more = {}) =>
+      report({ bench: `${what}-${name}`, value, unit, target, better: "lower", detail: more });
+    await showDetail(page, detail);
     await goTo(page, "Recordings");
     const open = page.getByRole("button", { name: "Open", exact: true });
     await open.waitFor();
@@ -44,7 +45,7 @@ async function measure(name: string, events: number, openTargetMs: number): Prom
     const clicks = await timed(
       meter,
       () => clickEvent(page),
-      () => pointAtEvent(page),
+      () => (detail === "story" ? pointAtMark(page) : pointAtEvent(page)),
     );
     report({ bench: `cone-${name}`, target: 50, ...clicks });
     await page.keyboard.press("Escape");
@@ -90,11 +91,14 @@ async function openAndWait(button: HTMLElement): Promise<number> {
 /** Runs in the page: turns the wheel in every frame, from the whole session down to a third of a second. */
 async function zoomAndPan(canvas: HTMLElement): Promise<void> {
   const { x, y, width } = canvas.getBoundingClientRect();
-  const [from, to] = canvas.closest<HTMLElement>("[data-shown]")!.dataset["shown"]!.split(" ").map(Number);
-  const zoom = -Math.log((to! - from!) / 300) / 0.0022 / 200;
+  const [from, to] =
+    canvas.closest<HTMLElement>("[data-shown]")?.dataset["shown"]!.split(" ").map(Number) ?? [];
+  // The story has no scale of time. It zooms out to three times as many marks, and in again.
+  const zoomAt = (frame: number) =>
+    from === undefined ? (frame < 200 ? 3.6 : -3.6) : -Math.log((to! - from) / 300) / 0.0022 / 200;
   for (let frame = 0; frame < 400; frame++) {
     const ctrlKey = frame % 40 < 20;
-    const deltaY = ctrlKey ? zoom : frame % 80 < 40 ? 8 : -8;
+    const deltaY = ctrlKey ? zoomAt(frame) : frame % 80 < 40 ? 8 : -8;
     canvas.dispatchEvent(
       new WheelEvent("wheel", { ctrlKey, deltaY, clientX: x + width / 2, clientY: y + 100 }),
     );
@@ -119,6 +123,13 @@ async function pointAtEvent(page: Page): Promise<void> {
   await page.mouse.down();
 }
 
+async function pointAtMark(page: Page): Promise<void> {
+  await page.keyboard.press("Escape");
+  await idle(page);
+  await canvasOf(page).locator('circle[data-target*="event"]').nth(8).hover({ force: true });
+  await page.mouse.down();
+}
+
 /** From the release of the button to the end of the next frame, which has the light cone. */
 async function clickEvent(page: Page): Promise<number> {
   const watch = await page.evaluateHandle(() => ({
@@ -131,7 +142,7 @@ async function clickEvent(page: Page): Promise<number> {
   await page.mouse.up();
   return watch.evaluate(async ({ ms }) => {
     await ms;
-    if (document.querySelector('[data-side="future"]') === null)
+    if (document.querySelector('[data-side="future"], [data-timeline] path[opacity]') === null)
       throw new Error("The click showed no light cone.");
     return ms;
   });
@@ -140,17 +151,18 @@ async function clickEvent(page: Page): Promise<number> {
 /** Runs in the page: sets the slider, and waits until it stands there and the diagram shows that moment. */
 async function scrub(slider: HTMLInputElement, share: number): Promise<number> {
   const at = Math.round(Number(slider.min) + share * (Number(slider.max) - Number(slider.min)));
-  const { dataset } = document.querySelector<HTMLElement>("[data-shown]")!;
+  const { dataset } = document.querySelector<HTMLElement>("[data-shown], [data-timeline] > [data-idle]")!;
   const start = performance.now();
   slider.valueAsNumber = at;
   slider.dispatchEvent(new Event("input", { bubbles: true }));
   while (performance.now() - start < 30_000) {
     await new Promise(requestAnimationFrame);
-    const [from, to] = dataset["shown"]!.split(" ").map(Number);
+    const [from, to] = (dataset["shown"] ?? `${dataset["until"]} ${dataset["until"]}`).split(" ").map(Number);
     if (slider.valueAsNumber === at && from! <= at && at <= to!) return performance.now() - start;
   }
   throw new Error(`The moment ${at} was not shown within 30 s: the slider is at ${slider.value}.`);
 }
 
-export const million = (): Promise<void> => measure("million", 1_000_000, 2_000);
-export const tenMillion = (): Promise<void> => measure("10-million", 10_000_000, 5_000);
+export const million = (): Promise<void> => measure("million", 1_000_000, 2_000, "messages");
+export const millionAsStory = (): Promise<void> => measure("million-story", 1_000_000, 2_000, "story");
+export const tenMillion = (): Promise<void> => measure("10-million", 10_000_000, 5_000, "messages");

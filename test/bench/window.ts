@@ -5,6 +5,7 @@ import { connectToLab } from "../../main/web/connect.ts";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { launchBrowser } from "../browser.ts";
+import { showDetail } from "../renderer/shell/ways.ts";
 import { withShownLab } from "../shown-lab.ts";
 import { PageMeter } from "./page-meter.ts";
 import { median, percentile, report, type Result } from "./report.ts";
@@ -48,6 +49,8 @@ export const withLab = (
 export async function eventToScreen(): Promise<void> {
   const samples: number[] = [];
   await withLab([], async (page, lab) => {
+    // The story leaves most keys out.
+    await showDetail(page, "messages");
     for (let round = 0; round < 200; round++) {
       const key = `bench-${round}`;
       const drawn = page.evaluate(async (wanted) => {
@@ -75,6 +78,41 @@ export async function eventToScreen(): Promise<void> {
   });
 }
 
+/** From the command to a window in which five nodes are drawn. The browser runs already, as a person's does. */
+export async function startToCluster(): Promise<void> {
+  const browser = await launchBrowser();
+  const times: number[] = [];
+  try {
+    for (let round = 0; round < 6; round++) {
+      const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+      const start = performance.now();
+      await withShownLab(["--pace=slow", "--load=0"], async (url) => {
+        await page.goto(url, { waitUntil: "commit" });
+        await page.waitForFunction(() => {
+          const starts = window.__lightcone?.events().filter(({ name }) => name === "start");
+          const cluster = document.querySelector('[data-part="cluster"]')?.textContent ?? "";
+          return starts?.length === 5 && cluster.includes("5") && !cluster.includes("starting");
+        });
+        await page.evaluate(() => new Promise(requestAnimationFrame));
+        times.push(Math.round(performance.now() - start));
+      });
+      await page.close();
+    }
+  } finally {
+    await browser.close();
+  }
+  // The first start of a build has no compiled code to load.
+  const [first, ...later] = times;
+  report({
+    bench: "start-to-cluster",
+    value: median(later),
+    unit: "ms",
+    target: 2_000,
+    better: "lower",
+    detail: { first: first!, later },
+  });
+}
+
 /** Frames a second while the window follows what happens. */
 async function followFrames(page: Page): Promise<Omit<Result, "bench">> {
   await page.waitForTimeout(3000);
@@ -90,11 +128,13 @@ async function followFrames(page: Page): Promise<Omit<Result, "bench">> {
 export async function frames(): Promise<void> {
   await withLab([], async (page, lab) => {
     await lab.call("load.set", { running: true, opsPerSecond: 80 });
+    report({ bench: "frames-story", ...(await followFrames(page)) });
+    await showDetail(page, "messages");
     report({ bench: "frames", ...(await followFrames(page)) });
   });
 }
 
-/** In slow motion, with the load that a first start has. */
+/** In slow motion, with the usual load. */
 export async function framesSlow(): Promise<void> {
   await withLab(["--pace=slow"], async (page) => {
     report({ bench: "frames-slow", ...(await followFrames(page)) });

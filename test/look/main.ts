@@ -59,42 +59,45 @@ async function keep({ page, size }: Looks, name: string): Promise<void> {
   }
 }
 
-/** One write selected, with its light cone. */
-async function keepForReadme({ page, size }: Looks): Promise<void> {
-  if (size !== sizes.at(-1) || !wantedThemes.includes("light")) return;
-  await page.evaluate(() => (document.documentElement.dataset["theme"] = "light"));
-  await page.evaluate("window.__lightcone.idle()");
-  await page.screenshot({ path: join(import.meta.dirname, "..", "..", "assets", "window.png") });
+/** Two concurrent writes on the two sides of a cut, made by hand. */
+async function keepForReadme(url: string): Promise<void> {
+  const browser = await launchBrowser();
+  try {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce" });
+    await page.goto(url);
+    await page.getByText("5 nodes").first().waitFor();
+    await writeOnBothSides(page);
+    await page.mouse.move(0, 0);
+    await page.getByRole("status").getByText("cart").last().waitFor({ state: "detached" });
+    await page.getByText("Two concurrent writes").waitFor();
+    await page.screenshot({ path: join(import.meta.dirname, "..", "..", "assets", "window.png") });
+  } finally {
+    await browser.close();
+  }
 }
-
-/** In the inspector, or at the foot of lecture mode. */
-const cardsOf = (page: Page) => page.locator('[data-part="cards"], [data-part="steps"]');
 
 async function playCards(looks: Looks): Promise<void> {
   const { page } = looks;
-  await command(page, "Three things to try");
   await turnLecture(page);
-  const cards = cardsOf(page).getByRole("listitem").getByRole("button");
-  const titles = await cards.locator("b").allInnerTexts();
-  for (const [index, title] of titles.entries()) {
+  for (const [index, { title, key, start }] of lessons.entries()) {
     if (!isWanted(title)) continue;
-    await cards.filter({ hasText: title }).click();
-    const next = cardsOf(page).getByRole("button").last();
-    const steps = await cardsOf(page).locator("i[data-done]").count();
-    for (let step = 1; ; step++) {
-      const action = await next.innerText();
-      await next.click();
-      const done = cardsOf(page).locator(`section[data-done="${step}"]`);
-      const complaint = cardsOf(page).getByRole("alert");
-      await done.or(complaint).first().waitFor();
+    await command(page, title);
+    const card = page.getByRole("region", { name: title });
+    const steps = start(key);
+    for (const [step, { action }] of steps.entries()) {
+      await card.getByRole("button").last().click();
+      const complaint = card.getByRole("alert");
+      await page
+        .locator(`section[data-done="${step + 1}"]`)
+        .or(complaint)
+        .first()
+        .waitFor();
       if ((await complaint.count()) > 0)
         throw new Error(`“${action}” of “${title}” failed: ${await complaint.innerText()}`);
-      if (index === 0 && step === 1) await keepForReadme(looks);
-      const isLast = step === steps;
-      if (isLast || values["every-step"]) await keep(looks, `card-${index + 1}-${step}-${nameOf(action)}`);
-      if (isLast) break;
+      if (step === steps.length - 1 || values["every-step"])
+        await keep(looks, `card-${index + 1}-${step + 1}-${nameOf(action)}`);
     }
-    await page.getByRole("button", { name: "Close the card" }).click();
+    await card.getByRole("button", { name: "Close the card" }).click();
   }
   await turnLecture(page);
 }

@@ -54,6 +54,7 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
   const cursor = useLab(({ cursor: at }) =>
     at !== null && at < (story.columns.at(-1)?.at ?? at) ? at : null,
   );
+  const until = useLab((state) => state.cursor);
   const hasCones = useShownStory((shown) => shown.hasCones);
   const isLecture = useLab((state) => state.lecture !== "off");
   // A picture for a lecture room uses all the width too.
@@ -121,7 +122,7 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
   );
 
   return (
-    <div className={styles["story"]} data-idle={box !== null}>
+    <div className={styles["story"]} data-idle={box !== null} data-until={until}>
       <div
         ref={element}
         className={styles["picture"]}

@@ -1,4 +1,4 @@
-/** The whole window in a real browser, over the real host and three real nodes, for the tests beside this file. */
+/** The whole window in a real browser, over the real host and real nodes, for the tests beside this file. */
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach } from "vitest";
@@ -32,11 +32,18 @@ export class RealWindow {
   /** What the browser complained of: a refused style, a failed request, an error nobody caught. */
   readonly complaints: string[] = [];
 
+  readonly #nodes: number;
+
+  constructor(nodes = 3) {
+    this.#nodes = nodes;
+  }
+
   async start(): Promise<void> {
     this.running = await RunningLab.start({
+      nodes: this.#nodes,
       studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }),
     });
-    await this.running.untilAlive(["node-1", "node-2", "node-3"]);
+    await this.running.untilAlive(Array.from({ length: this.#nodes }, (_, index) => `node-${index + 1}`));
     await this.serve();
     this.browser = await launchBrowser();
   }

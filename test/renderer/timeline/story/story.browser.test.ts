@@ -1,0 +1,110 @@
+/** The story level in a real browser, over five real nodes. */
+import { readFileSync } from "node:fs";
+import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { Axe } from "../../shell/axe.ts";
+import { RealWindow } from "../../shell/real-window.ts";
+import { labelOf, pictureOf, writeOnBothSides } from "./by-hand.ts";
+
+const real = new RealWindow(5);
+const inspector = () => real.panel("inspector").getByRole("article");
+const heading = (name: string | RegExp) => inspector().getByRole("heading", { name, level: 2 }).waitFor();
+const texts = () => pictureOf(real.page).locator("text").allTextContents();
+const xOf = async (text: string) => (await labelOf(real.page, text).boundingBox())!.x;
+
+beforeAll(async () => {
+  await real.start();
+  await real.open({ width: 1440, height: 900 });
+  await writeOnBothSides(real.page);
+});
+afterAll(() => real.end());
+afterEach(() => expect(real.complaints).toEqual([]));
+
+it("compares two writes in a sentence and in the clocks that the picture shows", async () => {
+  await heading("Two concurrent writes");
+  await inspector()
+    .getByText(
+      "The network was cut between them, so neither knew of the other. After healing, cart will hold both values.",
+    )
+    .waitFor();
+  const rows = await inspector().locator("tbody tr").all();
+  const clocks = await Promise.all(
+    rows.map(async (row) => `⟨${(await row.getByRole("cell").allTextContents()).join()}⟩`),
+  );
+  expect(clocks).toEqual(["⟨4,1,0,0,1⟩", "⟨1,0,0,0,2⟩"]);
+  expect((await texts()).filter((text) => text.startsWith("⟨")).sort()).toEqual(clocks.sort());
+  expect(await texts()).toEqual(
+    expect.arrayContaining(["concurrent", "network cut", "milk", "eggs", "bread"]),
+  );
+  expect(await pictureOf(real.page).getAttribute("aria-label")).toContain(
+    "node-1 holds milk, node-2 holds milk and node-5 holds eggs",
+  );
+  const axe = new Axe(real);
+  await axe.look("two writes", "main");
+  expect(axe.found).toEqual([]);
+});
+
+it("saves the picture with its words", async () => {
+  const download = real.page.waitForEvent("download");
+  await real.command("Save the timeline as SVG");
+  const svg = readFileSync(await (await download).path(), "utf8");
+  for (const words of ["write milk", "write eggs", "network cut", "killed"]) expect(svg).toContain(words);
+  expect(svg).not.toMatch(/var\(|NaN|Infinity/);
+});
+
+it("the keyboard follows a write to its copy, and opens the events that a mark stands for", async () => {
+  const { page } = real;
+  await labelOf(page, "write milk").click();
+  await labelOf(page, "future").waitFor();
+  await page.keyboard.press("]");
+  await heading("node-2: store milk");
+  await inspector().getByText("Recorded events of this step (3)").waitFor();
+  await page.keyboard.press("Enter");
+  await page.getByRole("radio", { name: "messages", checked: true }).waitFor();
+  await heading(/stored/);
+  await real.showDetail("story");
+  await page.keyboard.press("[");
+  await heading("node-1: write milk");
+  await page.keyboard.press("Escape");
+});
+
+it("zooms at the pointer, pans, and returns to the present", async () => {
+  const { page } = real;
+  const [bread, milk] = [await xOf("write bread"), await xOf("write milk")];
+  await labelOf(page, "write bread").hover();
+  await page.keyboard.down("Control");
+  await page.mouse.wheel(0, -150);
+  await page.keyboard.up("Control");
+  await expect.poll(() => xOf("write milk")).toBeGreaterThan(milk + 50);
+  expect(Math.abs((await xOf("write bread")) - bread)).toBeLessThan(40);
+  await page.mouse.wheel(0, 300);
+  await labelOf(page, "write bread").waitFor({ state: "detached" });
+  await real.button("Back to the present").click();
+  await expect.poll(() => xOf("write milk")).toBe(milk);
+});
+
+it("draws nothing after the time cursor", async () => {
+  const cut = real.running.pushed.find(({ name }) => name === "partition")!;
+  await real.page.getByLabel("Moment shown").evaluate((slider: HTMLInputElement, at) => {
+    slider.valueAsNumber = at;
+    slider.dispatchEvent(new Event("input", { bubbles: true }));
+  }, cut.at - 1);
+  await labelOf(real.page, "network cut").waitFor({ state: "detached" });
+  expect((await texts()).filter((text) => /bread|milk|eggs/.test(text)).sort()).toEqual([
+    "bread",
+    "bread",
+    "bread",
+    "write bread",
+  ]);
+  await real.button("Back to the present").click();
+});
+
+it("under load it keeps the key that was written by hand, and says what it leaves out", async () => {
+  await real.running.call("load.set", { running: true, opsPerSecond: 40 });
+  await real.panel("timeline").getByText("following the key cart · other keys are left out").waitFor();
+  await real.running.call("load.set", { running: false });
+  expect((await texts()).filter((text) => /^(write|read)/.test(text)).sort()).toEqual([
+    "write bread",
+    "write eggs",
+    "write milk",
+  ]);
+});
