@@ -1,8 +1,20 @@
-/** Keys for the cards, as a presenter's remote control sends them. */
+/** The cards in the palette, and their keys as a presenter's remote control sends them. */
 import type { WindowCommand } from "../base/commands.ts";
-import { goOn, perform, useProgress } from "./progress.ts";
+import { lessons } from "./lessons.ts";
+import { choose, goOn, perform, useProgress } from "./progress.ts";
 
 export const lessonCommands: readonly WindowCommand[] = [
+  ...lessons.map((lesson): WindowCommand => ({
+    id: `card.${lesson.id}`,
+    title: lesson.title,
+    group: "Help",
+    words: "card",
+    live: true,
+    run(state) {
+      state.openPlace("lab");
+      choose(lesson);
+    },
+  })),
   {
     id: "card.next",
     title: "Next step of the card",

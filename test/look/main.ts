@@ -6,17 +6,19 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Page } from "playwright-core";
+import { lessons } from "../../renderer/lessons/lessons.ts";
 import { launchBrowser } from "../browser.ts";
 import { command, goTo, liveSign } from "../renderer/shell/ways.ts";
+import { writeOnBothSides } from "../renderer/timeline/story/by-hand.ts";
 import setup from "../setup.ts";
 import { withShownLab } from "../shown-lab.ts";
 
 const themes = ["light", "dark", "projector"];
 const sizes = ["1024x768", "1920x1080"];
-const usage = `npm run -s look -- <folder> [--theme ${themes.join(",")}] [--size ${sizes.join(",")}] [--only <words>] [--every-step] [--lecture]
+const usage = `npm run -s look -- <folder> [--theme ${themes.join(",")}] [--size ${sizes.join(",")}] [--only <words>] [--every-step] [--lecture] [--readme]
 
 Plays each card and each scenario and writes a picture of its last step into the folder. Without options: the light
-theme at ${sizes[0]}. In that theme at ${sizes[1]} it also takes the README's picture, assets/window.png, anew.
+theme at ${sizes[0]}. --readme takes only the README's picture, assets/window.png, anew.
 --only takes a part of a title; --every-step leaves a picture of each step; --lecture shows them in lecture mode.
 `;
 
@@ -28,6 +30,7 @@ const { values, positionals } = parseArgs({
     only: { type: "string", default: "" },
     "every-step": { type: "boolean", default: false },
     lecture: { type: "boolean", default: false },
+    readme: { type: "boolean", default: false },
   },
 });
 const [folder] = positionals;
@@ -68,7 +71,10 @@ async function keepForReadme(url: string): Promise<void> {
     await page.getByText("5 nodes").first().waitFor();
     await writeOnBothSides(page);
     await page.mouse.move(0, 0);
-    await page.getByRole("status").getByText("cart").last().waitFor({ state: "detached" });
+    await page
+      .getByText(/: written on/)
+      .last()
+      .waitFor({ state: "detached" });
     await page.getByText("Two concurrent writes").waitFor();
     await page.screenshot({ path: join(import.meta.dirname, "..", "..", "assets", "window.png") });
   } finally {
@@ -159,6 +165,7 @@ if (folder === undefined) {
 }
 setup();
 mkdirSync(folder, { recursive: true });
-await withShownLab(["--pace=slow"], async (url) => {
+await withShownLab(["--pace=slow", "--load=0"], async (url) => {
+  if (values.readme) return keepForReadme(url);
   for (const size of values.size.split(",")) await lookAt(url, size);
 });

@@ -80,7 +80,7 @@ export class RealWindow {
   readonly button = (name: string) => this.page.getByRole("button", { name, exact: true });
   /** "timeline", "inspector", a view such as "ring", or a place such as "lessons". */
   readonly panel = (name: string) => this.page.locator(`[data-part="${name}"]`);
-  readonly live = (nodes = 3) => liveSign(this.page, nodes);
+  readonly live = (nodes = this.#nodes) => liveSign(this.page, nodes);
   readonly search = () => searchField(this.page);
   readonly goTo = (place: PlaceTitle) => goTo(this.page, place);
   readonly openView = (view: ViewId | "why") => openView(this.page, view);
