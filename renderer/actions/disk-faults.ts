@@ -86,10 +86,9 @@ export function faultsInForce(
     const only = detail?.["only"];
     if (name === "disk" && isRecord(only)) {
       const healed = faultsTold(only);
-      inForce.set(
-        node,
-        (inForce.get(node) ?? []).filter((words) => !healed.includes(words)),
-      );
+      const left = (inForce.get(node) ?? []).filter((words) => !healed.includes(words));
+      if (left.length > 0) inForce.set(node, left);
+      else inForce.delete(node);
     } else if (endings.has(name) || (name === "disk" && detail?.["heal"] === true)) inForce.delete(node);
     else if (name === "disk") {
       const told = faultsTold(detail);

@@ -11,7 +11,6 @@ import type { TimeMs } from "../../shared/ids.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { carriesData } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
-import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import type { Place, ViewId } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
 import { showToast } from "./toasts.ts";
@@ -284,15 +283,4 @@ export function useLab(): LabStore;
 export function useLab<Picked>(selector: (state: LabStore) => Picked): Picked;
 export function useLab(selector: (state: LabStore) => unknown = (state) => state): unknown {
   return useStore(labStore, selector);
-}
-
-/**
- * The state of the cluster at the cursor (or now), calculated from the events. Returns the same object until something
- * changes.
- */
-export function useModel(): SessionModel {
-  const history = useLab((state) => state.history);
-  const at = useLab((state) => state.cursor);
-  useLab((state) => state.historyVersion);
-  return modelAt(history, at);
 }

@@ -234,10 +234,10 @@ describe("lightcone lab where a lab runs already", () => {
   });
 });
 
-describe("the load of lightcone lab", () => {
-  const loadOf = (lab: LabCommand): unknown =>
-    (JSON.parse(String(lab.call("lab.state").stdout)) as { load: unknown }).load;
+const loadOf = (lab: LabCommand): unknown =>
+  (JSON.parse(String(lab.call("lab.state").stdout)) as { load: unknown }).load;
 
+describe("the load of lightcone lab", () => {
   it.each([
     [[], { running: true, opsPerSecond: 4 }],
     [["--load", "0"], { running: false }],

@@ -59,6 +59,14 @@ describe("faults of a disk", () => {
       expect(faultProblem({ ...typed, kind: "slow", ms })).not.toBeNull();
   });
 
+  it("leave no trace when the last one is healed by itself", () => {
+    const events = [
+      lab(1, "disk", { node: "node-1", slow: 20 }),
+      lab(2, "disk", { node: "node-1", heal: true, only: { slow: 20 } }),
+    ];
+    expect(faultsInForce(events, null).has("node-1")).toBe(false);
+  });
+
   it("are in force until they are healed or the process ends", () => {
     const events = [
       lab(1, "disk", { node: "node-1", full: true }),

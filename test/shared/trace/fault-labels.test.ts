@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { planPartition, type PartitionRequest } from "../../../main/lab/partition.ts";
 import { faultLabel } from "../../../shared/trace/fault-labels.ts";
