@@ -1,7 +1,9 @@
 /** Turns the requests of clients and operators into steps, each with the answer that was seen. */
 import type { NodeId } from "../ids.ts";
 import type { Quorum } from "../replication/types.ts";
-import type { Action } from "../scenario/schema.ts";
+import { quorumOf } from "../scenario/quorum.ts";
+import type { Action, Scenario } from "../scenario/schema.ts";
+import { isStrong } from "../scenario/strong.ts";
 import { isRecord, text, texts } from "../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../trace/event.ts";
 import { answerSeen } from "./outcomes.ts";
@@ -12,14 +14,16 @@ const nameLengthMax = 30;
 
 export class Clients {
   readonly #warn: Warn;
-  readonly #quorum: Quorum | null;
+  readonly #cluster: Scenario["cluster"];
+  readonly #hasOptions: boolean;
   readonly #names = new Map<Request, string>();
   readonly #taken = new Set<string>();
   #sessions = 0;
 
-  /** `quorum` is that of the cluster if the options of requests were not recorded, and null otherwise. */
-  constructor(quorum: Quorum | null, warn: Warn) {
-    this.#quorum = quorum;
+  /** `hasOptions`: the session has recorded the options of its requests. */
+  constructor(cluster: Scenario["cluster"], hasOptions: boolean, warn: Warn) {
+    this.#cluster = cluster;
+    this.#hasOptions = hasOptions;
     this.#warn = warn;
   }
 
@@ -41,7 +45,12 @@ export class Clients {
       const fields = { ...(op === "put" && { value: valueOf(request) }), ...this.#options(request) };
       const action = { name: op, value: { node, key, ...fields, ...this.#context(request), as } } as Action;
       this.#names.set(request, as);
-      const step = { at, actions: [action], request: { answeredAt, key }, expect: answerSeen(as, reply) };
+      const step = {
+        at,
+        actions: [action],
+        request: { answeredAt, keys: [key] },
+        expect: answerSeen(as, reply),
+      };
       return this.#withLateCopies(request, requests, step);
     });
   }
@@ -81,8 +90,9 @@ export class Clients {
   }
 
   #options(request: Request): Detail {
-    if (this.#quorum !== null) return guessedOptions(request, this.#quorum);
-    const { session, forward, wait, ...options } = recordOf(request.detail, "options");
+    if (!this.#hasOptions) return guessedOptions(request, quorumOf(this.#cluster));
+    const { session, forward, wait, ...named } = recordOf(request.detail, "options");
+    const options = withoutUsual(named, request, this.#cluster);
     for (const [name, value] of Object.entries({ forward, wait })) {
       if (value === undefined) continue;
       this.#warn(
@@ -142,6 +152,21 @@ function nameOf(request: Request): string {
   const subject = op === "put" && value !== "" && value.length <= nameLengthMax ? value : key;
   const verb = { put: "write", get: "read", delete: "delete" }[op];
   return `${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
+}
+
+/** Leaves out the options that change nothing: those that repeat the cluster's settings, and the R of a plain write. */
+function withoutUsual(options: Detail, { op, key }: Request, cluster: Scenario["cluster"]): Detail {
+  const quorum = quorumOf(cluster);
+  const { consistency = "eventual", sloppy = false } = cluster.replication ?? {};
+  const usual: Record<string, unknown> = { sloppy };
+  if (consistency === "eventual") usual["consistency"] = consistency;
+  else if (isStrong({ key }, cluster)) usual["consistency"] = "strong";
+  // With another N, the cluster's R and W may not be possible.
+  if ((options["n"] ?? quorum.n) === quorum.n) {
+    const reads = op === "get" || "token" in options || options["consistency"] === "causal";
+    Object.assign(usual, quorum, !reads && { r: options["r"] });
+  }
+  return Object.fromEntries(Object.entries(options).filter(([name, value]) => value !== usual[name]));
 }
 
 /** A request succeeds as soon as it has its quorum, so the number of answers by then is its R or W. */

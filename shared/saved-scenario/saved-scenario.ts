@@ -10,7 +10,6 @@ import { withoutAbsent } from "../fields.ts";
 import type { Key } from "../ids.ts";
 import { Strategies } from "../replication/strategies/behaviours.ts";
 import { parseScenario, ScenarioError } from "../scenario/parse.ts";
-import { quorumOf } from "../scenario/quorum.ts";
 import { type Scenario, scenarioSchema } from "../scenario/schema.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";
 import { scenarioToYaml } from "../scenario/write.ts";
@@ -19,6 +18,7 @@ import { listed } from "../text/listed.ts";
 import { elapsed } from "../text/time.ts";
 import { isRecord, text } from "../trace/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../trace/event.ts";
+import { batched } from "./batches.ts";
 import { Clients, compareSteps } from "./clients.ts";
 import { fileOf } from "./file.ts";
 import type { HandEvents } from "./hand-events.ts";
@@ -26,6 +26,7 @@ import { networkSteps } from "./network.ts";
 import { nodeSteps } from "./nodes.ts";
 import { deathsSeen, statesSeen } from "./outcomes.ts";
 import { differ, type Requests, requestsOf } from "./requests.ts";
+import { ruleSteps } from "./rules.ts";
 import { flawsOf, tried } from "./trial.ts";
 import type { TimedStep, Warn } from "./types.ts";
 import { paced } from "./waits.ts";
@@ -48,6 +49,11 @@ export interface SaveWish {
 /** More requests were not made by hand, and would not fit into a scenario file. */
 const requestsMax = 500;
 const notesMax = 5;
+/** The events of the lab that become steps, are named in a note, or do nothing to a cluster. */
+const knownActs: ReadonlySet<string> = new Set(
+  `cluster load pace note node-added node-started node-removed exited kill stop pause resume restart wipe
+  disk disk-copy old-disk damage link partition heal rule end-rule`.split(/\s+/),
+);
 const onCommand =
   "Replicas are compared only where a step says so: a periodic comparison would repair them at another time in each run.";
 
@@ -61,14 +67,17 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const requests = requestsOf(events);
   const keys = new Set(requests.all.map(({ key }) => key));
   warnOfSession(hand, events, keys, warn);
-  const clients = new Clients(hand.hasOptions ? null : quorumOf(cluster), warn);
-  const timed = [
-    ...networkSteps(events),
-    ...nodeSteps(events, warn),
-    ...clients.dataSteps(requests.all),
-    ...clients.otherSteps(events),
-    ...compareSteps(events, keys.difference(hand.loadKeys)),
-  ].sort((a, b) => a.at - b.at);
+  const clients = new Clients(cluster, hand.hasOptions, warn);
+  const timed = batched(
+    [
+      ...networkSteps(events),
+      ...ruleSteps(events),
+      ...nodeSteps(events, warn),
+      ...clients.dataSteps(requests.all),
+      ...clients.otherSteps(events),
+      ...compareSteps(events, keys.difference(hand.loadKeys)),
+    ].sort((a, b) => a.at - b.at),
+  );
   if (timed.every(({ actions }) => actions[0]!.name === "note")) throw nothingToSave(notes);
   const parts = { name: wish.name, cluster, events, requests, keys, timed, loadKeys: hand.loadKeys };
   const { scenario, unsteady } = checked((isPatient) => scenarioOf(parts, isPatient), warn);
@@ -158,6 +167,8 @@ function warnOfSession(
     warn(
       "Version 0.1.0 did not record the options of requests. R and W are taken from the answers, and the load is known by its keys.",
     );
+  for (const { node, name, at } of events)
+    if (node === labLane && !knownActs.has(name)) warn(`The lab's act "${name}" is left out.`, at);
   const firstAct = events.find(({ node, name }) => node === labLane && name === "restart")?.at ?? Infinity;
   if (events.some(({ name, at, detail }) => name === "start" && at < firstAct && detail?.["keys"] !== 0))
     warn("The cluster began with the data of an earlier session. The scenario begins without data.");

@@ -10,8 +10,8 @@ export interface TimedStep {
   readonly request?: {
     /** Infinity when the answer never came. */
     readonly answeredAt: TimeMs;
-    /** The key whose copies may still be under way after the answer. */
-    readonly key?: string;
+    /** The keys whose copies may still be under way after the answer. */
+    readonly keys?: readonly string[];
   };
   readonly expect?: readonly Expectation[];
 }

@@ -104,7 +104,7 @@ class Pauses {
     const use = this.#playUntil(step.at);
     const wait = this.#previous === null ? {} : this.#wait(this.#previous, step, use);
     if (wait.after !== undefined) this.#travelling.clear();
-    if (step.request?.key !== undefined) this.#travelling.add(step.request.key);
+    for (const key of step.request?.keys ?? []) this.#travelling.add(key);
     this.#slowMs = Math.max(this.#slowMs, ...step.actions.map(slownessOf));
     this.#previous = step;
     return wait;
@@ -140,8 +140,7 @@ class Pauses {
     // A comparison looks twice before it repairs.
     if (names.has("compare")) return { after: 6 * after };
     if (actions[0]?.name === "note") return {};
-    const isNeeded =
-      request?.key === undefined ? this.#travelling.size > 0 : this.#travelling.has(request.key);
+    const isNeeded = request?.keys?.some((key) => this.#travelling.has(key)) ?? this.#travelling.size > 0;
     return isNeeded || names.has("end-rule") ? { after } : {};
   }
 

@@ -122,6 +122,26 @@ describe("processes and disks", () => {
   });
 });
 
+it("message rules end with their name or with a heal of everything, and an unknown act is named", () => {
+  const rule = (at: number, message: string) =>
+    lab(at, "rule", { do: "drop", message, to: "C", name: "apart" });
+  const { scenario, notes } = save([
+    rule(1_000, "COMPARE"),
+    rule(1_001, "COMPARED"),
+    lab(2_000, "end-rule", { name: "apart" }),
+    rule(3_000, "COMPARE"),
+    lab(4_000, "heal", { id: null, rules: true }),
+    lab(5_000, "flood", {}),
+  ]);
+  expect(scenario.steps.map((step) => step.do.map(({ name }) => name).join())).toEqual([
+    "rule,rule",
+    "end-rule",
+    "rule",
+    "end-rule",
+  ]);
+  expect(notes).toEqual(['At 5 s: The lab\'s act "flood" is left out.']);
+});
+
 describe("pauses", () => {
   it("become waits only where the cluster used them", () => {
     const { steps, scenario } = save([
@@ -187,6 +207,13 @@ describe("requests", () => {
     expect(steps.at(-1)).toContain("value: c, context: write a");
   });
 
+  it("options that repeat the cluster's settings are left out", () => {
+    const options = { n: 3, r: 1, w: 3, sloppy: false, consistency: "eventual" };
+    expect(save(put(1_000, "v", everywhere, { options })).steps).toEqual([
+      "- do: { put: { node: A, key: k, value: v, w: 3, as: write v } }",
+    ]);
+  });
+
   it("an outcome that does not come again is a comment", () => {
     const { text, notes, scenario } = save(get(1_000, "A", { values: ["from nowhere"] }));
     expect(scenario.expect).toEqual([]);
@@ -219,12 +246,13 @@ describe("requests", () => {
     ]);
   });
 
-  it("a flood of requests is cut off, and the notes say so", () => {
+  it("a flood of writes is one step that is cut off, and the notes say so", () => {
     const flood = Array.from({ length: 510 }, (_, index) =>
       put(1_000 + 5 * index, "v", everywhere, {}, `k${index}`),
     );
     const { scenario, notes } = save(flood.flat());
-    expect(scenario.steps).toHaveLength(500);
+    expect(scenario.steps.map((step) => step.do.length)).toEqual([500]);
+    expect(scenario.expect[0]).toEqual({ operations: { client: "batch-1", outcome: "ok", count: 500 } });
     expect(notes).toEqual([expect.stringContaining("The scenario ends here, after 500 requests.")]);
   });
 });
