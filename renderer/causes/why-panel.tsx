@@ -57,7 +57,9 @@ function Explained({ explanation }: { readonly explanation: Explanation }) {
   return (
     <article className={cx(frame["inspector"], styles["panel"])} aria-label="Explanation">
       <header ref={head} tabIndex={-1}>
-        <h2>{unbroken(question)}</h2>
+        <h2>
+          <span>{unbroken(question)}</span>
+        </h2>
         <p>
           <strong>{unbroken(cause)}</strong>
           {unbroken(answer.slice(cause.length))}

@@ -27,6 +27,7 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
     "no row is cut off",
   ).toBe(0);
   await rows.first().click();
+  await panel("inspector").getByText("Details", { exact: true }).click();
   await panel("inspector")
     .getByText(/^partition .*node-1/)
     .waitFor();
@@ -42,6 +43,8 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
   await page.keyboard.press("Shift+E");
   await explanation().getByText("No: they are concurrent.").waitFor();
 
+  // The story has one mark for a whole step, and this walk goes from event to event.
+  await real.showDetail("messages");
   await real.openView("log");
   await real.search().fill("past:selected node:n3 kind:stored");
   await expect.poll(() => rows.count()).toBe(1);
