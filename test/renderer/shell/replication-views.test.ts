@@ -58,7 +58,7 @@ describe("replication in the window", () => {
     await page.getByText("A client wrote “blue” at node-1.").waitFor();
     await button("Show the 5 events that prove it").click();
     await panel("inspector").getByRole("article", { name: "Selected event" }).waitFor();
-    await button("Follow the present").first().waitFor();
+    await button("Back to the present").first().waitFor();
     await idle();
     expect(complaints).toEqual([]);
   });
