@@ -35,6 +35,8 @@ function findMisfits(): string[] {
       const style = getComputedStyle(at);
       if (style.overflowX !== "visible" || style.overflowY !== "visible") {
         const edge = at.getBoundingClientRect();
+        // Text for screen readers is kept in a box of one pixel.
+        if (edge.width <= 1 && edge.height <= 1) return null;
         const isScrolled = /auto|scroll/.test(`${style.overflowX} ${style.overflowY}`);
         const left = intersect(seen, edge);
         // A line that wraps shows whole words only: what has no room is in a row below it.

@@ -14,7 +14,7 @@ export const liveSign = (page: Page, nodes: number | null = null): Locator =>
 
 /** The word under a node of the cluster's picture: "killed" or "paused". */
 export const statusInCluster = (page: Page, status: string): Locator =>
-  page.locator('[data-part="cluster"]').getByText(status).first();
+  page.locator('[data-part="cluster"]').locator("text", { hasText: status }).first();
 
 export const searchField = (page: Page): Locator => page.getByRole("combobox", { name: "Search or command" });
 
