@@ -1,4 +1,5 @@
 import type { LabConnection } from "../../shared/contract/contract.ts";
+import { ledgerOf } from "../../shared/divergence/ledger.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound, type Opening } from "../../shared/trace/history.ts";
@@ -177,6 +178,7 @@ const indexings = ({ causality, dataCausality, history }: ReturnType<typeof empt
   () => dataCausality.catchUp(),
   () => causality.catchUp(),
   () => holdingsOf(history),
+  () => ledgerOf(history),
 ];
 
 function indexed(events: ReturnType<typeof emptyHistory>): void {

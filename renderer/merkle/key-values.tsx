@@ -122,7 +122,7 @@ function Side(props: {
         const { strong, soft } = colourOf(tone);
         return (
           <span key={id} className={styles["value"]} style={{ color: strong, background: soft }} title={text}>
-            {index === 0 ? `${node}: ` : <Aloud> and </Aloud>}
+            {index === 0 ? `${node}: ` : <Aloud>and&nbsp;</Aloud>}
             {isReplaced && id !== "" ? <s>{text}</s> : text}
           </span>
         );

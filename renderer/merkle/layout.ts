@@ -22,6 +22,8 @@ export interface Row {
 
 export interface Layout {
   readonly rows: readonly Row[];
+  /** The distance between two rows. */
+  readonly step: number;
   readonly box: { readonly left: number; readonly top: number; readonly width: number };
 }
 
@@ -57,5 +59,5 @@ export function layoutOf(levels: readonly Level[], room: Room): Layout {
   const end = parent?.x ?? 0;
   const centred = within((left + right - boxWidth) / 2, end - boxWidth + 3 * em, end - 3 * em);
   const boxLeft = within(centred, 1, width - boxWidth - 1);
-  return { rows, box: { left: boxLeft, top: (parent?.y ?? top) + stem - 1, width: boxWidth } };
+  return { rows, step, box: { left: boxLeft, top: (parent?.y ?? top) + stem - 1, width: boxWidth } };
 }

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import type { Level, Twig } from "../../shared/divergence/levels.ts";
 import { shortName } from "../base/nodes.ts";
+import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { type Size, useSize } from "../base/ui/use-size.ts";
 import { groupedCount } from "../base/words.ts";
@@ -19,19 +20,21 @@ export function TreeFigure(props: {
 }) {
   const { scene, isLarge, name, children } = props;
   const [element, size] = useSize<HTMLDivElement>();
+  const isLecture = useLab((state) => state.lecture !== "off");
   const room = size === null ? null : roomIn(size, isLarge);
-  const words = scene.levels.map((level) => levelWords(level, scene.isPast));
+  const levels = drawnOf(scene);
+  const words = levels.map((level) => levelWords(level, scene.isPast));
   const label = `Merkle trees of ${name}: ${words.filter(Boolean).join("; ") || "not compared yet"}`;
-  const layout = room === null ? null : layoutOf(scene.levels, room);
+  const layout = room === null ? null : layoutOf(levels, room);
   const last = layout?.rows.at(-1);
-  const end = scene.values === null ? undefined : last?.xs[scene.levels.at(-1)!.way];
+  const end = scene.values === null ? undefined : last?.xs[levels.at(-1)!.way];
   return (
     <div ref={element} className={cx(styles["figure"], scene.isPast && styles["past"])}>
       {room !== null && layout !== null && (
         <div className={styles["drawing"]} style={{ fontSize: room.em }}>
           {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
           <svg role="img" aria-label={label} width={room.width} height={room.height}>
-            {scene.levels.map((level, depth) => (
+            {levels.map((level, depth) => (
               <Edges key={`${depth} ${level.kind}`} level={level} row={layout.rows[depth]!} />
             ))}
             {end !== undefined && (
@@ -40,10 +43,15 @@ export function TreeFigure(props: {
                 d={`M${end} ${last!.y}V${layout.box.top}`}
               />
             )}
-            {scene.levels.map((level, depth) => (
+            {levels.map((level, depth) => (
               <g key={`${depth} ${level.kind}`}>
                 {room.margin > 0 && (
-                  <LevelName level={level} y={layout.rows[depth]!.y} words={words[depth]!} />
+                  <LevelName
+                    level={level}
+                    y={layout.rows[depth]!.y}
+                    words={words[depth]!}
+                    hasHashes={!isLecture && layout.step > 2.4 * room.em}
+                  />
                 )}
                 <Marks level={level} row={layout.rows[depth]!} room={room} isPast={scene.isPast} />
               </g>
@@ -67,6 +75,13 @@ export function TreeFigure(props: {
   );
 }
 
+/** A leaf with a single key leads straight to the box of that key. */
+function drawnOf({ levels, values }: Scene): readonly Level[] {
+  const { kind, twigs } = levels.at(-1)!;
+  const isSingle = kind === "keys" && twigs.length === 1 && levels.at(-2)?.kind === "branches";
+  return isSingle && values !== null ? levels.slice(0, -1) : levels;
+}
+
 const stemVerdicts: Readonly<Record<NonNullable<Scene["values"]>, Twig["verdict"]>> = {
   equal: "equal",
   unknown: "unknown",
@@ -82,7 +97,8 @@ const isTall = ({ box, em }: Room) => box.height > 3 * em;
 function roomIn({ width, height, em: usual }: Size, isLarge: boolean): Room {
   const em = isLarge ? Math.max(usual, Math.min(width / 42, height / 22, 30)) : Math.min(usual, height / 9);
   const hasRoom = isLarge && width > 32 * em;
-  const box = hasRoom && height > 18 * em ? { width: 23, height: 4.8 } : { width: 22, height: 2.6 };
+  const box =
+    hasRoom && height > 18 * em ? { width: 23, height: 4.8 } : { width: isLarge ? 28 : 22, height: 2.6 };
   return {
     width,
     height,
@@ -119,8 +135,13 @@ function Edges({ level: { twigs, way }, row }: { readonly level: Level; readonly
   );
 }
 
-function LevelName(props: { readonly level: Level; readonly y: number; readonly words: string }) {
-  const { level, y, words } = props;
+function LevelName(props: {
+  readonly level: Level;
+  readonly y: number;
+  readonly words: string;
+  readonly hasHashes: boolean;
+}) {
+  const { level, y, words, hasHashes } = props;
   const { verdict, hashes } = level.twigs[level.way] ?? {};
   const isLoud = level.kind === "root" && verdict === "differs";
   return (
@@ -128,7 +149,7 @@ function LevelName(props: { readonly level: Level; readonly y: number; readonly 
       <text className={cx(styles["level"], isLoud && styles["loud"])} y={y}>
         {words}
       </text>
-      {hashes !== undefined && (
+      {hashes !== undefined && hasHashes && (
         <text className={styles["hashes"]} y={y} dy="1.7em">
           {hashes.map((hash) => hash || "nothing").join(verdict === "equal" ? " = " : " ≠ ")}
         </text>

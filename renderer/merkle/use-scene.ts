@@ -34,9 +34,12 @@ export interface Shown {
 const stageMs = 650;
 /** A comparison that ended longer ago is shown by its result. */
 const freshMs = 2_000;
+/** Above this, the timeline needs the page's time more than this view does. */
+const busyEventsPerSecond = 500;
 
 export function useScene(choice: Choice): Shown {
-  const model = useSteadyModel(250);
+  const isBusy = useLab((state) => state.rates.eventsPerSecond > busyEventsPerSecond);
+  const model = useSteadyModel(isBusy ? 1_000 : 250);
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
   const isLive = useLab((state) => state.mode.kind === "live");

@@ -12,7 +12,7 @@ import type { RecordedEvent } from "../trace/event.ts";
 import type { History } from "../trace/history.ts";
 import { eventsOfRequest, exchangeEvents } from "../trace/subjects.ts";
 import { type Change, type Held, type Ledger, ledgerOf } from "./ledger.ts";
-import { isOwnedBy, type Pair, pairsAmong, type Place, type Placement, type Range } from "./placement.ts";
+import { isOwnedBy, type Pair, type Place, type Placement, type Range } from "./placement.ts";
 
 type KeyVerdict = "equal" | "differs" | "under way" | "unknown";
 
@@ -67,24 +67,16 @@ export class Survey {
   /** Every pair that differs, in natural order of its nodes. */
   get differences(): readonly Difference[] {
     if (this.#differences !== null) return this.#differences;
-    const found = new Map<string, Key[]>();
+    const found = new Map(this.placement.pairs.map((pair): [Pair, Key[]] => [pair, []]));
     for (const key of this.#ledger.keys) {
       const place = this.placement.of(key);
-      const { owners } = place.range;
-      const first = this.#ledger.heldAt(key, owners[0]!, this.#at);
-      if (owners.every((node, index) => index === 0 || this.#ledger.heldAt(key, node, this.#at) === first))
-        continue;
-      for (const pair of pairsAmong(owners)) {
-        if (this.keyOf(place, pair).verdict !== "differs") continue;
-        const keys = found.get(pair.join()) ?? [];
-        found.set(pair.join(), keys);
-        keys.push(key);
-      }
+      const held = this.#ledger.heldBy(key, place.range.owners, this.#at);
+      if (held.every((each) => each === held[0])) continue;
+      for (const pair of place.range.pairs)
+        if (this.keyOf(place, pair).verdict === "differs") found.get(pair)!.push(key);
     }
-    return (this.#differences = pairsAmong(this.placement.nodes).flatMap((pair) => {
-      const keys = found.get(pair.join());
-      return keys === undefined ? [] : [{ pair, keys }];
-    }));
+    const all = [...found].map(([pair, keys]) => ({ pair, keys }));
+    return (this.#differences = all.filter(({ keys }) => keys.length > 0));
   }
 
   diffOf(pair: Pair): PairDiff {
@@ -111,9 +103,12 @@ export class Survey {
     return diff;
   }
 
+  /** Both nodes must own the key. */
   keyOf(place: Place, pair: Pair): SharedKey {
-    const a = this.#ledger.heldAt(place.key, pair[0], this.#at);
-    const b = this.#ledger.heldAt(place.key, pair[1], this.#at);
+    const { owners } = place.range;
+    const all = this.#ledger.heldBy(place.key, owners, this.#at);
+    const a = all[owners.indexOf(pair[0])] ?? null;
+    const b = all[owners.indexOf(pair[1])] ?? null;
     const held = [a, b] as const;
     const verdict = a === null || b === null ? this.#infer(place, pair, held) : a === b ? "equal" : "differs";
     const isUnderWay = verdict === "differs" && this.#isUnderWay(place.key, pair);
@@ -121,7 +116,8 @@ export class Survey {
   }
 
   #isUnderWay(key: Key, pair: Pair): boolean {
-    const from = Math.min(...pair.map((node) => this.#heardUntil(node))) - underWayMs;
+    const from = Math.min(this.#heardUntil(pair[0]), this.#heardUntil(pair[1])) - underWayMs;
+    if (!this.#ledger.changesAfter(key, from)) return false;
     if (pair.some((node) => this.#ledger.hasMissed(key, node, from, this.#at))) return false;
     const [ours, theirs] = pair.map((node) => this.#ledger.heldDuring(key, node, from, this.#at));
     if (!ours!.some((held) => theirs!.includes(held))) return false;

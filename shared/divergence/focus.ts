@@ -17,7 +17,6 @@ import {
   isSamePair,
   type Pair,
   pairOf,
-  pairsAmong,
   type Place,
   type Placement,
   placementIn,
@@ -107,8 +106,10 @@ class Chooser {
   }
 
   comparison(): Focus | null {
+    const worth = this.#recent.filter((each) => this.#isWorthShowing(each));
+    const since = worth.length === 0 ? 0 : this.#newestDifference();
     const exchange = best(
-      this.#recent.filter((each) => this.#isWorthShowing(each)),
+      worth.filter(({ ended }) => ended === null || ended.event.at >= since),
       (each) => each.ended === null && each.reason === "command",
       (each) => each.ended === null || each.ended.outcome === "repaired",
       (each) => this.#wasShown(pairIn(each)),
@@ -119,7 +120,6 @@ class Chooser {
   /** Nodes compare all the time, and under load their roots often differ by a write that is under way. */
   #isWorthShowing(exchange: Exchange): boolean {
     const { ended, reason } = exchange;
-    if (ended !== null && this.#differsSince(ended.event.at)) return false;
     if (repairsIn(exchange).length > 0) return true;
     if (ended?.outcome === "equal" && foundIn(exchange) && mendDuring(this.#history, exchange)) return false;
     if (reason === "command") return true;
@@ -127,13 +127,18 @@ class Chooser {
     return ended === null && differs && foundIn(exchange);
   }
 
-  /** Whether a write after this time has left a difference. That is newer than any result. */
-  #differsSince(at: TimeMs): boolean {
+  /** The time of the last write that has left a difference. It ends the stay of every earlier result. */
+  #newestDifference(): TimeMs {
     const ledger = ledgerOf(this.#history);
-    const isWritten = (change: Change | undefined) => change?.by === "write" && change.event.at > at;
-    return this.#differences.some(({ pair, keys }) =>
-      keys.some((key) => pair.some((node) => isWritten(ledger.changeAt(key, node, this.#model.at)))),
-    );
+    let newest = Number.NEGATIVE_INFINITY;
+    for (const { pair, keys } of this.#differences) {
+      for (const key of keys) {
+        if (!ledger.changesAfter(key, Math.max(newest, this.#model.at - stayMs))) continue;
+        for (const change of pair.map((node) => ledger.changeAt(key, node, this.#model.at)))
+          if (change?.by === "write") newest = Math.max(newest, change.event.at);
+      }
+    }
+    return newest;
   }
 
   compared(exchange: Exchange): Focus {
@@ -176,9 +181,7 @@ class Chooser {
         before.keyOf(place, pair).verdict === "differs" &&
         this.#survey.keyOf(place, pair).verdict === "equal" &&
         pair.every((node) => (ledger.changeAt(change.key, node, at)?.event.at ?? 0) <= change.event.at);
-      return pairsAmong(place.range.owners)
-        .filter(isMended)
-        .map((pair) => ({ change, place, pair }));
+      return place.range.pairs.filter(isMended).map((pair) => ({ change, place, pair }));
     });
     const found = best(
       mends,
@@ -205,20 +208,21 @@ class Chooser {
 
   agreement(): Focus | null {
     const { placement } = this.#survey;
-    const { followed, pair: chosen } = this.#wishes;
-    if (chosen !== null) return this.#standing(chosen);
+    if (this.#wishes.pair !== null) return this.#standing(this.#wishes.pair);
+    // Under load the followed key changes all the time, and equal trees would jump about for nothing.
+    const followed = this.#model.load?.running === true ? null : this.#wishes.followed;
     const pair = best(
       placement.pairs,
       (each) => this.#isRunning(each),
       (each) => followed !== null && isOwnedBy(placement.of(followed).range, each),
       (each) => this.#wasShown(each),
     );
-    return pair === undefined ? null : this.#standing(pair);
+    return pair === undefined ? null : this.#standing(pair, followed);
   }
 
-  #standing(pair: Pair): Focus {
+  #standing(pair: Pair, followed = this.#wishes.followed): Focus {
     const diff = this.#survey.diffOf(pair);
-    const lead = this.#leadAmong(diff.differing, diff);
+    const lead = this.#leadAmong(diff.differing, diff, followed);
     return {
       placement: this.#survey.placement,
       diff,
@@ -230,8 +234,8 @@ class Chooser {
   }
 
   /** One of these keys, or of all keys if there are none. */
-  #leadAmong(places: readonly Place[], { keys }: PairDiff): Place | null {
-    const { followed, before } = this.#wishes;
+  #leadAmong(places: readonly Place[], { keys }: PairDiff, followed = this.#wishes.followed): Place | null {
+    const { before } = this.#wishes;
     const all = places.length > 0 ? places : keys.map(({ place }) => place);
     const named = (key: Key | null | undefined) => all.find((place) => place.key === key);
     return named(followed) ?? named(before?.key) ?? all[0] ?? null;

@@ -42,6 +42,10 @@ interface Entry {
   readonly changes: Map<NodeId, Change[]>;
   /** For each node, the times at which a write of the key failed to reach it. */
   missed: Map<NodeId, TimeMs[]> | null;
+  /** The time of the newest change. */
+  last: TimeMs;
+  /** The last answer of `heldBy` for a moment after every change. Most keys rest, and are asked about again and again. */
+  resting: { readonly nodes: readonly NodeId[]; readonly held: readonly Held[] } | null;
 }
 
 /** Of a part with more earlier keys than this, they are not listed: placing them would take seconds. */
@@ -71,6 +75,8 @@ export class Ledger {
   readonly #agreements = new Map<string, { readonly event: RecordedEvent }[]>();
   /** The message that each node is handling. */
   readonly #received = new Map<NodeId, RecordedEvent>();
+  /** The time of the newest report. */
+  #reportedAt: TimeMs = Number.NEGATIVE_INFINITY;
   #hasTombstones = true;
   /** For a part of a session: the keys that were stored before it, and the nodes that can hold no others. */
   #earlier = { keyframe: null as Keyframe | null, keys: new Set<Key>(), nodes: new Set<NodeId>() };
@@ -107,6 +113,21 @@ export class Ledger {
     }
     if (change !== undefined) return this.#heldAfter(change);
     return this.#earlier.nodes.has(node) && !this.#earlier.keys.has(key) ? "" : null;
+  }
+
+  /** `heldAt` for several nodes. It is fast when `nodes` is the same array each time. */
+  heldBy(key: Key, nodes: readonly NodeId[], at: TimeMs): readonly Held[] {
+    const entry = this.#entries.get(key);
+    const isResting = entry !== undefined && at >= entry.last && at >= this.#reportedAt;
+    if (isResting && entry.resting?.nodes === nodes) return entry.resting.held;
+    const held = nodes.map((node) => this.heldAt(key, node, at));
+    if (isResting) entry.resting = { nodes, held };
+    return held;
+  }
+
+  /** Whether any copy of the key changes after this time. */
+  changesAfter(key: Key, at: TimeMs): boolean {
+    return (this.#entries.get(key)?.last ?? at) > at;
   }
 
   /** Everything that the node held of the key at some moment between two times. */
@@ -167,6 +188,7 @@ export class Ledger {
 
   #begin(keyframe: Keyframe | null): void {
     this.revision += 1;
+    this.#wake();
     this.#earlier = { keyframe, keys: new Set(), nodes: new Set() };
     if (keyframe === null || keyframe.state.keys.length > earlierKeysMax) return;
     for (const [key, { siblings }] of keyframe.state.keys) if (siblings > 0) this.#earlier.keys.add(key);
@@ -226,7 +248,10 @@ export class Ledger {
   }
 
   #change(change: Change): void {
-    const { changes } = this.#entryOf(change.key);
+    const entry = this.#entryOf(change.key);
+    const { changes } = entry;
+    entry.last = Math.max(entry.last, change.event.at);
+    entry.resting = null;
     insertSorted(listIn(changes, change.event.node), change, inTime);
     this.#touch(change.event);
     // What a handover brought follows from earlier events, and this may be one that came late.
@@ -264,12 +289,21 @@ export class Ledger {
   #report(event: RecordedEvent, held: ReadonlyMap<Key, string>, isWhole: boolean): void {
     for (const key of held.keys()) this.#entryOf(key);
     insertSorted(listIn(this.#reports, holderOf(event)), { event, held, isWhole }, inTime);
+    this.#reportedAt = Math.max(this.#reportedAt, event.at);
+    this.#wake();
     this.#touch(event);
+  }
+
+  #wake(): void {
+    for (const entry of this.#entries.values()) entry.resting = null;
   }
 
   #entryOf(key: Key): Entry {
     let entry = this.#entries.get(key);
-    if (entry === undefined) this.#entries.set(key, (entry = { changes: new Map(), missed: null }));
+    if (entry === undefined) {
+      entry = { changes: new Map(), missed: null, last: Number.NEGATIVE_INFINITY, resting: null };
+      this.#entries.set(key, entry);
+    }
     return entry;
   }
 

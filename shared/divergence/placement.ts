@@ -13,6 +13,8 @@ export interface Range {
   readonly name: string;
   /** In natural order. */
   readonly owners: readonly NodeId[];
+  /** Every two of them. The same two nodes are the same object in all ranges. */
+  readonly pairs: readonly Pair[];
 }
 
 export interface Place {
@@ -27,10 +29,6 @@ export const isSamePair = (a: Pair, b: Pair | null): boolean =>
   b !== null && a.includes(b[0]) && a.includes(b[1]);
 export const isOwnedBy = ({ owners }: Range, [a, b]: Pair): boolean =>
   owners.includes(a) && owners.includes(b);
-
-/** Every pair of these nodes, which must be in natural order. */
-export const pairsAmong = (nodes: readonly NodeId[]): Pair[] =>
-  nodes.flatMap((a, index) => nodes.slice(index + 1).map((b): Pair => [a, b]));
 
 export class Placement {
   /** In natural order. */
@@ -47,10 +45,15 @@ export class Placement {
     this.#n = n;
     this.nodes = ring.nodes.toSorted(naturalOrder);
     const lists = new Set(ring.points.map(({ position }) => ring.ownersAt(position, n)));
-    for (const name of [...lists].map(nameOf).sort())
-      this.#ranges.set(name, { name, owners: (name.split(",") as NodeId[]).sort(naturalOrder) });
-    const ranges = [...this.#ranges.values()];
-    this.pairs = pairsAmong(this.nodes).filter((pair) => ranges.some((range) => isOwnedBy(range, pair)));
+    const all = pairsAmong(this.nodes);
+    const byName = new Map(all.map((pair) => [pair.join(), pair]));
+    for (const name of new Set([...lists].map(nameOf).sort())) {
+      const owners = (name.split(",") as NodeId[]).sort(naturalOrder);
+      const pairs = pairsAmong(owners).map((pair) => byName.get(pair.join())!);
+      this.#ranges.set(name, { name, owners, pairs });
+    }
+    const sharing = new Set([...this.#ranges.values()].flatMap(({ pairs }) => pairs));
+    this.pairs = all.filter((pair) => sharing.has(pair));
   }
 
   /** The ring must have a node. */
@@ -70,6 +73,8 @@ export class Placement {
   }
 }
 
+const pairsAmong = (nodes: readonly NodeId[]) =>
+  nodes.flatMap((a, index) => nodes.slice(index + 1).map((b): Pair => [a, b]));
 const nameOf = (owners: readonly NodeId[]) => owners.toSorted().join(",");
 
 const placements = new WeakMap<Ring, Map<number, Placement>>();
