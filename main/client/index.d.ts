@@ -90,6 +90,7 @@ export type CommandName =
   | "note"
   | "pace.set"
   | "partition.heal"
+  | "rule.end"
   | "partition.make"
   | "raft.campaign"
   | "raft.isolateLeader"
@@ -406,6 +407,7 @@ export type CommandParams = {
   "pace.set": { pace: "real" | "slow" };
   /** Unblocks every link. With `all`, latency, loss, duplication and reordering end too. */
   "partition.heal": { all?: boolean | undefined };
+  "rule.end": { name: string };
   /**
    * Cuts links and replaces the present partition. `groups` is required for custom partitions, where each group is a
    * side, and optional for the others. `node` is the node to isolate, the node that bridges the sides, or the node
@@ -540,6 +542,7 @@ export interface CommandResults
   "links.set": Record<string, never>;
   "partition.make": Record<string, never>;
   "partition.heal": Record<string, never>;
+  "rule.end": Record<string, never>;
   /** The action that was undone, and how things stand now; null when there was nothing to undo. */
   undo: { undone: string | null; now: string | null };
   "data.put": DataAnswer;

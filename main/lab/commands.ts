@@ -183,6 +183,13 @@ function networkHandlers({ cluster }: CommandContext) {
       if (act !== null) undo.push({ words: "Cut the links again", now: "the links are cut again", ...act });
       return done;
     },
+    "rule.end": ({ name }) => {
+      const { network } = cluster();
+      if (network.rulesNamed(name).length === 0)
+        throw new LabError("wrong_state", `No message rule named “${name}” is in force.`);
+      network.endRule(name);
+      return done;
+    },
     "load.set": ({ running, opsPerSecond }) => {
       const current = cluster();
       const { load, undo } = current;

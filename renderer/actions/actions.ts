@@ -27,6 +27,7 @@ type Acts =
   | "links.set"
   | "partition.make"
   | "partition.heal"
+  | "rule.end"
   | Extract<CommandName, `raft.${string}`>;
 export type Call = { [Name in Acts]: CallOf<Name> }[Acts];
 

@@ -14,7 +14,7 @@ const by = (title: string, call: Call, problem: string | null = null): Ending =>
   calls: [call],
 });
 
-/** Null for the faults that only a scenario makes and ends: wrong clocks and message rules. */
+/** Null for the faults that only a scenario makes and ends: wrong clocks and message rules without a name. */
 export function endingOf(fault: Fault, lab: Lab): Ending | null {
   switch (fault.kind) {
     case "partition": {
@@ -41,8 +41,11 @@ export function endingOf(fault: Fault, lab: Lab): Ending | null {
     }
     case "disk":
       return diskEnding(fault.node, fault.setting, lab);
-    case "clock":
     case "rule":
+      return fault.name === null
+        ? null
+        : by("End this rule", { command: "rule.end", params: { name: fault.name } });
+    case "clock":
       return null;
     default:
       return fault satisfies never;

@@ -36,6 +36,8 @@ export function Choices(props: Props) {
   );
 }
 
+const options = (names: readonly string[]) => names.map((node) => <option key={node}>{node}</option>);
+
 function PairForm({ focus, choice, onChoose }: Props) {
   const isLive = useLab((state) => state.mode.kind === "live");
   const [from, to] = choice.pair ?? focus.diff.pair;
@@ -45,7 +47,6 @@ function PairForm({ focus, choice, onChoose }: Props) {
     const answer = await labStore.getState().run("merkle.compare", { from, to });
     if (answer !== undefined) onChoose({ pair: choice.pair, exchange: answer.exchange, count: null });
   };
-  const options = (names: readonly string[]) => names.map((node) => <option key={node}>{node}</option>);
   return (
     <section aria-label="The two replicas">
       <div className={styles["pair"]}>

@@ -95,8 +95,9 @@ function useCopies(key: Key, at: TimeMs, known?: KeyCopies): KeyCopies {
   return useMemo(() => known ?? copiesAt(history, key, at), [history, key, count, known]);
 }
 
+const plain = (text: string): Value[] => [{ id: "", text, tone: "value-old" }];
+
 function valuesOf(dots: readonly string[] | null, copies: KeyCopies): Value[] {
-  const plain = (text: string): Value[] => [{ id: "", text, tone: "value-old" }];
   if (dots === null) return plain("not known");
   if (dots.length === 0) return plain("nothing");
   if (dots.length > listedMax) return plain(`${dots.length} values`);

@@ -30,6 +30,8 @@ export function MerklePanel({ isLarge = false }: { readonly isLarge?: boolean })
 function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const hasLists = useLab((state) => state.lecture === "off") && isLarge;
   const [chosen, setChoice] = useState(noChoice);
+  /** The caption is read aloud only to somebody who has asked for a repair: it changes with every write. */
+  const [hasActed, setActed] = useState(false);
   const choice = hasLists ? chosen : noChoice;
   const shown = useScene(choice);
   const { model, focus, scene } = shown;
@@ -40,14 +42,17 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const [fact, consequence] = scene.sentences;
   const words = (
     <div className={styles["words"]}>
-      <p>
+      <p aria-live={hasActed && model.load?.running !== true ? "polite" : "off"} aria-atomic>
         <span>{fact}</span> <span>{consequence}</span>
       </p>
       {shown.canAct && (
         <DifferButton
           shown={shown}
           focus={focus}
-          onAct={() => setChoice({ ...noChoice, pair: choice.pair })}
+          onAct={() => {
+            setActed(true);
+            setChoice({ ...noChoice, pair: choice.pair });
+          }}
         />
       )}
     </div>

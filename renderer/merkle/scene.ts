@@ -1,6 +1,6 @@
 /** The scene of the Merkle diff: the levels that are drawn, how far a comparison has come, and the two sentences. */
 import type { PairDiff } from "../../shared/divergence/differences.ts";
-import { type Focus, mendDuring } from "../../shared/divergence/focus.ts";
+import { type Focus, isUnderLoad, mendDuring } from "../../shared/divergence/focus.ts";
 import { comparedLevels, keysBelow, type Level, levelsOf, openFrom } from "../../shared/divergence/levels.ts";
 import type { Pair } from "../../shared/divergence/placement.ts";
 import { asKey } from "../../shared/ids.ts";
@@ -50,7 +50,7 @@ export function sceneOf({ diff, lead, mended }: Focus, setting: Setting): Scene 
     return { levels, values: "differs", isPast: false, sentences };
   }
   const shown = diff.keys.find(({ place }) => place === lead && place.key === setting.followed);
-  const isBusy = setting.model.load?.running === true;
+  const isBusy = isUnderLoad(setting.model);
   // Under load the values change faster than anybody reads them.
   const values = isBusy || shown?.verdict === "under way" ? null : (shown?.verdict ?? null);
   return { levels, values, isPast: false, sentences: calmWords(diff, isBusy) };

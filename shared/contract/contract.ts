@@ -158,6 +158,8 @@ export const commandSchemas = {
   }),
   /** Unblocks every link. With `all`, latency, loss, duplication and reordering end too. */
   "partition.heal": z.object({ all: z.boolean().optional() }),
+  /** Ends the message rules with this name, such as those of `merkle.differ`. */
+  "rule.end": z.object({ name: z.string() }),
   undo: empty,
   "data.put": z.object({
     node: nodeIdSchema,
@@ -307,6 +309,7 @@ export interface CommandResults
   "links.set": Record<string, never>;
   "partition.make": Record<string, never>;
   "partition.heal": Record<string, never>;
+  "rule.end": Record<string, never>;
   /** The action that was undone, and how things stand now; null when there was nothing to undo. */
   undo: { undone: string | null; now: string | null };
   "data.put": DataAnswer;

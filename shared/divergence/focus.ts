@@ -76,6 +76,10 @@ export function mendDuring(history: History, exchange: Exchange): Change | null 
   return mends.find(isOfBoth) ?? null;
 }
 
+/** Whether keys are written faster than a person writes them, by the lab or by another client. */
+export const isUnderLoad = ({ load, operations }: SessionModel): boolean =>
+  load?.running === true || operations.put.perSecond >= 2;
+
 const pairIn = ({ asker, peer }: Exchange) => pairOf(asker, peer);
 const repairsIn = ({ messages }: Exchange) => messages.filter(({ kind }) => kind === "REPAIR");
 
@@ -210,7 +214,7 @@ class Chooser {
     const { placement } = this.#survey;
     if (this.#wishes.pair !== null) return this.#standing(this.#wishes.pair);
     // Under load the followed key changes all the time, and equal trees would jump about for nothing.
-    const followed = this.#model.load?.running === true ? null : this.#wishes.followed;
+    const followed = isUnderLoad(this.#model) ? null : this.#wishes.followed;
     const pair = best(
       placement.pairs,
       (each) => this.#isRunning(each),

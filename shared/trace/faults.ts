@@ -26,7 +26,8 @@ export type Fault =
   /** `setting` has one of the fields slow, full and fail. */
   | { readonly kind: "disk"; readonly node: string; readonly setting: Detail }
   | { readonly kind: "clock"; readonly node: string; readonly how: string }
-  | { readonly kind: "rule"; readonly how: string };
+  /** Rules with the same name end together, so they are one fault. */
+  | { readonly kind: "rule"; readonly how: string; readonly name: string | null };
 
 type Moment = Pick<RecordedEvent, "at" | "id">;
 interface Period {
@@ -224,7 +225,7 @@ class FaultState {
       ...[...this.#clocks]
         .map(([node, clock]) => ({ kind: "clock", node, how: clockWords(clock) }) as const)
         .filter(({ how }) => how !== ""),
-      ...this.#rules.map((rule): Fault => ({ kind: "rule", how: ruleWords(rule) })),
+      ...[...Map.groupBy(this.#rules, (rule) => rule["name"] ?? rule).values()].map(ruleFault),
     ];
   }
 
@@ -288,6 +289,11 @@ export function linkWords(settings: Detail): string {
     delays.length > 0 && `delay ${delays.map(duration).join(" to ")}`,
     ...["loss", "duplicate", "reorder"].map(share),
   ]);
+}
+
+function ruleFault([rule = {}, ...more]: readonly Detail[]): Fault {
+  const name = text(rule["name"]);
+  return { kind: "rule", how: more.length > 0 && name !== null ? name : ruleWords(rule), name };
 }
 
 function ruleWords(rule: Detail): string {

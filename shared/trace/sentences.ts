@@ -36,7 +36,7 @@ export function reasonOf(event: RecordedEvent): string {
   const reason = text(event.detail?.["reason"]);
   if (reason === "blocked") return "the link was cut";
   if (reason === "loss") return "the link drops a share of its messages";
-  if (reason === "rule") return "a rule of the scenario dropped it";
+  if (reason === "rule") return "a message rule dropped it";
   if (reason === "unreachable") return "nobody answered at the other end";
   return reason ?? "for a reason nobody recorded";
 }

@@ -1,7 +1,7 @@
 /** Two real nodes are made to differ, and the Merkle diff of their events is held against their own trees. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
-import { keptApartIn } from "../../../shared/divergence/kept-apart.ts";
+import { keptApartIn, keptApartName } from "../../../shared/divergence/kept-apart.ts";
 import { levelsOf } from "../../../shared/divergence/levels.ts";
 import { asKey } from "../../../shared/ids.ts";
 import { History } from "../../../shared/trace/history.ts";
@@ -83,7 +83,7 @@ describe("merkle.differ", () => {
     });
   });
 
-  it("works when every node holds every key, twice, and is undone by Ctrl+Z", async () => {
+  it("works when every node holds every key, twice, and its rules can be ended", async () => {
     await begin({ nodes: 2, n: 2, r: 1, w: 1, replication: { antiEntropyInterval: 0 } });
     await differ("node-2", "node-1");
     const { key } = await differ("node-2", "node-1");
@@ -93,6 +93,11 @@ describe("merkle.differ", () => {
     });
     expect(await running.call("undo", {})).toMatchObject({ undone: "Let node-1 compare again" });
     await eventually(async () => expect(keptApartIn(await history())).toBeNull());
+    const end = () => running.call("rule.end", { name: keptApartName });
+    await expect(end()).rejects.toThrow("No message rule named");
+    await differ("node-1", "node-2");
+    await end();
+    await eventually(async () => expect(await running.acts("end-rule")).toHaveLength(3));
   });
 
   it("refuses with a sentence where it cannot be done", async () => {

@@ -19,6 +19,7 @@ describe("the Merkle diff", () => {
     await tree(/the roots differ; 15 of 16 equal/).waitFor();
     await view().getByText("1: milk").waitFor();
     await view().getByText("2: bread").waitFor();
+    await page.getByText("rule: keep the difference").first().waitFor();
     await axe.look("a difference", '[data-part="merkle"]');
     await button("Compare and repair").and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");

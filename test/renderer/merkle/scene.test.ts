@@ -22,6 +22,8 @@ function scenesOf({ history }: Watched, focus: Focus): Scene[] {
 const said = (watched: Watched, focus = watched.focus()) =>
   scenesOf(watched, focus).at(-1)!.sentences.join(" ");
 
+const shown = ({ diff, lead }: Focus) => `${diff.pair.join("")} ${lead!.key}`;
+
 describe("the scene of the Merkle diff", () => {
   it("is calm without keys and with equal ones", () => {
     const watched = Watched.of(nodes);
@@ -50,7 +52,6 @@ describe("the scene of the Merkle diff", () => {
     const watched = Watched.of(nodes, onlyComparisons);
     watched.writeWithout("B", ["one"]);
     watched.writeWithout("C", ["two", "three"]);
-    const shown = ({ diff, lead }: Focus) => `${diff.pair.join("")} ${lead!.key}`;
     const before = { pair: pair("B", "C"), key: asKey("two") };
     expect(shown(watched.focus({ followed: asKey("three") }))).toBe("AC three");
     expect(shown(watched.focus({ followed: asKey("other"), before }))).toBe("BC two");

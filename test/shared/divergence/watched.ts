@@ -17,6 +17,8 @@ export const pair = (a: string, b: string): Pair => [asNodeId(a), asNodeId(b)];
 export const surveyOf = (history: History, at: TimeMs | null = null): Survey =>
   new Survey(history, placementIn(modelAt(history, at))!, at);
 
+const dotsOf = ({ versions }: KeyState) => versions.map(({ dot }) => formatDot(dot)).sort();
+
 export class Watched {
   readonly lab: SimulatedLab;
   readonly #history = new History();
@@ -47,7 +49,6 @@ export class Watched {
   /** The versions that are really on a node's disk, by key. */
   onDisk(node: NodeId): Map<string, string> {
     const rows = this.lab.world.machines.get(node).disk.tables.rows("kv", "keys");
-    const dotsOf = ({ versions }: KeyState) => versions.map(({ dot }) => formatDot(dot)).sort();
     return new Map(Array.from(rows, ({ key, row }) => [key, dotsOf(row as unknown as KeyState).join(" ")]));
   }
 
