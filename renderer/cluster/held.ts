@@ -25,7 +25,9 @@ export function heldBy(node: NodeId, copies: KeyCopies, owners: readonly NodeId[
   const own = copies.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot) ?? [];
   // Versions that a node keeps for others are shown only when it has none of its own.
   const hints = own.length > 0 ? [] : copies.hints.filter(({ holder }) => holder === node);
-  const dots = [...new Set([...own, ...hints.flatMap((hint) => hint.dots)])];
+  const dots = [...new Set([...own, ...hints.flatMap((hint) => hint.dots)])].sort(
+    (a, b) => (writes.get(a)?.at ?? 0) - (writes.get(b)?.at ?? 0),
+  );
   if (dots.length === 0) return owners.includes(node) && writes.size > 0 ? [nothing] : [];
   const toneOf = valueTones(copies);
   const kept = hints.length > 0 && { keptFor: hints.map(({ target }) => target) };

@@ -1,12 +1,13 @@
 /** The labels of the cluster picture: chips and notes beside the nodes, and the faults beside their links. */
-import { colourOf } from "../base/colours.ts";
+import { colourOf, useNodeColours } from "../base/colours.ts";
 import { cx } from "../base/ui/cx.ts";
 import type { Size } from "../base/ui/use-size.ts";
 import styles from "./cluster-map.module.css";
-import { between, distance, type Point, type Segment } from "./geometry.ts";
-import { type Disc, placeLabels, type Wish } from "./labels.ts";
+import { between, distance, pathOf, type Point } from "./geometry.ts";
+import { type Box, type Disc, placeLabels, type Wish } from "./labels.ts";
+import { along, type Route, routeOf } from "./link-route.ts";
 import type { MapLayout } from "./map-layout.ts";
-import { faultTexts, lineOf } from "./map-links.tsx";
+import { faultTexts } from "./map-links.tsx";
 import type { NodeFacts } from "./node-facts.ts";
 import { type Label, labelEms, labelForms, labelOf } from "./node-label.ts";
 import type { ShownLink } from "./shown-links.ts";
@@ -27,17 +28,23 @@ export function MapLabels(props: {
   const { nodes, layout, namesKeys, doubted } = props;
   const { places, radius, em } = layout;
   const { width, height } = props.size;
+  // Among many discs a label is near to several, so a line joins it to its own.
+  const isCrowded = radius < em * 1.2;
+  const colourOfNode = useNodeColours();
+  const ranked = nodes.toSorted((a, b) => rank(a) - rank(b));
   const faults = props.faults.length <= wordedLinksMax ? props.faults : [];
-  const ofNodes = nodes
-    .toSorted((a, b) => rank(a) - rank(b))
-    .map((facts): Wish<Label> => {
-      const place = places.get(facts.node)!;
-      const forms = labelForms(facts, { em, namesKeys, showsDoubt: doubted.has(facts.node) });
-      return { beside: { ...place, radius }, towards: place.outward, forms };
-    });
+  const ofNodes = ranked.map((facts): Wish<Label> => {
+    const place = places.get(facts.node)!;
+    const forms = labelForms(facts, { em, namesKeys, showsDoubt: doubted.has(facts.node) });
+    return {
+      beside: { ...place, radius },
+      towards: place.outward,
+      forms,
+      reaches: isCrowded ? [1, 2.5, 4.5] : [1],
+    };
+  });
   const ofLinks = faults.map((link): Wish<Label> => {
-    const line = lineOf(link, layout);
-    const middle = between(line, 0.5);
+    const middle = along(routeOf(link, layout), 0.5);
     const look = link.there?.blocked === true || link.back?.blocked === true ? "down" : "warning";
     const rows = faultTexts(link).map((text) => [{ text, look } as const]);
     return {
@@ -49,20 +56,42 @@ export function MapLabels(props: {
   });
   const avoided = [
     ...[...places.values()].map((place) => ({ ...place, radius })),
-    ...layout.borders.flatMap((border) => beads(border, em * 0.35)),
-    ...faults.flatMap((link) => beads(lineOf(link, layout), em * 0.15)),
+    ...layout.borders.flatMap((border) => beads({ ...border, via: between(border, 0.5) }, em * 0.35)),
+    ...faults.flatMap((link) => beads(routeOf(link, layout), em * 0.15)),
   ];
   const bounds = { x: width / 2, y: height / 2, width: width - 4, height: height - 2 };
-  return placeLabels([...ofNodes, ...ofLinks], avoided, bounds, em * 0.35).map(
-    (label, index) => label !== null && <Words key={index} label={label} em={em} />,
-  );
+  return placeLabels([...ofNodes, ...ofLinks], avoided, bounds, em * 0.35).map((label, index) => {
+    if (label === null) return null;
+    const node = isCrowded ? ranked[index]?.node : undefined;
+    return (
+      <g key={index}>
+        {node !== undefined && (
+          <path
+            className={styles["stem"]}
+            style={{ stroke: colourOfNode(node).strong }}
+            d={stem(places.get(node)!, radius, label)}
+          />
+        )}
+        <Words label={label} em={em} />
+      </g>
+    );
+  });
+}
+
+/** From the edge of a disc to the nearest point of its label. */
+function stem(from: Point, radius: number, label: Box): string {
+  const to = {
+    x: Math.min(Math.max(from.x, label.x - label.width / 2), label.x + label.width / 2),
+    y: Math.min(Math.max(from.y, label.y - label.height / 2), label.y + label.height / 2),
+  };
+  return pathOf({ from: between({ from, to }, radius / distance(from, to)), to });
 }
 
 /** A line as a row of discs, which labels avoid. */
-function beads(line: Segment, radius: number): Disc[] {
+function beads(line: Route, radius: number): Disc[] {
   const count = Math.ceil(distance(line.from, line.to) / 10);
   return Array.from({ length: count + 1 }, (_, index) => ({
-    ...between(line, index / (count || 1)),
+    ...along(line, index / (count || 1)),
     radius,
   }));
 }

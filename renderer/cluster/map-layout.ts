@@ -7,6 +7,8 @@ interface Place extends Point {
   /** The direction away from the other nodes of its side. */
   readonly outward: Point;
   readonly side: number;
+  /** The middle of its side. */
+  readonly middle: Point;
 }
 
 export interface MapLayout {
@@ -41,11 +43,15 @@ export function layoutMap(
   const { cells, borders } = cellsOf(sides, size, em);
   const layoutWith = (ems: number) => {
     const radius = ems * em;
-    const room = ems >= roomyRadiusMin ? { x: 1.3, y: 1.7 + 1.55 * rows } : { x: 0.7, y: 0.35 };
+    const room =
+      ems >= roomyRadiusMin ? { x: rows > 1 ? 3.5 : 1.3, y: 1.7 + 1.55 * rows } : { x: 0.7, y: 0.35 };
     const margin = { x: radius + room.x * em, y: radius + room.y * em };
     const found = new Map(
       sides.flatMap((group, side) =>
-        placesIn(cells[side]!, group.length, margin, em).map((place, i) => [group[i]!, { ...place, side }]),
+        placesIn(cells[side]!, group.length, margin, em, rows).map((place, i) => [
+          group[i]!,
+          { ...place, side, middle: cells[side]! },
+        ]),
       ),
     );
     return { places: new Map(nodes.map((node) => [node, found.get(node)!])), radius, em, borders };
@@ -86,15 +92,22 @@ function cellsOf(sides: readonly (readonly string[])[], { width, height }: Size,
   return { cells, borders };
 }
 
-/** Clockwise from the top. No node is between two others, so no link passes through a third node. */
-function placesIn(cell: Box, count: number, margin: Point, em: number): Omit<Place, "side">[] {
+/** Clockwise from the top. No node is between two others, so a straight stroke always makes two sides. */
+function placesIn(
+  cell: Box,
+  count: number,
+  margin: Point,
+  em: number,
+  rows: number,
+): Omit<Place, "side" | "middle">[] {
   const half = { x: Math.max(0, cell.width / 2 - margin.x), y: Math.max(0, cell.height / 2 - margin.y) };
   if (count === 1) return [{ x: cell.x, y: cell.y, outward: { x: 0, y: 1 } }];
   if (count === 2 && half.x > half.y * 1.3) {
     const apart = Math.min(half.x, cell.width / 5);
     return [-apart, apart].map((x) => ({ x: cell.x + x, y: cell.y, outward: { x: 0, y: 1 } }));
   }
-  const stretchMax = count > 6 ? 3 : 1.35;
+  // Labels that name their keys are wide.
+  const stretchMax = count > 6 ? 3 : rows > 1 ? 1.9 : 1.35;
   const axes = {
     x: Math.min(half.x, half.y * stretchMax),
     y: Math.min(half.y, Math.max(half.x * stretchMax, em * 2.2 * count)),

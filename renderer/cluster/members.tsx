@@ -10,6 +10,8 @@ import {
 import type { NodeId } from "../../shared/ids.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import type { Belief, SessionModel } from "../../shared/trace/model.ts";
+import { isDown } from "../../shared/trace/processes.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -50,7 +52,7 @@ export function Members() {
         <thead>
           <tr>
             <th scope="col" className={styles["corner"]}>
-              who thinks / about
+              about
             </th>
             {nodes.map(({ node }) => (
               <th key={node} scope="col">
@@ -82,11 +84,10 @@ export function Members() {
             <tr key={observer.node} className={cx(!isWatching(observer) && styles["silent"])}>
               <th scope="row">
                 <NodeName node={observer.node} />
+                {isWatching(observer) && <span className={styles["more"]}>thinks:</span>}
                 {!isWatching(observer) && (
                   <span className={styles["more"]}>
-                    {observer.status === "paused"
-                      ? "paused: last belief"
-                      : `${observer.status}: believes nothing`}
+                    {observer.status === "paused" ? "paused: last belief" : observer.status}
                   </span>
                 )}
               </th>
@@ -151,16 +152,18 @@ function BeliefCell(props: {
 }) {
   const { observer, about, belief } = props;
   if (observer.node === about.node) return <td className={styles["self"]}>itself</td>;
-  if (belief === undefined) return <td className={styles["self"]}>never heard of it</td>;
+  if (belief === undefined)
+    return <td className={styles["self"]}>{isDown(observer.status) ? "nothing" : "never heard of it"}</td>;
   const verdict = verdictOn(about.status, belief.status);
   const Icon = icons[belief.status];
   return (
     <td className={cx(isWatching(observer) && styles[verdict])}>
       <span className={cx(styles["status"], styles[belief.status])}>
-        <Icon aria-hidden className={styles["icon"]} /> thinks: {belief.status}
+        <Icon aria-hidden className={styles["icon"]} /> <Aloud>{observer.node} thinks: </Aloud>
+        {belief.status}
       </span>
       <span className={styles["more"]}>
-        since {agoText(props.at - belief.since)} ago, incarnation {belief.incarnation}
+        for {agoText(props.at - belief.since)}, incarnation {belief.incarnation}
       </span>
       {verdict !== "agrees" && isWatching(observer) && (
         <span className={styles["verdict"]}>{verdictText(verdict, belief.status)}</span>

@@ -1,5 +1,5 @@
 /** The keys that cluster and ring show, and their versions on each node. */
-import { useMemo } from "react";
+import { useEffect, useMemo, useReducer } from "react";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
 import { copiesAt, type KeyCopies } from "../../shared/trace/copies.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
@@ -38,28 +38,57 @@ export function useCopies(model: SessionModel, keys: readonly string[]): readonl
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
   const ownersOf = useOwnersOf(model);
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
   useKeyPast(keys);
-  return keys
-    .map((key) => ({ key, owners: ownersOf(key), ...versionsAt(history, key, cursor) }))
+  const found = keys.map((key) => ({ key, ...versionsAt(history, key, cursor) }));
+  const waitMs = Math.max(0, ...found.map((each) => each.waitMs));
+  useEffect(() => {
+    const timer = waitMs > 0 ? setTimeout(redraw, waitMs) : undefined;
+    return () => clearTimeout(timer);
+  });
+  return found
+    .map(({ key, versions }) => ({ key, owners: ownersOf(key), ...versions }))
     .filter(({ copies, strong }) => copies.writes.size + strong.length > 0);
 }
 
-const keptMax = 8;
-const kept = new WeakMap<History, Map<string, { readonly stamp: string; readonly versions: Versions }>>();
+interface Kept {
+  /** The numbers of events that were folded. */
+  readonly stamp: string;
+  readonly versions: Versions;
+  readonly restsUntil: number;
+}
 
-/** Folding a busy key takes long, so it is done again only when other events of it lie before the cursor. */
-function versionsAt(history: History, name: string, cursor: TimeMs | null): Versions {
+const keptMax = 8;
+const kept = new WeakMap<History, Map<string, Kept>>();
+/** A fold of more events than this is followed by a rest of {@link restFactor} times as long as it took. */
+const manyEvents = 1_000;
+const restFactor = 20;
+
+/**
+ * Folding a key with thousands of writes takes long. So it is done again only when other events of it lie before the
+ * cursor, and never takes more than a twentieth of the time. `waitMs` is how long an outdated answer has to do.
+ */
+function versionsAt(
+  history: History,
+  name: string,
+  cursor: TimeMs | null,
+): { versions: Versions; waitMs: number } {
   const key = asKey(name);
   const stamp = [eventsOfKey(history, key), holdingsOf(history)]
     .map((events) => lowerBound(events, ({ at }) => cursor === null || at <= cursor))
     .join();
-  const known = kept.get(history) ?? new Map<string, { stamp: string; versions: Versions }>();
+  const known = kept.get(history) ?? new Map<string, Kept>();
   kept.set(history, known);
   const before = known.get(name);
-  if (before?.stamp === stamp) return before.versions;
+  const start = performance.now();
+  if (before?.stamp === stamp) return { versions: before.versions, waitMs: 0 };
+  if (before !== undefined && start < before.restsUntil)
+    return { versions: before.versions, waitMs: before.restsUntil - start };
   const copies = copiesAt(history, key, cursor);
   const versions = { copies, strong: copies.writes.size > 0 ? [] : strongVersions(history, key, cursor) };
+  const tookMs = performance.now() - start;
+  const isLong = eventsOfKey(history, key).length > manyEvents;
   if (known.size >= keptMax) known.clear();
-  known.set(name, { stamp, versions });
-  return versions;
+  known.set(name, { stamp, versions, restsUntil: isLong ? start + tookMs * restFactor : 0 });
+  return { versions, waitMs: 0 };
 }

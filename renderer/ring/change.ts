@@ -15,7 +15,7 @@ export interface RingChange {
 export const isOver = ({ phase }: ModelMove): boolean => phase === "done" || phase === "given up";
 
 /**
- * The newest join or leave of the last `recentMs`, or else one that is still under way. `lab` are the lab's own events.
+ * The newest join or leave that is under way or happened in the last `recentMs`. `lab` are the lab's own events.
  * The start of a cluster is not a join: no key had an owner before.
  */
 export function changeAt(
@@ -26,22 +26,29 @@ export function changeAt(
   const founding = lab.find(({ name }) => name === "cluster");
   const founders = new Set(texts(founding?.detail?.["nodes"]));
   const isThere = (node: NodeId) => (model.nodes.get(node)?.status ?? "removed") !== "removed";
-  const [from, to] = [model.at - recentMs, model.at].map((end) => lowerBound(lab, ({ at }) => at <= end));
-  for (const event of lab.slice(from, to).toReversed()) {
-    const node = text(event.detail?.["node"]) as NodeId | null;
+  const since = model.at - recentMs;
+  const found: (Omit<RingChange, "isPreview"> & { readonly at: number })[] = [];
+  const removed = new Set<NodeId>();
+  const [from, to] = [since, model.at].map((end) => lowerBound(lab, ({ at }) => at <= end));
+  for (const { name, detail, at } of lab.slice(from, to)) {
+    const node = text(detail?.["node"]) as NodeId | null;
     if (node === null) continue;
-    if (event.name === "node-removed" && !isThere(node)) return { kind: "leave", node, isPreview: false };
-    if (event.name !== "node-added" || !isThere(node)) continue;
-    const isBack = () =>
-      lab.some((old) => old.name === "node-removed" && old.at <= event.at && old.detail?.["node"] === node);
-    if (!founders.has(node) || isBack()) return { kind: "join", node, isPreview: false };
+    if (name === "node-removed") removed.add(node);
+    if (name === "node-removed" && !isThere(node)) found.push({ kind: "leave", node, at });
+    if (name === "node-added" && isThere(node) && (!founders.has(node) || removed.has(node)))
+      found.push({ kind: "join", node, at });
   }
   for (const move of model.moves.values()) {
-    const { kind, about: node } = move;
-    if (isOver(move) || model.nodes.get(move.node)?.status !== "running" || !isThere(node)) continue;
-    if (kind === "leave" || (kind === "join" && !founders.has(node))) return { kind, node, isPreview: false };
+    const { kind, about: node, at } = move;
+    if (!isThere(node)) continue;
+    const isUnderWay = !isOver(move) && model.nodes.get(move.node)?.status === "running";
+    // The lab removes a node only some time after its keys have gone.
+    const hasJustLeft = move.phase === "done" && at > since;
+    if (kind === "leave" && (isUnderWay || hasJustLeft)) found.push({ kind, node, at });
+    if (kind === "join" && isUnderWay && !founders.has(node)) found.push({ kind, node, at });
   }
-  return null;
+  const newest = found.sort((a, b) => a.at - b.at).at(-1);
+  return newest === undefined ? null : { kind: newest.kind, node: newest.node, isPreview: false };
 }
 
 /** The name that the lab would give to the next node. It does not use the number of a removed node again. */

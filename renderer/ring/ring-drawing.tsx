@@ -10,8 +10,9 @@ import { onCircle } from "../cluster/geometry.ts";
 import { textWidth } from "../cluster/labels.ts";
 import { arcPath } from "./geometry.ts";
 import styles from "./ring-drawing.module.css";
-import { type NodeDisc, noteUnits, type Scene, type Track } from "./scene.ts";
+import { noteUnits, type Scene } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
+import { type Lens, type NodeDisc, origin, type Track } from "./track.ts";
 import { type Line, middleOf } from "./words.ts";
 
 type Colours = (node: string) => Colour;
@@ -23,8 +24,6 @@ export function useRingColours(): Colours {
   return (node) =>
     colourOf(isNumbered || lanes.includes(node) ? nodeTone(node, lanes) : nodeTone("", [...lanes, ""]));
 }
-
-const origin = { x: 0, y: 0 };
 
 export function RingDrawing(props: {
   readonly subject: RingSubject;
@@ -100,7 +99,7 @@ export function RingDrawing(props: {
           </g>
         ))}
         <Middle
-          lines={middleOf(subject, lens === null)}
+          lines={middleOf(subject, scene.isCountable)}
           colour={joining === null ? undefined : colours(joining).strong}
           widthMax={2 * (ring.radius - unit * (scene.dots.length > 0 ? 2.6 : 1.1))}
           unit={unit}
@@ -111,14 +110,22 @@ export function RingDrawing(props: {
 }
 
 /** The wedge from the piece of the ring to the lens that magnifies it. */
-function LensFrame({ lens, ring }: { readonly lens: NonNullable<Scene["lens"]>; readonly ring: Track }) {
+function LensFrame({ lens, ring }: { readonly lens: Lens; readonly ring: Track }) {
   const [end, start] = [lens.source.to, lens.source.from].map((turn) => onCircle(origin, ring.radius, turn));
+  const head = lens.thickness * 1.4;
   const outline = arcPath(lens.span, lens.radius);
   return (
     <>
       <path className={styles["wedge"]} d={`${outline}L${end!.x},${end!.y}L${start!.x},${start!.y}Z`} />
       <circle className={styles["inside"]} r={ring.radius} />
       <path className={styles["rail"]} d={outline} strokeWidth={lens.thickness} />
+      {lens.walk !== null && (
+        <path
+          className={styles["onward"]}
+          d={`M0,${-head}L${head * 1.6},0L0,${head}Z`}
+          transform={`rotate(${lens.span.to * 360}) translate(0,${-lens.radius})`}
+        />
+      )}
     </>
   );
 }

@@ -17,7 +17,7 @@ export interface Line {
 const loud = (text: string): Line => ({ text, isLoud: true });
 const plain = (text: string): Line => ({ text, isLoud: false });
 
-/** `isCountable`: the dots of the keys can be seen on their arcs. */
+/** `isCountable`: the dots of sample keys can be counted on their arcs, and a note says that they are samples. */
 export function middleOf({ ring, topic, active, shares }: RingSubject, isCountable: boolean): Line[] {
   switch (topic.kind) {
     case "key":
@@ -51,9 +51,11 @@ function movedLines(topic: ChangeTopic, isCountable: boolean): Line[] {
     : `${groupedCount(ring.moved)} of ${plural(all, "key")}`;
   const { givers, receivers } = partiesOf(topic);
   const verb = change.isPreview ? "would move" : ring.moved === 1 ? "moves" : "move";
-  const way = `${givers.length === 1 ? ` from ${givers[0]}` : ""}${receivers.length === 1 ? ` to ${receivers[0]}` : ""}`;
-  const isLong = verb.length + way.length > 20;
-  return [loud(count), ...(isLong ? [plain(verb), plain(way.trim())] : [plain(verb + way)])];
+  const from = givers.length === 1 ? ` from ${givers[0]}` : "";
+  const to = receivers.length === 1 ? ` to ${receivers[0]}` : "";
+  const whole = verb + from + to;
+  if (whole.length <= 20) return [loud(count), plain(whole)];
+  return [loud(count), ...(to === "" ? [verb, from] : [verb + from, to]).map((text) => plain(text.trim()))];
 }
 
 /** "E joins, and takes keys from C only." */
@@ -76,7 +78,8 @@ function troubleOf({ steps }: KeyTopic, down: RingSubject["down"]): string | nul
   const parts = [
     absent.length === 1 && `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace("failed", "down")}`,
     absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
-    standIns.length > 0 && `${nodesLabel(standIns)} ${standIns.length === 1 ? "stands" : "stand"} in`,
+    standIns.length > 0 &&
+      `${nodesLabel(standIns)} ${standIns.length === 1 ? "stands" : "stand"} in${absent.length > 0 ? "" : " for an owner out of reach"}`,
   ].filter((part) => part !== false);
   return parts.length === 0 ? null : parts.join("; ");
 }

@@ -1,7 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { crossedPairs, planCut } from "../../../renderer/cluster/cut.ts";
+import { crossedPairs, pairsOf, planCut } from "../../../renderer/cluster/cut.ts";
 import { distance, segmentsCross } from "../../../renderer/cluster/geometry.ts";
+import { along, routeOf } from "../../../renderer/cluster/link-route.ts";
 import { layoutMap } from "../../../renderer/cluster/map-layout.ts";
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, index) => `node-${index + 1}`);
@@ -44,6 +45,17 @@ describe("the places of the nodes", () => {
   ])("leave %d nodes in the small picture a radius of %d px", (count, radius) => {
     const nodes = namesOf(count);
     expect(layoutMap(nodes, [nodes], small).radius).toBeGreaterThanOrEqual(radius);
+  });
+
+  it.each([5, 16, 32])("keep the sign of every link between %d nodes off the other nodes", (count) => {
+    const nodes = namesOf(count);
+    const layout = layoutMap(nodes, [nodes], small);
+    const nearest = pairsOf(nodes).flatMap((pair) => {
+      const sign = along(routeOf(pair, layout), 0.5);
+      const others = [...layout.places].filter(([node]) => node !== pair.a && node !== pair.b);
+      return Math.min(...others.map(([, place]) => distance(sign, place)));
+    });
+    expect(Math.min(...nearest)).toBeGreaterThan(layout.radius);
   });
 
   it.each([3, 5, 16, 32])("let a straight stroke split %d nodes cleanly", (count) => {

@@ -152,6 +152,18 @@ describe("cluster map", () => {
     await button("node-1, running, thought dead by 1 of 2", false).waitFor();
   });
 
+  it("goes back with the cursor", async () => {
+    await open("panel=map");
+    const cut = page.getByText("nodes 4, 5 cut off");
+    await cut.waitFor();
+    await page.evaluate(() => {
+      const { history, setCursor } = (window as unknown as HarnessWindow).lab.getState();
+      setCursor(history.first + 1_000);
+    });
+    await cut.waitFor({ state: "detached" });
+    expect(await page.locator("[data-link]").count()).toBe(10);
+  });
+
   it("offers nothing that changes the past in a recording", async () => {
     await open("panel=map&recorded");
     await page.locator("[data-node=node-1]").click({ button: "right" });

@@ -17,6 +17,7 @@ describe("the join or leave that the ring shows", () => {
   happen("node-3", "start", {});
   const receiving = happen("node-3", "move", { about: "node-3", kind: "join", phase: "receiving" });
   const done = happen("node-3", "move", { about: "node-3", kind: "join", phase: "done" });
+  const leaving = happen("node-3", "move", { about: "node-3", kind: "leave", phase: "receiving" });
   const removed = happen(labLane, "node-removed", { node: "node-3" });
   const { history } = recorded(trace.events);
   const shown = (at: number, recentMs: number) => changeAt(history.lab, modelAt(history, at), recentMs);
@@ -24,6 +25,7 @@ describe("the join or leave that the ring shows", () => {
   it("is the newest one before the cursor, and never the start of the cluster", () => {
     expect(shown(founded, 60_000)).toBeNull();
     expect(shown(added, 60_000)).toMatchObject({ kind: "join", node: "node-3" });
+    expect(shown(leaving, 60_000)).toMatchObject({ kind: "leave", node: "node-3" });
     expect(shown(removed, 60_000)).toMatchObject({ kind: "leave", node: "node-3" });
   });
 

@@ -38,7 +38,10 @@ function changing(ring: Ring, kind: "join" | "leave", name: string): RingSubject
   const node = asNodeId(name);
   const [before, after] = kind === "join" ? [ring.without(node), ring] : [ring, ring.without(node)];
   const keys = keysToCount([]);
-  const [moves, preview] = [movesBetween(before.points, after.points), previewOf(keys.all, before, after, 3)];
+  const [moves, preview] = [
+    movesBetween(before.points, after.points),
+    previewOf(keys.drawn, before, after, 3),
+  ];
   const change = { kind, node, isPreview: false };
   return subjectOf(ring, { kind: "change", change, before, after, moves, keys, preview }, keys.drawn);
 }
@@ -105,7 +108,6 @@ describe("the picture of the ring", () => {
       "node-2 down",
       "node-5 full",
       "node-1 full",
-      "node-1 passed",
       "node-3 stand-in",
     ]);
     expect(notes.map(({ text }) => text)).toEqual(["cart", "killed", "stand-in"]);
