@@ -2,6 +2,7 @@ import { listed } from "../../shared/text/listed.ts";
 import type { DataAnswer } from "../../shared/contract/contract.ts";
 import { asNodeId, type NodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { naturalOrder } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { duration } from "../base/words.ts";
 import { type Guide, newestEvent, runningNodes, statusOf } from "./guide.ts";
@@ -77,7 +78,10 @@ const follow: Lesson = {
         async perform(guide) {
           const since = await here(guide);
           // The first owner will coordinate the read. If another one takes the write, the way between them can be seen.
-          const node = someNode(guide, [...guide.ownersOf(key).toReversed(), ...runningNodes(guide.lab())]);
+          const node = someNode(guide, [
+            ...guide.ownersOf(key).slice(1).sort(naturalOrder),
+            ...runningNodes(guide.lab()),
+          ]);
           const answer = await guide.call("data.put", { node, key, value: "blue" });
           const { request, reply } = await followed(guide, node, key, since);
           write = request;

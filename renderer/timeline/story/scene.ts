@@ -63,8 +63,9 @@ export function sceneOf(given: Given): Scene {
   const frame = { ...size, measure, lanes: lanesOf(order, annotations.lanes) };
   const { left, right } = plotOf(frame);
   const room = { width: right - left, em: size.em, isComplete: given.isComplete };
-  const sight = sightOf(story, view, room);
-  const picture = pictureOf(story, { ...frame, ...sight, notes: annotations.notes, cursor }, focusOf(given));
+  const focus = focusOf(given);
+  const sight = sightOf(story, view, room, Math.min(...focus.selected.map(({ x }) => x)));
+  const picture = pictureOf(story, { ...frame, ...sight, notes: annotations.notes, cursor }, focus);
   return { story, size, room, sight, picture, order };
 }
 

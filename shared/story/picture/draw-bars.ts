@@ -34,7 +34,8 @@ export function drawBars(sheet: Sheet): void {
     });
     // Dotted lines lead to the steps that took the request and answered it.
     for (const mark of isAsked ? [bar.asked, bar.answered] : []) {
-      const point = mark === null || !sheet.sees(mark.x) ? null : sheet.pointOf(mark);
+      const point =
+        mark === null || !sheet.sees(mark.x) || focus.selected.includes(mark) ? null : sheet.pointOf(mark);
       if (point !== null)
         layers.lanes.push({
           kind: "path",

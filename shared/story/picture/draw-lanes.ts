@@ -64,6 +64,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       radius: em * 0.25,
       fill: `${tone}-soft`,
     });
+
     const more = band.values.length - values.length;
     if (!fits && index < values.length - 1) continue;
     const words = fits

@@ -18,7 +18,12 @@ const isNew = (value: Value | null): value is Value => value !== null && value.t
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
   const way = new Set(drawWay(sheet));
-  const answers = new Map(story.bars.map(({ request, answered }) => [request, answered?.x ?? Infinity]));
+  // The coordinator of a read decides in the step in which it answers the client, or the node that the client asked.
+  const decided = story.marks.find(
+    ({ request, events }) =>
+      request === focus.request &&
+      events.some(({ name, type }) => name === "reply" || (name === "FORWARD_REPLY" && type === "send")),
+  );
   const said = new Set<string>();
   for (const arrow of story.arrows) {
     const { from, to, value, label } = arrow;
@@ -27,7 +32,7 @@ export function drawMessages(sheet: Sheet): void {
     const isMarked = focus.marked.has(from) && focus.marked.has(to);
     // An answer that comes after the client's has no part in it.
     const counts = isAnswer
-      ? isAsked && to.x <= (answers.get(to.request!) ?? -Infinity)
+      ? isAsked && (to.node !== decided?.node || to.x <= decided.x)
       : !isAside(to) && (isNew(value) || isAsked);
     const hasColour = value !== null && counts;
     const isLoud =

@@ -94,9 +94,9 @@ function drawSetback(sheet: Sheet, first: Mark, last: Mark): void {
   sheet.labels.push({
     lines: [
       {
-        text: "later event, but a lower clock",
+        text: "later, but a lower clock",
         fill: "danger",
-        font: sheet.font(1.3, 700),
+        font: sheet.font(1.15, 650),
       },
     ],
     importance: 96,

@@ -30,9 +30,9 @@ export interface Room {
 }
 
 /** One unit of the axis in multiples of the font size. */
-const zooms = { least: 0.3, readable: 1.75, usual: 2.4, roomy: 4.4, spread: 9, most: 12 };
+const zooms = { least: 0.3, tight: 0.8, readable: 1.75, usual: 2.4, roomy: 4.4, spread: 9, most: 12 };
 /** In multiples of the font size: room for a label before the first mark, and for the values behind the last one. */
-const margins = { before: 4.5, behind: 7.5 };
+const margins = { before: 4.5, behind: 6 };
 
 const clamp = (value: number, low: number, high: number) => Math.max(low, Math.min(high, value));
 
@@ -40,7 +40,8 @@ const clamp = (value: number, low: number, high: number) => Math.max(low, Math.m
 const fitting = (from: number, to: number, { width, em }: Room): number =>
   Math.max(width / 2, width - (margins.before + margins.behind) * em) / Math.max(to - from, 1e-9);
 
-function latestSight({ columns, marks, faults }: Story, room: Room): Sight {
+/** `kept`: the place of a selected mark. It stays in sight as long as its marks can be told apart. */
+function latestSight({ columns, marks, faults }: Story, room: Room, kept = Infinity): Sight {
   const { em, width } = room;
   const [first, last] = [columns[0]?.x ?? 0, columns.at(-1)?.x ?? 0];
   const openings = [
@@ -48,9 +49,15 @@ function latestSight({ columns, marks, faults }: Story, room: Room): Sight {
     ...faults.map(({ from }) => from),
   ];
   // The picture begins with a request or a fault if it can, and not in the middle of one.
-  const start = [first, ...openings.sort((a, b) => a - b)].find(
+  const readable = [first, ...openings.sort((a, b) => a - b)].find(
     (x) => fitting(x, last, room) >= zooms.readable * em,
   );
+  const wanted = Math.min(
+    kept,
+    ...faults.filter(({ from, to }) => from > kept - 6 && kept < (to ?? Infinity)).map(({ from }) => from),
+  );
+  const isKept = wanted < (readable ?? last) && fitting(wanted, last, room) >= zooms.tight * em;
+  const start = isKept ? wanted : readable;
   if (start === undefined || (start > first && fitting(start, last, room) > zooms.roomy * em)) {
     const unit = zooms.usual * em;
     return { unit, left: last - (width - margins.behind * em) / unit };
@@ -71,14 +78,14 @@ function placesOf({ columns }: Story, from: TimeMs, to: TimeMs): readonly [numbe
     : [first.x, end.x];
 }
 
-export function sightOf(story: Story, view: View, room: Room): Sight {
+export function sightOf(story: Story, view: View, room: Room, kept = Infinity): Sight {
   const { em, width } = room;
   if (view.kind === "held") {
     const x =
       story.columns.find(({ id }) => id === view.column.id)?.x ?? placeOf(story.columns, view.column.at);
     return within(story, { left: x + view.offset, unit: view.zoom * em }, room);
   }
-  const usual = latestSight(story, room);
+  const usual = latestSight(story, room, kept);
   if (view.kind === "latest") return usual;
   const [from, to] = placesOf(story, view.from, view.to);
   if (from >= usual.left + em / usual.unit && !story.hasLater) return usual;
