@@ -114,7 +114,7 @@ const follow: Lesson = {
 /** Splits the nodes into two sides, with an owner of the key on each. */
 export function sidesAround(owners: readonly string[], nodes: readonly string[]): [string[], string[]] {
   const left = [owners[0]!];
-  const right = owners.slice(1, Math.max(2, owners.length));
+  const right = owners.slice(1).toReversed();
   for (const node of nodes) {
     if (left.includes(node) || right.includes(node)) continue;
     (left.length <= right.length ? left : right).push(node);

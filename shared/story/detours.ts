@@ -31,6 +31,8 @@ export function withoutDetours(history: History, events: readonly RecordedEvent[
     const { name, type, node, peer, detail } = event;
     const request = requestOf(event);
     if (request === undefined) return true;
+    // Nobody waits for the acknowledgement of a read repair.
+    if (name === "REPLICATE_ACK" && event.op === "get") return false;
     if (!isHint(event))
       return (
         lostOf(event) === undefined ||

@@ -104,14 +104,16 @@ function linkWords(history: History, links: readonly LinkBand[]): string {
 /** The faults of disks and wall clocks. */
 function ofMachines(history: History, { from, to }: Chosen): TimedFault[] {
   const periods = faultsDuring(history, from, to);
-  return periods.flatMap(({ from: begin, faults }, index) =>
-    faults.flatMap((words): TimedFault[] => {
-      const [, part, node, what] = /^(disk|clock) of (.+?): (.+)$/.exec(words) ?? [];
-      if (node === undefined || periods[index - 1]?.faults.includes(words) === true) return [];
-      const end = periods.slice(index).find((period) => !period.faults.includes(words))?.from ?? null;
+  return periods.flatMap(({ from: begin, ofNodes }, index) =>
+    ofNodes.flatMap(({ node, part, words }): TimedFault[] => {
+      const lasts = (period?: (typeof periods)[number]) =>
+        period?.ofNodes.some((each) => each.node === node && each.part === part && each.words === words) ===
+        true;
+      if ((part !== "disk" && part !== "clock") || lasts(periods[index - 1])) return [];
+      const end = periods.slice(index).find((period) => !lasts(period))?.from ?? null;
       return [
         {
-          fault: { kind: "node", event: begin.id, text: `${part} ${what}`, node: node as NodeId },
+          fault: { kind: "node", event: begin.id, text: `${part} ${words}`, node: node as NodeId },
           begin,
           end,
         },

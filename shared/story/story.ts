@@ -126,7 +126,7 @@ function arrange(
       isOpening: isRequest(meant.lead) || meant.kind === "start",
     });
     if (meant.kind === "start" || step.chosen.some(({ message }) => message && history.lost(message)))
-      axis.reserve(1);
+      axis.reserve(meant.kind === "start" ? 1 : 2);
 
     const clock: VectorClock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
     byStep.set(step, { ...meant, node: first.node, events: step.events, clock, x });

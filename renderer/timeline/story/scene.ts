@@ -79,10 +79,7 @@ function lanesOf(order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] 
 
 function focusOf({ story, selected: ids, marked, hasCones }: Given): Focus {
   const selected = [...new Set(ids.flatMap((id) => story.markOf.get(id) ?? []))];
-  const latest =
-    selected.length > 0
-      ? selected.toSorted((a, b) => a.x - b.x).at(-1)
-      : story.marks.findLast(({ lead }) => isRequest(lead));
+  const latest = selected.length === 1 ? selected[0] : story.marks.findLast(({ lead }) => isRequest(lead));
   return {
     selected,
     marked: new Set(

@@ -58,7 +58,9 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
     });
     sheet.taken.push({ left, right, top: y - em * 0.22, bottom: y + em * 0.22 });
   }
-  const places = either(...[...borders, rows.top + em * 1.8].map((y) => along(span, y, em)));
+  const places = either(
+    ...[...borders, rows.top + em * 1.8, plot.bottom - em * 0.1].map((y) => along(span, y, em)),
+  );
   sheet.labels.push({
     lines: [{ text: fault.text, fill: "cut", font: sheet.font(1.05, 650) }],
     importance: 85,

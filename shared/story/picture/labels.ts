@@ -83,7 +83,11 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
       taken.push({ ...box, left: box.left - height * 0.4, right: box.right + height * 0.4 });
       let top = box.top;
       return lines.map(({ text, font, fill }, index): Shape => {
-        const at: Point = [box.left + (width - widths[index]!) / 2, top + (font.size * leading) / 2];
+        const centred = (about?.[0] ?? box.left + width / 2) - widths[index]! / 2;
+        const at: Point = [
+          Math.max(box.left, Math.min(centred, box.right - widths[index]!)),
+          top + (font.size * leading) / 2,
+        ];
         top += font.size * leading;
         return {
           kind: "text",
