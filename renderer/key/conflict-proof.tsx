@@ -2,6 +2,7 @@ import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
 import { conflictWords } from "../../shared/causes/conflict-words.ts";
 import { eventsIn, Inquiry, type Sentence } from "../../shared/causes/explanation.ts";
+import { momentOf } from "../../shared/causes/moment.ts";
 import { asKey } from "../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../shared/trace/conflict.ts";
 import { copiesAt } from "../../shared/trace/copies.ts";
@@ -142,9 +143,11 @@ function Words({ sentence: { words, events } }: { readonly sentence: Sentence })
   );
 }
 
-/** Marks all these events and brings them into view together. */
+/** Marks all these events and shows them together, with the cluster as it was then. */
 function showAll(events: readonly number[]): void {
-  labStore.getState().select({ kind: "event", id: events.at(-1)! });
+  const { history, select, setCursor } = labStore.getState();
+  select({ kind: "event", id: events.at(-1)! });
+  setCursor(momentOf(history, events));
   showEvents(events);
 }
 

@@ -30,7 +30,7 @@ import { type History, programOrder } from "./history.ts";
 import { eventsOfKey } from "./subjects.ts";
 
 /** Why a write had not seen the other one. */
-export type Blindness =
+type Blindness =
   /** This write came first. */
   | { readonly kind: "earlier" }
   /** Its client said what it had read, and the other write was not part of that. */
