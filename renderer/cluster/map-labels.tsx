@@ -29,7 +29,7 @@ export function MapLabels(props: {
   const { places, radius, em } = layout;
   const { width, height } = props.size;
   // Among many discs a label is near to several, so a line joins it to its own.
-  const isCrowded = radius < em * 1.2;
+  const isCrowded = nodes.length > 6 || radius < em * 1.2;
   const colourOfNode = useNodeColours();
   const ranked = nodes.toSorted((a, b) => rank(a) - rank(b));
   const faults = props.faults.length <= wordedLinksMax ? props.faults : [];

@@ -25,7 +25,7 @@ export function magnifiedRing(
   unit: number,
   isLarge: boolean,
 ): Tracks {
-  const gap = unit * (subject.topic.kind === "change" ? 3.7 : 2.9);
+  const gap = unit * 2.9;
   const hasLens = subject.topic.kind !== "strong";
   const above = hasLens ? gap + unit * (subject.topic.kind === "change" ? 2.4 : 1.3) : unit * 1.3;
   const isAllRound = isLarge && subject.topic.kind === "key" && Math.min(width, height) > em * 34;
@@ -89,9 +89,11 @@ function magnified({ ring: { points }, topic, active }: RingSubject): Magnified 
     (best, other) => (variety(other) > variety(best) ? other : best),
     pieces[0] ?? fallback,
   );
+  // The arc that moves needs the room of one place for its note.
+  const shown = topic.kind === "change" ? piece.slice(1) : piece;
   return seenFrom(
-    piece[0]!.position,
-    piece.map((point) => ({ ...point, role: "owner" })),
+    shown[0]!.position,
+    shown.map((point) => ({ ...point, role: "owner" })),
   );
 }
 
@@ -108,7 +110,9 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
   const needed = widths.reduce((sum, each) => sum + each, 0);
   const half = Math.max(needed, Math.min(0.29, (unit * 19) / round)) / 2;
   const whole = shown.turns.at(-1)!;
-  const wanted = [...(isWalk ? [0] : []), ...shown.turns].map(
+  // All spare room goes to the arc that moves, which is the first one.
+  const stops = topic.kind === "change" ? shown.turns.map((turn) => Math.sign(turn) * whole) : shown.turns;
+  const wanted = [...(isWalk ? [0] : []), ...stops].map(
     (turn) => middle + (turn / (whole || 1) - 0.5) * 2 * half,
   );
   const placed = spread(wanted, widths, middle - half, middle + half);
@@ -137,8 +141,7 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
   const moves = arcs
     .filter(({ isLoud }) => isLoud)
     .map((arc) => ({ ...arc, node: arc.giver, receiver: arc.node }));
-  const [name, ...ofMoves] = topic.kind === "change" ? changeNotes(topic, frame, moves, unit) : [];
-  const notes = name === undefined ? [] : [name, ...ofMoves.map((note) => ({ ...note, isInward: true }))];
+  const notes = topic.kind === "change" ? changeNotes(topic, frame, moves, unit) : [];
   return { ...frame, thickness: unit * 0.55, bands: arcs, walk: null, notes };
 }
 

@@ -79,8 +79,8 @@ const offeredKeysMax = 200;
 function KeyField({ followed, seen, typed, onType, onPreview }: FoldsProps) {
   const list = useId();
   const select = useLab((state) => state.select);
-  const keep = () => {
-    if (typed !== null && typed !== "") select({ kind: "key", key: typed });
+  const keep = (key: string | null) => {
+    if (key !== null && key !== "") select({ kind: "key", key });
     onType(null);
   };
   return (
@@ -97,8 +97,8 @@ function KeyField({ followed, seen, typed, onType, onPreview }: FoldsProps) {
               onType(event.target.value);
               onPreview(null);
             }}
-            onBlur={keep}
-            onKeyDown={(event) => event.key === "Enter" && keep()}
+            onBlur={() => keep(typed)}
+            onKeyDown={(event) => event.key === "Enter" && keep(event.currentTarget.value)}
           />
         )}
       </Field>

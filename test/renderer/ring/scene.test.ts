@@ -114,6 +114,11 @@ describe("the picture of the ring", () => {
     expect(captionOf(subject, true)).toBe("Owner node-2 is killed; node-3 stands in");
   });
 
+  it("says in the small lens whose arc a joining node has taken", () => {
+    const { notes } = sceneOf(changing(numbered(6, 150), "join", "node-6"), small, false);
+    expect(notes.map(({ text }) => text)).toEqual(["new", "was node-2’s"]);
+  });
+
   it("says how many keys a join moves, and has that many loud dots", () => {
     const subject = changing(Ring.of(["A", "B", "C", "D", "E"].map(asNodeId), 1), "join", "E");
     const { dots, notes } = sceneOf(subject, large, true);
