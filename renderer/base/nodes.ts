@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { LinkSettings } from "../../shared/contract/state.ts";
 import type { ModelNode, ModelNodeStatus, SessionModel } from "../../shared/trace/model.ts";
 
-export type ShownStatus = Exclude<ModelNodeStatus, "removed">;
+type ShownStatus = Exclude<ModelNodeStatus, "removed">;
 
 export type ShownNode = ModelNode & { readonly status: ShownStatus };
 

@@ -6,7 +6,7 @@ import type { Held } from "./held.ts";
 import { clipped, type Extent, textWidth } from "./labels.ts";
 import type { NodeFacts } from "./node-facts.ts";
 
-export type NoteTone = "plain" | "warning" | "down";
+type NoteTone = "plain" | "warning" | "down";
 
 /** A word, or a value's chip. `x` and `y` are its centre, from the centre of the label. */
 interface Piece extends Extent {

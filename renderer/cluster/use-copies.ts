@@ -45,7 +45,7 @@ export function useCopies(model: SessionModel, keys: readonly string[]): readonl
   useEffect(() => {
     const timer = waitMs > 0 ? setTimeout(redraw, waitMs) : undefined;
     return () => clearTimeout(timer);
-  });
+  }, [waitMs]);
   return found
     .map(({ key, versions }) => ({ key, owners: ownersOf(key), ...versions }))
     .filter(({ copies, strong }) => copies.writes.size + strong.length > 0);
