@@ -58,8 +58,15 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
     });
     sheet.taken.push({ left, right, top: y - em * 0.22, bottom: y + em * 0.22 });
   }
+  const atStart: Places = (width, height) =>
+    borders.flatMap((y) =>
+      [y - em * 0.3 - height, y + em * 0.3].map((top): Point => [left + em * 2.5 - width, top]),
+    );
   const places = either(
-    ...[...borders, rows.top + em * 1.8, plot.bottom - em * 0.1].map((y) => along(span, y, em)),
+    ...borders.map((y) => along(span, y, em)),
+    atStart,
+    along(span, rows.top + em * 1.8, em),
+    along(span, plot.bottom, em),
   );
   sheet.labels.push({
     lines: [{ text: fault.text, fill: "cut", font: sheet.font(1.05, 650) }],
