@@ -90,7 +90,6 @@ export type CommandName =
   | "note"
   | "pace.set"
   | "partition.heal"
-  | "rule.end"
   | "partition.make"
   | "raft.campaign"
   | "raft.isolateLeader"
@@ -98,6 +97,7 @@ export type CommandName =
   | "raft.leader"
   | "raft.transfer"
   | "raft.voters"
+  | "rule.end"
   | "scenario.cancel"
   | "scenario.list"
   | "scenario.open"
@@ -407,7 +407,6 @@ export type CommandParams = {
   "pace.set": { pace: "real" | "slow" };
   /** Unblocks every link. With `all`, latency, loss, duplication and reordering end too. */
   "partition.heal": { all?: boolean | undefined };
-  "rule.end": { name: string };
   /**
    * Cuts links and replaces the present partition. `groups` is required for custom partitions, where each group is a
    * side, and optional for the others. `node` is the node to isolate, the node that bridges the sides, or the node
@@ -424,6 +423,8 @@ export type CommandParams = {
   "raft.leader": { group?: number | undefined };
   "raft.transfer": { group?: number | undefined; node: string };
   "raft.voters": { group?: number | undefined; nodes: string[] | null };
+  /** Ends the message rules with this name, such as those of `merkle.differ`. */
+  "rule.end": { name: string };
   "scenario.cancel": Record<string, never>;
   "scenario.list": Record<string, never>;
   /**
