@@ -5,6 +5,7 @@ import type { Story } from "../../shared/story/types.ts";
 import { colourOf, useNodeColours } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import styles from "./clock-table.module.css";
 import type { ShownEvent } from "./shown-event.ts";
@@ -38,7 +39,9 @@ export function ClockTable({ events, story, children }: Props) {
         <table>
           <thead>
             <tr>
-              <td />
+              <th scope="col">
+                <Aloud>Event</Aloud>
+              </th>
               {nodes.map((node) => (
                 <th key={node} scope="col" aria-label={node}>
                   <span style={{ background: colourOfNode(node).strong }}>{shortName(node)}</span>

@@ -2,6 +2,7 @@
 import { ArrowRight, CircleAlert, X } from "lucide-react";
 import { latestKey } from "../../shared/story/requests.ts";
 import { useLab } from "../base/store.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import parts from "../base/ui/inspector.module.css";
@@ -66,11 +67,8 @@ function Running({ lesson }: { readonly lesson: Lesson }) {
     <section className={styles["running"]} aria-label={lesson.title} data-done={seen.length}>
       <header>
         <h2>{lesson.title}</h2>
-        <span
-          className={styles["dots"]}
-          role="img"
-          aria-label={`${seen.length} of ${steps.length} steps done`}
-        >
+        <span className={styles["dots"]}>
+          <Aloud>{`${seen.length} of ${steps.length} steps done`}</Aloud>
           {steps.map(({ action }, index) => (
             <i key={action} data-done={index < seen.length} />
           ))}

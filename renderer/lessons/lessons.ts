@@ -68,12 +68,12 @@ const follow: Lesson = {
   id: "follow",
   title: "Write a value and follow it",
   text: "One write becomes messages, copies and a reply. See how a reader elsewhere learns of it.",
-  key: "colour",
+  key: "drink",
   start(key) {
     let write: RecordedEvent;
     return [
       {
-        action: `Write ${key} = blue`,
+        action: `Write ${key} = tea`,
         text: "A client asks one node to store a value. That node passes it on to the other owners of the key.",
         async perform(guide) {
           const since = await here(guide);
@@ -82,7 +82,7 @@ const follow: Lesson = {
             ...guide.ownersOf(key).slice(1).sort(naturalOrder),
             ...runningNodes(guide.lab()),
           ]);
-          const answer = await guide.call("data.put", { node, key, value: "blue" });
+          const answer = await guide.call("data.put", { node, key, value: "tea" });
           const { request, reply } = await followed(guide, node, key, since);
           write = request;
           guide.show();

@@ -11,6 +11,7 @@ import { useProgress } from "../lessons/progress.ts";
 import { Asked } from "../scenarios/asked.tsx";
 import { Opening } from "../scenarios/opening.tsx";
 import { StepStrip } from "../scenarios/step-strip.tsx";
+import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import styles from "./lecture.module.css";
 
@@ -39,11 +40,13 @@ export function Lecture() {
   const panel = show?.panel ?? null;
   const pointed = show === null ? null : createElement(shownAlone(viewShown(show)), { isLarge: true });
   const isInCard = useProgress(({ lesson }) => lesson !== null) && !isRecorded;
+  const about = useShownStory((shown) => shown.about);
   useLargeType();
   return (
     <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
         <Asked />
+        {!isRecorded && <span className={styles["about"]}>{about}</span>}
         <span className={styles["leave"]}>
           <IconButton
             icon={X}

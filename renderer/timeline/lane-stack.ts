@@ -2,7 +2,8 @@
 import type { Lanes } from "../../shared/contract/annotations.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { arranged } from "./lanes.ts";
-import { type Layout, layoutLanes, orderLanes, type PartitionBand, shifted, type Size } from "./layout.ts";
+import { type Layout, layoutLanes, type PartitionBand, shifted, type Size } from "./layout.ts";
+import { orderLanes } from "../../shared/trace/sides.ts";
 
 export class LaneStack {
   readonly #still = window.matchMedia("(prefers-reduced-motion: reduce)");

@@ -1,6 +1,7 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
 import { nodeTone } from "../../shared/story/tones.ts";
-import { partitionIn, type Row, scrollBarPx, sideOf } from "./layout.ts";
+import { partitionIn, type Row, scrollBarPx } from "./layout.ts";
+import { sideOf } from "../../shared/trace/sides.ts";
 import { cutToFit } from "./paint-notes.ts";
 import type { Picture } from "./paint.ts";
 

@@ -8,7 +8,16 @@ import { lowerBound } from "../trace/history.ts";
 import type { Column } from "./types.ts";
 
 /** Least distances. A mark is about half a unit wide. */
-const gaps = { any: 0.45, lane: 1, message: 1.5, opening: 1.4, labels: 3, letter: 0.17, pause: 0.6 };
+const gaps = {
+  any: 0.45,
+  lane: 1,
+  aside: 0.9,
+  message: 1.5,
+  opening: 1.4,
+  labels: 3,
+  letter: 0.17,
+  pause: 0.6,
+};
 /** A longer wait gets more room, so that it is seen as one. */
 const pauseMs = 1_500;
 
@@ -20,6 +29,8 @@ export interface Neighbours {
   readonly sender?: number | undefined;
   /** The place of the last label in its lane if it has a label too, and the mean length of the two. */
   readonly label?: { readonly x: number; readonly letters: number } | undefined;
+  /** Places that it must not stand close to. */
+  readonly avoided?: readonly number[] | undefined;
   /** Whether something new begins here, such as a request or a fault. */
   readonly isOpening: boolean;
 }
@@ -29,16 +40,22 @@ export class Axis {
   #least = 0;
 
   /** Adds a column to the right of all others, and returns its place. */
-  add({ at, id }: Pick<Column, "at" | "id">, { lane, sender, label, isOpening }: Neighbours): number {
+  add(
+    { at, id }: Pick<Column, "at" | "id">,
+    { lane, sender, label, avoided = [], isOpening }: Neighbours,
+  ): number {
     const last = this.columns.at(-1);
     const pause = last !== undefined && at - last.at > pauseMs ? gaps.pause : 0;
-    const x = Math.max(
+    const least = Math.max(
       this.#least + (isOpening && last !== undefined ? gaps.any * 2 : 0),
       last === undefined ? 0 : last.x + (isOpening ? gaps.opening : gaps.any) + pause,
       (lane ?? -Infinity) + gaps.lane,
       (sender ?? -Infinity) + gaps.message,
       label === undefined ? 0 : label.x + Math.max(gaps.labels, label.letters * gaps.letter),
     );
+    const x = avoided
+      .toSorted((a, b) => a - b)
+      .reduce((place, near) => (Math.abs(place - near) < gaps.aside ? near + gaps.aside : place), least);
     // In the log of another program, a receive may have an earlier time than its send.
     this.columns.push({ x, id, at: Math.max(at, last?.at ?? at) });
     return x;

@@ -3,7 +3,7 @@ import { isReply, requestOf } from "../trace/raft/flow.ts";
 import { isRequest } from "./marks.ts";
 import type { Bar, Mark, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { outcomeWords, readValues } from "./words.ts";
+import { outcomeWords, quorumWords, readValues } from "./words.ts";
 
 /** `endOf`: the place where the node of a mark stopped running after it; null when it still runs. */
 export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mark) => number | null): Bar[] {
@@ -19,7 +19,7 @@ export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mar
     const { request, label } = asked;
     if (request === null || label === null || !isRequest(asked.lead)) return [];
     const answer = replies.get(`${asked.node} ${request}`);
-    const bar = { request, asked, from: asked.x, value: asked.value };
+    const bar = { request, asked, from: asked.x, value: asked.value, quorum: null };
     if (answer === undefined) {
       const to = endOf(asked);
       const text = `${label}: ${to === null ? "under way" : "no answer"}`;
@@ -36,6 +36,7 @@ export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mar
         answered: mark,
         outcome: reply.detail?.["ok"] === true ? "ok" : "failed",
         text: `${label}: ${outcomeWords(reply)}`,
+        quorum: quorumWords(asked.lead, reply),
         value: asked.value ?? heldAt(values, reply).find(isRead) ?? known.findLast(isRead) ?? null,
       },
     ];

@@ -10,6 +10,7 @@ import { text, texts } from "../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../trace/history.ts";
 import { beginsStrong, requestOf } from "../trace/raft/flow.ts";
+import { goneDuring } from "../trace/sides.ts";
 import { eventsOfKey, eventsOfRequest } from "../trace/subjects.ts";
 import { listOf } from "./event-list.ts";
 import { isForeign } from "./steps.ts";
@@ -165,12 +166,7 @@ function beginningOf(history: History, events: readonly RecordedEvent[]): TimeMs
 
 /** The nodes that were a part of the cluster at some time of the story. */
 export function nodesOf(history: History, { from, to }: Chosen): readonly NodeId[] {
-  const absent = new Set<string>();
-  for (const band of bands(history)) {
-    const removed = band.kind === "down" ? band.signs.find(({ how }) => how === "removed") : undefined;
-    if (band.kind === "down" && removed !== undefined && removed.at < from && (band.to ?? Infinity) >= to)
-      absent.add(band.node);
-  }
+  const absent = new Set<string>(goneDuring(bands(history), from, Math.min(to, history.last)));
   for (const { name, at, detail } of history.lab.slice(lowerBound(history.lab, (event) => event.at <= to)))
     if (name === "node-added" && (history.lane(detail?.["node"] as NodeId)[0]?.at ?? at) > to)
       absent.add(text(detail?.["node"]) ?? "");

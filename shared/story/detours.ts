@@ -9,12 +9,12 @@ import { isReply, requestOf } from "../trace/raft/flow.ts";
 import { eventsOfRequest } from "../trace/subjects.ts";
 import { stepOf } from "./steps.ts";
 
+const isHint = ({ name, detail }: RecordedEvent) => name === "hint-kept" || detail?.["hintFor"] !== undefined;
+
 /** `events` are in the order of time. */
 export function withoutDetours(history: History, events: readonly RecordedEvent[]): readonly RecordedEvent[] {
   const lostOf = ({ type, message }: RecordedEvent) =>
     type === "send" && message !== undefined ? history.lost(message) : undefined;
-  const isHint = ({ name, detail }: RecordedEvent) =>
-    name === "hint-kept" || detail?.["hintFor"] !== undefined;
   const cutOff = new Set(
     events.flatMap((event) =>
       !isHint(event) && lostOf(event)?.detail?.["reason"] === "blocked" ? [event.request] : [],

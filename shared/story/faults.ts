@@ -67,10 +67,11 @@ function endAt({ lab }: History, at: TimeMs): Moment {
 
 type LinkBand = Extract<Band, { kind: "link" }>;
 
+const isNear = (a: TimeMs | null, b: TimeMs | null) =>
+  a === b || Math.abs((a ?? Infinity) - (b ?? Infinity)) < togetherMs;
+
 function linkActs(all: readonly Band[]): readonly (readonly LinkBand[])[] {
   const acts: LinkBand[][] = [];
-  const isNear = (a: TimeMs | null, b: TimeMs | null) =>
-    a === b || Math.abs((a ?? Infinity) - (b ?? Infinity)) < togetherMs;
   for (const band of all) {
     if (band.kind !== "link") continue;
     const act = acts.find(

@@ -5,17 +5,18 @@
  * another along lanes and arrows, its events happened before those of the other. The clocks count exactly these ways,
  * so no two marks have the same clock.
  */
-import { merge, tick, type VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
-import { type History, timeOrder } from "../trace/history.ts";
-import { Axis, placeOf } from "./axis.ts";
+import type { History } from "../trace/history.ts";
+import { orderLanes } from "../trace/sides.ts";
+import { arrange } from "./arrange.ts";
+import { placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
 import { type Chosen, nodesOf } from "./choose.ts";
-import { faultsOf, type Moment, type TimedFault } from "./faults.ts";
+import { faultsOf, type TimedFault } from "./faults.ts";
 import { roleBands, valueBands } from "./lanes.ts";
-import { isRequest, type Meaning, meaningOf, sendOf, type Step, stepsOf } from "./marks.ts";
+import { meaningOf, sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
-import type { Column, Fault, Mark, Story, Stub } from "./types.ts";
+import type { Fault, Mark, Story, Stub } from "./types.ts";
 import { noValues, valuesOf } from "./values.ts";
 
 export function storyOf(history: History, chosen: Chosen): Story {
@@ -23,9 +24,14 @@ export function storyOf(history: History, chosen: Chosen): Story {
   const values = key === null ? noValues : valuesOf(history, key, chosen.until);
   const steps = stepsOf(history, chosen);
   const timed = faultsOf(history, chosen);
-  const { byStep, edges, columns } = arrange(history, steps, timed, (step) =>
-    meaningOf(history, step, chosen, values),
-  );
+  const nodes = nodesOf(history, chosen);
+  const order = bySides(nodes, timed);
+  const { byStep, edges, columns } = arrange(history, {
+    steps,
+    faults: timed,
+    order,
+    meaningOf: (step) => meaningOf(history, step, chosen, values),
+  });
   const marks = [...byStep.values()];
   const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));
 
@@ -55,7 +61,6 @@ export function storyOf(history: History, chosen: Chosen): Story {
   });
   for (const { from, events } of stubs) for (const { id } of events) markOf.set(id, from);
 
-  const nodes = nodesOf(history, chosen);
   const deathAfter = ({ node, x }: Mark) =>
     faults.find((fault) => fault.kind === "down" && fault.node === node && fault.from > x)?.from ?? null;
   const isAboutRaft = marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
@@ -65,6 +70,7 @@ export function storyOf(history: History, chosen: Chosen): Story {
   return {
     key,
     nodes,
+    order,
     marks,
     markOf,
     arrows,
@@ -84,54 +90,9 @@ export function storyOf(history: History, chosen: Chosen): Story {
   };
 }
 
-interface Arranged {
-  /** From left to right. */
-  readonly byStep: ReadonlyMap<Step, Mark>;
-  /** The places at which faults begin and end. */
-  readonly edges: ReadonlyMap<Moment, number>;
-  readonly columns: readonly Column[];
-}
-
-/** Gives each step its place and its clock, and each fault its edges between them. */
-function arrange(
-  history: History,
-  steps: readonly Step[],
-  timed: readonly TimedFault[],
-  meaning: (step: Step) => Meaning,
-): Arranged {
-  const axis = new Axis();
-  const [byStep, edges, labels] = [new Map<Step, Mark>(), new Map<Moment, number>(), new Map<NodeId, Mark>()];
-  // A node that was down begins again at the mark of its start.
-  const waiting = timed
-    .flatMap(({ fault, begin, end }) => [begin, ...(end === null || fault.kind === "down" ? [] : [end])])
-    .sort(timeOrder);
-  const addEdges = (before: Moment) => {
-    while (waiting[0] !== undefined && timeOrder(waiting[0], before) < 0) {
-      edges.set(waiting[0], axis.add(waiting.shift()!, { isOpening: true }));
-      axis.reserve(1.2);
-    }
-  };
-  for (const step of steps) {
-    const first = step.events[0]!;
-    addEdges(first);
-    const [before, sender] = [step.before && byStep.get(step.before), step.sender && byStep.get(step.sender)];
-    const [meant, labelled] = [meaning(step), labels.get(first.node)];
-    const x = axis.add(first, {
-      lane: before?.x,
-      sender: sender?.x,
-      label:
-        meant.label === null || labelled === undefined
-          ? undefined
-          : { x: labelled.x, letters: (meant.label.length + labelled.label!.length) / 2 },
-      isOpening: isRequest(meant.lead) || meant.kind === "start",
-    });
-    if (meant.kind === "start" || step.chosen.some(({ message }) => message && history.lost(message)))
-      axis.reserve(meant.kind === "start" ? 1 : 2);
-
-    const clock: VectorClock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
-    byStep.set(step, { ...meant, node: first.node, events: step.events, clock, x });
-    if (meant.label !== null) labels.set(first.node, byStep.get(step)!);
-  }
-  addEdges({ at: Infinity, id: 0 });
-  return { byStep, edges, columns: axis.columns };
+/** The sides of the latest partition keep the order of their first nodes, so that lanes move only where they must. */
+function bySides(nodes: readonly NodeId[], timed: readonly TimedFault[]): readonly NodeId[] {
+  const groups = timed.map(({ fault }) => fault).findLast((fault) => fault.kind === "partition")?.groups;
+  const firstOf = (group: readonly NodeId[]) => nodes.findIndex((node) => group.includes(node));
+  return orderLanes(nodes, groups?.toSorted((a, b) => firstOf(a) - firstOf(b)) ?? null);
 }

@@ -69,6 +69,8 @@ export interface Bar extends Stretch {
   readonly answered: Mark | null;
   readonly outcome: "ok" | "failed" | "open";
   readonly text: string;
+  /** How many replicas had answered when the client was, if that is known: "2 of 3 copies". */
+  readonly quorum: string | null;
   readonly value: Value | null;
 }
 
@@ -109,6 +111,8 @@ export interface Story {
   readonly key: Key | null;
   /** The nodes in natural order, without those that were removed before the story begins. */
   readonly nodes: readonly NodeId[];
+  /** The same from top to bottom, sorted by the sides of the latest partition. */
+  readonly order: readonly NodeId[];
   /** From left to right: a cause comes before its effects. */
   readonly marks: readonly Mark[];
   /** By the id of each event that a mark stands for. */

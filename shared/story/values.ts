@@ -11,7 +11,7 @@ import type { Value } from "./types.ts";
 import { valueWords } from "./words.ts";
 
 /** From this event on, a node held these versions. */
-export interface Change {
+interface Change {
   readonly event: RecordedEvent;
   readonly values: readonly Value[];
 }

@@ -55,6 +55,13 @@ export function outcomeWords(reply: RecordedEvent): string {
   return values.length === 0 ? "nothing" : values.length > 3 ? `${values.length} values` : listed(values);
 }
 
+export function quorumWords(request: RecordedEvent, reply: RecordedEvent): string | null {
+  const [owners, answered] = [texts(request.detail?.["replicas"]), texts(reply.detail?.["answered"])];
+  return owners.length === 0 || answered.length === 0
+    ? null
+    : `${answered.length} of ${owners.length} copies`;
+}
+
 /** The words for an event that is not a request; null when it needs none. */
 export function eventWords(event: RecordedEvent): string | null {
   const { name, detail } = event;
@@ -109,6 +116,16 @@ const carriers: Readonly<Record<string, string>> = {
   HANDOVER: "handover",
   SNAPSHOT: "snapshot",
 };
+
+const errands: Readonly<Record<string, string>> = {
+  FORWARD: "forward",
+  READ: "ask",
+  REPLICATE_ACK: "ack",
+  APPEND_ACK: "ack",
+};
+
+/** A word for a message that carries no value. It is shown for the request that somebody looks at. */
+export const errandWords = ({ name }: RecordedEvent): string | null => errands[name] ?? null;
 
 /** The words along a message; null for the plain way of a request. */
 export function messageWords({ name, op, detail }: RecordedEvent): string | null {

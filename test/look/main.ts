@@ -85,11 +85,12 @@ async function keepForReadme(url: string): Promise<void> {
 async function playCards(looks: Looks): Promise<void> {
   const { page } = looks;
   await turnLecture(page);
-  for (const [index, { title, key, start }] of lessons.entries()) {
+  for (const [index, lesson] of lessons.entries()) {
+    const { title } = lesson;
     if (!isWanted(title)) continue;
     await command(page, title);
     const card = page.getByRole("region", { name: title });
-    const steps = start(key);
+    const steps = lesson.start(lesson.key);
     for (const [step, { action }] of steps.entries()) {
       await card.getByRole("button").last().click();
       const complaint = card.getByRole("alert");

@@ -1,10 +1,10 @@
-/** The pointer on the story level: click, Shift+click, drag and wheel. */
+/** The hands on the story level: click, Shift+click, drag, wheel and keys. */
 import type { Target } from "../../../shared/story/picture/shapes.ts";
 import { useAnnotations } from "../../base/annotations.ts";
 import { labStore } from "../../base/store.ts";
 import type { Edits } from "../gestures.ts";
 import type { TimelineTarget } from "../types.ts";
-import { move, type Stage } from "./controls.ts";
+import { move, onKey, type Stage } from "./controls.ts";
 import { momentAt } from "./scene.ts";
 
 /** A press that moves further than this many pixels is a drag. */
@@ -48,10 +48,14 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
     stage.scene()?.picture.rows.toSorted((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0];
   let press: { target: Target | null; x: number; y: number; isDrag: boolean } | null = null;
 
-  // Shift+click must not look as if the keyboard had moved the focus here.
-  on("keydown", ({ key }) => key === "Shift" || element.removeAttribute("data-pointed"));
+  on("keydown", (event) => {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+    element.removeAttribute("data-pointed");
+    if (onKey(stage, event.key)) event.preventDefault();
+  });
   on("blur", () => element.removeAttribute("data-pointed"));
   on("pointerdown", (event) => {
+    // Shift+click must not look as if the keyboard had moved the focus here.
     element.toggleAttribute("data-pointed", true);
     if (event.button === 0)
       press = { target: targetOf(event), x: event.clientX, y: event.clientY, isDrag: false };

@@ -11,7 +11,6 @@ import { type Room, type Sight, sightOf, type View } from "../../../shared/story
 import type { Story } from "../../../shared/story/types.ts";
 import type { Size } from "../../base/ui/use-size.ts";
 import { arranged, groupOf } from "../lanes.ts";
-import { orderLanes } from "../layout.ts";
 
 export interface Scene {
   readonly story: Story;
@@ -53,13 +52,7 @@ export function typeSizeOf(
 
 export function sceneOf(given: Given): Scene {
   const { story, view, size, measure, annotations, cursor } = given;
-  const groups = story.faults.findLast((fault) => fault.kind === "partition")?.groups ?? null;
-  // The sides keep the natural order of their first nodes, so that lanes move only where they must.
-  const firstOf = (group: readonly NodeId[]) => story.nodes.findIndex((node) => group.includes(node));
-  const order = arranged(
-    orderLanes(story.nodes, groups?.toSorted((a, b) => firstOf(a) - firstOf(b)) ?? null),
-    annotations.lanes,
-  );
+  const order = arranged(story.order, annotations.lanes);
   const frame = { ...size, measure, lanes: lanesOf(order, annotations.lanes) };
   const { left, right } = plotOf(frame);
   const room = { width: right - left, em: size.em, isComplete: given.isComplete };

@@ -11,7 +11,7 @@ import { useSize } from "../../base/ui/use-size.ts";
 import { elapsed } from "../../base/words.ts";
 import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../use-tokens.ts";
-import { handleOf, onKey, type Stage } from "./controls.ts";
+import { handleOf, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
 import { type Scene, sceneOf, spanOf, typeSizeOf } from "./scene.ts";
 import { measureIn, Shapes } from "./shapes.tsx";
@@ -131,10 +131,6 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
         tabIndex={0}
         aria-roledescription="space-time diagram"
         aria-label={`Timeline of ${story.nodes.length} nodes. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
-        onKeyDown={(event) => {
-          const isPlain = !(event.ctrlKey || event.metaKey || event.altKey || event.shiftKey);
-          if (isPlain && onKey(stage, event.key)) event.preventDefault();
-        }}
       >
         <svg aria-hidden="true">{scene !== null && <Shapes shapes={scene.picture.shapes} />}</svg>
       </div>

@@ -51,7 +51,12 @@ export function drawBars(sheet: Sheet): void {
         ? []
         : [12, 8, 5, 3].map((letters) => `${outcome.slice(0, letters).toWellFormed()}…`);
     const text =
-      [bar.text, outcome, ...beginnings].find((words) => fits(sheet, words, right - left)) ?? bar.text;
+      [
+        ...(bar.quorum === null || !isAsked ? [] : [`${bar.text} (${bar.quorum})`]),
+        bar.text,
+        outcome,
+        ...beginnings,
+      ].find((words) => fits(sheet, words, right - left)) ?? bar.text;
     const isInside = fits(sheet, text, right - left);
     const places: Places = (width, height) =>
       (isInside ? [(left + right - width) / 2] : [right + em * 0.4, left - em * 0.4 - width]).map((x) => [

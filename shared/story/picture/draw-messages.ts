@@ -1,7 +1,7 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
 import { relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Stub, Value } from "../types.ts";
-import { nodeWords } from "../words.ts";
+import { errandWords, nodeWords } from "../words.ts";
 import { bordersOf, stubShare } from "./draw-faults.ts";
 import { isAside, radiusOf } from "./draw-marks.ts";
 import { beside, either, level } from "./labels.ts";
@@ -40,17 +40,14 @@ export function drawMessages(sheet: Sheet): void {
       way.has(arrow) ||
       isMarked ||
       (story.key === null && !["consensus", "membership"].includes(to.events[0]!.op));
-    const colour = hasColour
-      ? value.tone
-      : way.has(arrow) || isMarked
-        ? "accent"
-        : isLoud
-          ? "text-3"
-          : "faint";
-    // Arrows side by side share their word.
+    const plain = way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
+    const words = isAnswer && !counts ? null : (label ?? (isAsked ? errandWords(to.events[0]!) : null));
+    // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
-      !isAnswer && value !== null && said.size === said.add(`${label} ${Math.floor(to.x / 12)}`).size;
-    drawArrow(sheet, arrow, { colour, isLoud }, (isAnswer && !counts) || isRepeated ? null : label);
+      !isAnswer &&
+      story.key !== null &&
+      said.size === said.add(`${words} ${to.request} ${Math.floor(to.x / 12)}`).size;
+    drawArrow(sheet, arrow, { colour: hasColour ? value.tone : plain, isLoud }, isRepeated ? null : words);
   }
   for (const stub of story.stubs) {
     const isLoud =

@@ -1,6 +1,6 @@
 /** The rows of a story's picture from top to bottom: the clients' bars, and below them the lanes. */
 import type { NodeId } from "../../ids.ts";
-import type { Bar, Story } from "../types.ts";
+import type { Bar, Story, Stretch } from "../types.ts";
 
 /** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
 export interface Lane {
@@ -24,11 +24,23 @@ export interface Rows {
   readonly barY: ReadonlyMap<Bar, number>;
 }
 
+interface Sighted {
+  readonly from: number;
+  readonly to: number;
+}
+
 const barRowsMax = 3;
 /** In multiples of the font size. */
-const pitches = { most: 5.6, roomy: 3.2 };
+const pitches = { most: 5.6, roomy: 3 };
 
-export function rowsOf(story: Story, lanes: readonly Lane[], height: number, em: number): Rows {
+/** `from` and `to`: the part of the axis that is in sight. */
+export function rowsOf(
+  story: Story,
+  lanes: readonly Lane[],
+  height: number,
+  em: number,
+  { from, to }: Sighted,
+): Rows {
   const barRows = packed(story.bars);
   const count = Math.max(0, ...[...barRows.values()].map((row) => row + 1));
   const barHeight = Math.min(em * 1.9, Math.max(em * 1.3, height / 16));
@@ -37,10 +49,11 @@ export function rowsOf(story: Story, lanes: readonly Lane[], height: number, em:
     [...barRows].map(([bar, row]) => [bar, em * 0.3 + row * (barHeight + em * 0.3) + barHeight / 2]),
   );
   // A label of two lines needs room above the first lane and below the last one.
-  const margins = Math.min(em * 8.9, (height - top) * 0.36);
+  const roomy = Math.min(em * 8.9, (height - top) * 0.36);
+  const isTight = (count: number) => (height - top - roomy) / Math.max(1, count - 1) < pitches.roomy * em;
+  const shown = isTight(lanes.length) ? withIdleFolded(story, lanes, { from, to }) : lanes;
+  const margins = isTight(shown.length) ? Math.min(roomy, em * 5.4) : roomy;
   const room = height - top - margins;
-  const shown =
-    room / Math.max(1, lanes.length - 1) < pitches.roomy * em ? withIdleFolded(story, lanes) : lanes;
   const pitch = Math.min(pitches.most * em, room / Math.max(1, shown.length - 1));
   const first = top + margins / 2 + (room - pitch * (shown.length - 1)) / 2;
   const rows = shown.map((lane, index) => ({ ...lane, y: first + index * pitch }));
@@ -64,8 +77,20 @@ function packed(bars: readonly Bar[]): ReadonlyMap<Bar, number> {
 
 const foldedMin = 3;
 
-/** The nodes that have no part in the story share one lane on each side of the latest partition. */
-function withIdleFolded({ marks, bands, faults, stubs }: Story, lanes: readonly Lane[]): readonly Lane[] {
+/** The nodes that have no part in what is in sight share one lane on each side of the latest partition. */
+function withIdleFolded(story: Story, lanes: readonly Lane[], { from, to }: Sighted): readonly Lane[] {
+  const reaches = (part: Stretch) => part.from <= to && (part.to ?? Infinity) >= from;
+  const marks = [
+    ...story.marks.filter(({ x }) => from <= x && x <= to),
+    ...story.arrows
+      .filter((arrow) => reaches({ from: arrow.from.x, to: arrow.to.x }))
+      .flatMap((arrow) => [arrow.from, arrow.to]),
+  ];
+  const [bands, faults, stubs] = [
+    story.bands.filter(reaches),
+    story.faults.filter(reaches),
+    story.stubs.filter((stub) => marks.includes(stub.from)),
+  ];
   const busy = new Set<string>([
     ...[...marks, ...bands].map(({ node }) => node),
     ...stubs.flatMap(({ receivers }) => receivers),
@@ -74,7 +99,7 @@ function withIdleFolded({ marks, bands, faults, stubs }: Story, lanes: readonly 
     ),
   ]);
   if (busy.size === 0) return lanes;
-  const groups = faults.findLast((fault) => fault.kind === "partition")?.groups ?? [];
+  const groups = story.faults.findLast((fault) => fault.kind === "partition")?.groups ?? [];
   const idle = lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));
   const sides = Map.groupBy(idle, ({ nodes }) => groups.findIndex((group) => group.includes(nodes[0]!)));
   return [...sides.values()]

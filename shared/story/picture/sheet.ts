@@ -67,8 +67,9 @@ export class Sheet {
 
   constructor(story: Story, frame: Frame, focus: Focus) {
     [this.story, this.frame, this.focus, this.em] = [story, frame, focus, frame.em];
-    this.rows = rowsOf(story, frame.lanes, frame.height, frame.em);
     this.plot = plotOf(frame);
+    const sighted = { from: frame.left, to: frame.left + (this.plot.right - this.plot.left) / frame.unit };
+    this.rows = rowsOf(story, frame.lanes, frame.height, frame.em, sighted);
     this.half = Math.min(frame.em * 0.88, this.rows.pitch * 0.4);
     this.thin = Math.max(1.25, frame.em * 0.11);
   }

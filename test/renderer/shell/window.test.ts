@@ -35,13 +35,13 @@ describe("the window", () => {
   it("leads from the invitation through a first write, and ends with the write and its read in view", async () => {
     await button("Write a value and follow it").click();
     await page.getByText(/each hold a copy/).waitFor();
-    await drawn("write blue");
+    await drawn("write tea");
     await button("Read it elsewhere").click();
     await panel("cards")
-      .getByText(/answered “blue”/)
+      .getByText(/answered “tea”/)
       .waitFor();
-    await drawn("write blue");
-    await drawn("read: blue");
+    await drawn("write tea");
+    await drawn("read: tea");
   });
 
   it("leads through a split brain to the conflict it causes, says why, and goes on to the next card", async () => {

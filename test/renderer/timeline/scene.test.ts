@@ -1,12 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { eventOf, distanceToSegment, hitAt } from "../../../renderer/timeline/hit.ts";
-import {
-  cutBetween,
-  layoutLanes,
-  orderLanes,
-  partitionIn,
-  rowAt,
-} from "../../../renderer/timeline/layout.ts";
+import { cutBetween, layoutLanes, partitionIn, rowAt } from "../../../renderer/timeline/layout.ts";
+import { orderLanes } from "../../../shared/trace/sides.ts";
 import { besideOf, stepFrom, viewAround } from "../../../renderer/timeline/navigate.ts";
 import { clockParts, shortName } from "../../../renderer/timeline/paint-labels.ts";
 import { type Scene, sceneOf, standingOf } from "../../../renderer/timeline/scene.ts";

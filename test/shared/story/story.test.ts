@@ -13,6 +13,8 @@ import { played } from "../causes/played.ts";
 import { drawn, textsIn, told } from "./told.ts";
 
 const labelled = ({ marks }: Story, label: string) => marks.find((mark) => mark.label === label)!;
+const clocksIn = (story: Story, selected: Story["marks"]) =>
+  textsIn(drawn(story, { selected }).shapes).filter(({ text }) => text.startsWith("⟨"));
 const bandsOf = ({ bands }: Story, node: string) =>
   bands
     .filter((band) => band.node === node)
@@ -83,17 +85,12 @@ describe("two writes on the two sides of a cut", () => {
   });
 
   it("clocks stand at the selection only, and both writes keep their colours", () => {
-    const clocksIn = (selected: Story["marks"]) =>
-      textsIn(drawn(story, { selected }).shapes).filter(({ text }) => text.startsWith("⟨"));
-    expect(clocksIn([])).toEqual([]);
+    expect(clocksIn(story, [])).toEqual([]);
     expect(
-      clocksIn([milk, eggs])
-        .map(({ fill, opacity }) => [fill, opacity])
+      clocksIn(story, [eggs, milk])
+        .map(({ text, fill }) => `${text} ${fill}`)
         .sort(),
-    ).toEqual([
-      ["value-1", undefined],
-      ["value-2", undefined],
-    ]);
+    ).toEqual(["⟨1,0,2⟩ value-2", "⟨4,1,1⟩ value-1"]);
   });
 
   it("what has not happened yet is not drawn", () => {

@@ -65,7 +65,7 @@ function wrongValues(story: Story, history: History): string[] {
     const shown = bandAt(mark)?.values.map(({ id }) => id) ?? [];
     const dots = report?.detail?.["dots"] as string[] | undefined;
     if (dots && String(dots.toSorted()) !== String(shown.toSorted()))
-      wrong.push(`band at ${mark.lead.id}: ${shown} for ${dots}`);
+      wrong.push(`band at ${mark.lead.id}: ${shown.join()} for ${dots.join()}`);
   }
   for (const { node, values, from, to } of story.bands) {
     const gap = story.faults.find(
@@ -81,7 +81,7 @@ function wrongValues(story: Story, history: History): string[] {
         .filter(({ name, detail }) => name === "stored" && detail?.["dot"] === id)
         .map(({ request }) => request);
       const applied = history.all.filter(
-        ({ name, detail }) => name === "raft-apply" && String(detail?.["index"]) === id,
+        ({ name, detail }) => name === "raft-apply" && detail?.["index"] === Number(id),
       );
       const said = [
         ...ofKey
@@ -109,14 +109,15 @@ function wrongValues(story: Story, history: History): string[] {
   return wrong;
 }
 
+const boxOf = (points: readonly (readonly [number, number])[]): Box => ({
+  left: Math.min(...points.map(([x]) => x)),
+  right: Math.max(...points.map(([x]) => x)),
+  top: Math.min(...points.map(([, y]) => y)),
+  bottom: Math.max(...points.map(([, y]) => y)),
+});
+
 function wrongPlaces(story: Story, selected: readonly Mark[]): string[] {
   const { shapes, rows, plot } = drawn(story, { selected, request: selected[0]?.request ?? null });
-  const boxOf = (points: readonly (readonly [number, number])[]): Box => ({
-    left: Math.min(...points.map(([x]) => x)),
-    right: Math.max(...points.map(([x]) => x)),
-    top: Math.min(...points.map(([, y]) => y)),
-    bottom: Math.max(...points.map(([, y]) => y)),
-  });
   const labels = textsIn(shapes)
     .filter(({ at }) => at[0] >= plot.left)
     .map(({ at: [x, y], text, font }) => ({

@@ -1,0 +1,76 @@
+/** Gives each step of a story its place and its clock, and each fault its edges between them. */
+import { merge, tick } from "../clock/vector-clock.ts";
+import type { NodeId } from "../ids.ts";
+import { type History, timeOrder } from "../trace/history.ts";
+import { Axis } from "./axis.ts";
+import type { Moment, TimedFault } from "./faults.ts";
+import { isRequest, type Meaning, type Step } from "./marks.ts";
+import type { Column, Mark } from "./types.ts";
+
+interface Parts {
+  readonly steps: readonly Step[];
+  readonly faults: readonly TimedFault[];
+  /** The lanes from top to bottom. */
+  readonly order: readonly NodeId[];
+  meaningOf(step: Step): Meaning;
+}
+
+interface Arranged {
+  /** From left to right. */
+  readonly byStep: ReadonlyMap<Step, Mark>;
+  /** The places at which faults begin and end. */
+  readonly edges: ReadonlyMap<Moment, number>;
+  readonly columns: readonly Column[];
+}
+
+/** Room on the axis behind a fault's edge, a start, and a step whose message is lost. */
+const behind = { edge: 1.2, start: 1, loss: 2 };
+
+export function arrange(history: History, parts: Parts): Arranged {
+  const axis = new Axis();
+  const [byStep, edges, labels] = [new Map<Step, Mark>(), new Map<Moment, number>(), new Map<NodeId, Mark>()];
+  const receivers = new Map<Mark, Mark[]>();
+  // A node that was down begins again at the mark of its start.
+  const waiting = parts.faults
+    .flatMap(({ fault, begin, end }) => [begin, ...(end === null || fault.kind === "down" ? [] : [end])])
+    .sort(timeOrder);
+  const addEdges = (before: Moment) => {
+    while (waiting[0] !== undefined && timeOrder(waiting[0], before) < 0) {
+      edges.set(waiting[0], axis.add(waiting.shift()!, { isOpening: true }));
+      axis.reserve(behind.edge);
+    }
+  };
+  for (const step of parts.steps) {
+    const first = step.events[0]!;
+    addEdges(first);
+    const [before, sender] = [step.before && byStep.get(step.before), step.sender && byStep.get(step.sender)];
+    const [meant, labelled] = [parts.meaningOf(step), labels.get(first.node)];
+    const x = axis.add(first, {
+      lane: before?.x,
+      sender: sender?.x,
+      avoided: sender && inLineWith(receivers.get(sender) ?? [], sender, first.node, parts.order),
+      label:
+        meant.label === null
+          ? undefined
+          : labelled && { x: labelled.x, letters: (meant.label.length + labelled.label!.length) / 2 },
+      isOpening: isRequest(meant.lead) || meant.kind === "start",
+    });
+    if (meant.kind === "start") axis.reserve(behind.start);
+    if (step.chosen.some(({ message }) => message && history.lost(message))) axis.reserve(behind.loss);
+    const clock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
+    const mark = { ...meant, node: first.node, events: step.events, clock, x };
+    byStep.set(step, mark);
+    if (mark.label !== null) labels.set(mark.node, mark);
+    if (sender !== undefined) receivers.set(sender, [...(receivers.get(sender) ?? []), mark]);
+  }
+  addEdges({ at: Infinity, id: 0 });
+  return { byStep, edges, columns: axis.columns };
+}
+
+/** The places on a node's lane where an arrow from the sender would lie on one of the sender's other arrows. */
+function inLineWith(others: readonly Mark[], sender: Mark, node: NodeId, order: readonly NodeId[]): number[] {
+  const rise = (to: NodeId) => order.indexOf(to) - order.indexOf(sender.node);
+  return others
+    .filter((other) => rise(other.node) * rise(node) > 0)
+    .map((other) => sender.x + ((other.x - sender.x) * rise(node)) / rise(other.node));
+}
