@@ -67,7 +67,12 @@ export const faultsOfEveryKind: ByHand = {
     await lab.call("link.set", { from: "node-2", to: "node-4", settings: { blocked: true } });
     await lab.call("disk.fault", { node: "node-5", fault: { kind: "slow", ms: 20 } });
     await lab.call("node.add", {});
-    await lab.untilAlive(nodes(1, 2, 3, 4, 5, 6));
+    // Not `untilAlive`: node-4 may wait for an answer of node-2 for as long as the link is cut.
+    await until(
+      lab,
+      1,
+      ({ node, name, detail }) => node === "node-6" && name === "move" && detail?.["phase"] === "done",
+    );
     await lab.call("node.remove", { node: "node-4" });
     await lab.untilAlive(nodes(1, 2, 3, 5, 6));
     await lab.call("data.get", { node: "node-1", key });
