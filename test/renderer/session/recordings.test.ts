@@ -36,6 +36,7 @@ describe("recordings in the window", () => {
     await real.search().fill("errand");
     await real.search().press("Enter");
     // Which of its events was recorded first, and so is found first, differs: the put, or a copy of it on its way.
+    await panel("inspector").getByText("Details", { exact: true }).click();
     await panel("inspector").getByRole("button", { name: "errand", exact: true }).waitFor();
     await real.search().press("Escape");
     await expect.poll(() => real.search().inputValue()).toBe("");

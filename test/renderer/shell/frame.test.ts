@@ -84,7 +84,7 @@ describe("the frame", () => {
   it("enlarges a view by keyboard without losing the focus, and what is under the pointer by F11", async () => {
     await button("Enlarge the cluster").focus();
     await page.keyboard.press("Enter");
-    await page.getByRole("region", { name: "Links", exact: true }).waitFor();
+    await page.getByRole("table", { name: "Links" }).waitFor();
     await expect.poll(() => isFocused(button("Shrink the cluster"))).toBe(true);
     await page.keyboard.press("Enter");
     await expect.poll(() => isFocused(button("Enlarge the cluster"))).toBe(true);

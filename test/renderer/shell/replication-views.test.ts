@@ -85,6 +85,7 @@ describe("replication in the window", () => {
     await button("Show the request on the timeline").click();
     await page.keyboard.press("Escape");
     const inspector = panel("inspector");
+    await inspector.getByText("The way of its request").click();
     await inspector.getByText(/^Done after .*, when node-\d.* had answered\.$/).waitFor();
     const asked = inspector.getByRole("list", { name: "Who was asked" });
     await expect.poll(() => asked.getByText(/^copy to node-/).count()).toBe(2);
@@ -92,7 +93,7 @@ describe("replication in the window", () => {
       .getByText(/^copy to node-/)
       .first()
       .click();
-    await inspector.getByRole("heading", { name: "REPLICATE_ACK" }).waitFor();
+    await inspector.getByText("received REPLICATE_ACK").first().waitFor();
   });
 
   // The last one: a page opens on three nodes.
