@@ -20,9 +20,9 @@ export async function resumeCluster(cluster: ClusterInfo): Promise<void> {
 async function resume(name: string): Promise<void> {
   const { run, backToLive, openPlace } = labStore.getState();
   const before = labStore.getState().lab?.cluster.name;
+  openPlace("lab");
   if ((await run("cluster.resume", { cluster: name })) === undefined) return;
   backToLive();
-  openPlace("lab");
   await readSessions();
   if (before !== undefined) offerBack("The earlier cluster runs again.", before);
 }

@@ -6,11 +6,11 @@ import { usedPointer } from "../base/pointer-focus.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
-import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
+import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
-import type { OpenView, View } from "./views.ts";
+import type { OpenView, Part, View } from "./views.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
 
@@ -70,6 +70,15 @@ function useFocusKept(view: View, isEnlarged: boolean) {
   return box;
 }
 
+function Beside({ part }: { readonly part: Part }) {
+  const box = useScrollFocus<HTMLDivElement>();
+  return (
+    <div ref={box} className={styles["part"]}>
+      <part.Content isLarge />
+    </div>
+  );
+}
+
 /** `isUsual`: it has a place among the usual views, so that shrinking it is the same as closing it. */
 export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonly isUsual: boolean }) {
   const { view, parts, part } = open;
@@ -121,9 +130,7 @@ export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonl
             <div className={styles["own"]}>
               <Content isLarge={isEnlarged} />
             </div>
-            <ScrollPart className={styles["part"]} label={part.title}>
-              <part.Content isLarge />
-            </ScrollPart>
+            <Beside part={part} />
           </div>
         )}
       </Panel>

@@ -57,6 +57,8 @@ describe("scenarios in the window", () => {
   const selectedEvent = (name: string) => panel("inspector").getByRole("heading", { name });
 
   it("plays a lesson: simulated, step by step, the answer hidden until it is asked for, then its proof", async () => {
+    // The inspector then calls events by their recorded names.
+    await real.showDetail("messages");
     await real.goTo("Lessons");
     await scenario(/Happened-before/).click();
     // The explanation comes after the answer.
@@ -225,6 +227,7 @@ describe("scenarios in the window", () => {
   });
 
   it("hunts, makes the failure small, and opens it at the event that proves it", async () => {
+    await real.showDetail("messages");
     await real.goTo("Hunts");
     await panel("hunts").getByText("A hunt plays one scenario under many seeds").waitFor();
     await page.getByLabel("Scenario").selectOption({ label: "Numbers given out twice" });
