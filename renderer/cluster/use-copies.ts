@@ -39,6 +39,9 @@ export function useCopies(model: SessionModel, keys: readonly string[]): readonl
   const cursor = useLab((state) => state.cursor);
   const ownersOf = useOwnersOf(model);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
+  // In a partition, the first screen shows the two sides. Hints stay out of it, as they do in the story.
+  const isPlain =
+    useLab(({ detail, view }) => detail === "story" && view === null) && model.partition !== null;
   useKeyPast(keys);
   const found = keys.map((key) => ({ key, ...versionsAt(history, key, cursor) }));
   const waitMs = Math.max(0, ...found.map((each) => each.waitMs));
@@ -47,7 +50,12 @@ export function useCopies(model: SessionModel, keys: readonly string[]): readonl
     return () => clearTimeout(timer);
   }, [waitMs]);
   return found
-    .map(({ key, versions }) => ({ key, owners: ownersOf(key), ...versions }))
+    .map(({ key, versions: { copies, strong } }) => ({
+      key,
+      owners: ownersOf(key),
+      strong,
+      copies: isPlain ? { ...copies, hints: [] } : copies,
+    }))
     .filter(({ copies, strong }) => copies.writes.size + strong.length > 0);
 }
 

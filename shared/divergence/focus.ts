@@ -214,7 +214,10 @@ class Chooser {
     const { placement } = this.#survey;
     if (this.#wishes.pair !== null) return this.#standing(this.#wishes.pair);
     // Under load the followed key changes all the time, and equal trees would jump about for nothing.
-    const followed = isUnderLoad(this.#model) ? null : this.#wishes.followed;
+    const shown = placement.pairs.find((each) => this.#wasShown(each));
+    const stays =
+      isUnderLoad(this.#model) && shown !== undefined && this.#survey.diffOf(shown).keys.length > 0;
+    const followed = stays ? null : this.#wishes.followed;
     const pair = best(
       placement.pairs,
       (each) => this.#isRunning(each),

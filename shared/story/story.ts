@@ -16,6 +16,7 @@ import { faultsOf, type TimedFault } from "./faults.ts";
 import { roleBands, valueBands } from "./lanes.ts";
 import { meaningOf, sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
+import { nodeTone } from "./tones.ts";
 import type { Fault, Mark, Story, Stub } from "./types.ts";
 import { noValues, valuesOf } from "./values.ts";
 
@@ -71,6 +72,7 @@ export function storyOf(history: History, chosen: Chosen): Story {
     key,
     nodes,
     order,
+    tones: new Map(nodes.map((node) => [node, nodeTone(node, history.lanes)])),
     marks,
     markOf,
     arrows,

@@ -7,7 +7,7 @@
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "../trace/event.ts";
-import type { ValueTone } from "./tones.ts";
+import type { NodeTone, ValueTone } from "./tones.ts";
 
 /** One version of the followed key, in the user's words. */
 export interface Value {
@@ -113,6 +113,7 @@ export interface Story {
   readonly nodes: readonly NodeId[];
   /** The same from top to bottom, sorted by the sides of the latest partition. */
   readonly order: readonly NodeId[];
+  readonly tones: ReadonlyMap<NodeId, NodeTone>;
   /** From left to right: a cause comes before its effects. */
   readonly marks: readonly Mark[];
   /** By the id of each event that a mark stands for. */

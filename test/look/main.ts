@@ -6,6 +6,8 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Page } from "playwright-core";
+import { WebSocket } from "ws";
+import { connectToLab } from "../../main/web/connect.ts";
 import { lessons } from "../../renderer/lessons/lessons.ts";
 import { launchBrowser } from "../browser.ts";
 import { command, goTo, liveSign } from "../renderer/shell/ways.ts";
@@ -69,6 +71,13 @@ async function keepForReadme(url: string): Promise<void> {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce" });
     await page.goto(url);
     await page.getByText("5 nodes").first().waitFor();
+    // With other keys, the Merkle tree has branches.
+    const lab = await connectToLab(url, (...given) => new WebSocket(...given));
+    const put = (index: number) =>
+      lab.call("data.put", { node: "node-1", key: `item-${index}`, value: "x", w: 3 });
+    for (let index = 0; index < 700; index += 100)
+      await Promise.all(Array.from({ length: 100 }, (_, more) => put(index + more)));
+    lab.close();
     await writeOnBothSides(page);
     await page.mouse.move(0, 0);
     await page

@@ -17,6 +17,9 @@ import { useKeyPast } from "../../base/use-key-past.ts";
 /** A key that gets this many requests within `heldMs` moves too fast to be read. Its picture then stands that long. */
 const hurriedCount = 4;
 const heldMs = 2_000;
+/** A key with thousands of writes takes longer than this. A rest then leaves the page time for everything else. */
+const slowMs = 10;
+const restFactor = 10;
 
 interface Built {
   readonly history: History;
@@ -129,10 +132,12 @@ export function useStory(
     let timer: ReturnType<typeof setTimeout> | null = null;
     const look = () => {
       timer = null;
-      const [before, next] = [built.current, build()];
+      const [start, before, next] = [performance.now(), built.current, build()];
+      const tookMs = performance.now() - start;
       built.current = next;
       if (next.story !== before?.story || next.about !== before.about) redraw();
-      if (next.isHurried) timer = setTimeout(look, heldMs);
+      if (next.isHurried || tookMs > slowMs)
+        timer = setTimeout(look, Math.max(next.isHurried ? heldMs : 0, tookMs * restFactor));
     };
     const unsubscribe = labStore.subscribe((now, before) => {
       if (now.historyVersion !== before.historyVersion && timer === null) look();

@@ -1,6 +1,6 @@
 /** Draws the lanes of a story: their names, their lines, and the bands of what each node holds. */
 import { outside } from "../lanes.ts";
-import { nodeTone } from "../tones.ts";
+
 import type { RoleBand, Stretch, ValueBand } from "../types.ts";
 import type { Places } from "./labels.ts";
 import type { Row } from "./rows.ts";
@@ -157,7 +157,7 @@ function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
       kind: "circle",
       centre: [em * 2.1, y],
       radius: font.size * 0.42,
-      fill: nodeTone(nodes[0]!, sheet.story.nodes),
+      fill: sheet.story.tones.get(nodes[0]!)!,
       target,
     },
     { kind: "text", at, text, font, fill: "text", target },
