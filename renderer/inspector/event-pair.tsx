@@ -44,9 +44,10 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
         caveat: null,
       }
     : pairWords(history, causality, [a, b], relation, cursor);
-  const lost = [...new Set([first.request, last.request])].flatMap((request) =>
-    request === undefined ? [] : eventsOfRequest(history, request).filter(({ type }) => type === "lost"),
-  );
+  const requests = [...new Set([first.request, last.request])].filter((request) => request !== undefined);
+  const lost = requests
+    .flatMap((request) => eventsOfRequest(history, request))
+    .filter(({ type, id }) => type === "lost" && (story?.markOf.has(id) ?? true));
   return (
     <article className={styles["inspector"]} aria-label="Two selected events">
       <header aria-live="polite">
