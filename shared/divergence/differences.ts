@@ -47,6 +47,7 @@ const lagMsMax = 3_000;
 /** The replicas of a session at one moment. Answers are computed when they are first needed. */
 export class Survey {
   readonly placement: Placement;
+  readonly isExact: boolean;
   readonly #history: History;
   readonly #ledger: Ledger;
   readonly #at: TimeMs;
@@ -55,8 +56,9 @@ export class Survey {
   readonly #proofs = new Map<string, Proof | null>();
   #differences: readonly Difference[] | null = null;
 
-  /** `at` is null for the end of the history. */
-  constructor(history: History, placement: Placement, at: TimeMs | null) {
+  /** `at` is null for the end of the history. `isExact`: writes under way count as differences too. */
+  constructor(history: History, placement: Placement, at: TimeMs | null, isExact = false) {
+    this.isExact = isExact;
     this.placement = placement;
     this.#history = history;
     this.#ledger = ledgerOf(history);
@@ -111,7 +113,7 @@ export class Survey {
     const b = all[owners.indexOf(pair[1])] ?? null;
     const held = [a, b] as const;
     const verdict = a === null || b === null ? this.#infer(place, pair, held) : a === b ? "equal" : "differs";
-    const isUnderWay = verdict === "differs" && this.#isUnderWay(place.key, pair);
+    const isUnderWay = verdict === "differs" && !this.isExact && this.#isUnderWay(place.key, pair);
     return { place, held, verdict: isUnderWay ? "under way" : verdict };
   }
 
@@ -182,14 +184,17 @@ const keptMax = 3;
 const kept = new WeakMap<History, readonly Kept[]>();
 
 /** The same object as long as the answers are the same, so that a quiet cluster costs nothing. */
-export function surveyAt(history: History, placement: Placement, at: TimeMs | null): Survey {
+export function surveyAt(history: History, placement: Placement, at: TimeMs | null, isExact = false): Survey {
   const { revision, last } = ledgerOf(history);
   const moment = Math.min(at ?? history.last, last + underWayMs + lagMsMax + 1);
   const known = (kept.get(history) ?? []).filter((each) => each.revision === revision);
-  const found = known.find((each) => each.moment === moment && each.survey.placement === placement) ?? {
+  const found = known.find(
+    (each) =>
+      each.moment === moment && each.survey.placement === placement && each.survey.isExact === isExact,
+  ) ?? {
     revision,
     moment,
-    survey: new Survey(history, placement, at),
+    survey: new Survey(history, placement, at, isExact),
   };
   kept.set(history, [found, ...known.filter((each) => each !== found)].slice(0, keptMax));
   return found.survey;

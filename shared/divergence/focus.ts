@@ -61,7 +61,9 @@ export function focusAt(
 ): Focus | null {
   const placement = placementIn(model);
   if (placement === null) return null;
-  const chooser = new Chooser(history, model, surveyAt(history, placement, at), wishes);
+  // A picture that stands still cannot flicker, so it shows a write under way as the lanes do.
+  const isExact = at !== null && !isUnderLoad(model);
+  const chooser = new Chooser(history, model, surveyAt(history, placement, at, isExact), wishes);
   if (wishes.exchange !== null) return chooser.compared(wishes.exchange);
   return chooser.comparison() ?? chooser.difference() ?? chooser.mend() ?? chooser.agreement();
 }

@@ -118,10 +118,17 @@ export function choose(history: History, subject: Subject): Chosen {
   const told = [...keys.flatMap((key) => take(eventsOfKey(history, key))), ...take(plot())].filter(
     ({ id, name, op }) => id >= oldest && op !== "membership" && !reports.has(name),
   );
+  // A busy machine makes nodes suspect each other too. That is not a story until somebody has broken something.
+  const brokenFrom = history.lab.some(({ name }) => name === "step")
+    ? -Infinity
+    : (bands(history)[0]?.from ?? Infinity);
   const hasBeliefs = subject.beliefs === true || (keys.length === 0 && plot().length === 0);
   const isAboutRaft =
     keys.length === 0 || told.some(({ op }) => op === "consensus") || told.some(beginsStrong);
-  const context = [...(isAboutRaft ? take(elections()) : []), ...(hasBeliefs ? take(doubts()) : [])];
+  const context = [
+    ...(isAboutRaft ? take(elections()) : []),
+    ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),
+  ];
   const all = bandsUntil(bands(history), until ?? Number.POSITIVE_INFINITY);
   // One act may change all links at once.
   bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);

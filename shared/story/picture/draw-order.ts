@@ -52,10 +52,12 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
           : [];
       return [...opening, [x, y], ...closing];
     });
-    sheet.layers.ground.push({ kind: "path", points, isClosed: true, fill, opacity: 0.1 });
+    sheet.layers.ground.push({ kind: "path", points, isClosed: true, fill, opacity: 0.12 });
+    // The outline keeps it visible on the tint of a partition.
+    sheet.layers.lanes.push({ kind: "path", points, stroke: fill, width: 1, opacity: 0.5 });
     const inside = lanes
       .filter(({ x }) => x !== null && Math.abs(x - far) > em * 4)
-      .flatMap(({ y }) => [y - reach * 0.68, y + reach * 0.68]);
+      .flatMap(({ y }) => [y - reach * 0.68, y + reach * 0.68, y - reach - em * 0.7, y + reach + em * 0.7]);
     if (isNamed)
       sheet.labels.push({
         lines: [{ text: side, fill, font: sheet.font(1, 650) }],

@@ -182,3 +182,27 @@ describe("under load on 16 nodes", () => {
     expect(labels.length).toBeLessThan(45);
   });
 });
+
+it("suspicions are drawn only after somebody has broken something", () => {
+  const { history: run } = played("17-dead-paused-or-cut-off");
+  const without = (...names: readonly string[]) => {
+    const history = new History();
+    history.append(run.all.filter(({ name }) => !names.includes(name)));
+    return told(history, []).marks.map(({ label }) => label);
+  };
+  expect(without("step")).toContain("thinks C is dead");
+  expect(
+    without(
+      "step",
+      "kill",
+      "exited",
+      "restart",
+      "node-started",
+      "start",
+      "pause",
+      "resume",
+      "partition",
+      "heal",
+    ),
+  ).toEqual([]);
+});
