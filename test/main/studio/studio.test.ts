@@ -121,10 +121,10 @@ describe("the scenarios of a lab", () => {
   });
 });
 
-describe("a file from a window", () => {
-  const open = async (name: string, bytes: Buffer | string) =>
-    (await lab.call("scenario.open", { name, content: Buffer.from(bytes).toString("base64") })).scenario;
+const open = async (name: string, bytes: Buffer | string) =>
+  (await lab.call("scenario.open", { name, content: Buffer.from(bytes).toString("base64") })).scenario;
 
+describe("a file from a window", () => {
   it("is played, replaces an earlier one of its name, and hides no file of the folders", async () => {
     expect(await open("wrong.yaml", files.wrong)).toBe("wrong.yaml");
     expect(await open("wrong.yaml", files.wrong.replace("count: 2", "count: 1"))).toBe("wrong.yaml");
