@@ -147,7 +147,11 @@ export class Stretches {
     if (this.#recorded === null) return;
     const { events, end } = this.#recorded;
     shown.history.goesOnUntil(shown.history.all.at(-1)!.id < events ? end : null);
-    if (labStore.getState().cursor === null) labStore.getState().setCursor(shown.history.first);
+    if (labStore.getState().cursor !== null) return;
+    // Before the first answer to a client there would be nothing to see.
+    labStore
+      .getState()
+      .setCursor(shown.history.all.find(({ name }) => name === "reply")?.at ?? shown.history.first);
   }
 
   /** An event that is not in the part that is shown cannot be selected. */

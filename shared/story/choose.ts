@@ -78,9 +78,7 @@ const isDoubt = ({ name, detail }: RecordedEvent): boolean =>
     [detail?.["status"], detail?.["previous"]].some((is) => is === "suspect" || is === "dead"));
 
 const listsOf = memoise((history: History) => ({
-  plot: listOf(history, (event) =>
-    isForeign(history) ? event.key === undefined : ofApplication.has(event.name),
-  ),
+  plot: listOf(history, (event) => isForeign(history) || ofApplication.has(event.name)),
   elections: listOf(history, isElection),
   doubts: listOf(history, isDoubt),
 }));

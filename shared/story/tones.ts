@@ -28,12 +28,13 @@ export function nodeTone(node: string, lanes: readonly string[]): NodeTone {
 
 /**
  * The colour of each version of a key, by its dot. The newest versions have a colour each, in the order of their
- * writes, and so have the versions that last-write-wins discarded for them. Replaced versions are grey.
+ * writes, and so have the versions that last-write-wins discarded for them. Replaced versions are grey, and so are
+ * the earlier ones where there are more versions than colours.
  */
 export function valueTones({ writes, newest, losses }: KeyCopies): (dot: string) => ValueTone {
   const discarded = losses.filter(({ by }) => newest.includes(by)).map(({ dot }) => dot);
-  const loud = [...new Set([...newest, ...discarded])].sort(
-    (a, b) => (writes.get(a)?.at ?? 0) - (writes.get(b)?.at ?? 0),
-  );
-  return (dot) => (loud.includes(dot) ? newTones[loud.indexOf(dot) % newTones.length]! : "value-old");
+  const loud = [...new Set([...newest, ...discarded])]
+    .sort((a, b) => (writes.get(a)?.at ?? 0) - (writes.get(b)?.at ?? 0))
+    .slice(-newTones.length);
+  return (dot) => (loud.includes(dot) ? newTones[loud.indexOf(dot)]! : "value-old");
 }

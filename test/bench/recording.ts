@@ -31,6 +31,9 @@ async function measure(name: string, events: number, openTargetMs: number, detai
       await idle(page);
     });
     lower("worst-frame", opening.worstFrameMs, "ms", 100, opening);
+    const slider = await page.getByLabel("Moment shown").elementHandle();
+    // The story ends at the cursor, so at the beginning of a session there is nothing to pan through.
+    if (detail === "story") await slider.evaluate(scrub, 0.5).then(() => idle(page));
     const moving = await meter.framesDuring(() => canvasOf(page).evaluate(zoomAndPan));
     report({
       bench: `pan-zoom-${name}`,
@@ -49,7 +52,6 @@ async function measure(name: string, events: number, openTargetMs: number, detai
     );
     report({ bench: `cone-${name}`, target: 50, ...clicks });
     await page.keyboard.press("Escape");
-    const slider = await page.getByLabel("Moment shown").elementHandle();
     const jumps = await timed(meter, (round) => slider.evaluate(scrub, (0.1 + round * 0.618) % 1));
     report({ bench: `scrub-${name}`, target: 100, ...jumps });
     await idle(page);

@@ -165,6 +165,24 @@ it("a strong key shows the leader of its group, and the stale value that it stil
   ]);
 });
 
+it("in the log of another program each event is a mark, also with a key, and a receive follows its send", () => {
+  const history = new History();
+  const event = (id: number, node: string, at: number, more: object) =>
+    ({ id, node, life: 1, seq: id, at, op: "internal", clock: null, name: "ORDER", ...more }) as never;
+  history.append([
+    event(1, "shop", 50, { type: "send", message: "m", key: "café" }),
+    event(2, "bank", 10, { type: "receive", message: "m" }),
+    event(3, "bank", 10, { type: "local", name: "charged" }),
+  ]);
+  const { marks, arrows } = told(history, []);
+  expect(marks.map(({ node, label }) => `${node} ${label}`)).toEqual([
+    "shop ORDER",
+    "bank ORDER",
+    "bank charged",
+  ]);
+  expect(arrows).toHaveLength(1);
+});
+
 describe("under load on 16 nodes", () => {
   const history = new History();
   history.append(new Traffic(0, 5_000).next(200_000).map((event, index) => ({ ...event, id: index + 1 })));
