@@ -42,6 +42,16 @@ function bestOf(offers: readonly Offer[], typed: string): readonly Offer[] {
     .map(({ offer }) => offer);
 }
 
+function leave(): void {
+  labStore.getState().setSearch("");
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+function run({ command }: Offer): void {
+  leave();
+  runCommand(command.id);
+}
+
 export function SearchField() {
   const search = useLab((state) => state.search);
   const listId = useId();
@@ -50,14 +60,6 @@ export function SearchField() {
   /** No command is chosen until an arrow key says so, because Enter on a search for "kill" must not kill. */
   const [chosen, setChosen] = useState(-1);
   const listed = offers === null ? [] : bestOf(offers, search);
-  const leave = () => {
-    labStore.getState().setSearch("");
-    if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
-  };
-  const run = ({ command }: Offer) => {
-    leave();
-    runCommand(command.id);
-  };
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
     const offer = listed[chosen];

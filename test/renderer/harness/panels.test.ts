@@ -263,10 +263,10 @@ describe("ring", () => {
   });
 });
 
-describe("data", () => {
-  const send = () => button(/^(Write|Read) through/, false).click();
-  const more = () => page.getByRole("dialog").getByText(/^More/).click();
+const send = () => button(/^(Write|Read) through/, false).click();
+const more = () => page.getByRole("dialog").getByText(/^More/).click();
 
+describe("data", () => {
   it("writes through the chosen node, with the quorum and the context that were chosen", async () => {
     await open("panel=keys&calm");
     await fill("a", "1");

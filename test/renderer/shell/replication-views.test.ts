@@ -80,7 +80,7 @@ describe("replication in the window", () => {
     await (await fillWrite(page, "colour", "blue")).getByLabel("Value").press("Enter");
     const form = await fillWrite(page, "colour", "blue");
     await form.getByText("Answers (1)").click();
-    await form.getByText(/^Written on/).waitFor();
+    await form.getByText("Written on").waitFor();
     await idle();
     await button("Show the request on the timeline").click();
     await page.keyboard.press("Escape");

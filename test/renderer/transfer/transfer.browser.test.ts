@@ -12,7 +12,7 @@ import { writeRecording } from "../../../main/transfer/recording.ts";
 import { viewIds } from "../../../renderer/base/places.ts";
 import { markup, report, stormRecording } from "../../main/transfer/recordings.ts";
 import { useRealWindow } from "../shell/real-window.ts";
-import { openView } from "../shell/ways.ts";
+import { openView, showDetail } from "../shell/ways.ts";
 
 const real = useRealWindow();
 const dir = mkdtempSync(join(tmpdir(), "lightcone-transfer-test-"));
@@ -93,6 +93,8 @@ it("a dropped session becomes a page that opens from the disk with selection and
       .then((json) => JSON.parse(json as string) as unknown),
   ).toMatchObject(recording.events);
 
+  await showDetail(page, "messages");
+  await page.evaluate("window.__lightcone.idle()");
   const [svg, png] = [
     await downloaded(page, () => chooseInMenu(page, "as SVG")),
     await downloaded(page, () => chooseInMenu(page, "as PNG")),
