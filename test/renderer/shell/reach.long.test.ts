@@ -55,7 +55,7 @@ describe("the window for everybody", () => {
   it("has nothing that axe finds in a card, a lecture, a scenario and its answer", async () => {
     await real.command("Three things to try");
     await page.getByText("Write a value and follow it").click();
-    await button("Write colour = blue").click();
+    await button("Write drink = tea").click();
     await page.getByText(/each hold a copy/).waitFor();
     await axe.look("a card", '[data-part="inspector"]');
     await page.keyboard.press("l");
