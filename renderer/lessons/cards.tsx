@@ -11,15 +11,20 @@ import styles from "./cards.module.css";
 import { type Lesson, lessons } from "./lessons.ts";
 import { begin, choose, goOn, perform, useProgress } from "./progress.ts";
 
+const howToSelect =
+  "Click a mark on the timeline to see its past and its future. Shift+click a second one to compare the two.";
+
 function Invitation() {
   const count = useLab(({ lab }) => lab?.nodes.length ?? 0);
+  const hasMarks = useLab(({ history }) => latestKey(history, null) !== null);
   const [first] = lessons as [Lesson];
   return (
     <section className={parts["inspector"]}>
       <header>
         <h2>{count === 0 ? "The lab is starting" : `A real cluster of ${plural(count, "node")}`}</h2>
         <p>
-          Each node is a process on this machine. Write to the cluster, break it, and see what caused what.
+          Each node is a process on this machine.{" "}
+          {hasMarks ? howToSelect : "Write to the cluster, break it, and see what caused what."}
         </p>
       </header>
       <div className={parts["actions"]}>
@@ -36,10 +41,7 @@ function Choosing() {
     <section className={parts["inspector"]}>
       <header>
         <h2>Nothing is selected</h2>
-        <p>
-          Click a mark on the timeline to see its past and its future. Shift+click a second one to compare the
-          two.
-        </p>
+        <p>{howToSelect}</p>
       </header>
       <div>
         <h3>Three things to try</h3>
@@ -101,7 +103,7 @@ function Running({ lesson }: { readonly lesson: Lesson }) {
 
 export function Cards() {
   const isLive = useLab((state) => state.mode.kind === "live");
-  const isUnused = useLab(({ history }) => !history.isPart && latestKey(history, null) === null);
+
   const { lesson, wasOpened } = useProgress();
   if (!isLive) {
     return (
@@ -111,5 +113,5 @@ export function Cards() {
     );
   }
   if (lesson !== null) return <Running lesson={lesson} />;
-  return isUnused && !wasOpened ? <Invitation /> : <Choosing />;
+  return wasOpened ? <Choosing /> : <Invitation />;
 }

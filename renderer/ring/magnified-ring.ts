@@ -6,6 +6,7 @@ import { spread } from "./spread.ts";
 import type { RingSubject } from "./subject.ts";
 import {
   ahead,
+  type Band,
   bandsOf,
   changeNotes,
   type Lens,
@@ -36,16 +37,31 @@ export function magnifiedRing(
   const middle = shown === null ? 0 : shown.start + shown.turns.at(-1)! / 2;
   const turned = isAllRound ? 0 : -middle;
   const cells = Math.round((2 * Math.PI * radius) / (unit * 0.36));
-  const exact = bandsOf(subject);
-  const bands = (
-    exact.length <= cells ? exact : coarse(exact, cells, ({ node, isLoud }) => `${isLoud} ${node}`)
-  ).map((band) => ({ ...band, from: band.from + turned, to: band.to + turned }));
+  const bands = coarseBands(subject, cells).map((band) => ({
+    ...band,
+    from: band.from + turned,
+    to: band.to + turned,
+  }));
   return {
     centre: { x: width / 2, y: (height + above - below) / 2 },
     ring: { radius, thickness: unit * 0.7, bands, discs: [], walk: null, notes: [] },
     lens: shown === null ? null : lensOf(subject, shown, radius + gap, middle + turned, unit),
     warp: (turn) => turn + turned,
   };
+}
+
+let kept: { readonly of: readonly unknown[]; readonly bands: readonly Band[] } | null = null;
+
+/** The last result is kept, because thousands of arcs take longer than a frame, and they seldom change. */
+function coarseBands(subject: RingSubject, cells: number): readonly Band[] {
+  const of = [subject.ring, subject.active, subject.topic.kind === "change" && subject.topic, cells];
+  if (kept?.of.every((part, index) => part === of[index]) !== true) {
+    const exact = bandsOf(subject);
+    const bands =
+      exact.length <= cells ? exact : coarse(exact, cells, ({ node, isLoud }) => `${isLoud} ${node}`);
+    kept = { of, bands };
+  }
+  return kept.bands;
 }
 
 /** Neighbouring places, and how far each lies after `start`. */

@@ -4,7 +4,7 @@ import { clipped, type Disc } from "../cluster/labels.ts";
 import { type Arc, arcsOf, type Move, type Step, turnOf } from "./geometry.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 
-interface Band extends Arc {
+export interface Band extends Arc {
   readonly isLoud: boolean;
 }
 

@@ -3,6 +3,7 @@ import type { TimeMs } from "../../../shared/ids.ts";
 import { type Direction, markFrom, markNear } from "../../../shared/story/navigate.ts";
 import { latest, moved, type View } from "../../../shared/story/picture/view.ts";
 import type { Mark } from "../../../shared/story/types.ts";
+import { noteGesture } from "../../base/gesture-rest.ts";
 import { isGoingOn, labStore } from "../../base/store.ts";
 import { readTokens } from "../tokens.ts";
 import type { TimelineHandle } from "../types.ts";
@@ -21,6 +22,7 @@ export function move(stage: Stage, how: Parameters<typeof moved>[3]): void {
   if (scene === null) return;
   const { follow, following, history, lookAt } = labStore.getState();
   const { story, sight, room } = scene;
+  noteGesture();
   stage.setView(moved(story, sight, room, how));
   if (following) follow(false);
   // At the edge of the part that the page holds, the next part is read.

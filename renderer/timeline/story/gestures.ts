@@ -89,9 +89,9 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
   on("wheel", (event) => {
     event.preventDefault();
     const scale = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : 30;
-    const pivot = pointOf(event)[0] - (stage.scene()?.picture.plot.left ?? 0);
+    const pivot = () => pointOf(event)[0] - (stage.scene()?.picture.plot.left ?? 0);
     if (event.ctrlKey || event.metaKey)
-      move(stage, { factor: Math.exp(-event.deltaY * scale * 0.003), pivot });
+      move(stage, { factor: Math.exp(-event.deltaY * scale * 0.003), pivot: pivot() });
     else move(stage, { by: (event.deltaX + event.deltaY) * scale });
   });
   on("contextmenu", (event) => {
