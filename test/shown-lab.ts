@@ -11,11 +11,12 @@ const startMs = 60_000;
 export async function withShownLab(
   flags: readonly string[],
   body: (url: string) => Promise<void>,
+  entry = cliEntry,
 ): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), "lightcone-shown-"));
   const child = spawn(
     process.execPath,
-    [cliEntry, "lab", "--host=browser", "--no-open", `--data-dir=${dataDir}`, ...flags],
+    [entry, "lab", "--host=browser", "--no-open", `--data-dir=${dataDir}`, ...flags],
     { stdio: ["ignore", "pipe", "inherit"] },
   );
   const ended = new Promise((resolve) => child.once("exit", resolve));

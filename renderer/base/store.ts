@@ -1,3 +1,4 @@
+import { createContext, use } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import type {
@@ -278,9 +279,12 @@ export const labStore = createStore<LabStore>()((set, get) => ({
 
 export const sentenceOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
+/** The state that a part of the window shows. It is the present one, except below `Lagging`. */
+export const ShownStore = createContext(labStore);
+
 /** Returns what `selector` picks, and draws again when that changes. Without a selector, returns the whole state. */
 export function useLab(): LabStore;
 export function useLab<Picked>(selector: (state: LabStore) => Picked): Picked;
 export function useLab(selector: (state: LabStore) => unknown = (state) => state): unknown {
-  return useStore(labStore, selector);
+  return useStore(use(ShownStore), selector);
 }

@@ -1,12 +1,13 @@
-import { useEffect, useReducer } from "react";
+import { use, useEffect, useReducer } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
-import { labStore } from "./store.ts";
+import { ShownStore } from "./store.ts";
 
 /**
  * The model at the cursor. While events stream in, it changes at most every `everyMs`, because a table would otherwise
  * be laid out in every frame at 1,000 events per second. When the cursor or the session changes, it changes at once.
  */
 export function useSteadyModel(everyMs = 100): SessionModel {
+  const store = use(ShownStore);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | null = null;
@@ -14,7 +15,7 @@ export function useSteadyModel(everyMs = 100): SessionModel {
       timer = null;
       redraw();
     };
-    const unsubscribe = labStore.subscribe((state, before) => {
+    const unsubscribe = store.subscribe((state, before) => {
       if (state.cursor !== before.cursor || state.history !== before.history) redraw();
       else if (state.historyVersion !== before.historyVersion && timer === null)
         timer = setTimeout(fire, everyMs);
@@ -24,7 +25,7 @@ export function useSteadyModel(everyMs = 100): SessionModel {
       unsubscribe();
       if (timer !== null) clearTimeout(timer);
     };
-  }, [everyMs]);
-  const { history, cursor } = labStore.getState();
+  }, [everyMs, store]);
+  const { history, cursor } = store.getState();
   return modelAt(history, cursor);
 }

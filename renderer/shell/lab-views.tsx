@@ -1,6 +1,7 @@
 /** The views below the timeline: the usual ones side by side, or the one that was opened. */
 import { Maximize2, Minimize2, X } from "lucide-react";
 import { type FocusEvent, useEffect, useRef } from "react";
+import { Lagging } from "../base/lagging.tsx";
 import type { ViewId } from "../base/places.ts";
 import { usedPointer } from "../base/pointer-focus.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -34,20 +35,22 @@ function Enlarge({ view, id = view.id }: { readonly view: View; readonly id?: Vi
 export function UsualViews({ views }: { readonly views: readonly View[] }) {
   return (
     <div className={styles["row"]}>
-      {views.map((view) => {
-        const { id, title, Subtitle, Content = view.parts![0]!.Content } = view;
-        return (
-          <Panel
-            key={id}
-            name={id}
-            title={title}
-            subtitle={Subtitle && <Subtitle />}
-            toolbar={<Enlarge view={view} />}
-          >
-            <Content />
-          </Panel>
-        );
-      })}
+      <Lagging>
+        {views.map((view) => {
+          const { id, title, Subtitle, Content = view.parts![0]!.Content } = view;
+          return (
+            <Panel
+              key={id}
+              name={id}
+              title={title}
+              subtitle={Subtitle && <Subtitle />}
+              toolbar={<Enlarge view={view} />}
+            >
+              <Content />
+            </Panel>
+          );
+        })}
+      </Lagging>
     </div>
   );
 }

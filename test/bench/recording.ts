@@ -128,7 +128,7 @@ async function pointAtEvent(page: Page): Promise<void> {
 async function pointAtMark(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
   await idle(page);
-  await canvasOf(page).locator('circle[data-target*="event"]').nth(8).hover({ force: true });
+  await canvasOf(page).locator('path[fill="none"][data-target*="event"]').nth(8).hover({ force: true });
   await page.mouse.down();
 }
 

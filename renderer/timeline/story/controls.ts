@@ -117,7 +117,7 @@ export function handleOf(stage: Stage): TimelineHandle {
         box: { left: 0, top: 0, right: scene.size.width, bottom: scene.size.height },
         fill: "surface",
       } as const;
-      paintShapes(ctx, [ground, ...scene.picture.shapes], readTokens(document.body));
+      paintShapes(ctx, [ground, ...scene.picture.layers.flat()], readTokens(document.body));
     },
   };
 }

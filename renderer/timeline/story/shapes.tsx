@@ -1,72 +1,91 @@
 /** Shows the shapes of a story: as SVG in the window, and on a canvas for pictures. */
-import { memo } from "react";
+import { memo, type ReactNode } from "react";
+import type { Picture } from "../../../shared/story/picture/picture.ts";
 import type { Font, Measure, Shape } from "../../../shared/story/picture/shapes.ts";
 import type { TimelineTokens } from "../tokens.ts";
 
 const colourOf = (token: string | undefined) => (token === undefined ? "none" : `var(--lc-${token})`);
 const round = (value: number) => Math.round(value * 10) / 10;
 
-function ShapeElement({ shape }: { readonly shape: Shape }) {
-  const { fill, stroke, width, dash, opacity, target } = shape;
-  const look = {
-    fill: colourOf(fill),
-    stroke: stroke && colourOf(stroke),
-    strokeWidth: width,
-    strokeDasharray: dash?.join(" "),
-    opacity,
-    "data-target": target && JSON.stringify(target),
-  };
-  switch (shape.kind) {
-    case "box": {
-      const { left, top, right, bottom } = shape.box;
-      return (
-        <rect
-          {...look}
-          x={round(left)}
-          y={round(top)}
-          width={Math.max(0, round(right - left))}
-          height={round(bottom - top)}
-          rx={shape.radius}
-        />
-      );
-    }
-    case "circle":
-      return <circle {...look} cx={round(shape.centre[0])} cy={round(shape.centre[1])} r={shape.radius} />;
-    case "path":
-      return (
-        <path
-          {...look}
-          d={`M${shape.points.map(([x, y]) => `${round(x)} ${round(y)}`).join("L")}${shape.isClosed === true ? "Z" : ""}`}
-        />
-      );
-    case "text": {
-      const { at, font, halo, text } = shape;
-      return (
-        <text
-          {...look}
-          x={round(at[0])}
-          y={round(at[1] + font.size * baseline)}
-          fontSize={font.size}
-          fontWeight={font.weight}
-          fontFamily={font.isMono === true ? "var(--lc-mono)" : undefined}
-          stroke={halo && colourOf(halo)}
-          strokeWidth={font.size * haloWidth}
-        >
-          {text}
-        </text>
-      );
-    }
-    default:
-      return shape satisfies never;
-  }
-}
-
 /** In multiples of the font size: from the middle of a line to its baseline, and the halo around letters. */
 const baseline = 0.35;
 const haloWidth = 0.22;
 
-export const Shapes = memo(function Shapes({ shapes }: { readonly shapes: readonly Shape[] }) {
-  return shapes.map((shape, index) => <ShapeElement key={index} shape={shape} />);
+const lookOf = ({ fill, stroke, width, dash, opacity, target }: Shape) => ({
+  fill: colourOf(fill),
+  stroke: stroke && colourOf(stroke),
+  strokeWidth: width,
+  strokeDasharray: dash?.join(" "),
+  opacity,
+  "data-target": target && JSON.stringify(target),
+});
+
+type Outline = Extract<Shape, { kind: "path" | "circle" }>;
+
+function dataOf(shape: Outline): string {
+  if (shape.kind === "path")
+    return `M${shape.points.map(([x, y]) => `${round(x)} ${round(y)}`).join("L")}${shape.isClosed === true ? "Z" : ""}`;
+  const radius = round(shape.radius);
+  const half = (way: number) => `a${radius} ${radius} 0 0 1 ${way * 2 * radius} 0`;
+  return `M${round(shape.centre[0] - radius)} ${round(shape.centre[1])}${half(1)}${half(-1)}`;
+}
+
+function elementOf(shapes: readonly Shape[], key: string): ReactNode {
+  const shape = shapes[0]!;
+  if (shape.kind === "box") {
+    const { left, top, right, bottom } = shape.box;
+    const [width, height] = [Math.max(0, round(right - left)), round(bottom - top)];
+    return (
+      <rect
+        key={key}
+        {...lookOf(shape)}
+        x={round(left)}
+        y={round(top)}
+        width={width}
+        height={height}
+        rx={shape.radius}
+      />
+    );
+  }
+  if (shape.kind !== "text")
+    return <path key={key} {...lookOf(shape)} d={(shapes as readonly Outline[]).map(dataOf).join("")} />;
+  const { at, font, halo, text } = shape;
+  return (
+    <text
+      key={key}
+      {...lookOf(shape)}
+      x={round(at[0])}
+      y={round(at[1] + font.size * baseline)}
+      fontSize={font.size}
+      fontWeight={font.weight}
+      fontFamily={font.isMono === true ? "var(--lc-mono)" : undefined}
+      stroke={halo && colourOf(halo)}
+      strokeWidth={font.size * haloWidth}
+    >
+      {text}
+    </text>
+  );
+}
+
+/**
+ * Lines and signs with the same look are one element, and each element is named by what it shows. So a move of the
+ * picture changes few attributes, which is what takes the browser's time.
+ */
+function elementsOf(layer: readonly Shape[]): ReactNode[] {
+  const counts = new Map<string, number>();
+  const groups = Map.groupBy(layer, (shape) => {
+    const { fill, stroke, width, dash, opacity, target } = shape;
+    const look = `${fill} ${stroke} ${width} ${dash?.join()} ${opacity} ${target && Object.values(target).join()}`;
+    if (shape.kind === "path" || shape.kind === "circle") return look;
+    const name = `${look} ${shape.kind === "text" ? shape.text : ""}`;
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+    return `${name} ${counts.get(name)}`;
+  });
+  return [...groups].map(([key, shapes]) => elementOf(shapes, key));
+}
+
+export const Shapes = memo(function Shapes({ layers }: Pick<Picture, "layers">) {
+  return layers.map((layer, index) => <g key={index}>{elementsOf(layer)}</g>);
 });
 
 const fontOf = ({ size, weight, isMono }: Font, { font, mono }: TimelineTokens) =>

@@ -132,7 +132,7 @@ export function StoryDiagram({ matches, waitsFor, edits, onContextMenu, ref }: L
         aria-roledescription="space-time diagram"
         aria-label={`Timeline of ${story.nodes.length} nodes. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
       >
-        <svg aria-hidden="true">{scene !== null && <Shapes shapes={scene.picture.shapes} />}</svg>
+        <svg aria-hidden="true">{scene !== null && <Shapes layers={scene.picture.layers} />}</svg>
       </div>
       {story.columns.length === 0 && <Empty waitsFor={waitsFor} />}
       {hover !== null && box !== null && (

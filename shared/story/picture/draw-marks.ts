@@ -53,7 +53,7 @@ export function drawMarks(sheet: Sheet): void {
     const [isSelected, isMarked] = [focus.selected.includes(mark), focus.marked.has(mark)];
     const target = { kind: "event", id: mark.lead.id } as const;
     if (isSelected || isMarked)
-      layers.marks.push({
+      layers.rings.push({
         kind: "circle",
         centre,
         radius,

@@ -13,8 +13,8 @@ import { around, type Box, overlaps, type Point, type Shape } from "./shapes.ts"
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
 
 export interface Picture {
-  /** From the back to the front. */
-  readonly shapes: readonly Shape[];
+  /** From the back to the front. Within a layer, shapes with the same look may be drawn together. */
+  readonly layers: readonly (readonly Shape[])[];
   readonly rows: readonly Row[];
   /** The part right of the lanes' names. */
   readonly plot: Box;
@@ -30,7 +30,7 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
     "surface";
   const bounds = { ...plot, right: plot.right + em * 0.5 };
   const labels = placeLabels(sheet.labels, { bounds, taken, lines, groundAt }, frame.measure);
-  return { shapes: [...sheet.shapes, ...labels, ...namesOf(sheet)], rows: sheet.rows.rows, plot };
+  return { layers: [...sheet.inOrder, labels, namesOf(sheet)], rows: sheet.rows.rows, plot };
 }
 
 const noteMax = 36;

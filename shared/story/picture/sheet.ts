@@ -43,7 +43,7 @@ export function plotOf({ lanes, em, measure, width, height }: Omit<Frame, "left"
 }
 
 /** Later layers cover earlier ones. */
-const layers = ["ground", "lanes", "bands", "faint", "loud", "marks"] as const;
+const layers = ["ground", "lanes", "bands", "faint", "loud", "rings", "marks"] as const;
 
 export class Sheet {
   readonly story: Story;
@@ -102,7 +102,7 @@ export class Sheet {
     return { size: this.em * scale, weight };
   }
 
-  get shapes(): Shape[] {
-    return layers.flatMap((name) => this.layers[name]);
+  get inOrder(): Shape[][] {
+    return layers.map((name) => this.layers[name]);
   }
 }

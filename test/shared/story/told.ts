@@ -29,7 +29,8 @@ export function drawn(
   const { left, right } = plotOf(frame);
   const sight = sightOf(story, view, { width: right - left, em: frame.em });
   const all = { selected: [], marked: new Set<never>(), request: null, hasCones: false, ...focus };
-  return pictureOf(story, { ...frame, ...sight }, all);
+  const picture = pictureOf(story, { ...frame, ...sight }, all);
+  return { ...picture, shapes: picture.layers.flat() };
 }
 
 export const textsIn = (shapes: readonly Shape[]) => shapes.filter((shape) => shape.kind === "text");
