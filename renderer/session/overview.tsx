@@ -11,7 +11,7 @@ import { useLab } from "../base/store.ts";
 import { useDensity } from "../base/use-density.ts";
 import styles from "./transport.module.css";
 
-export interface Span {
+interface Span {
   readonly from: TimeMs;
   readonly to: TimeMs;
 }

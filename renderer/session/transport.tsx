@@ -1,24 +1,19 @@
 import { Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
+import type { ReactNode } from "react";
 import { isGoingOn, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
 import { elapsed } from "../base/words.ts";
-import { Overview, type Span } from "./overview.tsx";
+
 import { speeds, step, useReplay } from "./replay.ts";
 import styles from "./transport.module.css";
 
-interface Props {
-  /** False where the timeline has an overview of its own. */
-  readonly hasOverview: boolean;
-  /** The time that the timeline shows. */
-  readonly inSight: Span | null;
-}
-
 /**
  * The controls for the time cursor. They are the same for live and recorded sessions. While the present is shown, only
- * those that leave it are there.
+ * those that leave it are there. `overview` is drawn behind the slider; it is null where the timeline has its own.
  */
-export function Transport({ hasOverview, inSight }: Props) {
+export function Transport({ overview }: { readonly overview: ReactNode }) {
+  const hasOverview = overview !== null;
   const empty = useLab((state) => state.history.size === 0);
   const isAtEnd = useLab((state) => state.cursor === null);
   const following = useLab((state) => state.following);
@@ -37,7 +32,7 @@ export function Transport({ hasOverview, inSight }: Props) {
       />
       <Moment />
       <div className={styles["strip"]} data-plain={!hasOverview}>
-        {hasOverview && <Overview inSight={inSight} />}
+        {overview}
         <Slider />
       </div>
       {!isPresent && (

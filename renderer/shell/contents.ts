@@ -47,8 +47,10 @@ export function useContents(): Contents {
       const isRead = state.loading === null && before.loading !== null;
       // A session that is being opened is empty at first. The views of the one before stay until it has events.
       if (state.history.size === 0 && state.loading !== null) return;
-      if (state.history !== before.history || isRead) look();
-      else if (state.historyVersion !== before.historyVersion) timer ??= setTimeout(look, lookEveryMs);
+      const isOtherPart = state.session === before.session && state.history.isPart && before.history.size > 0;
+      if ((state.history !== before.history || isRead) && !isOtherPart) look();
+      else if (isRead || state.historyVersion !== before.historyVersion)
+        timer ??= setTimeout(look, lookEveryMs);
     });
     look();
     return () => {

@@ -13,6 +13,7 @@ import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import { axisTitles } from "./view-commands.ts";
 import styles from "./timeline-panel.module.css";
+import { Overview } from "../session/overview.tsx";
 import { Transport } from "../session/transport.tsx";
 
 const axes = ["1", "2", "3"] as const;
@@ -76,10 +77,13 @@ function About() {
   return useShownStory(({ about }) => about);
 }
 
+function StoryOverview() {
+  return <Overview inSight={useShownStory((shown) => shown.span)} />;
+}
+
 function Time() {
   const isStory = useLab((state) => state.detail === "story");
-  const span = useShownStory((shown) => shown.span);
-  return <Transport hasOverview={isStory} inSight={span} />;
+  return <Transport overview={isStory ? <StoryOverview /> : null} />;
 }
 
 export function TimelinePanel() {
