@@ -16,10 +16,16 @@ export function Lagging({ children }: { readonly children: ReactNode }) {
   useEffect(() => {
     let [isWaiting, isOver, restsUntil] = [false, false, 0];
     const copy = () => {
-      // What is shown now is about to be replaced by another part of the session.
-      if (!isOver && useComingPart.getState().cancel !== null) return void setTimeout(copy, restMs);
-      [isWaiting, restsUntil] = [false, performance.now() + restMs];
-      if (!isOver) store.setState(labStore.getState(), true);
+      restsUntil = performance.now() + restMs;
+      store.setState(labStore.getState(), true);
+    };
+    const copyWhenRested = () => {
+      if (isOver) return;
+      // While a part of the session is being read, what is shown is about to be replaced.
+      const waitMs = useComingPart.getState().cancel === null ? restsUntil - performance.now() : restMs;
+      isWaiting = waitMs > 0;
+      if (isWaiting) setTimeout(copyWhenRested, waitMs);
+      else copy();
     };
     copy();
     const unsubscribe = labStore.subscribe((now, before) => {
@@ -27,9 +33,11 @@ export function Lagging({ children }: { readonly children: ReactNode }) {
       const isChosen =
         now.selection !== before.selection && now.selection !== null && now.selection.kind !== "event";
       if (isChosen || now.session !== before.session) return copy();
+      // The timeline needs more than one frame to show another part.
+      if (now.history !== before.history) restsUntil = performance.now() + restMs;
       if (isWaiting) return;
       isWaiting = true;
-      beforeNextFrame(() => setTimeout(copy, Math.max(0, restsUntil - performance.now())));
+      beforeNextFrame(() => setTimeout(copyWhenRested));
     });
     return () => {
       isOver = true;

@@ -50,11 +50,11 @@ function drawMoments(sheet: Sheet): void {
   });
   if (frame.cursor != null)
     layers.lanes.push(lineAt(sheet.px(placeOf(story.columns, frame.cursor)), "accent"));
-  for (const { id, at, text } of frame.notes ?? []) {
+  for (const { id, at, event, text } of frame.notes ?? []) {
     const isOutside =
       (story.hasEarlier && at < (story.columns[0]?.at ?? 0)) ||
       (story.hasLater && at > (story.columns.at(-1)?.at ?? 0));
-    const place = placeOf(story.columns, at);
+    const place = story.markOf.get(event ?? 0)?.x ?? placeOf(story.columns, at);
     if (isOutside || !sheet.sees(place)) continue;
     const [x, y, target] = [sheet.px(place), rows.top, { kind: "note", id } as const];
     const flag: Point[] = [
@@ -68,12 +68,13 @@ function drawMoments(sheet: Sheet): void {
     const words = text.length > noteMax ? `${text.slice(0, noteMax - 1).toWellFormed()}…` : text;
     sheet.labels.push({
       lines: [{ text: words, fill: "warning", font: sheet.font(1, 550) }],
-      importance: 82,
-      places: (width) => [
-        [x + em * 1.1, y],
-        [x - em * 0.3 - width, y],
-        [x + em * 0.3, y + em * 1.3],
-      ],
+      importance: 88,
+      // Beside its line, as high as there is room.
+      places: (width) =>
+        Array.from({ length: 20 }, (_, step) => y + step * em * 1.3).flatMap((top): Point[] => [
+          [x + em * 1.1, top],
+          [x - em * 0.3 - width, top],
+        ]),
       target,
     });
   }

@@ -28,7 +28,12 @@ export interface Frame {
   readonly left: number;
   readonly unit: number;
   readonly measure: Measure;
-  readonly notes?: readonly { readonly id: string; readonly at: TimeMs; readonly text: string }[];
+  readonly notes?: readonly {
+    readonly id: string;
+    readonly at: TimeMs;
+    readonly event?: number | undefined;
+    readonly text: string;
+  }[];
   /** A moment that is marked by a line. */
   readonly cursor?: TimeMs | null;
 }

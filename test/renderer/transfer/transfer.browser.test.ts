@@ -93,18 +93,20 @@ it("a dropped session becomes a page that opens from the disk with selection and
       .then((json) => JSON.parse(json as string) as unknown),
   ).toMatchObject(recording.events);
 
-  await showDetail(page, "messages");
-  await page.evaluate("window.__lightcone.idle()");
-  const [svg, png] = [
-    await downloaded(page, () => chooseInMenu(page, "as SVG")),
-    await downloaded(page, () => chooseInMenu(page, "as PNG")),
-  ];
-  expect(readFileSync(svg, "utf8")).toMatch(/>Look &#60;\/title[^]*>Faults from /);
-  const { differing, inked } = await page.evaluate(compare, [
-    `data:image/png;base64,${readFileSync(png, "base64")}`,
-    `data:image/svg+xml;base64,${readFileSync(svg, "base64")}`,
-  ]);
-  expect(differing).toBeLessThan(inked / 3);
+  for (const detail of ["story", "messages"] as const) {
+    await showDetail(page, detail);
+    await page.evaluate("window.__lightcone.idle()");
+    const [svg, png] = [
+      await downloaded(page, () => chooseInMenu(page, "as SVG")),
+      await downloaded(page, () => chooseInMenu(page, "as PNG")),
+    ];
+    expect(readFileSync(svg, "utf8")).toMatch(/>Look &#60;\/title[^]*>Faults from /);
+    const { differing, inked } = await page.evaluate(compare, [
+      `data:image/png;base64,${readFileSync(png, "base64")}`,
+      `data:image/svg+xml;base64,${readFileSync(svg, "base64")}`,
+    ]);
+    expect(differing).toBeLessThan(inked / 3);
+  }
 
   await page.goto(`${pathToFileURL(path).href}#event=1&at=0.5`);
   await inspector.getByText("The lab started a cluster").first().waitFor();
