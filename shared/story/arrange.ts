@@ -4,7 +4,8 @@ import type { NodeId } from "../ids.ts";
 import { type History, timeOrder } from "../trace/history.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./faults.ts";
-import { isRequest, type Meaning, type Step } from "./marks.ts";
+import { isRequest, type Step } from "./marks.ts";
+import type { Meaning } from "./meaning.ts";
 import type { Column, Mark } from "./types.ts";
 
 interface Parts {

@@ -1,14 +1,9 @@
-/** Turns the chosen events into marks: one for each step of a node, in an order in which causes come first. */
-import type { RequestId } from "../ids.ts";
+/** Gathers the chosen events into the steps that become marks, in an order in which causes come first. */
 import type { RecordedEvent } from "../trace/event.ts";
 import { type History, programOrder, timeOrder } from "../trace/history.ts";
-import { isReply, requestOf } from "../trace/raft/flow.ts";
 import type { Chosen } from "./choose.ts";
 import { withoutDetours } from "./detours.ts";
-import { isForeign, stepOf } from "./steps.ts";
-import type { Mark, MarkKind } from "./types.ts";
-import type { Values } from "./values.ts";
-import { beliefWords, eventWords, nameWords, outcomeWords, requestWords } from "./words.ts";
+import { stepOf } from "./steps.ts";
 
 /** A mark before it has a place and a clock. */
 export interface Step {
@@ -74,49 +69,3 @@ function causesFirst(steps: readonly Step[]): readonly Step[] {
   for (const step of steps) place(step);
   return [...placed];
 }
-
-export type Meaning = Pick<Mark, "lead" | "kind" | "label" | "value" | "request">;
-
-/** What a step means to a reader. */
-export function meaningOf(history: History, step: Step, chosen: Chosen, values: Values): Meaning {
-  const own = step.chosen.toSorted(programOrder);
-  const request = own.find(isRequest);
-  const id = own.map(requestOf).find((each) => each !== undefined) ?? null;
-  const stored = own.findLast((event) => event.name !== "discarded" && values.at(event) !== null);
-  const value = stored === undefined ? null : values.at(stored);
-  if (request !== undefined && !isForeign(history)) {
-    const reply = step.events.find((event) => isReply(event) && requestOf(event) === id);
-    return {
-      lead: request,
-      kind: request.op === "get" ? "read" : "write",
-      label: askedWords(request, reply, chosen),
-      value: values.written.get(id as RequestId) ?? null,
-      request: id,
-    };
-  }
-  if (own[0] === history.lane(own[0]!.node)[0] && own[0]!.name === "start" && history.wholeFrom === null)
-    return { lead: own[0]!, kind: "join", label: "joins", value: null, request: null };
-  const said = own.findLast((event) => (eventWords(event) ?? beliefWords(event)) !== null);
-  const named = own.find((event) => isForeign(history) || chosen.asked.has(event.id));
-  const lead = own.find(isReply) ?? said ?? stored ?? named ?? own[0]!;
-  const isNamed = isForeign(history)
-    ? lead.name !== "message"
-    : named !== undefined && id === null && stored === undefined && named.op === "membership";
-  const label =
-    said !== undefined && !isForeign(history)
-      ? (eventWords(said) ?? beliefWords(said))
-      : isNamed
-        ? nameWords(lead)
-        : null;
-  return { lead, kind: kindOf(said), label, value, request: id };
-}
-
-/** A request that is answered in its own step has no bar, so its label tells the outcome, unless that is a plain ok. */
-function askedWords(request: RecordedEvent, reply: RecordedEvent | undefined, { keys }: Chosen): string {
-  const words = requestWords(request, keys.length > 1 || request.key !== keys[0]);
-  const outcome = reply === undefined ? "ok" : outcomeWords(reply);
-  return outcome === "ok" ? words : `${words}: ${outcome}`;
-}
-
-const kindOf = (said: RecordedEvent | undefined): MarkKind =>
-  said?.name === "start" ? "start" : said?.name === "discarded" ? "discard" : "step";

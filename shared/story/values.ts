@@ -1,11 +1,14 @@
 /** The versions of the followed key: their words and colours, and which node held which of them when. */
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
+import { memoise } from "../memoise.ts";
 import { copiesAt, keyPast } from "../trace/copies.ts";
 import { number, text } from "../trace/detail.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../trace/history.ts";
+import { numberIn } from "../trace/raft/state.ts";
 import { strongVersions } from "../trace/raft/versions.ts";
-import { eventsOfKey } from "../trace/subjects.ts";
+import { eventsOfKey, inTime } from "../trace/subjects.ts";
+import { listOf } from "./event-list.ts";
 import { valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
 import { valueWords } from "./words.ts";
@@ -84,6 +87,10 @@ function eventualValues(history: History, key: Key, until: TimeMs | null): Value
   };
 }
 
+const logsIn = memoise((history: History) =>
+  listOf(history, ({ name, detail }) => name === "raft-log" && detail?.["reason"] !== "compacted"),
+);
+
 function strongValues(history: History, key: Key, until: TimeMs | null): Values {
   const versions = strongVersions(history, key, until);
   const written = new Map<RequestId, Value>();
@@ -96,14 +103,26 @@ function strongValues(history: History, key: Key, until: TimeMs | null): Values 
     const value = name === "raft-apply" ? written.get(text(detail?.["request"]) as RequestId) : undefined;
     return value?.id === String(number(detail?.["index"])) ? value : null;
   };
-  const applied = eventsOfKey(history, key).filter(
-    (event) => event.at <= (until ?? Infinity) && at(event) !== null,
-  );
+  const applied = eventsOfKey(history, key).filter((event) => at(event) !== null);
+  // A start or a snapshot replaces the whole log. The node then holds what is committed in the new one.
+  const group = versions[0]?.event.detail?.["group"];
+  const replaced = logsIn(history)().filter(({ detail }) => detail?.["group"] === group);
+  const heldAfter = (event: RecordedEvent): Value | null => {
+    if (event.name !== "raft-log") return at(event);
+    const [charter, commit, base] = [
+      text(event.detail?.["charter"]),
+      numberIn(event, "commit"),
+      numberIn(event, "base"),
+    ];
+    const version = versions.findLast((each) => each.index <= (each.charter === charter ? commit : base));
+    return (version && written.get(version.request)) ?? null;
+  };
   const changes = new Map<NodeId, Change[]>();
-  for (const [node, events] of Map.groupBy(applied, (event) => event.node))
+  const all = inTime(applied, replaced).filter((event) => event.at <= (until ?? Infinity));
+  for (const [node, events] of Map.groupBy(all, (event) => event.node))
     changes.set(
       node,
-      events.map((event) => ({ event, values: [at(event)!] })),
+      events.map((event) => ({ event, values: [heldAfter(event)].filter((value) => value !== null) })),
     );
   return { changes, written, at };
 }

@@ -6,7 +6,7 @@ import "../../../renderer/base/global.css";
 import { createRef, useEffect, useState } from "react";
 import { createRoot } from "react-dom/client";
 import { Diagram } from "../../../renderer/timeline/diagram.tsx";
-import { EventDetails } from "../../../renderer/timeline/event-inspector.tsx";
+import { EventDetails, EventHeader } from "../../../renderer/timeline/event-inspector.tsx";
 import type { AxisKind, TimelineHandle, TimelineSelection } from "../../../renderer/timeline/types.ts";
 import { useTokens } from "../../../renderer/timeline/use-tokens.ts";
 import { asMessageId } from "../../../shared/ids.ts";
@@ -101,14 +101,17 @@ function Page() {
         style={{ overflow: "auto", borderLeft: "1px solid var(--lc-line)", background: "var(--lc-surface)" }}
       >
         {event !== undefined && (
-          <EventDetails
-            event={event}
-            history={history}
-            causality={causality}
-            onSelectEvent={(id) => setSelection({ kind: "event", id })}
-            onSelectKey={(key) => setSelection({ kind: "key", key })}
-            onSelectNode={(node) => setSelection({ kind: "node", node })}
-          />
+          <article aria-label="Selected event">
+            <EventHeader event={event} history={history} causality={causality} />
+            <EventDetails
+              event={event}
+              history={history}
+              causality={causality}
+              onSelectEvent={(id) => setSelection({ kind: "event", id })}
+              onSelectKey={(key) => setSelection({ kind: "key", key })}
+              onSelectNode={(node) => setSelection({ kind: "node", node })}
+            />
+          </article>
         )}
       </aside>
     </div>

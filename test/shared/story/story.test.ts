@@ -165,10 +165,11 @@ it("a strong key shows the leader of its group, and the stale value that it stil
   ]);
 });
 
+const event = (id: number, node: string, at: number, more: object) =>
+  ({ id, node, life: 1, seq: id, at, op: "internal", clock: null, name: "ORDER", ...more }) as never;
+
 it("in the log of another program each event is a mark, also with a key, and a receive follows its send", () => {
   const history = new History();
-  const event = (id: number, node: string, at: number, more: object) =>
-    ({ id, node, life: 1, seq: id, at, op: "internal", clock: null, name: "ORDER", ...more }) as never;
   history.append([
     event(1, "shop", 50, { type: "send", message: "m", key: "café" }),
     event(2, "bank", 10, { type: "receive", message: "m" }),

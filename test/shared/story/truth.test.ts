@@ -8,6 +8,8 @@ import { valueWords } from "../../../shared/story/words.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { carriesData } from "../../../shared/trace/data-messages.ts";
 import type { History } from "../../../shared/trace/history.ts";
+import { modelAt } from "../../../shared/trace/model.ts";
+import { strongVersions, versionAt } from "../../../shared/trace/raft/versions.ts";
 import { played } from "../causes/played.ts";
 import { drawn, measure, textsIn, told } from "./told.ts";
 
@@ -116,6 +118,20 @@ const boxOf = (points: readonly (readonly [number, number])[]): Box => ({
   bottom: Math.max(...points.map(([, y]) => y)),
 });
 
+/** At the end of a story, the band of a strong key is what its node has committed. */
+function wrongStrongValues({ key, bands, hasLater }: Story, history: History, until: number): string[] {
+  const versions = key === null || hasLater ? [] : strongVersions(history, key, until);
+  const { members } = modelAt(history, until).raft;
+  return bands.flatMap(({ node, to, values }) => {
+    const member = members.find(
+      (each) => each.node === node && each.group === versions[0]?.event.detail?.["group"],
+    );
+    if (to !== null || member === undefined) return [];
+    const index = versionAt(member, versions)?.index;
+    return index === Number(values[0]!.id) ? [] : [`${node} shows ${values[0]!.id} for ${index}`];
+  });
+}
+
 function wrongPlaces(story: Story, selected: readonly Mark[]): string[] {
   const { shapes, rows, plot } = drawn(story, { selected, request: selected[0]?.request ?? null });
   const labels = textsIn(shapes)
@@ -148,6 +164,7 @@ describe.each([
   "storm-requests",
   "storm-operators",
   "storm-raft",
+  "storm-raft-operators",
   "storm-broadcast",
 ])("%s", (name) => {
   it("draws only what happened", () => {
@@ -176,6 +193,7 @@ describe.each([
             expect([
               ...wrongOrders(story, history, truth),
               ...wrongValues(story, history),
+              ...wrongStrongValues(story, history, until),
               ...wrongPlaces(story, pair),
             ]).toEqual([]);
             expect(story.marks.filter(({ lead }) => lead.at > until)).toEqual([]);
