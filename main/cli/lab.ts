@@ -139,7 +139,7 @@ export function labCommand(version: string): Command {
       ).choices(paces),
     )
     .option(
-      "--load <ops per second>",
+      "--load <number>",
       'operations a second of a load that starts with the cluster, 0 for none (default: 0; a light load with "--no-open")',
       loadRate,
     )

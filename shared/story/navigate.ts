@@ -10,7 +10,9 @@ export function markFrom({ marks, arrows }: Story, mark: Mark, direction: Direct
     const sender = direction === "cause" ? arrows.find(({ to }) => to === mark)?.from : undefined;
     return sender ?? marks.findLast(({ node, x }) => node === mark.node && x < mark.x);
   }
-  const receiver = direction === "effect" ? arrows.find(({ from }) => from === mark)?.to : undefined;
+  const receivers =
+    direction === "effect" ? arrows.filter(({ from }) => from === mark).map(({ to }) => to) : [];
+  const receiver = receivers.find(({ lead }) => lead.name === "stored") ?? receivers[0];
   return receiver ?? marks.find(({ node, x }) => node === mark.node && x > mark.x);
 }
 

@@ -225,3 +225,10 @@ it("suspicions are drawn only after somebody has broken something", () => {
     ),
   ).toEqual([]);
 });
+
+it("the keyboard follows a write to a copy before it follows it to a hint", () => {
+  const story = told(played("13-hinted-handoff").history, ["k"]);
+  const arrows = story.arrows.toSorted((a, b) => b.to.x - a.to.x);
+  expect(arrows.find(({ from }) => from === labelled(story, "write one"))!.to.label).toBe("hint for C");
+  expect(markFrom({ ...story, arrows }, labelled(story, "write one"), "effect")!.lead.name).toBe("stored");
+});

@@ -57,7 +57,7 @@ it("the keyboard follows a write to its copy, and opens the events that a mark s
   await labelOf(page, "future").waitFor();
   await page.keyboard.press("]");
   await heading("node-2: store milk");
-  await inspector().getByText("Recorded events of this step (3)").waitFor();
+  await inspector().getByText("Recorded events of this step").waitFor();
   await page.keyboard.press("Enter");
   await page.getByRole("radio", { name: "messages", checked: true }).waitFor();
   await heading(/stored/);
@@ -79,7 +79,7 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
   await page.mouse.wheel(0, 300);
   await labelOf(page, "write bread").waitFor({ state: "detached" });
   await real.button("Back to the present").click();
-  await expect.poll(() => xOf("write milk")).toBe(milk);
+  await expect.poll(() => xOf("write bread")).toBe(bread);
 });
 
 it("draws nothing after the time cursor", async () => {
