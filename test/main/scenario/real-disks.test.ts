@@ -57,6 +57,10 @@ const brokenDisks = `
     - when: { settled: true }
       within: 60s
       do: { get: { node: A, key: k, r: 3, as: last } }
+    # On a busy machine a node may be suspected for a moment during the read.
+    - when: { settled: true }
+      within: 60s
+      do: { note: The end. }
   expect:
     - operations: { as: reread, outcome: ok, value: two, count: 1 }
     - operations: { as: without A, outcome: ok, count: 1 }
