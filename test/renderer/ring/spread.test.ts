@@ -27,7 +27,7 @@ describe("the distortion of the ring", () => {
     fc.assert(property);
   });
 
-  it("is none where the places are apart already", () => {
+  it("moves nothing where the places are apart already", () => {
     expect(warpFor([0.1, 0.4, 0.8], 0.05)(0.3)).toBeCloseTo(0.3, 9);
   });
 });
