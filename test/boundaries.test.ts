@@ -25,6 +25,17 @@ const allowed: Record<string, readonly string[]> = {
     "shared/clock",
     "shared/trace",
   ],
+  "shared/slides": [
+    "shared/memoise.ts",
+    "shared/ids.ts",
+    "shared/text",
+    "shared/clock",
+    "shared/trace",
+    "shared/story",
+    "shared/scenario",
+    "shared/simulation",
+    "shared/contract",
+  ],
   "shared/divergence": ["shared/ids.ts", "shared/ring", "shared/merkle", "shared/trace"],
   "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
   "shared/membership": [

@@ -1,18 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A quorum is not linearizable
 lesson: 12
+summary: Two readers ask a majority, one after the other.
 setting: >
-  Three replicas; a write needs two of them, and a read asks two. k is v0 everywhere. Client 1 writes v1 at A, and
-  its copies to B and C are slow. Meanwhile client 2 reads k, and after it client 3 does.
-predict: >
-  Client 2 is shown v1. Client 3 begins after that, and asks two of three as well. What is it shown?
-answer: >
-  v0, the older value, for neither B nor C has heard of v1.
+  Three replicas hold v0. A write needs two of them, and a read asks two. Client 1 writes v1 at A, but its copies to
+  B and C are slow.
+predict: Client 2 reads v1. After that, client 3 reads. What can it get?
+choices: [Only v1, v0 or v1, It waits for the write]
+right: v0 or v1
+answer: Client 3 reads the old value, after client 2 has read the new one.
 about: >
   v1 is written, and only A has it so far: its copies to B and C are slow. Client 2 asks A and B and is shown v1.
   After that client 3 asks B and C and is shown v0. Both asked a majority, and R + W > N; yet the second read, which
   began after the first was over, went back in time. The write was not finished, so nothing promised was broken: a
-  quorum is not a linearizable register. Play the cure beside it: it differs in one setting.
+  quorum is not a linearizable register.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -28,8 +29,12 @@ steps:
       - rule: { do: hold, message: READ_REPLY, from: A, to: C, key: k, name: A is late }
   - do: { put: { node: A, key: k, value: v1, client: client 1, as: slow write } }
     background: true
+    caption: Client 1 writes v1. Only A has it so far.
+    look: [write]
   - when: { event: { node: A, name: stored, key: k, nth: 1 } }
     do: { get: { node: B, key: k, client: client 2, as: first } }
+    caption: Client 2 asks B and A, and gets the newer value.
+    look: [first answered]
   - do: { get: { node: C, key: k, client: client 3, as: second } }
   - do:
       - end-rule: slow copies
@@ -38,11 +43,50 @@ steps:
   - when: { idle: true }
     do: { note: The write is acknowledged at last. }
 label:
+  write: { node: A, name: request, op: put, key: k, nth: 2 }
+  slow copy: { node: A, type: send, name: REPLICATE, peer: B, key: k, nth: 2 }
   first answered: { node: B, name: reply, op: get, key: k }
   second asked: { node: C, name: request, op: get, key: k }
+  second answered: { node: C, name: reply, op: get, key: k }
 expect:
   - order: [first answered, second asked]
   - operations: { as: first, outcome: ok, value: v1, count: 1 }
   - operations: { as: second, outcome: ok, value: v0, count: 1 }
   - operations: { as: slow write, outcome: ok, count: 1 }
   - check: { model: kv, is: invalid }
+picture:
+  diagram:
+    clients: true
+    hide:
+      - { node: B, name: READ, peer: C, type: send }
+      - { node: C, name: READ, peer: A, type: send }
+      - { node: C, name: READ_REPLY, peer: B, type: send }
+      - { node: A, name: READ_REPLY, peer: C, type: send }
+    say:
+      slow copy: { text: slow copies, on: message }
+      second answered: { tone: bad }
+    next: [first answered, second asked]
+proof:
+  look: [first answered, second answered]
+  until: second answered
+why:
+  - caption: Client 3 asked a majority too. But B and C have not heard of v1.
+    look: [second answered, slow copy]
+  - caption: R + W > N covers only writes that were acknowledged. This one is still under way.
+    look: [write]
+changes:
+  - instead: A read only reads
+    what: A read writes its value back first
+    set: { cluster.replication.readRepair: blocking }
+    answer: Client 2 first copies v1 to B, so client 3 must meet it.
+    before:
+      look: [second answered]
+      picture: { diagram: { clients: false } }
+    proof:
+      look: [second answered]
+      until: second answered
+      picture: { diagram: { clients: false, say: { second answered: { tone: good } } } }
+    expect:
+      - order: [first answered, second asked]
+      - operations: { as: second, outcome: ok, value: v1, count: 1 }
+      - check: { model: kv, is: valid }

@@ -1,6 +1,6 @@
 /** Matches events. Conditions, labels and expectations of scenarios all use this function. */
-import type { RecordedEvent } from "../trace/event.ts";
-import type { EventMatch } from "./schema.ts";
+import { labLane, type RecordedEvent } from "../trace/event.ts";
+import type { EventMatch, Scenario } from "./schema.ts";
 
 /** True when the event has all fields of the match. The caller must count matches for `nth`. */
 export function matches(event: RecordedEvent, match: EventMatch): boolean {
@@ -18,4 +18,28 @@ export function matches(event: RecordedEvent, match: EventMatch): boolean {
     (match.detail === undefined ||
       Object.entries(match.detail).every(([field, value]) => detail?.[field] === value))
   );
+}
+
+/** The events that fit a label. The caller must take its `nth`. */
+export const labelled = (
+  events: readonly RecordedEvent[],
+  wanted: Scenario["label"][string],
+): RecordedEvent[] =>
+  events.filter((event) =>
+    "action" in wanted ? isAct(event, wanted.action, wanted.node) : matches(event, wanted),
+  );
+
+/** The names of lab events for actions with another name. */
+const eventOfAct: Readonly<Record<string, string>> = {
+  add: "node-added",
+  remove: "node-removed",
+  isolate: "partition",
+  cut: "link",
+  flap: "link",
+  clog: "link",
+};
+
+function isAct(event: RecordedEvent, action: string, node: string | undefined): boolean {
+  if (event.node !== labLane || event.name !== (eventOfAct[action] ?? action)) return false;
+  return node === undefined || event.detail?.["node"] === node;
 }

@@ -1,4 +1,5 @@
 /** Reads a scenario file. */
+import { changed } from "./change.ts";
 import { parseText } from "./parse/document.ts";
 import { type Problem, ScenarioError } from "./parse/problem.ts";
 import { sensible } from "./parse/sense.ts";
@@ -26,5 +27,6 @@ export function parseScenario(text: string, fileName: string): Scenario {
     throw new Error("A scenario was refused without a reason.");
   }
   refuse(sensible(shape.value));
+  for (const index of (shape.value.changes ?? []).keys()) changed(text, fileName, index);
   return shape.value;
 }

@@ -16,14 +16,14 @@ import { actionSchema } from "./schema/actions.ts";
 import { expectationSchema } from "./schema/expectations.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
 import { group, someNode } from "./schema/strong.ts";
+import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { showSchema } from "./schema/show.ts";
 import {
   asked,
   eventMatchSchema,
   key,
-  label,
+  labelsSchema,
   link,
-  nodeId,
   nodeIds,
   quorum,
   share,
@@ -71,6 +71,7 @@ const stepSchema = z.strictObject({
   show: showSchema
     .optional()
     .describe("The panel that shows the effect of the step. It stays open until another step names one."),
+  ...stepSlideFields,
 });
 export type Step = z.infer<typeof stepSchema>;
 
@@ -190,6 +191,7 @@ export const scenarioSchema = z.strictObject({
     ),
   predict: z.string().optional().describe("The question asked before the answer is shown."),
   answer: z.string().optional().describe("The answer in one sentence, shown when all expectations hold."),
+  ...slideFields,
   rarePaths: z
     .boolean()
     .optional()
@@ -259,18 +261,7 @@ export const scenarioSchema = z.strictObject({
   planned: plannedSchema.optional(),
   steps: z.array(stepSchema).max(10_000).default([]),
   end: duration.default(0).describe("How long the run continues after the last step."),
-  label: z
-    .record(
-      label,
-      z.union([
-        eventMatchSchema,
-        z.strictObject({
-          action: z.string(),
-          node: nodeId.optional(),
-          nth: z.number().int().min(1).optional(),
-        }),
-      ]),
-    )
+  label: labelsSchema
     .default({})
     .describe(
       "Names for events, used by expectations. With action, the name is for an action of the lab, e.g. { action: kill, node: C }.",

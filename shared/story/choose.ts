@@ -40,6 +40,10 @@ export interface Chosen {
   readonly until: TimeMs | null;
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;
+  /** Events that are not drawn, not even as the other end of a message. */
+  readonly hides?: (event: RecordedEvent) => boolean;
+  /** Each value that is written from this event on keeps a colour of its own, also when it is replaced. */
+  readonly newFrom?: RecordedEvent | null;
 }
 
 /** So many events of each kind are chosen on either side of the moment: a few screens. */

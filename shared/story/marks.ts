@@ -18,7 +18,7 @@ export interface Step {
 export const isRequest = ({ name, type }: RecordedEvent): boolean =>
   type === "local" && (name === "request" || name === "raft-request");
 
-export function stepsOf(history: History, { events, asked, from }: Chosen): readonly Step[] {
+export function stepsOf(history: History, { events, asked, from, hides }: Chosen): readonly Step[] {
   const byEvent = new Map<number, Step>();
   const add = (event: RecordedEvent): Step => {
     let step = byEvent.get(event.id);
@@ -38,13 +38,14 @@ export function stepsOf(history: History, { events, asked, from }: Chosen): read
   } of new Set(byEvent.values())) {
     const send = sendOf(history, first!);
     const isWanted = first!.op !== "membership" && chosen.some(({ type }) => type !== "send");
-    if (send !== undefined && isWanted && send.at >= from) add(send);
+    if (send !== undefined && isWanted && send.at >= from && hides?.(send) !== true) add(send);
   }
   const steps = [...new Set(byEvent.values())].sort((a, b) => timeOrder(a.events[0]!, b.events[0]!));
   for (const lane of Map.groupBy(steps, (step) => step.events[0]!.node).values()) {
     lane.sort((a, b) => programOrder(a.events[0]!, b.events[0]!));
     for (const [index, step] of lane.entries()) {
-      const sender = byEvent.get(sendOf(history, step.events[0]!)?.id ?? 0);
+      const send = sendOf(history, step.events[0]!);
+      const sender = send === undefined || hides?.(send) === true ? undefined : byEvent.get(send.id);
       if (index > 0) step.before = lane[index - 1]!;
       if (sender !== undefined && sender !== step) step.sender = sender;
     }

@@ -9,7 +9,7 @@ import type { Mark, MarkKind } from "./types.ts";
 import type { Values } from "./values.ts";
 import { beliefWords, eventWords, nameWords, outcomeWords, requestWords } from "./words.ts";
 
-export type Meaning = Pick<Mark, "lead" | "kind" | "label" | "value" | "request">;
+export type Meaning = Pick<Mark, "lead" | "kind" | "label" | "note" | "value" | "request">;
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 

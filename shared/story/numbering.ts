@@ -41,3 +41,14 @@ export function shownClock(
   const entries = clockNodes(story).map((node) => mark.clock[node] ?? 0);
   return { text: `⟨${entries.join(",")}⟩`, isOwn: false };
 }
+
+/** Lamport's clock of each mark, counted along the lanes and arrows that are drawn. */
+export function lamportClocks({ marks, arrows }: Story): ReadonlyMap<Mark, number> {
+  const senders = new Map(arrows.map(({ from, to }) => [to, from]));
+  const [clocks, latest] = [new Map<Mark | undefined, number>(), new Map<NodeId, number>()];
+  for (const mark of marks) {
+    latest.set(mark.node, Math.max(latest.get(mark.node) ?? 0, clocks.get(senders.get(mark)) ?? 0) + 1);
+    clocks.set(mark, latest.get(mark.node)!);
+  }
+  return clocks as ReadonlyMap<Mark, number>;
+}

@@ -38,3 +38,9 @@ export function coneOf({ marks }: Story, mark: Mark): ReadonlyMap<NodeId, ConeEd
     ]),
   );
 }
+
+/** The messages that are received before a cut and sent behind it. `last`: the last mark of each lane before the cut. */
+export function orphansOf({ arrows }: Story, last: readonly Mark[]): readonly Arrow[] {
+  const isBefore = (mark: Mark) => last.some(({ node, x }) => node === mark.node && mark.x <= x);
+  return arrows.filter(({ from, to }) => isBefore(to) && !isBefore(from));
+}

@@ -14,25 +14,33 @@ import { barsOf } from "./bars.ts";
 import { type Chosen, nodesOf } from "./choose.ts";
 import { faultsOf, type TimedFault } from "./faults.ts";
 import { roleBands, valueBands } from "./lanes.ts";
-import { sendOf, stepsOf } from "./marks.ts";
-import { meaningOf } from "./meaning.ts";
+import { sendOf, type Step, stepsOf } from "./marks.ts";
+import { type Meaning, meaningOf } from "./meaning.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
 import { nodeTone } from "./tones.ts";
 import type { Fault, Mark, Story, Stub } from "./types.ts";
 import { noValues, valuesOf } from "./values.ts";
 
-export function storyOf(history: History, chosen: Chosen): Story {
+/** `reword` may change what a step means, before the step gets the room that its words need. */
+export function storyOf(
+  history: History,
+  chosen: Chosen,
+  reword = (meaning: Meaning, _step: Step) => meaning,
+): Story {
   const key = chosen.keys[0] ?? null;
-  const values = key === null ? noValues : valuesOf(history, key, chosen.until);
+  const values = key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom);
   const steps = stepsOf(history, chosen);
-  const timed = faultsOf(history, chosen);
+  const timed = faultsOf(history, chosen).filter(({ fault }) => {
+    const event = history.event(fault.event);
+    return event === undefined || chosen.hides?.(event) !== true;
+  });
   const nodes = nodesOf(history, chosen);
   const order = bySides(nodes, timed);
   const { byStep, edges, columns } = arrange(history, {
     steps,
     faults: timed,
     order,
-    meaningOf: (step) => meaningOf(history, step, chosen, values),
+    meaningOf: (step) => reword(meaningOf(history, step, chosen, values), step),
   });
   const marks = [...byStep.values()];
   const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));

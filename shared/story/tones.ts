@@ -38,3 +38,9 @@ export function valueTones({ writes, newest, losses }: KeyCopies): (dot: string)
     .slice(-newTones.length);
   return (dot) => (loud.includes(dot) ? newTones[loud.indexOf(dot)]! : "value-old");
 }
+
+/** These versions get the colours one after the other, and all others are old. */
+export const tonesInTurn =
+  (ids: readonly string[]) =>
+  (id: string): ValueTone =>
+    ids.includes(id) ? (`value-${(ids.indexOf(id) % 4) + 1}` as ValueTone) : "value-old";

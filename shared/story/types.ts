@@ -29,6 +29,8 @@ export interface Mark {
   readonly kind: MarkKind;
   /** Null when the arrows and bands say all there is to say. */
   readonly label: string | null;
+  /** A second line under the label. */
+  readonly note?: string;
   /** The version that was written, stored or read here. */
   readonly value: Value | null;
   readonly request: RequestId | null;
@@ -42,6 +44,8 @@ interface Sent {
   /** The version that it carries. */
   readonly value: Value | null;
   readonly label: string | null;
+  /** True when somebody has written the label. Then it is all that is said about the message. */
+  readonly isNamed?: true;
 }
 
 export interface Arrow extends Sent {
@@ -65,6 +69,8 @@ export interface Stretch {
 /** A client's request, from the step that took it to the step that answered it. */
 export interface Bar extends Stretch {
   readonly request: RequestId;
+  /** Events do not name clients, but a lesson does. */
+  readonly client?: string;
   readonly asked: Mark;
   readonly answered: Mark | null;
   readonly outcome: "ok" | "failed" | "open";

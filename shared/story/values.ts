@@ -9,7 +9,7 @@ import { numberIn } from "../trace/raft/state.ts";
 import { strongVersions } from "../trace/raft/versions.ts";
 import { eventsOfKey, inTime } from "../trace/subjects.ts";
 import { listOf } from "./event-list.ts";
-import { valueTones } from "./tones.ts";
+import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
 import { valueWords } from "./words.ts";
 
@@ -30,11 +30,19 @@ export interface Values {
 
 export const noValues: Values = { changes: new Map(), written: new Map(), at: () => null };
 
-export function valuesOf(history: History, key: Key, until: TimeMs | null): Values {
+/** `newFrom`: see `Chosen`. */
+export function valuesOf(
+  history: History,
+  key: Key,
+  until: TimeMs | null,
+  newFrom: RecordedEvent | null = null,
+): Values {
   const isStrong = eventsOfKey(history, key).findLast(({ name }) => name === "request")?.detail?.[
     "consistency"
   ];
-  return isStrong === "strong" ? strongValues(history, key, until) : eventualValues(history, key, until);
+  return isStrong === "strong"
+    ? strongValues(history, key, until, newFrom)
+    : eventualValues(history, key, until, newFrom);
 }
 
 /** What the node of this event held just then. */
@@ -43,9 +51,17 @@ export function heldAt({ changes }: Values, event: RecordedEvent): readonly Valu
   return own[lowerBound(own, (change) => timeOrder(change.event, event) <= 0) - 1]?.values ?? [];
 }
 
-function eventualValues(history: History, key: Key, until: TimeMs | null): Values {
+function eventualValues(
+  history: History,
+  key: Key,
+  until: TimeMs | null,
+  newFrom: RecordedEvent | null,
+): Values {
   const copies = copiesAt(history, key, until);
-  const toneOf = valueTones(copies);
+  const writes = [...copies.writes.values()].sort((a, b) => a.at - b.at);
+  const isNew = ({ request }: (typeof writes)[number]) => (request ?? 0) > newFrom!.id;
+  const toneOf =
+    newFrom === null ? valueTones(copies) : tonesInTurn(writes.filter(isNew).map(({ dot }) => dot));
   const values = new Map<string, Value>();
   const valueOf = (dot: string): Value => {
     if (!values.has(dot)) {
@@ -91,11 +107,19 @@ const logsIn = memoise((history: History) =>
   listOf(history, ({ name, detail }) => name === "raft-log" && detail?.["reason"] !== "compacted"),
 );
 
-function strongValues(history: History, key: Key, until: TimeMs | null): Values {
+function strongValues(
+  history: History,
+  key: Key,
+  until: TimeMs | null,
+  newFrom: RecordedEvent | null,
+): Values {
   const versions = strongVersions(history, key, until);
   const written = new Map<RequestId, Value>();
+  const coloured =
+    newFrom === null ? versions.slice(-1) : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
+  const toneOf = tonesInTurn(coloured.map(({ request }) => request));
   for (const version of versions) {
-    const tone = version === versions.at(-1) ? "value-1" : "value-old";
+    const tone = toneOf(version.request);
     const words = version.value === null ? "deleted" : valueWords(version.value);
     written.set(version.request, { id: String(version.index), text: words, tone });
   }

@@ -4,9 +4,9 @@ import type { NodeId } from "../../ids.ts";
 import { membershipWith } from "../../membership/settings.ts";
 import type { MembershipConfig } from "../../membership/types.ts";
 import { Causality } from "../../trace/causality.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
 import { History } from "../../trace/history.ts";
-import { matches } from "../match.ts";
+import { labelled } from "../match.ts";
 import type { ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
 import type { Expectation, Scenario } from "../schema.ts";
 import { Application } from "./application.ts";
@@ -87,12 +87,9 @@ export class Subject {
       return { verdict: "unknown", found: `The scenario has no label "${name}": add it under "label".` };
     }
     const nth = wanted.nth ?? 1;
-    const isMeant =
-      "action" in wanted
-        ? (event: RecordedEvent) => isAct(event, wanted.action, wanted.node)
-        : (event: RecordedEvent) => matches(event, wanted);
-    let seen = 0;
-    for (const event of this.inTime) if (isMeant(event) && ++seen === nth) return event;
+    const all = labelled(this.inTime, wanted);
+    const seen = all.length;
+    if (nth <= seen) return all[nth - 1]!;
     const found =
       seen === 0
         ? `Label "${name}" matched nothing.`
@@ -114,21 +111,6 @@ export class Subject {
 
 /** Sorts by time. Equal times are frequent in virtual time; then the event that was recorded first comes first. */
 export const byTime = (a: RecordedEvent, b: RecordedEvent) => a.at - b.at || a.id - b.id;
-
-/** The names of lab events for actions with another name. */
-const eventOfAct: Readonly<Record<string, string>> = {
-  add: "node-added",
-  remove: "node-removed",
-  isolate: "partition",
-  cut: "link",
-  flap: "link",
-  clog: "link",
-};
-
-function isAct(event: RecordedEvent, action: string, node: string | undefined): boolean {
-  if (event.node !== labLane || event.name !== (eventOfAct[action] ?? action)) return false;
-  return node === undefined || event.detail?.["node"] === node;
-}
 
 /** A result without events, for the many cases without a proof. */
 export const result = (

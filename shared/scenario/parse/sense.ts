@@ -5,10 +5,17 @@ import { actionProblems } from "./sense-actions.ts";
 import { clusterProblems } from "./sense-cluster.ts";
 import { expectationProblems } from "./sense-expectations.ts";
 import { Names } from "./sense-names.ts";
+import { slideProblems } from "./sense-slides.ts";
 import { stepProblems } from "./sense-steps.ts";
 
 /** All problems of a scenario that is valid by its schema. */
-export function sensible(scenario: Scenario): Problem[] {
+export const sensible = (scenario: Scenario): Problem[] => [
+  ...runProblems(scenario),
+  ...slideProblems(scenario),
+];
+
+/** The problems of the parts that are run and judged. */
+export function runProblems(scenario: Scenario): Problem[] {
   const names = new Names(scenario);
   const { faults, operations } = scenario.planned ?? { faults: [], operations: [] };
   return [

@@ -61,6 +61,15 @@ export const eventMatchSchema = z.strictObject({
 });
 export type EventMatch = z.infer<typeof eventMatchSchema>;
 
+/** Names for events, and for actions of the lab. */
+export const labelsSchema = z.record(
+  label,
+  z.union([
+    eventMatchSchema,
+    z.strictObject({ action: z.string(), node: nodeId.optional(), nth: z.number().int().min(1).optional() }),
+  ]),
+);
+
 export const quorum = {
   n: z.number().int().min(1).optional(),
   r: z.number().int().min(1).optional(),

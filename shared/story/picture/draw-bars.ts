@@ -1,6 +1,7 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
 import { isRequest } from "../marks.ts";
 import type { Bar } from "../types.ts";
+import { drawClients } from "./draw-clients.ts";
 import type { Places } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
 
@@ -12,6 +13,7 @@ function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong:
 
 export function drawBars(sheet: Sheet): void {
   const { em, rows, layers, thin, focus } = sheet;
+  if (focus.slide !== undefined) return drawClients(sheet);
   for (const [bar, y] of rows.barY) {
     const span = sheet.spanOf(bar);
     if (span === null) continue;

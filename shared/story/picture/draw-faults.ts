@@ -79,6 +79,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
   sheet.labels.push({
     lines: [{ text: "healed", fill: "cut", font: sheet.font(1, 550) }],
     importance: 60,
+    isOptional: true,
     places: either(level(ends, em * 0.4), beside(ends[0]!, em * 0.5)),
   });
 }

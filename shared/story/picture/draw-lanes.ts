@@ -1,10 +1,8 @@
-/** Draws the lanes of a story: their names, their lines, and the bands of what each node holds. */
+/** Draws the lanes of a story: their lines, and the bands of what each node holds. */
 import { outside } from "../lanes.ts";
-
-import type { RoleBand, Stretch, ValueBand } from "../types.ts";
+import type { Stretch, ValueBand } from "../types.ts";
+import { drawRole } from "./draw-roles.ts";
 import type { Places } from "./labels.ts";
-import type { Row } from "./rows.ts";
-import type { Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawLanes(sheet: Sheet): void {
@@ -56,7 +54,10 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
     (sheet.rows.pitch * 0.8) / values.length,
   );
   const fits = stripe >= em * 1.05;
-  for (const [index, { text, tone }] of values.entries()) {
+  const discarded = sheet.story.marks.find(
+    ({ kind, node, x }) => kind === "discard" && node === band.node && x === band.to,
+  )?.value;
+  for (const [index, { id, text, tone }] of values.entries()) {
     const top = row.y + (index - values.length / 2) * stripe;
     layers.bands.push({
       kind: "box",
@@ -77,89 +78,17 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
         {
           text: words,
           fill: tone,
+          isStruck: id === discarded?.id,
           font: sheet.font(
             Math.min(values.length === 1 ? 1.05 : 1, (fits ? stripe : half * 2) / em / 1.27),
             650,
           ),
         },
       ],
-      importance: band.to === null ? 70 : tone === "value-old" ? 25 : 45,
+      importance: band.to === null || id === discarded?.id ? 70 : tone === "value-old" ? 25 : 45,
       places: within(left, right, fits ? top + stripe / 2 : row.y, em),
       halo: `${tone}-soft`,
+      isOptional: true,
     });
   }
-}
-
-/** A role is a strip under the lane, so that it leaves room for the values. */
-function drawRole(sheet: Sheet, role: RoleBand): void {
-  const { em, half } = sheet;
-  const [row, span] = [sheet.rows.rowOf.get(role.node), sheet.spanOf(role)];
-  if (row === undefined || span === null) return;
-  const y = row.y + half + em * 0.2;
-  sheet.layers.bands.push({
-    kind: "path",
-    points: span.map((x) => [x, y]),
-    stroke: "consensus",
-    width: role.isLeader ? em * 0.28 : sheet.thin,
-    ...(!role.isLeader && { dash: [em * 0.3, em * 0.3] }),
-  });
-  sheet.labels.push({
-    lines: [{ text: role.text, fill: "consensus", font: sheet.font(0.95, role.isLeader ? 650 : 450) }],
-    importance: role.isLeader ? 72 : 20,
-    places: (width) =>
-      [0, 1, 2, 3, 4, 6, 8]
-        .map((step) => [span[0] + em * 0.6 + step * em * 2, y + em * 0.25] as const)
-        .filter(([x], index) => index === 0 || x + width < span[1]),
-  });
-}
-
-/** The names cover whatever reaches beyond the left edge. */
-export function namesOf(sheet: Sheet): Shape[] {
-  const { em, plot, frame, rows } = sheet;
-  const cover = (left: number, right: number): Shape => ({
-    kind: "box",
-    box: { left, right, top: 0, bottom: frame.height },
-    fill: "surface",
-  });
-  const [firstBar] = [...rows.barY.values()].sort((a, b) => a - b);
-  const clients: Shape[] =
-    firstBar === undefined
-      ? []
-      : [
-          {
-            kind: "text",
-            at: [em * 1.5, firstBar],
-            text: "clients",
-            font: sheet.font(1.05, 450),
-            fill: "text-3",
-          },
-        ];
-  return [
-    cover(0, plot.left),
-    cover(plot.right + em * 0.6, frame.width),
-    ...clients,
-    ...rows.rows.flatMap((row) => nameOf(sheet, row)),
-  ];
-}
-
-function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
-  const { em, frame, plot } = sheet;
-  const isOne = nodes.length === 1;
-  const font = sheet.font(Math.min(1.1, sheet.rows.pitch / em / 1.1), isOne ? 600 : 450);
-  const room = plot.left - em * 3.6;
-  const letters = Math.floor((name.length * room) / frame.measure(name, font));
-  const text = letters >= name.length ? name : `${name.slice(0, Math.max(1, letters - 1)).toWellFormed()}…`;
-  const at = [em * 3.1, y] as const;
-  if (!isOne) return [{ kind: "text", at, text, font, fill: "text-3" }];
-  const target = { kind: "node", node: nodes[0]! } as const;
-  return [
-    {
-      kind: "circle",
-      centre: [em * 2.1, y],
-      radius: font.size * 0.42,
-      fill: sheet.story.tones.get(nodes[0]!)!,
-      target,
-    },
-    { kind: "text", at, text, font, fill: "text", target },
-  ];
 }

@@ -12,6 +12,7 @@ const hasNewValue = (mark: Mark): boolean =>
   mark.value !== null && mark.value.tone !== "value-old" && !isAside(mark);
 
 function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
+  if (focus.slide !== undefined) return focus.slide.stress?.has(mark) ?? true;
   if (focus.selected.includes(mark) || focus.marked.has(mark)) return true;
   if (mark.kind === "discard" || mark.kind === "start" || mark.kind === "join") return true;
   if (isAside(mark)) return false;
@@ -24,6 +25,8 @@ function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
 }
 
 function colourOf(sheet: Sheet, mark: Mark): string {
+  const stressed = sheet.focus.slide?.stress?.get(mark);
+  if (stressed !== undefined) return stressed;
   if (mark.kind === "discard") return "danger";
   if (mark.kind === "start") return mark.lead.detail?.["clock"] === "lost" ? "danger" : "text-2";
   const read = sheet.focus.selected.includes(mark)
@@ -37,6 +40,7 @@ function colourOf(sheet: Sheet, mark: Mark): string {
 export function radiusOf({ focus, em, rows, frame }: Sheet, mark: Mark): number {
   if (focus.selected.includes(mark)) return Math.min(em * 1.2, rows.pitch * 0.48);
   if (focus.marked.has(mark)) return Math.min(em * 0.8, rows.pitch * 0.42);
+  if (focus.slide?.stress?.has(mark) === true) return em * (mark.kind === "step" ? 0.55 : 0.68);
   const most = Math.min(rows.pitch * 0.3, frame.unit * 0.5);
   return Math.max(2, Math.min(most, em * (mark.kind !== "step" ? 0.55 : mark.label === null ? 0.29 : 0.38)));
 }
@@ -70,6 +74,10 @@ export function drawMarks(sheet: Sheet): void {
       target,
     });
     sheet.taken.push(around(centre, radius + 1));
+    if (focus.slide !== undefined) {
+      labelOnSlide(sheet, mark, centre, radius, { colour, hasBar: withBar.has(mark) });
+      continue;
+    }
     const lines = linesOf(sheet, mark, colour);
     if (lines.length === 0) continue;
     const distance = Math.max(radius, sheet.half) + em * 0.15;
@@ -86,6 +94,52 @@ export function drawMarks(sheet: Sheet): void {
     // Among equals, the latest label matters most.
     sheet.labels.push({ lines, importance: importance + centre[0] / 1e5, places, target, about: centre });
   }
+}
+
+/** Every label of a slide must find a place, so it may stand further away. A clock takes the other side of the lane. */
+function labelOnSlide(
+  sheet: Sheet,
+  mark: Mark,
+  centre: Point,
+  radius: number,
+  { colour, hasBar }: { readonly colour: string; readonly hasBar: boolean },
+): void {
+  const { em, story, rows } = sheet;
+  const { stress, clocks } = sheet.focus.slide!;
+  const isStressed = stress?.has(mark) === true;
+  const fill = colour === "text-3" ? "text-2" : colour;
+  const lines = [
+    ...(mark.label === null || hasBar
+      ? []
+      : [
+          {
+            text: mark.label,
+            fill,
+            font: isStressed ? sheet.font(1.25, 700) : sheet.font(1.05, stress === null ? 650 : 500),
+          },
+        ]),
+    ...(mark.note === undefined
+      ? []
+      : [{ text: mark.note, fill, font: sheet.font(1, isStressed ? 550 : 450) }]),
+  ];
+  const gap =
+    Math.max(radius, story.bands.some(({ node }) => node === mark.node) ? sheet.half : 0) + em * 0.2;
+  const near = (distance: number) =>
+    beside(centre, distance, centre[1] === rows.rows.at(-1)!.y && rows.rows.length > 1);
+  const common = {
+    target: { kind: "event", id: mark.lead.id },
+    about: centre,
+    places: either(near(gap), near(gap + em * 1.3)),
+  } as const;
+  if (lines.length > 0) sheet.labels.push({ ...common, lines, importance: isStressed ? 100 : 80 });
+  const clock = clocks.get(mark);
+  if (clock === undefined) return;
+  const font = { ...sheet.font(isStressed ? 1.15 : 0.95, isStressed ? 700 : 500), isMono: true };
+  sheet.labels.push({
+    ...common,
+    lines: [{ text: clock, fill: "accent", font }],
+    importance: isStressed ? 99 : 78,
+  });
 }
 
 function signOf({ kind }: Mark, centre: Point, radius: number, colour: string, thin: number): Shape[] {

@@ -1,5 +1,5 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
-import { relationOf, wayBetween } from "../order.ts";
+import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Stub, Value } from "../types.ts";
 import { errandWords, nodeWords } from "../words.ts";
 import { bordersOf, stubShare } from "./draw-faults.ts";
@@ -18,6 +18,7 @@ const isNew = (value: Value | null): value is Value => value !== null && value.t
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
   const way = new Set(drawWay(sheet));
+  if (focus.slide !== undefined) return drawOnSlide(sheet, way);
   // The coordinator of a read decides in the step in which it answers the client, or the node that the client asked.
   const decided = story.marks.find(
     ({ request, events }) =>
@@ -57,9 +58,30 @@ export function drawMessages(sheet: Sheet): void {
   }
 }
 
+/** On a slide, only the messages that its author points at are loud. So is one that makes a cut inconsistent. */
+function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
+  const { story } = sheet;
+  const { stress, cut } = sheet.focus.slide!;
+  const orphans = new Set<Arrow | Stub>(cut === null ? [] : orphansOf(story, cut));
+  const penOf = (part: Arrow | Stub): Pen => {
+    const plain =
+      stress === null ? (isNew(part.value) ? part.value.tone : story.key === null ? "text-2" : null) : null;
+    const colour = orphans.has(part)
+      ? "danger"
+      : (stress?.get(part) ?? (way.has(part as Arrow) ? "accent" : plain));
+    return { colour: colour ?? "faint", isLoud: colour !== null };
+  };
+  for (const arrow of story.arrows) {
+    const pen = penOf(arrow);
+    const isSaid = pen.isLoud || arrow.isNamed === true || arrow.to.events[0]!.name !== "READ_REPLY";
+    drawArrow(sheet, arrow, pen, isSaid ? arrow.label : null);
+  }
+  for (const stub of story.stubs) drawStub(sheet, stub, penOf(stub));
+}
+
 /** Marks the way from one of two selected marks to the other, if there is one, and returns its arrows. */
 function drawWay(sheet: Sheet): readonly Arrow[] {
-  const [first, last] = sheet.focus.selected.toSorted((a, b) => a.x - b.x);
+  const [first, last] = (sheet.focus.slide?.pair ?? sheet.focus.selected).toSorted((a, b) => a.x - b.x);
   if (first === undefined || last === undefined || relationOf(first, last) !== "before") return [];
   const arrows = wayBetween(sheet.story, first, last);
   const points = [first, ...arrows.flatMap(({ from, to }) => [from, to]), last].map((mark) =>
@@ -88,7 +110,11 @@ function drawArrow(sheet: Sheet, { from, to }: Arrow, pen: Pen, label: string | 
   const points = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => between(start, tip, share));
   sheet.labels.push({
     lines: [
-      { text: label, fill: pen.isLoud ? pen.colour : "text-3", font: sheet.font(1, pen.isLoud ? 650 : 450) },
+      {
+        text: label,
+        fill: pen.isLoud ? pen.colour : "text-3",
+        font: sheet.font(sheet.frame.slide !== undefined && pen.isLoud ? 1.15 : 1, pen.isLoud ? 650 : 450),
+      },
     ],
     importance: pen.isLoud ? 55 : 15,
     places: either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4)),
@@ -164,9 +190,21 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
       sheet.taken.push(around(end, radius + 1));
     }
     const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodeWords(receivers)}`;
-    const text = `${goal}: ${isOpen ? "under way" : "lost"}`;
+    const text = stub.isNamed === true ? stub.label : `${goal}: ${isOpen ? "under way" : "lost"}`;
+    // On a slide, a cross at a cut needs no words.
+    if (
+      text === null ||
+      (frame.slide !== undefined && stub.fate === "cut" && !pen.isLoud && stub.isNamed !== true)
+    )
+      continue;
     sheet.labels.push({
-      lines: [{ text, fill: isOpen ? "text-3" : "cut", font: sheet.font(0.95, 450) }],
+      lines: [
+        {
+          text,
+          fill: isOpen ? "text-3" : "cut",
+          font: frame.slide !== undefined && pen.isLoud ? sheet.font(1.1, 650) : sheet.font(0.95, 450),
+        },
+      ],
       importance: pen.isLoud ? 58 : 12,
       places: either(level([end], em * 0.7), beside(end, em * 0.55)),
       target,

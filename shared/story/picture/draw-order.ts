@@ -2,14 +2,17 @@
 import { showsOwnCounters, ownCounter } from "../numbering.ts";
 import { coneOf, relationOf } from "../order.ts";
 import type { Mark } from "../types.ts";
+import { drawCut } from "./draw-cut.ts";
 import { beside, either, level } from "./labels.ts";
 import { between, type Point } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawOrder(sheet: Sheet): void {
-  const { selected, hasCones } = sheet.focus;
+  const { selected, hasCones, slide } = sheet.focus;
+  if (slide?.cone != null) drawCone(sheet, slide.cone, true);
+  if (slide?.cut != null) drawCut(sheet, slide.cut);
   if (hasCones) for (const mark of selected) drawCone(sheet, mark, selected.length === 1);
-  const [first, last] = selected.toSorted((a, b) => a.x - b.x);
+  const [first, last] = (slide?.pair ?? selected).toSorted((a, b) => a.x - b.x);
   if (first === undefined || last === undefined) return;
   if (relationOf(first, last) === "concurrent") drawTie(sheet, first, last);
   else if (showsOwnCounters(sheet.story, selected) && first.node === last.node)
@@ -65,6 +68,7 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
         places: (width, height) =>
           inside.map((y) => [side === "past" ? far + em * 0.4 : far - em * 0.4 - width, y - height / 2]),
         halo: null,
+        isOptional: true,
       });
   }
 }

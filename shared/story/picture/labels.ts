@@ -16,6 +16,7 @@ export interface Line {
   readonly text: string;
   readonly font: Font;
   readonly fill: string;
+  readonly isStruck?: boolean;
 }
 
 /** The top left corners at which a label of this size may stand, the best one first. */
@@ -31,6 +32,8 @@ export interface Label {
   readonly about?: Point;
   /** Null draws no halo. When absent, the halo has the colour of the ground. */
   readonly halo?: string | null;
+  /** True when the picture is complete without it. */
+  readonly isOptional?: boolean;
 }
 
 export interface Room {
@@ -40,6 +43,8 @@ export interface Room {
   /** Labels avoid these if they can. */
   readonly lines: readonly (readonly [Point, Point])[];
   readonly groundAt: (point: Point) => string;
+  /** Gets the labels for which there is no room. */
+  readonly onLeftOut?: (label: Label) => void;
 }
 
 const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
@@ -54,7 +59,8 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   const subjects = labels.flatMap(({ about }) => (about === undefined ? [] : [about]));
   return labels
     .toSorted((a, b) => b.importance - a.importance)
-    .flatMap(({ lines, places, target, about, halo }) => {
+    .flatMap((label) => {
+      const { lines, places, target, about, halo } = label;
       const widths = lines.map(({ text, font }) => measure(text, font));
       const width = Math.max(...widths);
       const height = lines.reduce((sum, { font }) => sum + font.size * leading, 0);
@@ -77,19 +83,22 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
         const cost = rank + crossingCost * room.lines.filter((line) => crosses(line, box)).length;
         if (best === null || cost < best.cost) best = { box, cost };
       }
-      if (best === null) return [];
+      if (best === null) {
+        room.onLeftOut?.(label);
+        return [];
+      }
       const { box } = best;
       // Two labels side by side must not read as one.
       taken.push({ ...box, left: box.left - height * 0.4, right: box.right + height * 0.4 });
       let top = box.top;
-      return lines.map(({ text, font, fill }, index): Shape => {
+      return lines.flatMap(({ text, font, fill, isStruck }, index): Shape[] => {
         const centred = (about?.[0] ?? box.left + width / 2) - widths[index]! / 2;
         const at: Point = [
           Math.max(box.left, Math.min(centred, box.right - widths[index]!)),
           top + (font.size * leading) / 2,
         ];
         top += font.size * leading;
-        return {
+        const words: Shape = {
           kind: "text",
           at,
           text,
@@ -98,6 +107,10 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
           ...(halo !== null && { halo: halo ?? room.groundAt(at) }),
           ...(target && { target }),
         };
+        const points: Point[] = [at, [at[0] + widths[index]!, at[1]]];
+        return isStruck === true
+          ? [words, { kind: "path", points, stroke: fill, width: font.size / 9 }]
+          : [words];
       });
     });
 }
@@ -116,12 +129,13 @@ function crosses([[x1, y1], [x2, y2]]: readonly [Point, Point], { left, top, rig
 
 /** Above and below a point, with a gap: centred first, then moved to either side. */
 export const beside =
-  ([x, y]: Point, gap: number): Places =>
-  (width, height) =>
-    [0.5, 0.75, 0.25, 1 + gap / width / 4, -gap / width / 4].flatMap((share): Point[] => [
-      [x - width * share, y - gap - height],
-      [x - width * share, y + gap],
-    ]);
+  ([x, y]: Point, gap: number, isBelowFirst = false): Places =>
+  (width, height) => {
+    const tops = isBelowFirst ? [y + gap, y - gap - height] : [y - gap - height, y + gap];
+    return [0.5, 0.75, 0.25, 1 + gap / width / 4, -gap / width / 4].flatMap((share) =>
+      tops.map((top): Point => [x - width * share, top]),
+    );
+  };
 
 /** Right or left of each of these points, on its height. */
 export const level =

@@ -3,11 +3,12 @@ import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
 import { drawBars } from "./draw-bars.ts";
 import { drawFaults } from "./draw-faults.ts";
-import { drawLanes, namesOf } from "./draw-lanes.ts";
+import { drawLanes } from "./draw-lanes.ts";
+import { namesOf, slideNamesOf } from "./draw-names.ts";
 import { drawMarks } from "./draw-marks.ts";
 import { drawMessages } from "./draw-messages.ts";
 import { drawOrder } from "./draw-order.ts";
-import { placeLabels } from "./labels.ts";
+import { type Label, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape } from "./shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
@@ -18,6 +19,8 @@ export interface Picture {
   readonly rows: readonly Row[];
   /** The part right of the lanes' names. */
   readonly plot: Box;
+  /** The words for which there was no room. */
+  readonly missing: readonly string[];
 }
 
 export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
@@ -28,9 +31,15 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
   const groundAt = (point: Point) =>
     layers.ground.find((shape) => shape.kind === "box" && overlaps(shape.box, around(point, 1)))?.fill ??
     "surface";
-  const bounds = { ...plot, right: plot.right + em * 0.5 };
-  const labels = placeLabels(sheet.labels, { bounds, taken, lines, groundAt }, frame.measure);
-  return { layers: [...sheet.inOrder, labels, namesOf(sheet)], rows: sheet.rows.rows, plot };
+  const bounds =
+    frame.slide === undefined
+      ? { ...plot, right: plot.right + em * 0.5 }
+      : { ...plot, left: em, right: frame.width - em * 0.6 };
+  const missing: string[] = [];
+  const onLeftOut = (label: Label) => label.isOptional === true || missing.push(label.lines[0]!.text);
+  const names = frame.slide === undefined ? namesOf(sheet) : slideNamesOf(sheet);
+  const labels = placeLabels(sheet.labels, { bounds, taken, lines, groundAt, onLeftOut }, frame.measure);
+  return { layers: [...sheet.inOrder, labels, names], rows: sheet.rows.rows, plot, missing };
 }
 
 const noteMax = 36;

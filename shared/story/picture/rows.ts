@@ -22,6 +22,8 @@ export interface Rows {
   readonly barHeight: number;
   /** The middle of each bar that has a row. */
   readonly barY: ReadonlyMap<Bar, number>;
+  /** The rows of the clients on a slide. */
+  readonly clients?: readonly { readonly name: string; readonly y: number }[];
 }
 
 interface Sighted {
@@ -59,6 +61,30 @@ export function rowsOf(
   const rows = shown.map((lane, index) => ({ ...lane, y: first + index * pitch }));
   const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
   return { rows, rowOf, pitch, top, barHeight, barY };
+}
+
+/** On a slide, the lanes take all the room below the clients. */
+export function slideRowsOf(
+  { bars }: Story,
+  { lanes, height, em }: { readonly lanes: readonly Lane[]; readonly height: number; readonly em: number },
+  names: readonly string[],
+): Rows {
+  const barHeight = Math.min(em * 2, height / 9);
+  const step = barHeight + Math.min(em * 0.7, height / 40);
+  const clients = names.map((name, index) => ({ name, y: em * 0.5 + index * step + barHeight / 2 }));
+  const top = names.length === 0 ? 0 : em * 0.6 + names.length * step;
+  // Labels of two lines need room above the first lane and below the last one.
+  const margin = Math.min(em * 4.2, Math.max(em * 2.3, (height - top) / (lanes.length + 1.2)));
+  const pitch = Math.min(em * 9, (height - top - margin * 2) / Math.max(1, lanes.length - 1));
+  const first = (top + height - pitch * (lanes.length - 1)) / 2;
+  const rows = lanes.map((lane, index) => ({ ...lane, y: first + index * pitch }));
+  const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  const barY = new Map(
+    bars.flatMap((bar) =>
+      clients.filter(({ name }) => name === bar.client).map(({ y }) => [bar, y] as const),
+    ),
+  );
+  return { rows, rowOf, pitch, top, barHeight, barY, clients };
 }
 
 /** Bars that overlap in time get different rows. The mark of a request without a row still tells of it. */

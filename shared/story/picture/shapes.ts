@@ -84,3 +84,12 @@ export function zigzag(left: number, right: number, y: number, tooth: number): P
     y + (index % 2 === 0 ? tooth : -tooth) * 0.3,
   ]);
 }
+
+export function moved(shape: Shape, [dx, dy]: Point): Shape {
+  const move = ([x, y]: Point): Point => [x + dx, y + dy];
+  if (shape.kind === "circle") return { ...shape, centre: move(shape.centre) };
+  if (shape.kind === "path") return { ...shape, points: shape.points.map(move) };
+  if (shape.kind === "text") return { ...shape, at: move(shape.at) };
+  const { left, top, right, bottom } = shape.box;
+  return { ...shape, box: { left: left + dx, top: top + dy, right: right + dx, bottom: bottom + dy } };
+}

@@ -1,8 +1,8 @@
 /** What the parts of a story's picture share while they draw: its geometry, its type, and the room that is taken. */
 import type { RequestId, TimeMs } from "../../ids.ts";
-import type { Mark, Story, Stretch } from "../types.ts";
+import type { Arrow, Bar, Mark, Story, Stretch, Stub } from "../types.ts";
 import type { Label } from "./labels.ts";
-import { type Lane, type Rows, rowsOf } from "./rows.ts";
+import { type Lane, type Rows, rowsOf, slideRowsOf } from "./rows.ts";
 import type { Box, Font, Measure, Point, Shape } from "./shapes.ts";
 
 /** What the person asked about. It is drawn loud. */
@@ -15,6 +15,23 @@ export interface Focus {
   readonly request: RequestId | null;
   /** Whether the light cones of the selected marks are drawn. */
   readonly hasCones: boolean;
+  readonly slide?: SlideFocus;
+}
+
+export type Stressed = Mark | Arrow | Stub | Bar;
+
+/** What the author of a slide points at. */
+interface SlideFocus {
+  /** The parts that are loud, with their colours. Null when the author points at nothing. */
+  readonly stress: ReadonlyMap<Stressed, string> | null;
+  readonly clocks: ReadonlyMap<Mark, string>;
+  readonly cone: Mark | null;
+  /** Two marks whose relation is drawn. */
+  readonly pair: readonly [Mark, Mark] | null;
+  /** The end of one request, and the beginning of a later one. */
+  readonly next: readonly [Mark, Mark] | null;
+  /** The last mark of each lane before a cut. */
+  readonly cut: readonly Mark[] | null;
 }
 
 export interface Frame {
@@ -36,10 +53,24 @@ export interface Frame {
   }[];
   /** A moment that is marked by a line. */
   readonly cursor?: TimeMs | null;
+  /** On a slide, each client has a row, no lane is folded, and no text is smaller than `sizeMin`. */
+  readonly slide?: { readonly clients: readonly string[]; readonly sizeMin: number };
 }
 
+/** The type of the names on a slide. */
+export const laneFont = (em: number): Font => ({ size: em * 1.35, weight: 700 });
+export const clientFont = (em: number): Font => ({ size: em * 1.05, weight: 450 });
+
 /** The part of the picture right of the lanes' names. */
-export function plotOf({ lanes, em, measure, width, height }: Omit<Frame, "left" | "unit">): Box {
+export function plotOf({ lanes, em, measure, width, height, slide }: Omit<Frame, "left" | "unit">): Box {
+  if (slide !== undefined) {
+    const names = [
+      ...lanes.map(({ name }) => measure(name, laneFont(em))),
+      ...slide.clients.map((name) => measure(name, clientFont(em))),
+    ];
+    const left = Math.min(width * 0.3, em * 2.8 + Math.max(em, ...names));
+    return { left, top: 0, right: width - em * 1.8, bottom: height };
+  }
   const widest = Math.max(
     em * 3.4,
     ...lanes.map(({ name }) => measure(name, { size: em * 1.1, weight: 600 })),
@@ -74,7 +105,10 @@ export class Sheet {
     [this.story, this.frame, this.focus, this.em] = [story, frame, focus, frame.em];
     this.plot = plotOf(frame);
     const sighted = { from: frame.left, to: frame.left + (this.plot.right - this.plot.left) / frame.unit };
-    this.rows = rowsOf(story, frame.lanes, frame.height, frame.em, sighted);
+    this.rows =
+      frame.slide === undefined
+        ? rowsOf(story, frame.lanes, frame.height, frame.em, sighted)
+        : slideRowsOf(story, frame, frame.slide.clients);
     this.half = Math.min(frame.em * 0.88, this.rows.pitch * 0.4);
     this.thin = Math.max(1.25, frame.em * 0.11);
   }
@@ -104,7 +138,7 @@ export class Sheet {
 
   /** `scale` is in multiples of the font size. */
   font(scale: number, weight = 500): Font {
-    return { size: this.em * scale, weight };
+    return { size: Math.max(this.frame.slide?.sizeMin ?? 0, this.em * scale), weight };
   }
 
   get inOrder(): Shape[][] {

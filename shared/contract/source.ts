@@ -1,0 +1,17 @@
+/**
+ * The source of a session: the text of the scenario or sketch that it was made from. A session keeps it, so that its
+ * slides can be made again wherever it is opened.
+ */
+import { z } from "zod";
+
+export const sourceSchema = z.object({
+  format: z.literal(1),
+  kind: z.enum(["scenario", "sketch"]),
+  /** The name of the file, for sentences about its lines. */
+  file: z.string(),
+  text: z.string(),
+  seed: z.number(),
+  /** Whether all expectations held in this run. A sketch has none. */
+  holds: z.boolean(),
+});
+export type Source = z.infer<typeof sourceSchema>;

@@ -1,0 +1,10 @@
+/** The figures that a slide can show, each with its options. A picture has one of them, or two. */
+import { z } from "zod";
+import { diagramSchema } from "./pictures/diagram.ts";
+
+export const pictureSchema = z
+  .strictObject({
+    diagram: diagramSchema,
+  })
+  .partial();
+export type PictureOptions = z.infer<typeof pictureSchema>;

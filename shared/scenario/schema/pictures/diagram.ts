@@ -1,0 +1,38 @@
+/** The options of a slide's space-time diagram. Events are named by their labels. */
+import { z } from "zod";
+import { eventMatchSchema, key, label, nodeIds } from "../terms.ts";
+
+const words = z.string().max(60);
+
+const saidSchema = z.strictObject({
+  text: words.optional().describe("Replaces the usual words. {name} is that detail of the event."),
+  note: words.optional().describe("A second, smaller line."),
+  tone: z.enum(["good", "bad"]).optional(),
+  on: z
+    .enum(["mark", "message"])
+    .optional()
+    .describe("Whether the words stand at the event or along its message."),
+});
+export type Said = z.infer<typeof saidSchema>;
+
+const pair = z.tuple([label, label]);
+
+export const diagramSchema = z
+  .strictObject({
+    keys: z.array(key).describe("The keys whose requests are drawn. The lanes show the values of the first."),
+    lanes: nodeIds.describe("The nodes that are drawn, from top to bottom."),
+    from: label.describe("The diagram begins here. By default, at the first step with a caption."),
+    hide: z.array(eventMatchSchema).describe("Events that are left out, with their messages."),
+    also: z.array(eventMatchSchema).describe("Events that are drawn although they carry no data."),
+    only: z.array(label).describe("No other events are drawn, except those under look and say."),
+    say: z.record(label, z.union([words.transform((text): Said => ({ text })), saidSchema])),
+    clients: z.boolean().describe("Whether clients have rows of their own."),
+    roles: z.boolean().describe("Whether leaders and candidates are shown on their lanes."),
+    clocks: z.enum(["none", "lamport", "vector"]),
+    cone: label.describe("The light cone of this event."),
+    concurrent: pair,
+    next: pair.describe("A request that was answered, and one that began after that."),
+    cut: z.array(label).min(2).describe("A cut through the diagram, behind one event of each lane."),
+  })
+  .partial();
+export type DiagramOptions = z.infer<typeof diagramSchema>;

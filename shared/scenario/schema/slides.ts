@@ -1,0 +1,66 @@
+/** The fields that make a scenario a deck of slides. None of them changes the run. */
+import { z } from "zod";
+import { expectationSchema } from "./expectations.ts";
+import { pictureSchema } from "./pictures.ts";
+import { label, labelsSchema } from "./terms.ts";
+
+/** A longer headline does not fit on a slide in type that the last row can read. */
+const captionLengthMax = 170;
+const caption = z.string().trim().min(1).max(captionLengthMax);
+
+/** What a slide shows of the run. */
+const shotSchema = z.strictObject({
+  look: z.array(label).optional().describe("Labels of the events that stand out. All others are faint."),
+  until: label.optional().describe("The moment that is shown: nothing after this event is drawn."),
+  picture: pictureSchema
+    .optional()
+    .describe("The figures of this slide. Their options are added to those under the scenario's picture."),
+});
+export type ShotOptions = z.infer<typeof shotSchema>;
+
+export const stepSlideFields = {
+  caption: caption.optional().describe("The headline of the step's slide. A step without one has no slide."),
+  ...shotSchema.shape,
+};
+
+const proofSchema = shotSchema.extend({ look: z.array(label).min(1) });
+
+const changeSchema = z.strictObject({
+  what: z.string().min(1).max(60).describe("The one thing that differs, as the heading of the second run."),
+  instead: z.string().min(1).max(60).describe("The heading of the first run."),
+  set: z
+    .record(z.string().min(1), z.json())
+    .describe(
+      'New values by their place in this file: "cluster.w", "steps.2.do.put.w". Lists count from 1. Null removes.',
+    ),
+  answer: caption,
+  label: labelsSchema.optional().describe("Further labels, and labels that mean another event in this run."),
+  before: shotSchema.optional().describe("What is shown of the first run. By default, its proof."),
+  proof: proofSchema,
+  expect: z.array(expectationSchema).min(1),
+});
+export type Change = z.infer<typeof changeSchema>;
+
+export const slideFields = {
+  summary: z
+    .string()
+    .max(100)
+    .optional()
+    .describe("One line for the list of lessons. It must not contain the answer."),
+  choices: z.array(z.string().min(1).max(80)).min(2).max(4).optional().describe("Answers to choose from."),
+  right: z.string().optional().describe("The right one of the choices."),
+  picture: pictureSchema.optional().describe("The figures of all slides. By default, a diagram."),
+  proof: proofSchema
+    .optional()
+    .describe("The picture of the answer. By default it shows the end of the run."),
+  why: z
+    .array(shotSchema.extend({ caption }))
+    .max(10)
+    .optional()
+    .describe("The reasons for the answer, one on each slide."),
+  changes: z
+    .array(changeSchema)
+    .max(4)
+    .optional()
+    .describe("Runs in which one thing differs. Each is shown beside this one."),
+};

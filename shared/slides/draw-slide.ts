@@ -1,0 +1,197 @@
+/** Draws one slide: the title of its deck, a dot for each slide, the headline, and below it the figures or choices. */
+import { type Box, type Measure, moved, type Shape } from "../story/picture/shapes.ts";
+import { type Canvas, type Deck, type Drawn, type Panel, sizeMin } from "./types.ts";
+import { heightOf, paragraph, wrap, wrapHeadline } from "./wrap.ts";
+
+/** What the person has done. */
+export interface Doing {
+  /** The index of their prediction. */
+  readonly chosen?: number | null;
+  /** The id of an event that they clicked. */
+  readonly selected?: number | null;
+}
+
+export interface DrawnSlide extends Drawn {
+  /** The place of each choice, for the buttons that a window lays over them. */
+  readonly choices: readonly Box[];
+  /** Where the headline ends. */
+  readonly top: number;
+}
+
+export const slideSize = { width: 1024, height: 768 } as const;
+
+/** The size in which a slide is drawn for a screen, before it is scaled to fit. An upright screen gets an upright slide. */
+export function sizeFor(width: number, height: number): Pick<Canvas, "width" | "height"> {
+  const ratio = width / height;
+  if (ratio < 0.9) return { width: 720, height: Math.round(Math.min(1200, 720 / ratio)) };
+  return { width: Math.round(Math.min(1400, Math.max(1024, 768 * ratio))), height: 768 };
+}
+
+const margin = 40;
+
+export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doing = {}): DrawnSlide {
+  const { width, height, measure } = canvas;
+  const slide = deck.slides[index]!;
+  const room = width - 2 * margin;
+  const { lines, font } = headline(slide.caption, room, measure);
+  const words = [...head(deck, index, canvas, doing), ...paragraph(lines, margin, 64, font, "text")];
+  const top = 64 + heightOf(lines, font) + 8;
+  const textFont = { size: 26, weight: 450 };
+  const text = slide.text === null ? [] : wrap(slide.text, textFont, room, measure);
+  words.push(...paragraph(text, margin, top + 10, textFont, "text-2"));
+  // A picture stays where it is, whether its headline has one line or two.
+  const below =
+    text.length > 0 ? top + heightOf(text, textFont) + 24 : Math.max(top, slide.kind === "change" ? 0 : 157);
+  const body = { left: 0, top: below, right: width, bottom: height - 12 };
+  const choices = slide.kind === "question" ? choiceBoxes(deck.choices.length, body) : [];
+  const drawn =
+    choices.length > 0
+      ? drawChoices(deck, choices, measure, doing)
+      : drawPanels(slide.panels(), body, measure, doing);
+  return { layers: [...drawn.layers, words], missing: drawn.missing, choices, top };
+}
+
+/** The largest type in which the headline takes two lines, or else three. */
+function headline(caption: string, room: number, measure: Measure) {
+  const tries = [
+    [34, 2],
+    [31, 2],
+    [30, 3],
+    [26, Infinity],
+  ].map(([size, most]) => {
+    const font = { size: size!, weight: 700 };
+    return { font, most: most!, lines: wrapHeadline(caption, font, room, measure) };
+  });
+  return tries.find(({ lines, most }) => lines.length <= most)!;
+}
+
+const beats = {
+  scene: null,
+  question: "Predict",
+  step: null,
+  answer: "Answer",
+  why: "Why",
+  change: "Change one thing",
+};
+const dotsMax = 14;
+
+function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = null }: Doing): Shape[] {
+  const { kind, caption } = deck.slides[index]!;
+  const [y, font, count] = [36, { size: sizeMin, weight: 500 }, deck.slides.length];
+  const counted = `${index + 1} of ${count}`;
+  const dotsWidth = count > dotsMax ? measure(counted, font) : count * 20;
+  const dots: Shape[] =
+    count > dotsMax
+      ? [{ kind: "text", at: [width - margin - dotsWidth, y], text: counted, font, fill: "text-3" }]
+      : deck.slides.map((_, place) => ({
+          kind: "circle",
+          centre: [width - margin - (count - place - 0.7) * 20, y],
+          radius: 6,
+          fill: place <= index ? "accent" : "line",
+        }));
+  const isJudged = kind === "answer" && chosen !== null && deck.right !== null;
+  const beat = !isJudged ? beats[kind] : chosen === deck.right ? "You were right" : "Not what you predicted";
+  const fill = !isJudged ? "accent" : chosen === deck.right ? "ok" : "danger";
+  const beatFont = { size: sizeMin, weight: 700 };
+  const left = margin + (beat === null ? 0 : measure(beat, beatFont) + 16);
+  const [first, ...rest] = wrap(deck.title, font, width - margin - dotsWidth - 40 - left, measure);
+  const title = caption === deck.title || first === undefined ? null : rest.length > 0 ? `${first}…` : first;
+  return [
+    ...(count > 1 ? dots : []),
+    ...(beat === null ? [] : [{ kind: "text", at: [margin, y], text: beat, font: beatFont, fill } as const]),
+    ...(title === null ? [] : [{ kind: "text", at: [left, y], text: title, font, fill: "text-3" } as const]),
+  ];
+}
+
+function choiceBoxes(count: number, { top, right, bottom }: Box): Box[] {
+  const pitch = Math.min(112, (bottom - top - 40) / count);
+  const first = top + Math.min(40, bottom - top - 20 - pitch * count);
+  return Array.from({ length: count }, (_, index) => ({
+    left: margin,
+    right: right - margin,
+    top: first + index * pitch,
+    bottom: first + (index + 1) * pitch - 18,
+  }));
+}
+
+function drawChoices({ choices }: Deck, boxes: readonly Box[], measure: Measure, { chosen }: Doing): Drawn {
+  const font = { size: 28, weight: 600 };
+  const parts = boxes.map((box, index): Shape[][] => {
+    const [isChosen, y] = [index === chosen, (box.top + box.bottom) / 2];
+    const lines = wrap(choices[index]!, font, box.right - box.left - 110, measure);
+    const number = String(index + 1);
+    const look = isChosen
+      ? { fill: "accent-soft", stroke: "accent", width: 4 }
+      : { fill: "surface-2", stroke: "line", width: 2 };
+    return [
+      [{ kind: "box", box, radius: 12, ...look }],
+      [{ kind: "circle", centre: [box.left + 46, y], radius: 23, fill: isChosen ? "accent" : "text-3" }],
+      [
+        {
+          kind: "text",
+          at: [box.left + 46 - measure(number, font) / 2, y],
+          text: number,
+          font,
+          fill: "on-accent",
+        },
+        ...paragraph(lines, box.left + 92, y - heightOf(lines, font) / 2, font, "text"),
+      ],
+    ];
+  });
+  return { layers: [0, 1, 2].map((layer) => parts.flatMap((part) => part[layer]!)), missing: [] };
+}
+
+const headingHeight = 36;
+
+function drawPanels(
+  panels: readonly Panel[],
+  body: Box,
+  measure: Measure,
+  { selected = null }: Doing,
+): Drawn {
+  const [width, height] = [body.right - body.left, body.bottom - body.top];
+  const isStacked = panels.some(({ figure }) => figure.isWide) || height > width;
+  const drawn = panels.map(({ heading, figure, isChanged }, index): Drawn => {
+    const size = isStacked
+      ? { width, height: height / panels.length }
+      : { width: width / panels.length, height };
+    const [left, top] = isStacked ? [0, body.top + index * size.height] : [index * size.width, body.top];
+    const used = heading === null ? 0 : headingHeight;
+    const { layers, missing } = figure.draw(
+      { ...size, height: size.height - used, measure },
+      isChanged ? null : selected,
+    );
+    const placed = layers.map((layer) =>
+      layer.map((shape) => moved(isChanged ? withoutTarget(shape) : shape, [left, top + used])),
+    );
+    if (heading === null) return { layers: placed, missing };
+    const inset = isStacked || index === 0 ? margin : margin / 4;
+    const box = {
+      left: left + inset,
+      right: left + size.width - (isStacked || index > 0 ? margin : margin / 4),
+      top: top + 2,
+      bottom: top + headingHeight,
+    };
+    const font = { size: 22, weight: 700 };
+    const text: Shape = {
+      kind: "text",
+      at: [box.left + 12, (box.top + box.bottom) / 2],
+      text: heading,
+      font,
+      fill: isChanged ? "accent" : "text-2",
+    };
+    return {
+      layers: [
+        ...placed,
+        [{ kind: "box", box, radius: 6, fill: isChanged ? "accent-soft" : "surface-2" }],
+        [text],
+      ],
+      missing: measure(heading, font) > box.right - box.left - 20 ? [...missing, heading] : missing,
+    };
+  });
+  return { layers: drawn.flatMap(({ layers }) => layers), missing: drawn.flatMap(({ missing }) => missing) };
+}
+
+function withoutTarget({ target: _, ...shape }: Shape): Shape {
+  return shape;
+}

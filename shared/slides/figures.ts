@@ -1,0 +1,25 @@
+/** The figures that a lesson can ask for, by their names in its file. */
+import type { PictureOptions } from "../scenario/schema/pictures.ts";
+import { diagramOf } from "./figures/diagram.ts";
+import type { Shot } from "./shot.ts";
+import type { Figure } from "./types.ts";
+
+type Options = { [Name in keyof PictureOptions]-?: NonNullable<PictureOptions[Name]> };
+
+const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot: Shot) => Figure } = {
+  diagram: diagramOf,
+};
+
+const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>
+  makers[name](options, shot);
+
+/** `own`: the figures that one slide names. Their options are added to the `usual` ones of the lesson. */
+export function figuresOf(
+  usual: PictureOptions = { diagram: {} },
+  own: PictureOptions = usual,
+  shot: Shot,
+): Figure[] {
+  return (Object.keys(own) as (keyof Options)[]).map((name) =>
+    make(name, { ...usual[name], ...own[name] } as Options[typeof name], shot),
+  );
+}

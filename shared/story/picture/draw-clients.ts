@@ -1,0 +1,96 @@
+/** Draws the requests on a slide: each is a bar in the row of its client, with its outcome inside. */
+import type { Bar, Mark } from "../types.ts";
+import { level } from "./labels.ts";
+import type { Box, Point } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+export function drawClients(sheet: Sheet): void {
+  const { em, rows, layers, thin, frame } = sheet;
+  const { stress, next } = sheet.focus.slide!;
+  const boxes = new Map<Bar, Box>();
+  for (const [bar, y] of rows.barY) {
+    const stressed = stress?.get(bar);
+    const tone = bar.outcome === "failed" ? "danger" : (bar.value?.tone ?? "value-old");
+    const strong = stressed === undefined || stressed === "text" ? tone : stressed;
+    const font = stressed === undefined ? sheet.font(1.05, 550) : sheet.font(1.15, 700);
+    const width = frame.measure(bar.text, font) + em * 0.7;
+    const left = sheet.px(bar.from);
+    // A request that is answered in its own step is a short bar.
+    const right = Math.max(left + em * 0.7, Math.min(sheet.plot.right, sheet.px(bar.to ?? Infinity)));
+    const box = { left, right, top: y - rows.barHeight / 2, bottom: y + rows.barHeight / 2 };
+    const target = { kind: "event", id: (bar.answered ?? bar.asked).lead.id } as const;
+    boxes.set(bar, box);
+    layers.bands.push({
+      kind: "box",
+      box,
+      radius: em * 0.35,
+      fill: `${strong}-soft`,
+      stroke: strong,
+      width: thin * (stressed === undefined ? 0.5 : 1.6),
+      target,
+    });
+    const isInside = width <= right - left;
+    if (!isInside) sheet.taken.push(box);
+    sheet.labels.push({
+      lines: [{ text: bar.text, fill: strong, font }],
+      importance: 101,
+      places: (textWidth, height) =>
+        (isInside ? [(left + right - textWidth) / 2] : [right + em * 0.4, left - em * 0.4 - textWidth]).map(
+          (x) => [x, y - height / 2],
+        ),
+      halo: null,
+      target,
+    });
+    for (const mark of stressed === undefined ? [] : [bar.answered]) {
+      const point = mark && sheet.pointOf(mark);
+      if (point !== null)
+        layers.lanes.push({
+          kind: "path",
+          points: [[point[0], box.bottom], point],
+          stroke: strong,
+          width: thin * 0.8,
+          dash: [1.5, em * 0.3],
+        });
+    }
+  }
+  const boxOf = (mark: Mark) =>
+    [...boxes].find(([{ asked, answered }]) => asked === mark || answered === mark)?.[1];
+  const [first, second] = (next ?? []).map(boxOf);
+  if (first !== undefined && second !== undefined && first.right < second.left)
+    drawThen(sheet, first, second);
+}
+
+/** An arrow from the moment at which one request ends to the beginning of the next. */
+function drawThen({ em, layers, labels, thin, ...sheet }: Sheet, first: Box, second: Box): void {
+  const [x, y, tip] = [first.right, (second.top + second.bottom) / 2, second.left - 3];
+  const pen = { stroke: "text", width: thin * 1.2 };
+  const head: Point[] = [
+    [tip, y],
+    [tip - em * 0.6, y - em * 0.28],
+    [tip - em * 0.6, y + em * 0.28],
+  ];
+  layers.loud.push(
+    {
+      kind: "path",
+      points: [
+        [x, (first.top + first.bottom) / 2],
+        [x, y],
+        [tip - em * 0.4, y],
+      ],
+      ...pen,
+    },
+    { kind: "path", points: head, isClosed: true, fill: "text" },
+  );
+  labels.push({
+    lines: [
+      {
+        text: "then",
+        fill: "text",
+        font: { size: Math.max(sheet.frame.slide!.sizeMin, em * 1.05), weight: 700 },
+      },
+    ],
+    importance: 97,
+    places: level([[x, y]], em * 0.5),
+  });
+  sheet.taken.push({ left: x, right: tip, top: y - 4, bottom: y + 4 });
+}
