@@ -8,6 +8,7 @@ import { disks } from "./mutants/disks.ts";
 import { order } from "./mutants/order.ts";
 import { raft } from "./mutants/raft.ts";
 import { replication } from "./mutants/replication.ts";
+import { scale } from "./mutants/scale.ts";
 import { storms } from "./mutants/storms.ts";
 
 export type { Mutant };
@@ -15,6 +16,7 @@ export const mutants: readonly Mutant[] = [
   ...order,
   ...conflicts,
   ...replication,
+  ...scale,
   ...disks,
   ...raft,
   ...storms,

@@ -173,21 +173,4 @@ export const order: readonly Mutant[] = [
     change: (source) => without(source, "restart"),
     violates: [1, 2],
   },
-  {
-    file: "20-gossip-spreads.yaml",
-    because: "nobody gossips",
-    change(source) {
-      source.cluster.membership = { ...source.cluster.membership, gossipNodes: 0 };
-    },
-    violates: [1, 3],
-  },
-  {
-    file: "20-gossip-spreads.yaml",
-    because: "nobody sleeps",
-    change(source) {
-      without(source, "pause", "resume");
-      for (const step of stepsOf(source).slice(2, 4)) delete step.when;
-    },
-    violates: [2],
-  },
 ];

@@ -33,16 +33,6 @@ export const replication: readonly Mutant[] = [
     violates: [4, 5],
   },
   {
-    file: "16-ring-against-modulo.yaml",
-    because: "nobody joins",
-    change(source) {
-      without(source, "add");
-      replace(source, '["A","B","C","D","E"]', '["A","B","C","D"]');
-      source.cluster.nodes = ["A", "B", "C", "D"];
-    },
-    violates: [1],
-  },
-  {
     file: "11-read-repair.yaml",
     because: "nothing is lost",
     change: (source) => without(source, "rule"),
@@ -170,24 +160,5 @@ export const replication: readonly Mutant[] = [
     because: "every disk is lost at the end",
     change: emptyDisks,
     violates: [8, 9, 10],
-  },
-  {
-    file: "15-merkle-anti-entropy.yaml",
-    because: "nothing is lost, and there are fewer keys",
-    change(source) {
-      without(source, "rule", "end-rule");
-      replace(source, '"keys":10000', '"keys":500');
-    },
-    violates: [1, 2],
-  },
-  {
-    file: "15-merkle-anti-entropy.yaml",
-    because: "nobody compares",
-    change(source) {
-      without(source, "compare");
-      for (const step of stepsOf(source)) delete step.when;
-      replace(source, '"keys":10000', '"keys":500');
-    },
-    violates: [2, 3, 4, 5, 6],
   },
 ];
