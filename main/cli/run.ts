@@ -51,7 +51,7 @@ async function run(file: string, flags: RunFlags, version: string): Promise<numb
   const folder = flags.out ?? `run-${basename(file, extname(file))}-${seed}`;
   // Checked before the folder of an earlier run is replaced.
   assertRoomFor(scenario);
-  const left = openRunFolder(folder, { text, force: flags.force === true, rendererDir: builtRenderer });
+  const left = openRunFolder(folder, { text, file, force: flags.force === true, rendererDir: builtRenderer });
   try {
     if (left.told !== null) tell(left.told);
     return await runInto(left, { text, scenario, folder, flags, version });

@@ -71,7 +71,7 @@ async function runSimulation(file: string, flags: SimulateFlags, version: string
   const earlier = flags.compare === undefined ? null : readRunFolder(flags.compare);
   const folder = flags.out ?? `run-${basename(file, extname(file))}-${seed}`;
   const rarePaths = flags.rarePaths ?? takesRarePaths(scenario);
-  const left = openRunFolder(folder, { text, force: flags.force === true, rendererDir: builtRenderer });
+  const left = openRunFolder(folder, { text, file, force: flags.force === true, rendererDir: builtRenderer });
   let result: SimulationResult;
   let page: string | null;
   try {

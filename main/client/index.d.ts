@@ -109,6 +109,7 @@ export type CommandName =
   | "session.list"
   | "session.open"
   | "session.save"
+  | "session.source"
   | "snapshot.cancel"
   | "snapshot.collect"
   | "snapshot.delete"
@@ -449,6 +450,8 @@ export type CommandParams = {
   "session.open": { session: string };
   /** Saves the recording so far under a name. Recording continues. */
   "session.save": { name: string };
+  /** Returns the scenario or sketch that a session was made from, or null. */
+  "session.source": { session: string };
   "snapshot.cancel": Record<string, never>;
   "snapshot.collect": { id: string };
   "snapshot.delete": { id: string };
@@ -559,6 +562,7 @@ export interface CommandResults
   "session.list": { sessions: SessionInfo[] };
   "session.save": SessionInfo;
   "session.open": SessionInfo;
+  "session.source": { source: Source | null };
   "session.delete": Record<string, never>;
   "session.import": SessionInfo;
   "session.export": { path: string };
@@ -1070,6 +1074,15 @@ export interface DataAnswer {
   };
   readonly latencyMs: number;
 }
+
+export type Source = {
+  format: 1;
+  kind: "scenario" | "sketch";
+  file: string;
+  text: string;
+  seed: number;
+  holds: boolean;
+};
 
 /** An event as the recorder has numbered it: `id` grows in the order of arrival and is the paging cursor. */
 export interface RecordedEvent extends TraceEvent {

@@ -56,7 +56,7 @@ function tellStep({ op, name, detail }: RecordedEvent): void {
 
 function keep(folder: string, source: string, result: SimulationResult, rarePaths: boolean): void {
   const name = `${scenario.name}, seed ${result.seed}, simulated`;
-  const left = openRunFolder(folder, { text: source, force: true });
+  const left = openRunFolder(folder, { text: source, force: true, ...(source === text && { file }) });
   try {
     left.write(simulatedRun(name, source, result, rarePaths));
   } finally {

@@ -329,6 +329,7 @@ function readingHandlers({ sessions }: CommandContext) {
     "session.export": async ({ session, path, force }) => ({
       path: await sessions.export(session, userPath(path), force),
     }),
+    "session.source": ({ session }) => ({ source: sessions.source(session) }),
     "annotations.get": ({ session }) => sessions.annotations(session),
     "annotations.change": ({ session, ...change }) => sessions.annotate(session, change),
     "events.page": ({ session, after, limit }) => sessions.page(session, after, limit),

@@ -14,6 +14,7 @@ import { randomBytes } from "node:crypto";
 import Database from "better-sqlite3";
 import { type Annotations, noAnnotations, parseAnnotations } from "../../shared/contract/annotations.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { type RecordedEvent, type TraceEvent, traceVersion } from "../../shared/trace/event.ts";
 import type { SessionIndex } from "../../shared/trace/session-index.ts";
@@ -112,11 +113,12 @@ export class SessionFile {
   }
 
   /** Makes a new, empty session that is ready for recording. There must be no file with this name. */
-  static create(path: string, meta: SessionMeta): SessionFile {
+  static create(path: string, meta: SessionMeta, source: Source | null = null): SessionFile {
     closeSync(openSync(path, "wx", ownMode));
     return SessionFile.#record(path, (db) => {
       db.exec(schema);
       writeMeta(db, { version: String(traceVersion), ...meta, createdAt: String(meta.createdAt) });
+      if (source !== null) writeMeta(db, { source: JSON.stringify(source) });
       return meta;
     });
   }
@@ -218,6 +220,11 @@ export class SessionFile {
       recording,
       ...(note !== null && { note }),
     };
+  }
+
+  /** The scenario or sketch that this session was made from. */
+  get source(): Source | null {
+    return parseSource(this.#db.prepare("SELECT value FROM meta WHERE key = 'source'").pluck().get());
   }
 
   get annotations(): Annotations {

@@ -10,6 +10,7 @@ import { basename, join } from "node:path";
 import { type AnnotationChange, type Annotations, withChange } from "../../shared/contract/annotations.ts";
 import type { CommandResults } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
@@ -230,6 +231,10 @@ export class Sessions {
 
   find(id: string, search: SessionSearch): Promise<{ id: number; at: number } | null> {
     return findIn(() => this.#file(id), search);
+  }
+
+  source(id: string): Source | null {
+    return this.#file(id).source;
   }
 
   annotations(id: string): Annotations {

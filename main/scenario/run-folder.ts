@@ -17,6 +17,7 @@ import { basename, dirname, join } from "node:path";
 import { z } from "zod";
 import { historyToJsonLines } from "../../shared/checks/json-lines.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { Source } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { historyOf } from "../../shared/scenario/history.ts";
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
@@ -24,7 +25,7 @@ import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { markFolder } from "../files/mark.ts";
 import { takeLock } from "../lab/lock.ts";
-import { SessionFile } from "../lab/session-file.ts";
+import { SessionFile, type SessionMeta } from "../lab/session-file.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
@@ -96,6 +97,8 @@ const batchEvents = 10_000;
 export interface RunFolderOptions {
   /** Text of the scenario that will be run. */
   readonly text: string;
+  /** Its file. The session keeps the name, without the folder. */
+  readonly file?: string;
   /** Accepts a folder that holds something other than a run. */
   readonly force?: boolean;
   /** The folder of the built window. With it, a violated run leaves a page. */
@@ -115,10 +118,8 @@ export interface RunFolder {
  * Locks the folder, which may be new or hold an earlier run that will be replaced. Throws LabError when it holds
  * something other than a run, or when another run is using it.
  */
-export function openRunFolder(
-  folder: string,
-  { text, force = false, rendererDir }: RunFolderOptions,
-): RunFolder {
+export function openRunFolder(folder: string, options: RunFolderOptions): RunFolder {
+  const { text, force = false } = options;
   if (folder === "") throw new LabError("bad_input", "The folder of a run needs a name: give --out one.");
   try {
     makeDirectory(folder);
@@ -143,7 +144,7 @@ export function openRunFolder(
       files.clear();
       const told = setAsideStrangers(folder);
       makeDirectory(join(folder, runFiles.nodes));
-      return { told, write: (run) => writeRunFolder(folder, run, rendererDir), close };
+      return { told, write: (run) => writeRunFolder(folder, run, options), close };
     } catch (error) {
       close();
       throw error;
@@ -181,15 +182,16 @@ const cannotBeWritten = (folder: string, cause: unknown) =>
   );
 
 /** run.json is written last, so a folder that has it is complete. */
-function writeRunFolder(folder: string, run: FinishedRun, rendererDir?: string): string | null {
+function writeRunFolder(folder: string, run: FinishedRun, options: RunFolderOptions): string | null {
   try {
-    return writeRun(folder, run, rendererDir);
+    return writeRun(folder, run, options);
   } catch (error) {
     throw cannotBeWritten(folder, error);
   }
 }
 
-function writeRun(folder: string, run: FinishedRun, rendererDir?: string): string | null {
+function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): string | null {
+  const { file: scenarioFile = runFiles.scenario, rendererDir } = options;
   const { name, text, world, seed, version, verdict, record, traceSha256, ms, reached, rarePaths } = run;
   const { events } = record;
   writeFileSync(join(folder, runFiles.scenario), text);
@@ -199,10 +201,13 @@ function writeRun(folder: string, run: FinishedRun, rendererDir?: string): strin
   // Simulated events bear virtual times, and people look for a recording by the day on which they made it.
   const createdAt = world === "simulated" ? Date.now() : Math.floor(events[0]?.at ?? 0);
   const meta = { name, createdAt, recordedBy: version };
-  writeSession(join(folder, runFiles.session), { id: basename(folder), ...meta }, events);
+  const holds = verdict.verdict === "holds";
+  const source: Source = { format: 1, kind: "scenario", file: basename(scenarioFile), text, seed, holds };
+  writeSession(join(folder, runFiles.session), { id: basename(folder), ...meta }, source, events);
   const { run: _, nodes: lanes, page: pageName, ...single } = runFiles;
   const left = [...Object.values(single), ...nodes.map((node) => `${lanes}/${node}.jsonl`)];
-  const page = rendererDir === undefined ? null : violationPage(meta, events, verdict, rendererDir);
+  const page =
+    rendererDir === undefined ? null : violationPage({ meta, events, source }, verdict, rendererDir);
   if (page !== null) {
     writeFileSync(join(folder, pageName), page);
     left.push(pageName);
@@ -269,15 +274,11 @@ function writeLanes(folder: string, events: readonly RecordedEvent[]): string[] 
 
 function writeSession(
   path: string,
-  meta: {
-    readonly id: string;
-    readonly name: string;
-    readonly createdAt: number;
-    readonly recordedBy: string;
-  },
+  meta: SessionMeta,
+  source: Source,
   events: readonly RecordedEvent[],
 ): void {
-  const session = SessionFile.create(path, meta);
+  const session = SessionFile.create(path, meta, source);
   try {
     for (let from = 0; from < events.length; from += batchEvents) {
       session.append(events.slice(from, from + batchEvents));

@@ -7,8 +7,11 @@ import type { Recording } from "../transfer/recording.ts";
 
 /** Returns null when nothing is violated, or when the run is too long for a page. */
 export function violationPage(
-  meta: Recording["meta"],
-  events: readonly RecordedEvent[],
+  {
+    meta,
+    events,
+    source,
+  }: Required<Pick<Recording, "meta" | "source">> & { events: readonly RecordedEvent[] },
   verdict: RunVerdict,
   rendererDir: string,
 ): string | null {
@@ -23,6 +26,7 @@ export function violationPage(
     meta: { ...meta, note: notes[0]!.text },
     events,
     annotations: { ...noAnnotations, notes },
+    source,
   };
   return [
     ...pageOf(recording, { event: notes[0]!.event, marked: [...violated[0]!.proof] }, rendererDir),

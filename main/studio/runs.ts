@@ -38,8 +38,8 @@ export class Runs {
   readonly #worlds: Worlds;
   #state: ScenarioRunState | null = null;
   #count = 0;
-  /** Recordings of simulated runs, by scenario and the hash of their trace. */
-  readonly #recorded = new Map<string, string>();
+  /** Recordings of simulated runs, by scenario, seed and the hash of their trace. */
+  readonly #recorded = new Map<string, { readonly session: string; readonly text: string }>();
   #running: { readonly ending: AbortController; readonly over: Promise<void> } | null = null;
 
   constructor(tools: StudioTools, worlds: Worlds) {
@@ -121,9 +121,10 @@ export class Runs {
       };
       const { verdict, traceSha256 } = await this.#worlds[world](options);
       if (signal.aborted) return this.#end({ status: "cancelled" });
-      const name = `${loaded.id} ${traceSha256}`;
-      const session = this.#sameAs(name) ?? sessions.import(join(folder, "session.lightcone")).id;
-      if (traceSha256 !== null) this.#recorded.set(name, session);
+      const name = `${loaded.id} ${seed} ${traceSha256}`;
+      const session =
+        this.#sameAs(name, loaded.text) ?? sessions.import(join(folder, "session.lightcone")).id;
+      if (traceSha256 !== null) this.#recorded.set(name, { session, text: loaded.text });
       const steps = await this.#stepsOf(session);
       this.#end({ status: "over", verdict, traceSha256, session, steps });
     } catch (error) {
@@ -137,10 +138,14 @@ export class Runs {
     }
   }
 
-  /** The recording of the same run, event for event, if it still exists: one of them is enough. */
-  #sameAs(run: string): string | null {
+  /**
+   * The recording of the same run, event for event, if it still exists: one of them is enough. The text must be the same
+   * too, because captions do not change the trace.
+   */
+  #sameAs(run: string, text: string): string | null {
     const known = this.#recorded.get(run);
-    return this.#tools.sessions.list().find(({ id }) => id === known)?.id ?? null;
+    if (known?.text !== text) return null;
+    return this.#tools.sessions.list().find(({ id }) => id === known.session)?.id ?? null;
   }
 
   /**

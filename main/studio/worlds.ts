@@ -46,7 +46,7 @@ export const playReal =
       onProgress: (progress) => options.onProgress(progress),
     });
     const name = `${scenario.name}, seed ${seed}, on real processes`;
-    const left = openRunFolder(folder, { text });
+    const left = openRunFolder(folder, { text, file: loaded.path });
     try {
       left.write(realRun(name, text, { seed, version, ...result }));
     } finally {

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { parseAnnotations } from "../../shared/contract/annotations.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import { parseSource } from "../../shared/contract/source.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { ownDrafts } from "../../shared/import/events.ts";
 import { type InputFile, type Place, type Problems, refusal } from "../../shared/import/problems.ts";
@@ -28,7 +29,7 @@ const block = (type: string, value: unknown) =>
   `<script type="${type}">${gzipSync(JSON.stringify(value)).toString("base64")}</script>\n`;
 
 export function* pageOf(
-  { meta, events, annotations }: Recording,
+  { meta, events, annotations, source }: Recording,
   view: PageView,
   rendererDir: string,
 ): Generator<string> {
@@ -45,6 +46,7 @@ export function* pageOf(
     version: pageVersion,
     events: events.length,
     annotations: JSON.stringify(annotations),
+    ...(source && { source: JSON.stringify(source) }),
     view,
   };
   yield `<!doctype html>
@@ -123,5 +125,6 @@ export function readPage(file: InputFile): Recording {
     meta: { name, createdAt, recordedBy, ...(note !== "" && { note }) },
     events,
     annotations: parseAnnotations(about.annotations),
+    source: events.length === promised ? parseSource(about.source) : null,
   };
 }

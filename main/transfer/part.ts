@@ -94,6 +94,7 @@ export function asRecording(
       meta: { name, createdAt, recordedBy, ...(note !== "" && { note }) },
       events,
       annotations: { ...annotations, notes },
+      source: isWhole ? session.source : null,
     },
     view: {
       ...(!isWhole && { from: start - history.first, to: end - history.first }),

@@ -7,6 +7,7 @@ import type {
   LabConnection,
 } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import { parseSource } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { blockEvents, blockTypes, type PageAbout } from "../../shared/page/blocks.ts";
@@ -72,6 +73,7 @@ export async function connectPage(): Promise<{
       );
       return { events: events.slice(after % blockEvents).concat(...more), last };
     },
+    "session.source": () => ({ source: parseSource(about.source) }),
     "annotations.get": () => annotations,
     "annotations.change"(change) {
       annotations = withChange(annotations, change);

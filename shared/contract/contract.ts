@@ -10,6 +10,7 @@ import { consistency, requestToken } from "../scenario/schema/terms.ts";
 import { settingsSchema } from "../replication/settings.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
+import type { Source } from "./source.ts";
 import { type StudioResults, studioSchemas } from "./studio.ts";
 import { type TransferResults, transferSchemas } from "./transfer.ts";
 import {
@@ -187,6 +188,8 @@ export const commandSchemas = {
   /** Saves the recording so far under a name. Recording continues. */
   "session.save": z.object({ name: z.string().min(1).max(100) }),
   "session.open": session,
+  /** Returns the scenario or sketch that a session was made from, or null. */
+  "session.source": session,
   /** Deletes a session. If no other recording of its cluster is kept, the data of the cluster is deleted too. */
   "session.delete": session,
   /** Checks a session file from elsewhere on this machine and copies it into the lab's folder. */
@@ -325,6 +328,7 @@ export interface CommandResults
   "session.list": { sessions: SessionInfo[] };
   "session.save": SessionInfo;
   "session.open": SessionInfo;
+  "session.source": { source: Source | null };
   "session.delete": Record<string, never>;
   "session.import": SessionInfo;
   "session.export": { path: string };

@@ -15,3 +15,12 @@ export const sourceSchema = z.object({
   holds: z.boolean(),
 });
 export type Source = z.infer<typeof sourceSchema>;
+
+/** Reads a source that was stored as JSON. A damaged one, or one of a later format, counts as none. */
+export function parseSource(stored: unknown): Source | null {
+  try {
+    return typeof stored === "string" ? sourceSchema.parse(JSON.parse(stored)) : null;
+  } catch {
+    return null;
+  }
+}

@@ -25,6 +25,8 @@ export const aboutSchema = z.object({
   events: z.number(),
   /** As `parseAnnotations` reads them. */
   annotations: z.string(),
+  /** As `parseSource` reads it. It has a format number of its own, and readers that do not know it skip it. */
+  source: z.string().optional(),
   view: pageViewSchema,
 });
 export type PageAbout = z.infer<typeof aboutSchema>;

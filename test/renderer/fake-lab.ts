@@ -100,6 +100,7 @@ export function createFakeLab(nodeCount = 3) {
       const answer = answers[name] as ((params: unknown) => CommandResults[Name]) | undefined;
       if (answer !== undefined) return answer(params);
       if (name === "lab.state") return state as CommandResults[Name];
+      if (name === "session.source") return { source: null } as CommandResults[Name];
       if (name === "annotations.get") return noAnnotations as CommandResults[Name];
       if (name === "events.page") {
         const { session, after, limit } = params as { session: string; after: number; limit: number };

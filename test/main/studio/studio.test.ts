@@ -273,3 +273,20 @@ it("leaves nothing behind when the lab closes while a scenario and a hunt run", 
   await other.close();
   expect(started.filter(isRunning)).toEqual([]);
 });
+
+it("a recording keeps the text of its scenario, also when only a caption has changed", async () => {
+  const recordWith = async (caption: string) => {
+    const text = `name: told\ncluster: { nodes: [A] }\nsteps: [{ do: { note: look }, caption: ${caption} }]\n`;
+    const content = Buffer.from(text).toString("base64");
+    const { scenario } = await lab.call("scenario.open", { name: "told.yaml", content });
+    const { session } = await lab.call("scenario.record", { scenario: scenario!, seed: 2 });
+    const { source } = await lab.call("session.source", { session });
+    expect(source).toEqual({ format: 1, kind: "scenario", file: "told.yaml", text, seed: 2, holds: true });
+    return session;
+  };
+  expect(await recordWith("First")).toBe(await recordWith("First"));
+  await recordWith("Second");
+  expect(await lab.call("session.source", { session: (await lab.state()).session.id })).toEqual({
+    source: null,
+  });
+});

@@ -55,7 +55,8 @@ export async function importFile(
   );
   const session = SessionFile.open(made!, true);
   try {
-    return { meta: session.meta, events: session.page(0, session.last), annotations: session.annotations };
+    const { meta, annotations, source } = session;
+    return { meta, events: session.page(0, session.last), annotations, source };
   } finally {
     session.close();
   }
