@@ -2,6 +2,7 @@ import react from "@vitejs/plugin-react";
 import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build, defineConfig, type Plugin, type Rolldown, type UserConfig } from "vite";
+import { sitePlugins } from "./main/site/plugins.ts";
 
 /** Paths are absolute: a build gives the same files wherever it is started. */
 const at = (...parts: string[]) => join(import.meta.dirname, ...parts);
@@ -76,7 +77,8 @@ const licences: Plugin = {
 /**
  * Four builds, one per world: `renderer` (the window), `main` (everything that runs under Node), `preload` (the one
  * CommonJS file a sandboxed Electron window may load) and `client` (what other people's programs import). They need no other package: only electron stays
- * outside, where there is one, and better-sqlite3 lies beside them as it is.
+ * outside, where there is one, and better-sqlite3 lies beside them as it is. A fifth, `site`, is the window with a lab inside the
+ * page. Only `npm run build:site` makes it.
  */
 const builds: Record<string, UserConfig> = {
   renderer: {
@@ -93,6 +95,25 @@ const builds: Record<string, UserConfig> = {
       chunkSizeWarningLimit: 1500,
       rolldownOptions: {
         input: ["index.html", "desktop.html", "page.html"].map((name) => at("renderer", name)),
+      },
+    },
+  },
+  site: {
+    root: at("renderer"),
+    base: "./",
+    plugins: [react(), licences, sitePlugins(at())],
+    build: {
+      outDir: at("dist", "site"),
+      emptyOutDir: true,
+      target: "es2023",
+      // The page may ask for nothing but its scripts and its style, so fonts and pictures are inside them.
+      assetsInlineLimit: Infinity,
+      cssCodeSplit: false,
+      modulePreload: false,
+      chunkSizeWarningLimit: 2000,
+      rolldownOptions: {
+        input: { site: at("renderer", "entry.site.tsx") },
+        output: { format: "cjs", strict: true },
       },
     },
   },

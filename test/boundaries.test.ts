@@ -184,6 +184,7 @@ const allowed: Record<string, readonly string[]> = {
   "main/hunt": ["shared", "main/files", "main/storage", "main/lab", "main/scenario"],
   "main/speed": ["shared", "main/files", "main/lab"],
   "main/studio": ["shared", "main/speed", "main/files", "main/lab", "main/scenario", "main/hunt"],
+  "main/site": ["shared", "main/studio", "package.json"],
   "main/web": ["shared", "main/files", "main/http", "main/lab"],
   "main/electron": ["shared", "main/files", "main/terminal", "main/lab", "main/studio", "package.json"],
   "main/client": ["shared", "main/lab/data-dir.ts", "main/web"],
@@ -253,8 +254,10 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/timeline",
   ],
   "renderer/page": ["shared", "renderer/base", "renderer/transfer"],
+  "renderer/site": ["shared", "renderer/base"],
   "renderer/shell": ["shared", "renderer"],
   "renderer/entry.page.tsx": ["renderer/base", "renderer/page", "renderer/shell"],
+  "renderer/entry.site.tsx": ["renderer/base", "renderer/site", "renderer/shell"],
   "renderer/entry.web.tsx": ["renderer/base", "renderer/shell"],
   "renderer/entry.electron.tsx": ["renderer/base", "renderer/shell"],
 };

@@ -1,6 +1,7 @@
 /** The handlers of all commands of the contract, and how Ctrl+Z undoes each. */
-import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
+import type { CommandParams } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { Handlers } from "../../shared/contract/handlers.ts";
 import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import { asKey } from "../../shared/ids.ts";
@@ -32,12 +33,6 @@ export interface CommandContext {
   readonly snapshotsDir: string;
   readonly transfers: Transfers;
 }
-
-export type Handlers = {
-  readonly [Name in CommandName]: (
-    params: CommandParams<Name>,
-  ) => CommandResults[Name] | Promise<CommandResults[Name]>;
-};
 
 const done: Record<string, never> = {};
 

@@ -1,4 +1,5 @@
 /** The commands for a node's storage: to look at it, and to break it on purpose. */
+import type { Handlers } from "../../shared/contract/handlers.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import {
   type LiveDiskFault,
@@ -7,7 +8,7 @@ import {
   storageViewSchema,
 } from "../../shared/contract/storage.ts";
 import type { Cluster } from "./cluster.ts";
-import type { CommandContext, Handlers } from "./commands.ts";
+import type { CommandContext } from "./commands.ts";
 import { listCopies } from "./disk-copies.ts";
 import { exchange, type ExchangeTarget } from "./exchange.ts";
 import { readRecords } from "./log-records.ts";

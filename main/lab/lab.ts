@@ -9,7 +9,6 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { z } from "zod";
 import {
   type CommandName,
   type CommandParams,
@@ -19,18 +18,17 @@ import {
   type LabEvents,
 } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import { type Handlers, paramsOf } from "../../shared/contract/handlers.ts";
 import type { ClockStoreKind, LabState, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import type { Preset } from "../../shared/membership/types.ts";
 import { problemOf } from "../../shared/replication/quorum.ts";
 import type { Quorum } from "../../shared/replication/types.ts";
-import { sentence } from "../../shared/scenario/parse/problem.ts";
-import { shaped } from "../../shared/scenario/parse/shape.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
-import { createHandlers, type Handlers } from "./commands.ts";
+import { createHandlers } from "./commands.ts";
 import { DataDir } from "./data-dir.ts";
 import { connectInProcess } from "./in-process.ts";
 import { Sessions } from "./sessions.ts";
@@ -294,15 +292,4 @@ function quorumFor(nodes: number, wanted: { [Name in keyof Quorum]?: number | un
   const problem = problemOf(quorum, Number.POSITIVE_INFINITY);
   if (problem !== null) throw new LabError("bad_input", problem);
   return quorum;
-}
-
-/** Invalid parameters are read once more as people write settings: `LAN` means `lan`. Throws LabError. */
-function paramsOf(command: CommandName, raw: unknown): unknown {
-  const schema: z.ZodType = commandSchemas[command];
-  const parsed = schema.safeParse(raw);
-  if (parsed.success) return parsed.data;
-  const shape = shaped(schema, { source: raw }, `the parameters of ${command}`);
-  if ("value" in shape) return shape.value;
-  const sentences = shape.problems.map(({ message }) => sentence(message.replace(/^the /, "The ")));
-  throw new LabError("bad_input", sentences.join(" "));
 }

@@ -1,9 +1,10 @@
 /** The commands `raft.*`. They use the nodes' ordinary HTTP API, as an operator would. */
+import type { Handlers } from "../../shared/contract/handlers.ts";
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { RaftResults } from "../../shared/contract/raft.ts";
 import type { Cluster } from "./cluster.ts";
-import type { CommandContext, Handlers } from "./commands.ts";
+import type { CommandContext } from "./commands.ts";
 import { throwIfRefused } from "./data.ts";
 import { exchange, type ExchangeTarget } from "./exchange.ts";
 

@@ -36,6 +36,8 @@ export interface WindowCommand {
   readonly recorded?: boolean;
   /** True for commands that an exported page does not have. */
   readonly needsLab?: boolean;
+  /** True for commands that the site does not have, because they need processes or files. */
+  readonly needsInstall?: boolean;
   /** True when the shortcut also works while text is typed or a dialog is open. */
   readonly everywhere?: boolean;
   /** True for commands that are only useful with a key, so that the palette leaves them out. */
@@ -68,6 +70,7 @@ export function registerCommands(commands: readonly WindowCommand[]): () => void
 /** Whether the command is available now. In a recording, commands that would change the past are not. */
 export function isPresent(command: WindowCommand, state: LabStore): boolean {
   if (state.isPage && command.needsLab === true) return false;
+  if (state.isSite && command.needsInstall === true) return false;
   return state.mode.kind === "live" ? command.recorded !== true : command.live !== true;
 }
 

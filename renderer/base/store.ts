@@ -65,6 +65,8 @@ export interface LabStore extends Prefs {
   readonly files: Files | null;
   /** True in an exported page, which has one recording and no lab. */
   readonly isPage: boolean;
+  /** True in the site, where the page itself is the lab. It has no processes and no files, and its nodes are simulated. */
+  readonly isSite: boolean;
   /** The present state of the lab, even while a recording is open. Null until the first answer. */
   readonly lab: LabState | null;
   readonly mode: Mode;
@@ -185,6 +187,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   connection: null,
   files: null,
   isPage: false,
+  isSite: false,
   lab: null,
   mode: { kind: "live" },
   session: null,

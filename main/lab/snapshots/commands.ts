@@ -1,4 +1,5 @@
 /** The lab's commands for cluster snapshots. Collected copies are in `dir`, and outlive their cluster. */
+import type { Handlers } from "../../../shared/contract/handlers.ts";
 import { join } from "node:path";
 import { LabError } from "../../../shared/contract/errors.ts";
 import {
@@ -10,7 +11,7 @@ import { SnapshotFolder, snapshotsIn } from "../../storage/cluster-snapshots/fol
 import { newestFirst, summaryOf } from "../../storage/cluster-snapshots/manifest.ts";
 import { SnapshotError } from "../../storage/snapshots/snapshot-store.ts";
 import type { Cluster } from "../cluster.ts";
-import type { CommandContext, Handlers } from "../commands.ts";
+import type { CommandContext } from "../commands.ts";
 import { SnapshotClient } from "./client.ts";
 
 /** The last restore of each cluster, with the client of the node that coordinates it. */

@@ -1,0 +1,98 @@
+/** A session in the page's memory. It is read in the same pieces as a session file of the installed lab. */
+import { type Annotations, noAnnotations } from "../../shared/contract/annotations.ts";
+import type { CommandParams, CommandResults } from "../../shared/contract/contract.ts";
+import { LabError } from "../../shared/contract/errors.ts";
+import type { Source } from "../../shared/contract/source.ts";
+import type { SessionInfo } from "../../shared/contract/state.ts";
+import type { TimeMs } from "../../shared/ids.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { plainTermsOf, queryOf, termsOf } from "../../shared/trace/query.ts";
+import { SessionIndex } from "../../shared/trace/session-index.ts";
+
+export interface RecordingFacts {
+  readonly name: string;
+  /** The present time when absent. */
+  readonly createdAt?: number;
+  readonly note?: string | undefined;
+  readonly source?: Source | null;
+  readonly annotations?: Annotations;
+}
+
+type Piece = CommandResults["events.piece"];
+
+export class Recording {
+  readonly id: string;
+  readonly source: Source | null;
+  annotations: Annotations;
+  /** True while events are added. */
+  isRecording = false;
+  readonly #facts: Pick<SessionInfo, "name" | "createdAt" | "note">;
+  readonly #events: RecordedEvent[];
+  readonly #index = new SessionIndex();
+  #indexed = 0;
+
+  /** The ids of the events count from 1 without gaps, here and in `append`. */
+  constructor(id: string, facts: RecordingFacts, events: readonly RecordedEvent[]) {
+    const { name, createdAt = Date.now(), note, source = null, annotations = noAnnotations } = facts;
+    this.id = id;
+    this.source = source;
+    this.annotations = annotations;
+    this.#facts = { name, createdAt, ...(note !== undefined && { note }) };
+    this.#events = [...events];
+  }
+
+  get events(): readonly RecordedEvent[] {
+    return this.#events;
+  }
+
+  get info(): SessionInfo {
+    const { id, isRecording: recording } = this;
+    return { id, ...this.#facts, path: "this page", events: this.#events.length, bytes: 0, recording };
+  }
+
+  /** Catches up when somebody needs it. Most recordings are read whole, and never need it. */
+  get index(): SessionIndex {
+    this.#index.take(this.#events.slice(this.#indexed));
+    this.#indexed = this.#events.length;
+    return this.#index;
+  }
+
+  append(events: readonly RecordedEvent[]): void {
+    for (const event of events) this.#events.push(event);
+  }
+
+  page(after: number, limit: number): CommandResults["events.page"] {
+    return { events: this.#events.slice(after, after + limit), last: this.#events.length };
+  }
+
+  /** The newest events, or those before the event `before`, from one keyframe to the next. */
+  piece(before: number | undefined): Piece {
+    const { keyframes } = this.index;
+    if (before === undefined) return { ...keyframes.newest(), last: this.#events.length };
+    const keyframe = keyframes.before(before);
+    const from = keyframe?.from ?? 1;
+    return { ...this.page(from - 1, before - from), start: keyframe && { keyframe, opening: null } };
+  }
+
+  around(at: TimeMs): Piece {
+    const { start, next } = this.index.keyframes.around(at);
+    const from = start?.keyframe.from ?? 1;
+    return { ...this.page(from - 1, next - from), start };
+  }
+
+  /** The next event after `from`, or before it, that matches. The search goes on from the other end. */
+  find({ text, from, backward, query }: CommandParams<"events.find">): CommandResults["events.find"] {
+    const events = this.#events;
+    const terms = query === true ? termsOf(text) : plainTermsOf(text);
+    if (terms.length === 0) return { found: null };
+    const history = { first: events[0]?.at ?? 0, event: (id: number) => events[id - 1] };
+    const { isMatch, problem } = queryOf(terms, { history });
+    if (problem !== null) throw new LabError("bad_input", problem);
+    const event =
+      backward === true
+        ? (events.findLast((each) => each.id < from && isMatch(each)) ??
+          events.findLast((each) => isMatch(each)))
+        : (events.find((each) => each.id > from && isMatch(each)) ?? events.find((each) => isMatch(each)));
+    return { found: event === undefined ? null : { id: event.id, at: event.at } };
+  }
+}

@@ -1,0 +1,23 @@
+/** The handlers of commands, and the check of their parameters. The installed lab and the site both use them. */
+import type { z } from "zod";
+import { sentence } from "../scenario/parse/problem.ts";
+import { shaped } from "../scenario/parse/shape.ts";
+import { type CommandName, type CommandParams, type CommandResults, commandSchemas } from "./contract.ts";
+import { LabError } from "./errors.ts";
+
+export type Handlers = {
+  readonly [Name in CommandName]: (
+    params: CommandParams<Name>,
+  ) => CommandResults[Name] | Promise<CommandResults[Name]>;
+};
+
+/** Invalid parameters are read once more as people write settings: `LAN` means `lan`. Throws LabError. */
+export function paramsOf(command: CommandName, raw: unknown): unknown {
+  const schema: z.ZodType = commandSchemas[command];
+  const parsed = schema.safeParse(raw);
+  if (parsed.success) return parsed.data;
+  const shape = shaped(schema, { source: raw }, `the parameters of ${command}`);
+  if ("value" in shape) return shape.value;
+  const sentences = shape.problems.map(({ message }) => sentence(message.replace(/^the /, "The ")));
+  throw new LabError("bad_input", sentences.join(" "));
+}
