@@ -229,6 +229,7 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/session",
     "renderer/causes",
   ],
+  "renderer/slides": ["shared", "renderer/base", "renderer/scenarios", "renderer/timeline"],
   "renderer/session": ["shared", "renderer/base", "renderer/actions"],
   "renderer/storage": ["shared", "renderer/base", "renderer/actions"],
   "renderer/timeline": ["shared", "renderer/base", "renderer/actions", "renderer/causes"],

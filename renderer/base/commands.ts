@@ -11,6 +11,7 @@ export const commandGroups = [
   "Lanes and notes",
   "Data",
   "Scenarios",
+  "Slides",
   "Session",
   "View",
   "Help",
@@ -38,6 +39,8 @@ export interface WindowCommand {
   readonly needsLab?: boolean;
   /** True for commands that the site does not have, because they need processes or files. */
   readonly needsInstall?: boolean;
+  /** Whether it is available only on slides, or there too. Other commands act on what the slides cover. */
+  readonly slides?: "only" | "too";
   /** True when the shortcut also works while text is typed or a dialog is open. */
   readonly everywhere?: boolean;
   /** True for commands that are only useful with a key, so that the palette leaves them out. */
@@ -70,6 +73,7 @@ export function registerCommands(commands: readonly WindowCommand[]): () => void
 /** Whether the command is available now. In a recording, commands that would change the past are not. */
 export function isPresent(command: WindowCommand, state: LabStore): boolean {
   if (state.isPage && command.needsLab === true) return false;
+  if (state.slides === "shown" ? command.slides === undefined : command.slides === "only") return false;
   if (state.isSite && command.needsInstall === true) return false;
   return state.mode.kind === "live" ? command.recorded !== true : command.live !== true;
 }

@@ -111,10 +111,12 @@ export interface LabStore extends Prefs {
   readonly isAsking: boolean;
   readonly overlay: Overlay;
   /**
-   * The view for lecture rooms: timeline, map, question and steps in large type, and nothing else. "blank" hides these
-   * too.
+   * The view for lecture rooms: nothing but the slide, or without slides the timeline, map, question and steps in large
+   * type. "blank" hides these too.
    */
   readonly lecture: "off" | "on" | "blank";
+  /** "shown": a deck covers all places. "wanted": it will, if the recording that is being opened has slides. */
+  readonly slides: "off" | "wanted" | "shown";
 
   /** Skips the events that have not arrived yet, and shows the present. */
   readonly skipToNow: () => void;
@@ -206,12 +208,19 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   isAsking: false,
   overlay: null,
   lecture: "off",
+  slides: "wanted",
 
   skipToNow: () => undefined,
   lookAt: () => false,
   openRecorded: (session) =>
-    set({ mode: { kind: "recorded", session }, place: "lab", enlarged: null, isAsking: false }),
-  backToLive: () => set({ mode: { kind: "live" }, isAsking: false }),
+    set({
+      mode: { kind: "recorded", session },
+      place: "lab",
+      enlarged: null,
+      isAsking: false,
+      slides: get().slides === "shown" ? "shown" : "wanted",
+    }),
+  backToLive: () => set({ mode: { kind: "live" }, isAsking: false, slides: "off" }),
   select: (selection) =>
     set({
       selection,
@@ -253,8 +262,12 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   togglePanel: (panel) =>
     set(({ hidden }) => ({ hidden: { ...hidden, [panel]: !hidden[panel] }, enlarged: null })),
   openPlace: (place) =>
-    // Keys must not kill a selected node that cannot be seen.
-    set(place !== "lab" && get().mode.kind === "live" ? { place, selection: null, anchor: null } : { place }),
+    set({
+      place,
+      slides: "off",
+      // Keys must not kill a selected node that cannot be seen.
+      ...(place !== "lab" && get().mode.kind === "live" && { selection: null, anchor: null }),
+    }),
   openView: (view, { isEnlarged = false } = {}) =>
     set(({ hidden }) =>
       view === "why"
@@ -265,7 +278,8 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   closeWhy: () => set({ isAsking: false, marked: new Set() }),
   enlarge: (enlarged) => set({ enlarged }),
   keepSizes: (group, sizes) => set({ sizes: { ...get().sizes, [group]: { ...sizes } } }),
-  setLecture: (lecture) => set({ lecture, place: "lab", enlarged: null }),
+  setLecture: (lecture) =>
+    set(get().slides === "shown" ? { lecture } : { lecture, place: "lab", enlarged: null }),
   openOverlay: (overlay) => set({ overlay }),
 
   async run(command, params) {

@@ -5,19 +5,26 @@ import { labStore } from "../base/store.ts";
 let forget = () => {};
 
 /**
- * Opens a session and calls `whenRead` when it has been read completely, unless the person opened something else
+ * Opens a session in the lab and calls `whenRead` when it has been read completely, unless the person opened something else
  * meanwhile. If the session is already open, it is not read again.
  */
 export async function openSession(id: string, whenRead: () => void): Promise<void> {
   forget();
-  const { mode, loading, run, openRecorded, openPlace } = labStore.getState();
+  const { mode, loading, openPlace } = labStore.getState();
   if (mode.kind === "recorded" && mode.session.id === id && loading === null) {
     openPlace("lab");
     whenRead();
     return;
   }
+  if (await openFromStart(id, whenRead)) openPlace("lab");
+}
+
+/** Opens a session afresh, so that one with slides begins on its first. Calls `whenRead` as `openSession` does. */
+export async function openFromStart(id: string, whenRead: () => void): Promise<boolean> {
+  forget();
+  const { run, openRecorded } = labStore.getState();
   const session = await run("session.open", { session: id });
-  if (session === undefined) return;
+  if (session === undefined) return false;
   openRecorded(session);
   const { history } = labStore.getState();
   forget = labStore.subscribe((state) => {
@@ -25,6 +32,7 @@ export async function openSession(id: string, whenRead: () => void): Promise<voi
     forget();
     if (state.history === history) whenRead();
   });
+  return true;
 }
 
 /** Marks these events, selects one of them, and moves the cursor and the view there. */

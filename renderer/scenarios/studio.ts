@@ -6,7 +6,7 @@ import type { History } from "../../shared/trace/history.ts";
 import { isToldInSteps } from "../../shared/trace/waits.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { neighbourMoment, useReplay } from "../session/replay.ts";
-import { openSession } from "./open.ts";
+import { openFromStart, openSession } from "./open.ts";
 import { createPlayer } from "./player.ts";
 import { lookAtStep, lookAway } from "./look.ts";
 import { neighbourStep, type ShownStep, stepsOf, stretchOf } from "./steps.ts";
@@ -67,16 +67,17 @@ export function watchScenarios(): () => void {
   });
 }
 
-/** Starts a run and opens its recording when it has ended. */
-export async function startRun(scenario: string, world: World, seed: number): Promise<void> {
+/** Starts a run and opens its recording when it has ended. Resolves to false when the lab refuses. */
+export async function startRun(scenario: string, world: World, seed: number): Promise<boolean> {
   // The same run again has the same recording, and its question is asked again.
   useStudio.setState({ chosen: scenario, seed: String(seed), revealed: null });
   // The progress of a run is shown among the lessons. A simulated one is over too soon for that.
   if (world === "real") labStore.getState().openPlace("lessons");
   const answer = await labStore.getState().run("scenario.start", { scenario, world, seed });
-  if (answer === undefined) return;
+  if (answer === undefined) return false;
   useStudio.setState({ awaited: answer.run });
   openAwaited();
+  return true;
 }
 
 /** A run may end before its start is answered, so both events lead here. */
@@ -100,7 +101,7 @@ export function watchRun({ id, watchable }: ScenarioRunState): void {
 
 /** Opens the recording of a run. It begins before the first step; a storm is shown as a whole. */
 export function openRun(session: string): void {
-  void openSession(session, () => goTo(isToldInSteps(labStore.getState().history) ? "before" : "end"));
+  void openFromStart(session, () => goTo(isToldInSteps(labStore.getState().history) ? "before" : "end"));
 }
 
 /** Whether the outcome of a run may be shown. */

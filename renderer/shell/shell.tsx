@@ -25,6 +25,10 @@ import { causeCommands } from "../causes/asking.ts";
 import { useComparing } from "../compare/comparing.ts";
 import { ComparisonView } from "../compare/comparison-view.tsx";
 import { raftCommands, raftCommandsOf } from "../actions/raft-actions.ts";
+import { slideCommands } from "../slides/commands.ts";
+import { Player } from "../slides/player.tsx";
+import { watchRecordings } from "../slides/recording.ts";
+import { useSlides } from "../slides/store.ts";
 
 registerCommands([
   ...causeCommands,
@@ -33,6 +37,7 @@ registerCommands([
   ...raftCommands,
   ...lessonCommands,
   ...scenarioCommands,
+  ...slideCommands,
   ...sessionCommands,
   ...transferCommands,
   ...snapshotCommands,
@@ -54,7 +59,11 @@ function useNodeCommands(): void {
 export function Shell() {
   const isLecture = useLab((state) => state.lecture !== "off");
   const compared = useComparing(({ isOpen, shown }) => (isOpen ? shown : null));
+  const isOnSlides = useLab((state) => state.slides === "shown");
+  // A place that plays a deck of its own keeps its state below the slides.
+  const isKept = useSlides(({ own }) => own !== null);
   useNodeCommands();
+  useEffect(watchRecordings, []);
   useEffect(watchRuns, []);
   useEffect(watchAnnotations, []);
   return (
@@ -62,15 +71,18 @@ export function Shell() {
       <div className={styles["shell"]}>
         {compared !== null ? (
           <ComparisonView shown={compared} />
-        ) : isLecture ? (
+        ) : isLecture && !isOnSlides ? (
           <Lecture />
         ) : (
-          <>
-            <TopBar />
-            <Banners />
-            <Places />
-          </>
+          (!isOnSlides || isKept) && (
+            <div className={styles["places"]} inert={isOnSlides}>
+              <TopBar />
+              <Banners />
+              <Places />
+            </div>
+          )
         )}
+        {isOnSlides && <Player />}
       </div>
       <Dialogs />
       <Question />

@@ -1,0 +1,87 @@
+/** The player by key and from the palette. Clickers send arrows or Page Up and Page Down. */
+import type { WindowCommand } from "../base/commands.ts";
+import { labStore, type LabStore } from "../base/store.ts";
+import { backToSlides, canChoose, choose, explore, go, select } from "./moves.ts";
+import { closeDeck } from "./open.ts";
+import { deckIn, isAnswered, showSlide, useSlides } from "./store.ts";
+
+const slides = useSlides.getState;
+const hasDeck = () => deckIn(slides()) !== null;
+
+export const isExplorable = (): boolean => slides().own === null && slides().recorded !== null;
+
+/** What Escape does now: it undoes one thing, the innermost first. Null when there is nothing to undo. */
+function escapeOf({ lecture, isPage }: LabStore): (() => void) | null {
+  if (lecture === "blank") return () => labStore.setState({ lecture: "on" });
+  if (slides().selected !== null) return () => select(null);
+  if (lecture === "on") return () => labStore.setState({ lecture: "off" });
+  if (slides().isExplained && isAnswered(slides())) return () => useSlides.setState({ isExplained: false });
+  return isPage ? null : closeDeck;
+}
+
+const onSlides = (command: Omit<WindowCommand, "group">): WindowCommand => ({
+  group: "Slides",
+  slides: "only",
+  enabled: hasDeck,
+  ...command,
+});
+
+const choiceKeys = 4;
+
+export const slideCommands: readonly WindowCommand[] = [
+  onSlides({
+    id: "slide.next",
+    title: "Next slide",
+    keys: ["ArrowRight", "PageDown", "Space", "ArrowDown"],
+    run: () => go(1),
+  }),
+  onSlides({
+    id: "slide.previous",
+    title: "Previous slide",
+    keys: ["ArrowLeft", "PageUp", "Shift+Space", "ArrowUp"],
+    run: () => go(-1),
+  }),
+  onSlides({ id: "slide.first", title: "First slide", keys: ["Home"], run: () => showSlide(0) }),
+  onSlides({ id: "slide.last", title: "Last slide", keys: ["End"], run: () => showSlide(Infinity) }),
+  ...Array.from({ length: choiceKeys }, (_, choice) =>
+    onSlides({
+      id: `slide.choose.${choice + 1}`,
+      title: `Predict answer ${choice + 1}`,
+      keys: [String(choice + 1)],
+      keyOnly: true,
+      enabled: () => canChoose(slides(), choice),
+      run: () => choose(choice),
+    }),
+  ),
+  onSlides({
+    id: "slide.explain",
+    title: "Show or hide the explanation",
+    keys: ["I"],
+    words: "notes verdict expectations",
+    enabled: ({ lecture }) => hasDeck() && lecture === "off" && isAnswered(slides()),
+    run: () => useSlides.setState(({ isExplained }) => ({ isExplained: !isExplained })),
+  }),
+  onSlides({
+    id: "slide.explore",
+    title: "Explore in the lab",
+    keys: ["E"],
+    words: "timeline inspector detail",
+    enabled: isExplorable,
+    run: explore,
+  }),
+  {
+    id: "slide.back",
+    title: "Back to the slide",
+    group: "Slides",
+    keys: ["E"],
+    enabled: (state) => state.place === "lab" && isExplorable(),
+    run: backToSlides,
+  },
+  onSlides({
+    id: "slide.escape",
+    title: "Stop presenting, or close the slides",
+    keys: ["Escape"],
+    enabled: (state) => escapeOf(state) !== null,
+    run: (state) => escapeOf(state)?.(),
+  }),
+];

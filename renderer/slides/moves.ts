@@ -1,0 +1,66 @@
+/** What the clicker and the buttons do in a deck. */
+import { drawn } from "../base/idle.ts";
+import { showEvents } from "../base/show-event.ts";
+import { labStore } from "../base/store.ts";
+import { playLesson } from "./open.ts";
+import { deckIn, showSlide, type Slides, useSlides } from "./store.ts";
+
+/** The id of the next or previous lesson of the path. */
+export function neighbourLesson({ path, lesson }: Slides, direction: 1 | -1): string | undefined {
+  return path?.lessons[path.lessons.indexOf(lesson ?? "") + direction];
+}
+
+export function canGo(state: Slides, direction: 1 | -1): boolean {
+  if (deckIn(state) === null) return false;
+  if (direction === 1) return !state.isAtEnd;
+  return state.isAtEnd || state.slide > 0 || neighbourLesson(state, -1) !== undefined;
+}
+
+export function go(direction: 1 | -1): void {
+  // As in other programs, the first press only brings a blank screen back.
+  if (labStore.getState().lecture === "blank") return labStore.setState({ lecture: "on" });
+  const state = useSlides.getState();
+  if (!canGo(state, direction)) return;
+  const slide = state.isAtEnd ? state.slide : state.slide + direction;
+  const lesson = neighbourLesson(state, direction);
+  if (deckIn(state)!.slides[slide] !== undefined) showSlide(slide);
+  else if (lesson !== undefined) void playLesson(lesson, direction === 1 ? 0 : Number.MAX_SAFE_INTEGER);
+  else useSlides.setState({ isAtEnd: true, selected: null });
+}
+
+export function canChoose(state: Slides, choice: number): boolean {
+  const deck = deckIn(state);
+  return !state.isAtEnd && deck?.slides[state.slide]?.kind === "question" && choice < deck.choices.length;
+}
+
+/** Choosing the same answer again takes the prediction back. */
+export function choose(choice: number): void {
+  useSlides.setState(({ chosen }) => ({ chosen: chosen === choice ? null : choice }));
+}
+
+/** Selecting the same event again removes its cone. */
+export function select(event: number | null): void {
+  useSlides.setState(({ selected }) => ({ selected: selected === event ? null : event }));
+}
+
+/** Shows the moment of the slide in the lab, with the events that it speaks of. */
+export async function explore(): Promise<void> {
+  const { recorded, slide, selected } = useSlides.getState();
+  const { at, events } = recorded!.deck.slides[slide]!;
+  const lab = labStore.getState();
+  const id = selected ?? events[0];
+  labStore.setState({ lecture: "off", enlarged: null, hidden: { ...lab.hidden, inspector: false } });
+  lab.openPlace("lab");
+  lab.setCursor(at);
+  lab.mark(events);
+  lab.select(id === undefined ? null : { kind: "event", id });
+  labStore.setState({ unfolding: at !== null });
+  // The timeline can go to a place only after it has laid out the events.
+  await drawn();
+  showEvents(events);
+  labStore.setState({ unfolding: at !== null });
+}
+
+export function backToSlides(): void {
+  labStore.setState({ slides: "shown" });
+}

@@ -1,0 +1,74 @@
+/** The ways into the player and out of it. A recording with slides needs none of them: see recording.ts. */
+import type { Deck } from "../../shared/slides/types.ts";
+import type { History } from "../../shared/trace/history.ts";
+import { labStore } from "../base/store.ts";
+import { startRun } from "../scenarios/studio.ts";
+import { atStart, useSlides, within } from "./store.ts";
+
+interface Opening {
+  /** The slide to begin with, counted from 0. */
+  readonly slide?: number | undefined;
+  /** True for full screen. Browsers allow that only right after a click or key. */
+  readonly present?: boolean | undefined;
+}
+
+export interface OpenedDeck extends Opening {
+  readonly deck: Deck;
+  /** The events that the deck was made from, so that the player can put them into words. */
+  readonly history?: History | undefined;
+  readonly onClose?: (() => void) | undefined;
+}
+
+function show(present: boolean | undefined): void {
+  labStore.setState({ slides: "shown", ...(present === true && { lecture: "on" }) });
+}
+
+/** Plays a deck that has no session. The place below it keeps its state, and is shown again afterwards. */
+export function openDeck({ deck, history, onClose, slide = 0, present }: OpenedDeck): void {
+  useSlides.setState({
+    ...atStart,
+    slide: within(deck, slide),
+    own: { deck, history, onClose },
+    lesson: null,
+    path: null,
+  });
+  show(present);
+}
+
+export interface PlayedLessons extends Opening {
+  /** The title of the path. */
+  readonly title?: string | undefined;
+  /** The id of the lesson to begin with, unless it is the first one. */
+  readonly lesson?: string | undefined;
+}
+
+/** Simulates a lesson and plays it. With several ids, the clicker goes from each one to the next. */
+export async function playLessons(ids: readonly string[], options: PlayedLessons = {}): Promise<void> {
+  const { lesson = ids[0], title = null, slide, present } = options;
+  if (lesson === undefined) return;
+  useSlides.setState({ path: ids.length > 1 ? { title, lessons: ids } : null });
+  const played = playLesson(lesson, slide);
+  show(present);
+  await played;
+}
+
+/** Plays one lesson, and keeps the path. */
+export async function playLesson(lesson: string, slide = 0): Promise<void> {
+  useSlides.setState({ ...atStart, slide, lesson, own: null, recorded: null });
+  const { lab, run, openPlace } = labStore.getState();
+  const last = lab?.studio.run;
+  // A link may name another lesson while the one before is still being simulated.
+  if (last?.status === "running" && last.world === "simulated") await run("scenario.cancel", {});
+  const isWanted = () => useSlides.getState().lesson === lesson;
+  if (!isWanted() || (await startRun(lesson, "simulated", 1)) || !isWanted()) return;
+  useSlides.setState({ lesson: null, path: null });
+  labStore.setState({ lecture: "off" });
+  openPlace("lessons");
+}
+
+/** Leads back to where the deck came from. */
+export function closeDeck(): void {
+  const { own, lesson } = useSlides.getState();
+  labStore.setState({ lecture: "off", slides: "off" });
+  if (own === null) labStore.getState().openPlace(lesson === null ? "recordings" : "lessons");
+}

@@ -1,0 +1,78 @@
+/** One slide, scaled to its room. */
+import { type MouseEvent, useMemo } from "react";
+import { drawSlide, sizeFor } from "../../shared/slides/draw-slide.ts";
+import type { Deck } from "../../shared/slides/types.ts";
+import type { Box, Target } from "../../shared/story/picture/shapes.ts";
+import { useSize } from "../base/ui/use-size.ts";
+import { Shapes } from "../timeline/story/shapes.tsx";
+import { choose, select } from "./moves.ts";
+import styles from "./slide-view.module.css";
+import { useMeasure } from "./use-measure.ts";
+
+export interface SlideProps {
+  readonly deck: Deck;
+  readonly slide: number;
+  readonly chosen: number | null;
+  readonly selected: number | null;
+}
+
+function selectClicked({ target }: MouseEvent): void {
+  const named = (target as Element).closest("[data-target]")?.getAttribute("data-target");
+  const clicked = named == null ? null : (JSON.parse(named) as Target);
+  select(clicked?.kind === "event" ? clicked.id : null);
+}
+
+const scaled = ({ left, top, right, bottom }: Box, scale: number) => ({
+  left: left * scale,
+  top: top * scale,
+  width: (right - left) * scale,
+  height: (bottom - top) * scale,
+});
+
+export function SlideView({ deck, slide, chosen, selected }: SlideProps) {
+  const [element, room] = useSize<HTMLDivElement>();
+  const measure = useMeasure();
+  const hasRoom = room !== null && room.width > 0 && room.height > 0;
+  const { width, height } = hasRoom ? sizeFor(room.width, room.height) : { width: 0, height: 0 };
+  const drawn = useMemo(
+    () =>
+      measure === null || width === 0
+        ? null
+        : drawSlide(deck, slide, { width, height, measure }, { chosen, selected }),
+    [deck, slide, width, height, measure, chosen, selected],
+  );
+  const scale = hasRoom ? Math.min(room.width / width, room.height / height) : 0;
+  return (
+    <div ref={element} className={styles["room"]} data-idle={drawn !== null}>
+      {drawn !== null && (
+        <div
+          className={styles["slide"]}
+          style={{ width: width * scale, height: height * scale }}
+          data-slide={slide}
+          data-kind={deck.slides[slide]!.kind}
+          data-top={drawn.top}
+          data-missing={JSON.stringify(drawn.missing)}
+        >
+          <svg viewBox={`0 0 ${width} ${height}`} aria-hidden onClick={selectClicked}>
+            <Shapes layers={drawn.layers} />
+          </svg>
+          {drawn.choices.length > 0 && (
+            <fieldset aria-label="Your prediction">
+              {drawn.choices.map((box, index) => (
+                <button
+                  key={index}
+                  type="button"
+                  style={{ ...scaled(box, scale), borderRadius: 12 * scale }}
+                  aria-label={deck.choices[index]}
+                  aria-keyshortcuts={String(index + 1)}
+                  aria-pressed={index === chosen}
+                  onClick={() => choose(index)}
+                />
+              ))}
+            </fieldset>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+/** The deck that is played, and what the person has done in it. The lab's store says whether it is in sight. */
+import { create } from "zustand";
+import type { Source } from "../../shared/contract/source.ts";
+import type { Deck } from "../../shared/slides/types.ts";
+import type { History } from "../../shared/trace/history.ts";
+
+/** Lessons that the clicker goes through, one after the other. */
+export interface Path {
+  readonly title: string | null;
+  /** Ids of scenarios. */
+  readonly lessons: readonly string[];
+}
+
+export interface Played {
+  readonly deck: Deck;
+  /** The events that the deck was made from. Without them, events are not put into words. */
+  readonly history?: History | undefined;
+}
+
+/** Where somebody is in a deck. */
+interface Progress {
+  /** Counts from 0. */
+  readonly slide: number;
+  /** True behind the last slide. */
+  readonly isAtEnd: boolean;
+  /** The index of the prediction. */
+  readonly chosen: number | null;
+  /** The id of the event whose cone is drawn. */
+  readonly selected: number | null;
+  /** True while the explanation stands beside the slide. */
+  readonly isExplained: boolean;
+}
+
+export interface Slides extends Progress {
+  /** The deck of the open recording. */
+  readonly recorded: (Played & { readonly source: Source }) | null;
+  /** A deck without a session. It hides the deck of the recording. */
+  readonly own: (Played & { readonly onClose?: (() => void) | undefined }) | null;
+  /** The id of the scenario that is played or being opened. Null for a deck that came from a file or a sketch. */
+  readonly lesson: string | null;
+  readonly path: Path | null;
+}
+
+export const atStart: Progress = {
+  slide: 0,
+  isAtEnd: false,
+  chosen: null,
+  selected: null,
+  isExplained: false,
+};
+
+export const useSlides = create<Slides>()(() => ({
+  ...atStart,
+  recorded: null,
+  own: null,
+  lesson: null,
+  path: null,
+}));
+
+export const playedOf = ({ own, recorded }: Slides): Played | null => own ?? recorded;
+
+/** Null while a deck is being opened. */
+export const deckIn = (state: Slides): Deck | null => playedOf(state)?.deck ?? null;
+
+/** The nearest slide that the deck has. */
+export const within = ({ slides }: Deck, slide: number): number =>
+  Math.max(0, Math.min(slides.length - 1, Math.trunc(slide) || 0));
+
+/** Goes to a slide, counted from 0. A deck that is being opened will begin there. */
+export function showSlide(slide: number): void {
+  useSlides.setState((state) => {
+    const deck = deckIn(state);
+    return { slide: deck === null ? slide : within(deck, slide), isAtEnd: false, selected: null };
+  });
+}
+
+/** Whether the answer has been shown, so that nothing can give it away any more. */
+export function isAnswered(state: Slides): boolean {
+  const slides = deckIn(state)?.slides ?? [];
+  const answer = slides.findIndex(({ kind }) => kind === "answer" || kind === "why" || kind === "change");
+  return state.slide >= (answer === -1 ? slides.length - 1 : answer);
+}
