@@ -2,7 +2,9 @@ import { version } from "virtual:site";
 import { labStore } from "./base/store.ts";
 import { startWindow } from "./shell/start.tsx";
 import { SiteLab } from "./site/lab.ts";
+import { Scenarios } from "./site/scenarios.ts";
 
 const lab = new SiteLab(version);
+lab.add(new Scenarios(lab));
 labStore.setState({ isSite: true, place: "lessons" });
 startWindow(lab, null);

@@ -3,6 +3,7 @@
  * keeps nothing that the hunt needs.
  */
 import { parentPort, workerData } from "node:worker_threads";
+import { stepAt } from "../../shared/contract/runs.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { expand } from "../../shared/scenario/plan.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
@@ -48,10 +49,9 @@ function play(seed: number, folder: string): void {
   tell({ kind: "played", verdict: result.verdict, traceSha256: result.traceSha256 });
 }
 
-function tellStep({ op, name, detail }: RecordedEvent): void {
-  if (op !== "lab" || name !== "step" || detail === undefined) return;
-  const { number, of, words } = detail;
-  tell({ kind: "playing", step: Number(number), of: Number(of), words: words as string });
+function tellStep(event: RecordedEvent): void {
+  const step = stepAt(event);
+  if (step !== null) tell({ kind: "playing", ...step });
 }
 
 function keep(folder: string, source: string, result: SimulationResult, rarePaths: boolean): void {

@@ -6,13 +6,33 @@ import manifest from "../../package.json" with { type: "json" };
 import { loaderOf, scriptOf } from "./loader.ts";
 import { pageOf } from "./page.ts";
 
-/** The module `virtual:site`, as renderer/site/built.d.ts declares it. */
-const facts = (): Plugin => ({
-  name: "site-facts",
-  resolveId: (id) => (id === "virtual:site" ? `\0${id}` : null),
-  load: (id) =>
-    id === "\0virtual:site" ? `export const version = ${JSON.stringify(manifest.version)};` : null,
-});
+/** The modules that renderer/site/built.d.ts declares. Files are parsed here, so that the page only parses the one it plays. */
+async function modulesOf(root: string): Promise<Record<string, Record<string, unknown>>> {
+  // The other builds share the file of settings, and must not wait for this import.
+  const { Library } = await import("../studio/library.ts");
+  const library = new Library([join(root, "assets", "scenarios")]);
+  const scenarios = library.list().map((info) => ({ ...info, path: basename(info.path) }));
+  const texts = Object.fromEntries(scenarios.map(({ id }) => [id, library.load(id).text]));
+  return { "virtual:site": { version: manifest.version, scenarios }, "virtual:site/texts": { texts } };
+}
+
+function facts(root: string): Plugin {
+  let modules: Awaited<ReturnType<typeof modulesOf>> = {};
+  return {
+    name: "site-facts",
+    async buildStart() {
+      modules = await modulesOf(root);
+    },
+    resolveId: { filter: { id: /^virtual:site/ }, handler: (id) => `\0${id}` },
+    load: {
+      filter: { id: /virtual:site/ },
+      handler: (id) =>
+        Object.entries(modules[id.slice(1)]!)
+          .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
+          .join("\n"),
+    },
+  };
+}
 
 /** Only the Latin fonts go along. Other scripts use the fonts of the system. */
 const latinFonts: Plugin = {
@@ -62,4 +82,4 @@ const classicScripts = (root: string): Plugin => ({
 });
 
 /** `root` is the folder of the checkout. */
-export const sitePlugins = (root: string): Plugin[] => [facts(), latinFonts, classicScripts(root)];
+export const sitePlugins = (root: string): Plugin[] => [facts(root), latinFonts, classicScripts(root)];

@@ -2,11 +2,11 @@
 import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { LoadedScenario } from "../../shared/contract/runs.ts";
 import type { HuntFailure, HuntState } from "../../shared/contract/studio.ts";
 import { nextHuntFolder } from "../hunt/hunt-folder.ts";
 import { hunt, type HuntOptions, type HuntProgress } from "../hunt/hunt.ts";
 import type { StudioTools } from "../lab/studio.ts";
-import type { LoadedScenario } from "./library.ts";
 
 /** Number of failures to minimise; the others are only listed with their seeds. */
 const minimiseMax = 5;

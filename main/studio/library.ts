@@ -5,19 +5,11 @@
 import { readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
+import { type LoadedScenario, openedId, scenarioInfoOf } from "../../shared/contract/runs.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
-import type { Scenario } from "../../shared/scenario/schema.ts";
 import { readScenario, recogniseScenario } from "../scenario/read-scenario.ts";
 
 const ending = /\.ya?ml$/;
-const idLengthMax = 100;
-
-export interface LoadedScenario {
-  readonly id: string;
-  readonly path: string;
-  readonly text: string;
-  readonly scenario: Scenario;
-}
 
 export class Library {
   /** Files in later folders hide earlier ones of the same name. */
@@ -33,18 +25,7 @@ export class Library {
     const opened = [...this.#opened.values()].map(({ id, path }) => [id, path] as const);
     return [...this.#paths(), ...opened].map(([id, path]) => {
       try {
-        const { scenario } = this.#opened.get(id) ?? readScenario(path, basename(path));
-        const { name, lesson, about, setting, predict } = scenario;
-        return {
-          id,
-          path,
-          name,
-          lesson: lesson ?? null,
-          about: about ?? null,
-          setting: setting ?? null,
-          predict: predict ?? null,
-          error: null,
-        };
+        return scenarioInfoOf(this.#opened.get(id) ?? { id, path, ...readScenario(path, basename(path)) });
       } catch (error) {
         const why = error instanceof Error ? error.message : String(error);
         return { id, path, name: id, lesson: null, about: null, setting: null, predict: null, error: why };
@@ -65,8 +46,7 @@ export class Library {
   open(name: string, bytes: Buffer): string | null {
     const read = asBadInput(() => recogniseScenario(bytes, name));
     if (read === null) return null;
-    // The ending keeps the id apart from those of the folders.
-    const id = `${name.replace(ending, "").slice(0, idLengthMax)}.yaml`;
+    const id = openedId(name);
     this.#opened.set(id, { id, path: name, ...read });
     return id;
   }

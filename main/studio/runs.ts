@@ -7,11 +7,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate as breathe } from "node:timers/promises";
 import { LabError } from "../../shared/contract/errors.ts";
+import { type LoadedScenario, runBegun, stepsIn } from "../../shared/contract/runs.ts";
 import type { ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { StudioTools } from "../lab/studio.ts";
 import type { Audience } from "../scenario/real-world.ts";
-import type { LoadedScenario } from "./library.ts";
 
 /** Options for playing the scenario and leaving the folder of a run. */
 export interface PlayOptions {
@@ -58,25 +58,7 @@ export class Runs {
     }
     this.#count += 1;
     const id = `run-${this.#count}`;
-    const { scenario } = loaded;
-    this.#state = {
-      id,
-      scenario: loaded.id,
-      name: scenario.name,
-      setting: scenario.setting ?? null,
-      predict: scenario.predict ?? null,
-      answer: scenario.answer ?? null,
-      world,
-      seed,
-      status: "running",
-      progress: { step: 0, of: scenario.steps.length, words: "the cluster starts" },
-      steps: [],
-      verdict: null,
-      watchable: null,
-      session: null,
-      traceSha256: null,
-      error: null,
-    };
+    this.#state = runBegun(id, loaded, world, seed);
     const ending = new AbortController();
     this.#running = { ending, over: this.#play(loaded, world, seed, ending.signal) };
     this.#tools.onChange();
@@ -152,13 +134,10 @@ export class Runs {
    * The steps, as the lab's own lane has recorded them. A long recording is read in pages, with other work in between.
    */
   async #stepsOf(session: string): Promise<ScenarioRunState["steps"]> {
-    const steps: { words: string; event: number }[] = [];
+    const steps: ScenarioRunState["steps"][number][] = [];
     for (let after = 0; ;) {
       const { events } = this.#tools.sessions.page(session, after, pageLimit);
-      for (const { id, op, name, detail } of events) {
-        const words = detail?.["words"];
-        if (op === "lab" && name === "step" && typeof words === "string") steps.push({ words, event: id });
-      }
+      steps.push(...stepsIn(events));
       const last = events.at(-1);
       if (last === undefined) return steps;
       after = last.id;

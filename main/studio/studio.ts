@@ -1,5 +1,6 @@
 /** Scenarios and hunts for a lab: the handlers of the commands `scenario.*`, `hunt.*` and `speed.*`. */
 import { join } from "node:path";
+import { usualSeed } from "../../shared/contract/runs.ts";
 import type { Studio, StudioMaker, StudioTools } from "../lab/studio.ts";
 import { Hunts } from "./hunts.ts";
 import { Library } from "./library.ts";
@@ -18,7 +19,6 @@ export interface StudioOptions {
 }
 
 const done: Record<string, never> = {};
-const usualSeed = 1;
 
 export function studio(options: StudioOptions): StudioMaker {
   return (tools: StudioTools): Studio => {

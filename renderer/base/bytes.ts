@@ -1,4 +1,4 @@
-/** Converts between bytes and base64, and offers bytes as a download. */
+/** Converts between bytes, base64 and text, and offers bytes as a download. */
 
 const blobMs = 40_000;
 
@@ -16,6 +16,18 @@ export function toBase64(bytes: Uint8Array): string {
   for (let from = 0; from < bytes.length; from += 8_192)
     binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(from, from + 8_192)) as string;
   return btoa(binary);
+}
+
+/** Reads UTF-8, or UTF-16 with its byte order mark, as Windows saves it. Returns null when the bytes are not a text. */
+export function textOf(bytes: Uint8Array): string | null {
+  const mark = bytes.subarray(0, 2).join(" ");
+  const encoding = mark === "255 254" ? "utf-16le" : mark === "254 255" ? "utf-16be" : "utf-8";
+  try {
+    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return text.includes("\0") ? null : text;
+  } catch {
+    return null;
+  }
 }
 
 /** A browser saves the file with its downloads. The desktop shell asks for a place. */

@@ -1,4 +1,12 @@
-/** What the build knows, and writes into the site (main/site/plugins.ts). */
+// What the build knows, and writes into the site (main/site/plugins.ts).
+
 declare module "virtual:site" {
   export const version: string;
+  /** The files of assets/scenarios. Their paths are only their names. */
+  export const scenarios: readonly import("../../shared/contract/studio.ts").ScenarioInfo[];
+}
+
+declare module "virtual:site/texts" {
+  /** By the id of the scenario. */
+  export const texts: Readonly<Record<string, string>>;
 }

@@ -69,6 +69,7 @@ export class Recordings {
       sessions: [...this.#kept.values()].flatMap(({ info }) => (info.events > 0 ? info : [])).reverse(),
     }),
     "session.open": ({ session }) => this.get(session).info,
+    "session.source": ({ session }) => ({ source: this.get(session).source }),
     "session.save": ({ name }) => {
       const { annotations, events } = this.#live;
       return this.add({ name, annotations }, events).info;

@@ -3,7 +3,7 @@ import { Simulation } from "./simulation.ts";
 import type { SimulationOptions, SimulationResult } from "./types.ts";
 
 /** A run that does not end by itself is ended after this much virtual time, with the verdict "unknown". */
-const virtualMsMax = 25 * 3_600_000;
+export const virtualMsMax = 25 * 3_600_000;
 const strideMs = 60_000;
 
 export function simulate(options: SimulationOptions): SimulationResult {

@@ -1,0 +1,129 @@
+/** The scenarios of the site: those that come with it and those that somebody opened, and their simulated runs. */
+import { scenarios as built } from "virtual:site";
+import { LabError } from "../../shared/contract/errors.ts";
+import type { Handlers } from "../../shared/contract/handlers.ts";
+import {
+  type LoadedScenario,
+  openedId,
+  runBegun,
+  scenarioInfoOf,
+  stepsIn,
+  usualSeed,
+} from "../../shared/contract/runs.ts";
+import type { Source } from "../../shared/contract/source.ts";
+import type { LabState } from "../../shared/contract/state.ts";
+import type { ScenarioRunState } from "../../shared/contract/studio.ts";
+import { hasScenarioEnding, looksLikeScenario } from "../../shared/scenario/recognise.ts";
+import { fromBase64, textOf } from "../base/bytes.ts";
+import { inSlices } from "../base/slices.ts";
+import { sentenceOf } from "../base/store.ts";
+import { needsInstall, type SiteLab, type SitePart } from "./lab.ts";
+
+const simulator = () => import("./simulator.ts");
+
+type Outcome = Partial<ScenarioRunState>;
+
+export class Scenarios implements SitePart {
+  readonly #lab: SiteLab;
+  readonly #opened = new Map<string, LoadedScenario>();
+  /** The runs that have ended, by seed and text. The same two always give the same run. */
+  readonly #played = new Map<string, Outcome>();
+  #run: ScenarioRunState | null = null;
+  #count = 0;
+  #ending = new AbortController();
+
+  constructor(lab: SiteLab) {
+    this.#lab = lab;
+  }
+
+  state(): Partial<LabState> {
+    return { studio: { run: this.#run, hunt: null } };
+  }
+
+  readonly handlers = {
+    "scenario.list": () => ({ scenarios: [...built, ...[...this.#opened.values()].map(scenarioInfoOf)] }),
+    "scenario.open": async ({ name, content }) => ({ scenario: await this.#open(name, fromBase64(content)) }),
+    "scenario.start": async ({ scenario, world, seed = usualSeed }) => {
+      if (world === "real") throw needsInstall("A run on real processes");
+      return { run: this.#start(await this.#load(scenario), seed) };
+    },
+    "scenario.record": async ({ scenario, seed }) => {
+      const unseen = new AbortController().signal;
+      const { session, error } = await this.#play(await this.#load(scenario), seed, unseen, () => undefined);
+      if (session == null) throw new LabError("refused", error!);
+      return { session };
+    },
+    "scenario.cancel": () => {
+      this.#ending.abort();
+      if (this.#run?.status === "running") this.#run = { ...this.#run, status: "cancelled" };
+      return {};
+    },
+  } satisfies Partial<Handlers>;
+
+  /** Returns the id of the file, or null when it is not a scenario. */
+  async #open(name: string, bytes: Uint8Array): Promise<string | null> {
+    const text = textOf(bytes);
+    if (!hasScenarioEnding(name) && !looksLikeScenario(text ?? "")) return null;
+    if (text === null) throw new LabError("bad_input", `${name} is not a text in UTF-8: save it as UTF-8.`);
+    const loaded = (await simulator()).load(openedId(name), name, text);
+    this.#opened.set(loaded.id, loaded);
+    return loaded.id;
+  }
+
+  async #load(id: string): Promise<LoadedScenario> {
+    const opened = this.#opened.get(id);
+    if (opened !== undefined) return opened;
+    const info = built.find((each) => each.id === id);
+    if (info === undefined) throw new LabError("bad_input", `There is no scenario "${id}".`);
+    return (await simulator()).load(id, info.path);
+  }
+
+  /** A run that has not ended is cancelled, because the person has gone on to another one. */
+  #start(loaded: LoadedScenario, seed: number): string {
+    this.#ending.abort();
+    const { signal } = (this.#ending = new AbortController());
+    this.#count += 1;
+    this.#run = runBegun(`run-${this.#count}`, loaded, "simulated", seed);
+    const change = (changes: Outcome) => {
+      if (signal.aborted) return;
+      this.#run = { ...this.#run!, ...changes };
+      this.#lab.changed();
+    };
+    void this.#play(loaded, seed, signal, (progress) => change({ progress })).then(change);
+    return this.#run.id;
+  }
+
+  /** Never rejects, because a failure is an outcome too. */
+  async #play(
+    { path, text, scenario }: LoadedScenario,
+    seed: number,
+    signal: AbortSignal,
+    onStep: (step: ScenarioRunState["progress"]) => void,
+  ): Promise<Outcome> {
+    const { recordings, version } = this.#lab;
+    const key = `${seed} ${text}`;
+    const known = this.#played.get(key);
+    if (known !== undefined && recordings.has(known.session!)) return known;
+    try {
+      const work = (await simulator()).simulation(scenario, { seed, version }, onStep);
+      const result = await inSlices(work, signal, () => undefined);
+      if (result === null) return { status: "cancelled" };
+      const { verdict, traceSha256, record } = result;
+      const holds = verdict.verdict === "holds";
+      const source: Source = { format: 1, kind: "scenario", file: path, text, seed, holds };
+      const name = `${scenario.name}, seed ${seed}, simulated`;
+      const { id: session } = recordings.add({ name, source }, record.events);
+      const outcome: Outcome = {
+        status: "over",
+        verdict,
+        traceSha256,
+        session,
+        steps: stepsIn(record.events),
+      };
+      this.#played.set(key, outcome);
+      return outcome;
+    } catch (error) {
+      return { status: "failed", error: sentenceOf(error) };
+    }
+  }
+}

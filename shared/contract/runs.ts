@@ -1,0 +1,58 @@
+/** Scenarios and their runs in the form that a window sees. The installed lab and the site describe them alike. */
+import type { Scenario } from "../scenario/schema.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import type { ScenarioInfo, ScenarioRunState, World } from "./studio.ts";
+
+export interface LoadedScenario {
+  readonly id: string;
+  readonly path: string;
+  readonly text: string;
+  readonly scenario: Scenario;
+}
+
+export const usualSeed = 1;
+const idLengthMax = 100;
+
+/** The id of a file that was opened in a window. The ending keeps it apart from the ids of the lab's own files. */
+export const openedId = (name: string): string =>
+  `${name.replace(/\.ya?ml$/, "").slice(0, idLengthMax)}.yaml`;
+
+export function scenarioInfoOf({ id, path, scenario }: LoadedScenario): ScenarioInfo {
+  const { name, lesson = null, about = null, setting = null, predict = null } = scenario;
+  return { id, path, name, lesson, about, setting, predict, error: null };
+}
+
+/** The state of a run that has just started. */
+export function runBegun(id: string, loaded: LoadedScenario, world: World, seed: number): ScenarioRunState {
+  const { name, setting = null, predict = null, answer = null, steps } = loaded.scenario;
+  return {
+    id,
+    scenario: loaded.id,
+    name,
+    setting,
+    predict,
+    answer,
+    world,
+    seed,
+    status: "running",
+    progress: { step: 0, of: steps.length, words: "the cluster starts" },
+    steps: [],
+    verdict: null,
+    watchable: null,
+    session: null,
+    traceSha256: null,
+    error: null,
+  };
+}
+
+/** The step that begins with this event; null for any other event. */
+export function stepAt({ op, name, detail }: RecordedEvent): ScenarioRunState["progress"] | null {
+  if (op !== "lab" || name !== "step" || typeof detail?.["words"] !== "string") return null;
+  return { step: Number(detail["number"]), of: Number(detail["of"]), words: detail["words"] };
+}
+
+export const stepsIn = (events: readonly RecordedEvent[]): ScenarioRunState["steps"] =>
+  events.flatMap((event) => {
+    const step = stepAt(event);
+    return step === null ? [] : { words: step.words, event: event.id };
+  });
