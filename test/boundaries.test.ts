@@ -25,7 +25,16 @@ const allowed: Record<string, readonly string[]> = {
     "shared/clock",
     "shared/trace",
   ],
+  "shared/sketch": [
+    "shared/mutable.ts",
+    "shared/ids.ts",
+    "shared/text",
+    "shared/clock",
+    "shared/trace",
+    "shared/contract",
+  ],
   "shared/slides": [
+    "shared/sketch",
     "shared/memoise.ts",
     "shared/ids.ts",
     "shared/text",

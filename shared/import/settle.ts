@@ -8,6 +8,7 @@ import { LabError } from "../contract/errors.ts";
 import { asNodeId, isNodeId, type NodeId } from "../ids.ts";
 import { causeFirst } from "../trace/cause-first.ts";
 import { labLane, type TraceEvent } from "../trace/event.ts";
+import { freeNodeId } from "../trace/node-ids.ts";
 import type { Place, Problems } from "./problems.ts";
 
 /** An event as it was read. Its node may have any name, and `at` is NaN when the file gives no time. */
@@ -71,16 +72,9 @@ function rename(drafts: readonly Draft[]): void {
   const idOf = (name: string): NodeId => {
     if (isFit(name)) return asNodeId(name);
     if (!ids.has(name)) {
-      const words = name
-        .normalize("NFKD")
-        .replaceAll(/\p{M}/gu, "")
-        .match(/[A-Za-z0-9][\w.]*/g);
-      const base = words?.join("-").slice(0, 52) ?? "node";
-      const isFree = (id: string) => isNodeId(id) && !taken.has(id);
-      let id = base;
-      for (let count = ids.size + 1; !isFree(id); count++) id = `${base}-${count}`;
+      const id = freeNodeId(name, taken, ids.size + 1);
       taken.add(id);
-      ids.set(name, asNodeId(id));
+      ids.set(name, id);
     }
     return ids.get(name)!;
   };

@@ -193,7 +193,7 @@ export class History {
 
   /** A lane exists as soon as the lab names its node, before the node has done anything. */
   #announce(event: RecordedEvent): void {
-    if (event.name === "cluster" && Array.isArray(event.detail?.["nodes"])) {
+    if ((event.name === "cluster" || event.name === "sketch") && Array.isArray(event.detail?.["nodes"])) {
       for (const node of event.detail["nodes"]) this.#laneOf(String(node) as NodeId);
     }
     if (event.name === "node-added" && typeof event.detail?.["node"] === "string") {

@@ -16,6 +16,7 @@ const ofLab: Readonly<Record<string, ModelNodeStatus>> = {
   "node-added": "starting",
   "node-started": "running",
   kill: "killed",
+  crash: "failed",
   pause: "paused",
   resume: "running",
   restart: "starting",

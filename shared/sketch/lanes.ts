@@ -1,0 +1,43 @@
+/** Finds the lanes of a sketch: first those that are declared, then the others in the order in which they appear. */
+import { labLane } from "../trace/event.ts";
+import { nodeIdsFor } from "../trace/node-ids.ts";
+import { namesIn } from "./notation.ts";
+import type { Numbered } from "./read.ts";
+import type { Problem, SketchLane } from "./types.ts";
+
+/** More lanes do not fit on a slide. */
+export const lanesMax = 16;
+
+const declaredBy = (statement: Numbered): readonly string[] =>
+  statement.kind === "setting" && statement.name === "lanes" ? namesIn(statement.text) : [];
+
+export function lanesIn(statement: Numbered): readonly string[] {
+  if (statement.kind === "message") return [statement.from, ...(statement.to === "all" ? [] : statement.to)];
+  return "lane" in statement ? [statement.lane] : declaredBy(statement);
+}
+
+/** By their words. Lanes beyond the limit are left out. */
+export function lanesOf(read: readonly Numbered[], problems: Problem[]): ReadonlyMap<string, SketchLane> {
+  const isDeclaration = (each: Numbered) => declaredBy(each).length > 0;
+  const words = new Set<string>();
+  for (const statement of [...read.filter(isDeclaration), ...read]) {
+    const { line } = statement;
+    for (const word of lanesIn(statement)) {
+      if (words.has(word) || words.size === lanesMax) continue;
+      const alike = words.values().find((other) => other.toLowerCase() === word.toLowerCase());
+      if (alike !== undefined && !isDeclaration(statement))
+        problems.push({
+          line,
+          level: "warning",
+          message: `"${word}" gets a lane of its own. Did you mean "${alike}"?`,
+        });
+      words.add(word);
+    }
+  }
+  const aliases = new Map(
+    read.flatMap((each) => (each.kind === "lane" ? [[each.lane, each.name] as const] : [])),
+  );
+  const names = [...words].map((word) => aliases.get(word) || word);
+  const ids = nodeIdsFor(names, [labLane]);
+  return new Map([...words].map((word, index) => [word, { id: ids[index]!, word, name: names[index]! }]));
+}
