@@ -26,6 +26,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/trace",
   ],
   "shared/sketch": [
+    "shared/replica/random.ts",
     "shared/mutable.ts",
     "shared/ids.ts",
     "shared/text",
