@@ -1,4 +1,4 @@
-/** `lightcone import`: makes sessions of exported pages, and of the logs and traces of other programs. */
+/** `lightcone import`: makes sessions of sketches and exported pages, and of the logs and traces of other programs. */
 import { join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import type { SessionInfo } from "../../shared/contract/state.ts";
@@ -21,10 +21,11 @@ interface ImportFlags extends LogSyntax {
 }
 
 const help = String.raw`
-The content of a file tells its format. Texts may be packed with gzip.
-Several logs are parts of one run, for example one for each process.
+A sketch ends with .sketch. The content of any other file tells its format.
+Texts may be packed with gzip. Several logs are parts of one run, for example one for each process.
 
 Examples:
+  lightcone import crossing-messages.sketch
   lightcone import client-Log.txt server-Log.txt
   lightcone import app.log --pattern '^(?<host>\S+) (?<clock>{.*?}) (?<event>.*)'
   lightcone import spans.json --output checkout.lightcone`;
@@ -32,7 +33,7 @@ Examples:
 export function importCommand(version: string): Command {
   return new Command("import")
     .description(
-      "Make sessions of exported pages, ShiViz and GoVector logs, JSON Lines or OpenTelemetry JSON",
+      "Make sessions of sketches, exported pages, ShiViz and GoVector logs, JSON Lines or OpenTelemetry JSON",
     )
     .argument("<files...>", "the files; session files are copied", (text, before?: string[]) => [
       ...(before ?? []),

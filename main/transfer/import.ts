@@ -13,6 +13,7 @@ import { bytesText } from "../../shared/text/size.ts";
 import { isSqlite, textOf } from "../files/text.ts";
 import { isPage, readPage } from "./page-file.ts";
 import { type Recording, type Report, writeRecording } from "./recording.ts";
+import { isSketch, readSketch } from "./sketch.ts";
 
 export interface ImportWish extends LogSyntax {
   readonly paths: readonly string[];
@@ -48,7 +49,13 @@ export async function readImport(wish: ImportWish): Promise<(string | Recording)
     report,
   );
   await report({ words: "Finding the events and their causes", share: null });
-  const logs = files.filter((file) => !isPage(file));
+  const {
+    pages = [],
+    sketches = [],
+    logs = [],
+  } = Object.groupBy(files, (file) =>
+    isPage(file) ? "pages" : wish.pattern === undefined && isSketch(file) ? "sketches" : "logs",
+  );
   try {
     const executions = logs.length === 0 ? [] : readExecutions(logs, { ...wish, inTime: timeLimit() });
     const recordings = executions.map(({ label, events, notes }, index): Recording => {
@@ -59,7 +66,12 @@ export async function readImport(wish: ImportWish): Promise<(string | Recording)
       const meta = { name, createdAt: Date.now(), recordedBy: version, ...(note !== "" && { note }) };
       return { meta, events, annotations: noAnnotations };
     });
-    return [...sessions, ...files.filter(isPage).map(readPage), ...recordings];
+    return [
+      ...sessions,
+      ...pages.map(readPage),
+      ...sketches.map((file) => readSketch(file, version)),
+      ...recordings,
+    ];
   } catch (error) {
     throw error instanceof LabError ? new LabError(error.code, [...cut, error.message].join(" ")) : error;
   }

@@ -41,7 +41,8 @@ export const transferCommands: readonly WindowCommand[] = [
     id: "session.import",
     title: "Import…",
     group: "Session",
-    words: "open file scenario yaml session recording page log shiviz govector jsonl opentelemetry",
+    words:
+      "open file scenario yaml sketch mermaid session recording page log shiviz govector jsonl opentelemetry",
     needsLab: true,
     run: async () => importFiles(await pickFiles()),
   },

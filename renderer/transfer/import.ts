@@ -7,10 +7,10 @@ import { sendImport } from "../base/transfer.ts";
 import { playIfScenario } from "./scenario.ts";
 
 export const importable =
-  "Lightcone opens scenarios, session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";
+  "Lightcone opens scenarios, sketches, session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";
 
 /** A regular expression cannot help with files that end like this. */
-const notLog = /\.(lightcone|html?|jsonl?|png|jpe?g|pdf|zip)(\.gz)?$/i;
+const notLog = /\.(lightcone|sketch|mmd|mermaid|html?|jsonl?|png|jpe?g|pdf|zip)(\.gz)?$/i;
 
 export async function importFiles(files: readonly File[], syntax: LogSyntax = {}): Promise<void> {
   if (files.length === 0) return;

@@ -1,0 +1,32 @@
+/** Makes a recording of a sketch. It keeps the text, so its slides can be shown and exported like those of a lesson. */
+import { noAnnotations } from "../../shared/contract/annotations.ts";
+import { LabError } from "../../shared/contract/errors.ts";
+import type { InputFile } from "../../shared/import/problems.ts";
+import { sketchEvents } from "../../shared/sketch/events.ts";
+import { problemText, validSketch } from "../../shared/sketch/parse.ts";
+import type { Recording } from "./recording.ts";
+
+/** Notepad adds ".txt" to a name. A diagram of Mermaid is known by its first line, whatever its file is called. */
+export const isSketch = ({ name, text }: InputFile): boolean =>
+  /\.(sketch|mmd|mermaid)(\.txt)?(\.gz)?$/i.test(name) ||
+  /^[ \t]*sequenceDiagram\s*$/m.test(text.slice(0, 1_000));
+
+/** Throws LabError with the line of the first error. Warnings become the note of the session. */
+export function readSketch({ name: file, text }: InputFile, version: string): Recording {
+  const { sketch, problems } = validSketch(text, file);
+  if (sketch.items.length === 0)
+    throw new LabError("bad_input", `${file} has no event. Write one as in "P: a".`);
+  const note = problems.map((problem) => problemText(file, problem)).join(" ");
+  const order = sketch.lanes.map(({ id }) => id);
+  return {
+    meta: {
+      name: sketch.title ?? file,
+      createdAt: Date.now(),
+      recordedBy: version,
+      ...(note !== "" && { note }),
+    },
+    events: sketchEvents(sketch).events,
+    annotations: { ...noAnnotations, lanes: { ...noAnnotations.lanes, order } },
+    source: { format: 1, kind: "sketch", file, text, seed: 0, holds: true },
+  };
+}
