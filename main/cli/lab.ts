@@ -23,8 +23,8 @@ import { desktopObstacle, fetchElectron, launchElectron, quitElectron } from "..
 import { connect } from "../client/main.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { type Lab, startLab } from "../lab/lab.ts";
-import { startLoadSchema } from "../lab/load.ts";
-import { usualLoad } from "../lab/pacer.ts";
+import { startLoadSchema } from "../../shared/lab/load.ts";
+import { usualLoad } from "../../shared/lab/pacer.ts";
 import { studio } from "../studio/studio.ts";
 import { isClosedToBrowsers } from "../web/closed-ports.ts";
 import { startWebHost } from "../web/host.ts";

@@ -22,7 +22,7 @@ import { withoutAbsent } from "../../shared/fields.ts";
 import { type Preset, presets } from "../../shared/membership/types.ts";
 import { parseMergeFile } from "../../shared/replication/settings.ts";
 import { userPath } from "../files/path.ts";
-import { startLoadSchema } from "../lab/load.ts";
+import { startLoadSchema } from "../../shared/lab/load.ts";
 import { appId } from "./app-id.ts";
 import { channels } from "./channels.ts";
 import { serveWindow } from "./ipc.ts";

@@ -8,6 +8,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
+import { virtualNodes } from "../../shared/lab/new-cluster.ts";
 import type { Preset } from "../../shared/membership/types.ts";
 import type { ReplicationSettings } from "../../shared/replication/settings.ts";
 import type { Quorum } from "../../shared/replication/types.ts";
@@ -45,8 +46,6 @@ export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond"
   readonly merges: Readonly<Record<string, string>>;
   readonly onRecorded: (session: string, events: Parameters<ClusterOptions["onRecorded"]>[0]) => void;
 }
-
-const virtualNodes = 150;
 
 export class ClusterMaker {
   readonly #options: ClusterMakerOptions;

@@ -5,8 +5,17 @@
  * This class connects the parts of a cluster. Once a second it looks for processes that were paused from outside,
  * records the proof that faults work, and refreshes the counts.
  */
-import { LabError } from "../../shared/contract/errors.ts";
+import { setTimeout as wait } from "node:timers/promises";
 import { type LabState, type Pace, restingLink } from "../../shared/contract/state.ts";
+import { LinkTable } from "../../shared/lab/links.ts";
+import { Network } from "../../shared/lab/network.ts";
+import { Pacer } from "../../shared/lab/pacer.ts";
+import { Readiness } from "../../shared/lab/readiness.ts";
+import { RuleTable } from "../../shared/lab/rules.ts";
+import { Stamps } from "../../shared/lab/stamps.ts";
+import { Tempo } from "../../shared/lab/tempo.ts";
+import type { LabCluster } from "../../shared/lab/types.ts";
+import { UndoStack } from "../../shared/lab/undo.ts";
 import { membershipWith } from "../../shared/membership/settings.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { readTraceAfter } from "../storage/trace-blobs.ts";
@@ -14,18 +23,11 @@ import type { Roster } from "./cluster-record.ts";
 import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disk-faults.ts";
 import { NodeFaults } from "./faults.ts";
-import { LinkTable } from "./links.ts";
-import { Load } from "./load.ts";
 import type { ManagedNode } from "./managed-node.ts";
-import { Network } from "./network.ts";
-import { Pacer, usualLoad } from "./pacer.ts";
-import { Readiness } from "./readiness.ts";
+import { HttpNodeClient } from "./node-client.ts";
 import { Recorder } from "./recorder.ts";
-import { RuleTable } from "./rules.ts";
 import type { Sessions } from "./sessions.ts";
-import { Stamps } from "./stamps.ts";
 import { type ClusterSettings, Supervisor } from "./supervisor.ts";
-import { UndoStack } from "./undo.ts";
 
 const beatMs = 1_000;
 /** A cluster that is not ready by then is shown as it is: somebody may want to see why. */
@@ -51,17 +53,16 @@ export interface ClusterOptions {
   readonly onNotice: (level: "info" | "warning" | "error", text: string) => void;
 }
 
-export class Cluster {
+export class Cluster implements LabCluster {
   readonly settings: ClusterSettings;
   readonly supervisor: Supervisor;
   readonly faults: NodeFaults;
   readonly disks: DiskFaults;
   readonly network: Network;
   readonly recorder: Recorder;
-  readonly load: Load;
+  readonly tempo: Tempo;
+  readonly client = new HttpNodeClient((node) => this.supervisor.get(node));
   readonly undo = new UndoStack();
-  /** The pace that was asked for; it takes effect as soon as the nodes can follow. */
-  #pace: Pace;
   readonly #pacer: Pacer;
   /** Shows a message to the people who watch the lab. */
   readonly notify: ClusterOptions["onNotice"];
@@ -85,12 +86,12 @@ export class Cluster {
     this.#options = options;
     this.notify = options.onNotice;
     this.settings = settings;
-    this.#pace = options.pace ?? "real";
     this.#pacer = new Pacer({
       membership: membershipWith(settings.preset, settings.membership),
       nodes: () => this.supervisor.all().map(({ id }) => id),
       tell: (node, message) => this.supervisor.get(node).send(message),
       isTold: () => this.supervisor.fence(),
+      wait,
     });
     this.#readiness = new Readiness(settings.gossip ?? true);
     this.#links = new LinkTable({ ...restingLink, ...settings.link });
@@ -135,9 +136,20 @@ export class Cluster {
       supervisor: this.supervisor,
       onChange,
     });
-    this.load = new Load(options.opsPerSecond || usualLoad[this.#pace], () =>
-      this.supervisor.all().filter((node) => node.status === "running"),
-    );
+    this.tempo = new Tempo({
+      pace: options.pace ?? "real",
+      opsPerSecond: options.opsPerSecond,
+      pacer: this.#pacer,
+      recorder: this.recorder,
+      supervisor: this.supervisor,
+      client: this.client,
+      random: Math.random,
+      every(ms, beat) {
+        const timer = setInterval(beat, ms);
+        return () => clearInterval(timer);
+      },
+      onChange: options.onChange,
+    });
   }
 
   /** True when every running node serves, sees the others alive, and has its place in the ring. */
@@ -158,45 +170,19 @@ export class Cluster {
     // A node that fails reports this in its state; the others go on.
     await Promise.allSettled(nodes.map((node) => this.supervisor.start(node)));
     await this.#untilReady();
-    if (this.#pace === "slow") await this.#keepPace();
-    const { opsPerSecond = usualLoad[this.#pace] } = this.#options;
-    if (opsPerSecond > 0 && this.#beat !== null) this.setLoad(true, opsPerSecond);
-  }
-
-  setLoad(running: boolean, opsPerSecond: number): void {
-    this.recorder.lab("load", { running, opsPerSecond });
-    this.load.set(running, opsPerSecond);
-    this.#options.onChange();
-  }
-
-  get pace(): Pace {
-    return this.#pace;
-  }
-
-  /** Changes the pace, and the load with it if that is the usual one. Resolves when every node follows the new pace. */
-  async setPace(pace: Pace): Promise<void> {
-    const { running, opsPerSecond } = this.load.state;
-    const isUsual = opsPerSecond === usualLoad[this.#pace];
-    this.#pace = pace;
-    if (isUsual) this.setLoad(running, usualLoad[pace]);
-    await this.#keepPace();
-  }
-
-  #keepPace(): Promise<void> {
-    this.recorder.lab("pace", { pace: this.#pace });
-    return this.#pacer.set(this.#pace);
+    await this.tempo.begin();
   }
 
   state(version: string): Omit<LabState, "studio"> {
     const { name, preset, quorum, virtualNodes } = this.settings;
     return {
       version,
-      pace: this.#pace,
+      pace: this.tempo.pace,
       cluster: { name, preset, ...quorum, virtualNodes },
       nodes: this.supervisor.list(),
       links: this.#links.list(),
       partition: this.#links.partition,
-      load: this.load.state,
+      load: this.tempo.load,
       session: this.recorder.file.info(),
       undo: this.undo.describe(),
     };
@@ -228,8 +214,8 @@ export class Cluster {
     this.network.recordLinks();
     const { partition } = this.network;
     if (partition !== null) this.recorder.lab("partition", partition);
-    if (this.#beat !== null && this.#pace === "slow") this.recorder.lab("pace", { pace: "slow" });
-    const { running, opsPerSecond } = this.load.state;
+    if (this.#beat !== null && this.tempo.pace === "slow") this.recorder.lab("pace", { pace: "slow" });
+    const { running, opsPerSecond } = this.tempo.load;
     if (running) this.recorder.lab("load", { running, opsPerSecond });
   }
 
@@ -239,12 +225,7 @@ export class Cluster {
     // An answer of a moment ago may not have been recorded yet.
     await this.supervisor.fence();
     this.recorder.flush();
-    const ahead = this.#stamps.aheadIn(context);
-    if (ahead === null || this.recorder.file.trouble !== null) return;
-    throw new LabError(
-      "bad_input",
-      `This context is of another cluster (${ahead}): read the key and send back the context you get.`,
-    );
+    if (this.recorder.file.trouble === null) this.#stamps.expectReached(context);
   }
 
   async #untilReady(): Promise<void> {
@@ -265,7 +246,8 @@ export class Cluster {
     this.#onProgress?.();
     if (this.#beat !== null) clearInterval(this.#beat);
     this.#beat = null;
-    this.load.close();
+    this.tempo.close();
+    this.client.close();
     await this.supervisor.close();
     await this.recorder.close();
     this.#options.sessions.end(this.recorder.file);

@@ -2,31 +2,10 @@
 import type { Agent } from "node:http";
 import { z } from "zod";
 import type { DataAnswer } from "../../shared/contract/contract.ts";
-import { LabError, type LabErrorCode } from "../../shared/contract/errors.ts";
-import type { Consistency, Expected } from "../../shared/replication/types.ts";
+import { LabError } from "../../shared/contract/errors.ts";
+import { refusalOf, shownBeside } from "../../shared/lab/answers.ts";
+import type { DataRequest } from "../../shared/lab/types.ts";
 import { errorSchema, type Exchange, type ExchangeTarget, wholeExchange } from "./exchange.ts";
-
-export interface DataRequest {
-  readonly op: "put" | "get" | "delete";
-  readonly key: string;
-  readonly value?: string;
-  /** What the client has read: the plain context of an answer, or its sealed form. */
-  readonly context?: Readonly<Record<string, number>> | string | undefined;
-  readonly n?: number | undefined;
-  readonly r?: number | undefined;
-  readonly w?: number | undefined;
-  readonly sloppy?: boolean | undefined;
-  /** The client's own name for a write. A retry with the same name is not carried out twice. */
-  readonly token?: string | undefined;
-  readonly consistency?: Consistency | undefined;
-  /** For a causal request: the sealed session of the answer before. */
-  readonly session?: string | undefined;
-  /** For a strong request. */
-  readonly if?: Expected | undefined;
-  readonly forward?: boolean | undefined;
-  /** Marks the request in the recording as one of the background load. */
-  readonly isLoad?: boolean;
-}
 
 const methods = { put: "PUT", get: "GET", delete: "DELETE" } as const;
 
@@ -53,20 +32,6 @@ export const answerSchema = z.object({
 
 const raftSchema = z.object({ group: z.number(), term: z.number(), index: z.number(), version: z.number() });
 
-/** The node's error codes that mean the same here. Any other refusal is "refused". */
-const codes: Readonly<Record<string, LabErrorCode>> = {
-  bad_input: "bad_input",
-  bad_quorum: "bad_input",
-  bad_context: "bad_input",
-  bad_value: "bad_input",
-  session_too_large: "bad_input",
-  too_large: "bad_input",
-  timed_out: "timed_out",
-  compare_failed: "compare_failed",
-  not_leader: "not_leader",
-  internal: "internal",
-};
-
 /** Resolves with the answer in the form of the contract; rejects with LabError. */
 export async function sendData(
   target: ExchangeTarget,
@@ -85,7 +50,7 @@ export async function sendData(
     return {
       key,
       values: siblings,
-      ...(!areSame(values, siblings) && { shown: values }),
+      ...shownBeside(siblings, values),
       ...(merge_error !== undefined && { mergeError: merge_error }),
       context,
       ...(typeof sealed === "string" && { sealed }),
@@ -106,11 +71,8 @@ export async function sendData(
 /** Throws LabError when the body of a node's answer is an error. */
 export function throwIfRefused(body: unknown): void {
   const error = errorSchema.safeParse(body).data?.error;
-  if (error !== undefined) throw new LabError(codes[error.code] ?? "refused", error.message, error.definite);
+  if (error !== undefined) throw refusalOf(error);
 }
-
-const areSame = (values: readonly string[], siblings: readonly { readonly value: string }[]) =>
-  values.length === siblings.length && siblings.every(({ value }, index) => value === values[index]);
 
 /** The request in the form that the node expects. */
 export function dataExchange(request: DataRequest): Exchange {

@@ -1,12 +1,7 @@
 /** The commands for a node's storage: to look at it, and to break it on purpose. */
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import {
-  type LiveDiskFault,
-  type NodeStorage,
-  type StorageView,
-  storageViewSchema,
-} from "../../shared/contract/storage.ts";
+import { type NodeStorage, type StorageView, storageViewSchema } from "../../shared/contract/storage.ts";
 import type { Cluster } from "./cluster.ts";
 import type { CommandContext } from "./commands.ts";
 import { listCopies } from "./disk-copies.ts";
@@ -22,10 +17,6 @@ export function diskHandlers({ cluster }: CommandContext) {
     "node.records": ({ node: id, file, after, limit }) => {
       const { dataDir, pid } = cluster().supervisor.get(id);
       return readRecords({ dataDir, isRunning: pid !== null, file }, after ?? null, limit);
-    },
-    "disk.fault": async ({ node, fault }) => {
-      await breakDisk(cluster(), node, fault);
-      return done;
     },
     "disk.damage": async ({ node, damage }) => {
       const { disks, undo } = cluster();
@@ -73,24 +64,4 @@ async function askForStorage(node: ExchangeTarget): Promise<StorageView> {
   const view = storageViewSchema.safeParse(body);
   if (view.success) return view.data;
   throw new LabError("internal", `${node.id} told of its storage what this lab does not understand.`);
-}
-
-async function breakDisk(cluster: Cluster, id: string, fault: LiveDiskFault): Promise<void> {
-  const { disks, faults, undo, supervisor } = cluster;
-  await disks.break(id, fault);
-  if (fault.kind === "power-cut") {
-    undo.push({
-      words: `Restart ${id}`,
-      now: `${id} is running again`,
-      stands: () => supervisor.statusOf(id) === "killed",
-      undo: () => faults.restart(id, "keep"),
-    });
-  } else if (fault.kind !== "heal") {
-    undo.push({
-      words: `Heal the disk of ${id}`,
-      now: `the newest fault of ${id}’s disk has ended`,
-      stands: () => supervisor.has(id) && supervisor.get(id).diskFaults.includes(fault),
-      undo: () => disks.break(id, { kind: "heal", only: fault }),
-    });
-  }
 }

@@ -1,7 +1,7 @@
 /** Faults of disks that the lab makes on purpose. Each is recorded before it takes effect; see faults.ts. */
 import { LabError } from "../../shared/contract/errors.ts";
 import type { FileDamage, LiveDiskFault } from "../../shared/contract/storage.ts";
-import type { LabEventDetails } from "../../shared/trace/names.ts";
+import { recordDiskFault } from "../../shared/lab/disk-faults.ts";
 import { copyDirectory, expectCopy, freeLabel, putBack } from "./disk-copies.ts";
 import { type PlannedDamage, planDamage } from "./file-damage.ts";
 import { planRecordDamage } from "./log-records.ts";
@@ -25,13 +25,7 @@ export class DiskFaults {
    */
   break(id: string, fault: LiveDiskFault): Promise<void> {
     return this.#inTurn(id, (node) => {
-      if (node.status !== "running") {
-        throw new LabError(
-          "wrong_state",
-          `${id} is ${node.status}: only a running node's disk can be broken this way.`,
-        );
-      }
-      this.#recorder.lab("disk", { node: id, ...detailOf(fault) });
+      recordDiskFault(this.#recorder, node, fault);
       return node.breakDisk(fault);
     });
   }
@@ -86,22 +80,5 @@ export class DiskFaults {
 
   #inTurn<Result>(id: string, act: (node: ManagedNode) => Promise<Result>): Promise<Result> {
     return this.#supervisor.get(id).inTurn(async () => act(this.#supervisor.get(id)));
-  }
-}
-
-function detailOf(fault: LiveDiskFault): Omit<LabEventDetails["disk"], "node"> {
-  switch (fault.kind) {
-    case "fail": {
-      const { kind: _, ...fail } = fault;
-      return { fail };
-    }
-    case "slow":
-      return { slow: fault.ms };
-    case "full":
-      return { full: true };
-    case "heal":
-      return fault.only === undefined ? { heal: true } : { heal: true, only: detailOf(fault.only) };
-    case "power-cut":
-      return { "power-cut": true };
   }
 }

@@ -4,21 +4,15 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { ClockStoreKind } from "../../shared/contract/state.ts";
-import type { StorageSettings } from "../../shared/contract/storage.ts";
+import { checkRemove, checkWipe, pidOf, pidToPause, pidToResume } from "../../shared/lab/node-checks.ts";
+import type { LabFaults, StoreChange } from "../../shared/lab/types.ts";
 import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
 import type { ManagedNode } from "./managed-node.ts";
 import { loseClock, wipe } from "./node-files.ts";
 import type { Recorder } from "./recorder.ts";
 import type { Supervisor } from "./supervisor.ts";
 
-/** Storage settings for a node's next process. Missing ones stay as they were. */
-export interface StoreChange {
-  readonly clockStore?: ClockStoreKind;
-  readonly storage?: Partial<StorageSettings>;
-}
-
-export class NodeFaults {
+export class NodeFaults implements LabFaults {
   readonly #supervisor: Supervisor;
   readonly #recorder: Recorder;
   readonly #recordLinks: (node: string) => void;
@@ -45,19 +39,14 @@ export class NodeFaults {
 
   pause(id: string): Promise<void> {
     return this.#inTurn(id, (node) => {
-      const pid = pidOf(node);
-      if (node.status !== "running")
-        throw new LabError("wrong_state", `${id} is ${node.status}, not running.`);
-      this.#recorder.lab("pause", { node: id, pid });
+      this.#recorder.lab("pause", { node: id, pid: pidToPause(node) });
       return node.pause();
     });
   }
 
   resume(id: string): Promise<void> {
     return this.#inTurn(id, (node) => {
-      const pid = pidOf(node);
-      if (node.status !== "paused") throw new LabError("wrong_state", `${id} is not paused.`);
-      this.#recorder.lab("resume", { node: id, pid });
+      this.#recorder.lab("resume", { node: id, pid: pidToResume(node) });
       return node.resume();
     });
   }
@@ -103,12 +92,7 @@ export class NodeFaults {
   /** A running node leaves gracefully. One that is paused or takes too long is killed. */
   remove(id: string): Promise<void> {
     return this.#inTurn(id, async (node) => {
-      if (this.#supervisor.all().length === 1) {
-        throw new LabError(
-          "wrong_state",
-          `${id} is the last node: start a new cluster instead of removing it.`,
-        );
-      }
+      checkRemove(node, this.#supervisor.all());
       if (node.status === "running") await this.#stop(node).catch(unlessTooSlow);
       if (node.pid !== null) await this.kill(id);
       this.#recorder.lab("node-removed", { node: id });
@@ -120,12 +104,7 @@ export class NodeFaults {
 
   wipe(id: string): Promise<void> {
     return this.#inTurn(id, async (node) => {
-      if (node.pid !== null) {
-        throw new LabError(
-          "wrong_state",
-          `${id} is ${node.status}: stop or kill it before its data is deleted.`,
-        );
-      }
+      checkWipe(node);
       this.#recorder.lab("wipe", { node: id });
       wipe(node.dataDir);
     });
@@ -155,11 +134,4 @@ const isEmpty = (change: object | undefined) => Object.keys(change ?? {}).length
 
 function unlessTooSlow(error: unknown): void {
   if (!(error instanceof LabError && error.code === "timed_out")) throw error;
-}
-
-function pidOf(node: ManagedNode): number {
-  if (node.pid === null) {
-    throw new LabError("wrong_state", `${node.id} is not running (${node.status}): restart it first.`);
-  }
-  return node.pid;
 }

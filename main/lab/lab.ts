@@ -22,8 +22,8 @@ import { type Handlers, paramsOf } from "../../shared/contract/handlers.ts";
 import type { ClockStoreKind, LabState, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
+import { quorumFor } from "../../shared/lab/new-cluster.ts";
 import type { Preset } from "../../shared/membership/types.ts";
-import { problemOf } from "../../shared/replication/quorum.ts";
 import type { Quorum } from "../../shared/replication/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Cluster } from "./cluster.ts";
@@ -129,7 +129,7 @@ class RunningLab implements Lab {
       sessions: this.#sessions,
       workerEntry: options.workerEntry,
       opsPerSecond: options.opsPerSecond,
-      pace: () => this.#cluster?.pace ?? options.pace ?? "real",
+      pace: () => this.#cluster?.tempo.pace ?? options.pace ?? "real",
       clockStore: options.clockStore ?? "sqlite",
       storage: options.storage ?? {},
       merges: options.merges ?? {},
@@ -280,16 +280,4 @@ class RunningLab implements Lab {
   #emit<Name extends LabEventName>(name: Name, payload: LabEvents[Name]): void {
     for (const listener of this.#listeners.get(name) ?? []) listener(payload as never);
   }
-}
-
-/** Three replicas and quorums of two, as in Dynamo. A cluster of one node can only keep one copy. */
-function quorumFor(nodes: number, wanted: { [Name in keyof Quorum]?: number | undefined }): Quorum {
-  const usual = nodes === 1 ? { n: 1, r: 1, w: 1 } : { n: 3, r: 2, w: 2 };
-  const n = wanted.n ?? usual.n;
-  const majority = Math.floor(n / 2) + 1;
-  const fallback = wanted.n === undefined ? usual : { r: majority, w: majority };
-  const quorum = { n, r: wanted.r ?? fallback.r, w: wanted.w ?? fallback.w };
-  const problem = problemOf(quorum, Number.POSITIVE_INFINITY);
-  if (problem !== null) throw new LabError("bad_input", problem);
-  return quorum;
 }

@@ -7,10 +7,10 @@
  * Guarantee: when an end is reported, everything that the node had written to its trace is recorded before the `exited`
  * event. So the lane of a killed node ends where its life ended.
  */
-import { isDeepStrictEqual } from "node:util";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, NodeState, NodeStatus } from "../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../shared/contract/storage.ts";
+import { withDiskFault } from "../../shared/lab/disk-faults.ts";
 import type { LabToNode, NodeToLab } from "../worker/control.ts";
 import type { NodeCommand, NodeExit, NodeProcess, ProcessHost } from "./process-host.ts";
 import { loopback } from "./ports.ts";
@@ -213,8 +213,7 @@ export class ManagedNode {
   async breakDisk(fault: LiveDiskFault): Promise<void> {
     this.#running();
     if (fault.kind === "power-cut") this.#intent = "kill";
-    else if (fault.kind !== "heal") this.#diskFaults = [...this.#diskFaults, fault];
-    else this.#diskFaults = fault.only === undefined ? [] : without(this.#diskFaults, fault.only);
+    this.#diskFaults = withDiskFault(this.#diskFaults, fault);
     this.send({ kind: "disk", fault });
     if (fault.kind === "power-cut") await this.#mustEnd(killMs);
     else await this.fence();
@@ -293,12 +292,6 @@ export class ManagedNode {
     this.#status = status;
     this.#owner.onChange();
   }
-}
-
-/** The faults without the newest one that equals `fault`. */
-function without(faults: readonly LiveDiskFault[], fault: LiveDiskFault): readonly LiveDiskFault[] {
-  const place = faults.findLastIndex((other) => isDeepStrictEqual(other, fault));
-  return faults.filter((_, index) => index !== place);
 }
 
 /** True when the promise settled in time. */

@@ -14,7 +14,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
-import type { PieceStart } from "../../shared/trace/keyframes.ts";
+import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
 import type { Density } from "../../shared/trace/density.ts";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
@@ -29,7 +29,6 @@ import { findIn, type SessionSearch } from "./session-search.ts";
 import { SessionFile, type SessionMeta } from "./session-file.ts";
 
 const sessionExtension = ".lightcone";
-const pieceEventsMax = 20_000;
 /** A recorded session is closed after nobody has read it for this long. */
 const idleMs = 60_000;
 
@@ -175,9 +174,8 @@ export class Sessions {
     const first = this.#readyIndex(id) === null ? file.page(0, firstEvents) : [];
     // The beginning of a recorded session can be shown before its index has been made.
     if (first.length === last || (first.at(-1)?.at ?? at) > at) return { events: first, last, start: null };
-    const { start, next } = (await this.#indexOf(id)).keyframes.around(at);
-    const from = start?.keyframe.from ?? 1;
-    return { events: this.#file(id).page(from - 1, Math.min(next - from, pieceEventsMax)), last, start };
+    const { keyframes } = await this.#indexOf(id);
+    return pieceAround(this.#file(id), keyframes, at);
   }
 
   /** The newest events, or those before the event `before`: from one keyframe to the next, if there are keyframes. */
@@ -185,13 +183,7 @@ export class Sessions {
     const file = this.#file(id);
     const { last } = file;
     if (file.index !== null && before === undefined) return { ...file.index.keyframes.newest(), last };
-    const end = before ?? last + 1;
-    const keyframe = this.#readyIndex(id)?.keyframes.before(end) ?? null;
-    const from = keyframe?.from ?? 1;
-    const isWhole = end - from <= pieceEventsMax;
-    const after = isWhole ? from - 1 : end - 1 - pieceEventsMax;
-    const start: PieceStart | null = keyframe !== null && isWhole ? { keyframe, opening: null } : null;
-    return { events: file.page(after, end - 1 - after), last, start };
+    return pieceBefore(file, this.#readyIndex(id)?.keyframes ?? null, before ?? last + 1);
   }
 
   /** Events before `before` that tell which versions of a key the nodes hold. */

@@ -18,6 +18,7 @@ import {
 } from "../../shared/contract/state.ts";
 import { storageDefaults, type StorageSettings } from "../../shared/contract/storage.ts";
 import { asNodeId } from "../../shared/ids.ts";
+import { nodeIn } from "../../shared/lab/node-checks.ts";
 import type { MembershipConfig, Preset } from "../../shared/membership/types.ts";
 import type { ReplicationSettings } from "../../shared/replication/settings.ts";
 import type { Quorum } from "../../shared/replication/types.ts";
@@ -25,14 +26,14 @@ import { sharedTime } from "../time.ts";
 import type { LabToNode, NodeToLab } from "../worker/control.ts";
 import type { Roster } from "./cluster-record.ts";
 import { Guard } from "./guard.ts";
-import type { LinkTable } from "./links.ts";
+import type { LinkTable } from "../../shared/lab/links.ts";
 import { ManagedNode, type NodeOwner, type NodePlace } from "./managed-node.ts";
 import { newestLife } from "./node-files.ts";
 import { type HeldPort, holdPorts, holdPortsAgain, loopback } from "./ports.ts";
 import { problemOfFolders } from "../files/folder-names.ts";
 import { childProcessHost, type NodeCommand, type NodeExit } from "./process-host.ts";
 import type { Recorder } from "./recorder.ts";
-import type { RuleTable } from "./rules.ts";
+import type { RuleTable } from "../../shared/lab/rules.ts";
 import type { StoragePlace } from "./storage-files.ts";
 
 export interface ClusterSettings {
@@ -141,14 +142,7 @@ export class Supervisor implements NodeOwner {
   }
 
   get(id: string): ManagedNode {
-    const node = this.#nodes.get(id);
-    if (node === undefined) {
-      throw new LabError(
-        "unknown_node",
-        `There is no node "${id}" here: the nodes are ${[...this.#nodes.keys()].join(", ")}.`,
-      );
-    }
-    return node;
+    return nodeIn(this.#nodes, id);
   }
 
   /** Where and how the node stores its data. */

@@ -3,7 +3,6 @@ import type { LinkSettings } from "../../shared/contract/state.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import type { FaultAction } from "../../shared/scenario/run.types.ts";
 import type { Cluster } from "../lab/cluster.ts";
-import { compareKeys } from "../lab/compare.ts";
 import type { RealDisks } from "./real-disks.ts";
 
 type SettingsChange = Extract<FaultAction, { readonly name: "settings" }>["value"];
@@ -41,7 +40,7 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
     case "compare": {
       const { node, with: peer } = action.value;
       recorder.lab("compare", { node, with: peer });
-      await compareKeys(supervisor.get(node), supervisor.get(peer).id);
+      await cluster.client.compare(node, supervisor.get(peer).id);
       return undefined;
     }
     case "note":

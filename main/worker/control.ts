@@ -6,14 +6,7 @@ import type { LinkCounts, LinkSettings } from "../../shared/contract/state.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import type { ActiveRule } from "../../shared/scenario/rules.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import type { MembershipConfig } from "../../shared/membership/types.ts";
-
-/** Travel time of messages in slow motion, in milliseconds, by receiver. */
-export interface Travel {
-  readonly to: Readonly<Record<string, number>>;
-  /** For receivers that are not named. */
-  readonly otherwise: number;
-}
+import type { PaceMessage } from "../../shared/lab/pacer.ts";
 
 export type LabToNode =
   /**
@@ -29,15 +22,7 @@ export type LabToNode =
       readonly rules: readonly ActiveRule[];
       readonly clogged: readonly string[];
     }
-  /** Slow motion: how long messages travel, apart from faults. Null switches it off. */
-  | { readonly kind: "travel"; readonly travel: Travel | null }
-  /** Gives membership other periods, and makes comparisons of replicas rarer by this factor. */
-  | {
-      readonly kind: "retime";
-      readonly membership: MembershipConfig;
-      readonly rarity: number;
-      readonly roundTrip?: number;
-    }
+  | PaceMessage
   /**
    * The cooperative pause, for systems without SIGSTOP: once everything is flushed, no input is handled until "thaw".
    * Answered with "frozen".

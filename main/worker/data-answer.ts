@@ -6,9 +6,9 @@
  */
 import { formatDot, liveVersions } from "../../shared/clock/dotted.ts";
 import type { Key, RequestId } from "../../shared/ids.ts";
+import type { DataRequest } from "../../shared/replica/asked-detail.ts";
 import type { OperationError, OperationResult } from "../../shared/replication/types.ts";
 import { writtenDot } from "../../shared/replication/written.ts";
-import type { DataRequest } from "./data-request.ts";
 import { errorBody, type Responder, sendJson, statusOf } from "./http.ts";
 import type { Tokens } from "./tokens.ts";
 

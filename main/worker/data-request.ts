@@ -8,9 +8,16 @@
  */
 import type { IncomingMessage } from "node:http";
 import { isVectorClock, type VectorClock } from "../../shared/clock/vector-clock.ts";
-import { asKey, type Key, keyBytesMax, valueBytesMax } from "../../shared/ids.ts";
+import { asKey, type Key, valueBytesMax } from "../../shared/ids.ts";
 import type { Mutable } from "../../shared/mutable.ts";
-import type { ClientRequest, DataOperation, Expected } from "../../shared/replication/types.ts";
+import type { DataRequest } from "../../shared/replica/asked-detail.ts";
+import {
+  keyProblem,
+  optionsProblem,
+  type RequestProblem,
+  valueProblem,
+} from "../../shared/replication/request-problems.ts";
+import type { DataOperation, Expected } from "../../shared/replication/types.ts";
 import { readJson } from "./body.ts";
 import { parseQuery } from "./data-query.ts";
 import { HttpError, notAllowed, type RequestHead, type Target } from "./http.ts";
@@ -30,9 +37,6 @@ const operationOfMethod: Readonly<Record<string, DataOperation>> = {
 };
 
 export const dataMethods = ["GET", "PUT", "DELETE"] as const;
-
-/** `isLoad`: the request belongs to a background load, as its header `X-Lightcone-Load` says. */
-export type DataRequest = Omit<ClientRequest, "id"> & { readonly isLoad?: true };
 
 interface Body {
   readonly value?: string | undefined;
@@ -106,29 +110,15 @@ function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaul
   const sealed = body.session ?? head.sealed;
   const session = sealed === undefined ? undefined : tokens.readSession(sealed);
   const consistency = asked.consistency ?? (session === undefined ? undefined : "causal");
-  if (consistency !== "causal" && (session !== undefined || asked.waitFor !== undefined)) {
-    const what = session === undefined ? "wait" : "a session";
-    throw new HttpError("bad_input", `${what} is for consistency=causal; ask for that, or leave it out.`);
-  }
-  if (consistency === undefined ? isStrong(key) : consistency === "strong") {
-    if (asked.quorum !== undefined || asked.sloppy === true) {
-      throw new HttpError(
-        "bad_quorum",
-        "A strong request always uses a majority of voters: leave out n, r, w, ack and sloppy.",
-      );
-    }
-  } else if (body.expected !== undefined || asked.forward !== undefined) {
-    const what = body.expected === undefined ? "forward" : '"if"';
-    throw new HttpError("bad_input", `${what} is for consistency=strong; ask for that, or leave it out.`);
-  }
   const parsed: Mutable<DataRequest> = { op, key, ...asked };
   if (body.value !== undefined) parsed.value = body.value;
   if (context !== undefined) parsed.context = context;
   if (body.expected !== undefined) parsed.expected = body.expected;
   if (token !== undefined) parsed.token = token;
   if (consistency !== undefined) parsed.consistency = consistency;
-  if (consistency === "causal") parsed.session = session ?? {};
+  if (session !== undefined || consistency === "causal") parsed.session = session ?? {};
   if (head.isLoad) parsed.isLoad = true;
+  refuse(optionsProblem(parsed, isStrong));
   return parsed;
 }
 
@@ -152,10 +142,7 @@ export function keyIn(path: string, before: string): Key {
   } catch {
     throw new HttpError("bad_input", "The key in the path is not valid percent-encoded UTF-8.");
   }
-  const bytes = Buffer.byteLength(key);
-  if (bytes === 0 || bytes > keyBytesMax) {
-    throw new HttpError("bad_input", `A key has 1 to ${keyBytesMax} bytes of UTF-8; this one has ${bytes}.`);
-  }
+  refuse(keyProblem(key));
   return asKey(key);
 }
 
@@ -209,8 +196,10 @@ function checkValue(value: unknown): string {
   if (typeof value !== "string" || !value.isWellFormed()) {
     throw new HttpError("bad_input", `"value" must be a string of well-formed Unicode.`);
   }
-  if (value.length > valueBytesMax / 3 && Buffer.byteLength(value) > valueBytesMax) {
-    throw new HttpError("too_large", `A value has at most ${valueBytesMax} bytes of UTF-8.`);
-  }
+  refuse(valueProblem(value));
   return value;
+}
+
+function refuse(problem: RequestProblem | null): void {
+  if (problem !== null) throw new HttpError(problem.code, problem.message);
 }

@@ -39,9 +39,8 @@ import type {
 import type { OperationLogItem, OperationOutcome } from "../../shared/replication/types.ts";
 import type { CallOutcome } from "../../shared/runtime/runtime.ts";
 import type { Transaction } from "../../shared/runtime/types.ts";
-import type { Detail, TraceEvent } from "../../shared/trace/event.ts";
-import { dataDetail, strongDetail } from "./asked-detail.ts";
-import type { DataRequest } from "./data-request.ts";
+import type { TraceEvent } from "../../shared/trace/event.ts";
+import { AskedDetails, type DataRequest, withoutMark } from "../../shared/replica/asked-detail.ts";
 import { notDurable } from "./call-errors.ts";
 import { NamesakeError } from "./namesake.ts";
 import { type Answer, Pending } from "./pending.ts";
@@ -107,8 +106,6 @@ const newTurn = (): Turn => ({
   isClaimed: false,
 });
 
-const withoutMark = ({ isLoad: _isLoad, ...request }: DataRequest) => request;
-
 /** A longer timeout would fire at once. So the timer fires after this long, and the core is asked again. */
 const timerMsMax = 2 ** 31 - 1;
 
@@ -119,8 +116,7 @@ export class Host {
   readonly #replies = new Pending<OperationOutcome>();
   readonly #answers = new Pending<ActAnswer>();
   readonly #calls = new Pending<CallOutcome>();
-  /** How clients asked, for the first event of each request. */
-  readonly #asked = new Map<RequestId, Detail>();
+  readonly #asked = new AskedDetails();
   readonly #listeners: ((events: readonly TraceEvent[]) => void)[] = [];
   #turn = newTurn();
   /** Something was stepped since the last turn. */
@@ -179,8 +175,7 @@ export class Host {
   request(request: DataRequest, reply: Answer<OperationOutcome>): void {
     const id = this.#nextRequest();
     this.#replies.add(id, reply);
-    const detail = this.#options.isTraceKept ? dataDetail(request) : null;
-    if (detail !== null) this.#asked.set(id, detail);
+    if (this.#options.isTraceKept) this.#asked.noteData(id, request);
     this.input({ kind: "request", request: { id, ...(request.isLoad ? withoutMark(request) : request) } });
   }
 
@@ -206,18 +201,9 @@ export class Host {
     const request = this.#nextRequest();
     if (this.#stopped) return answer({ ok: false, error: notDurable }, request);
     this.#calls.add(request, answer);
-    const detail = this.#options.isTraceKept ? strongDetail(asked, token) : null;
-    if (detail !== null && (asked.kind === "campaign" || asked.kind === "recover")) {
-      // The core has no event for these two.
-      this.emit({
-        at: this.#options.now(),
-        type: "local",
-        op: "consensus",
-        name: "ordered",
-        clock: null,
-        detail,
-      });
-    } else if (detail !== null) this.#asked.set(request, detail);
+    const { isTraceKept, now } = this.#options;
+    const ordered = isTraceKept ? this.#asked.noteStrong(request, asked, token, now()) : null;
+    if (ordered !== null) this.emit(ordered);
     this.input({ kind: "strong", request, asked, token });
   }
 
@@ -333,15 +319,7 @@ export class Host {
     this.#seq += 1;
     const { node, life, isTraceKept, isTraceHeard } = this.#options;
     if (isTraceKept || isTraceHeard())
-      this.#turn.events.push({ node, life, seq: this.#seq, ...this.#withAsked(event) });
-  }
-
-  #withAsked(event: Emitted): Emitted {
-    if (this.#asked.size === 0 || (event.name !== "request" && event.name !== "raft-request")) return event;
-    const request = event.request ?? (event.detail?.["request"] as RequestId);
-    const asked = this.#asked.get(request);
-    this.#asked.delete(request);
-    return asked === undefined ? event : { ...event, detail: { ...event.detail, ...asked } };
+      this.#turn.events.push({ node, life, seq: this.#seq, ...this.#asked.addedTo(event) });
   }
 
   #schedule(): void {

@@ -18,7 +18,7 @@ import type { ActiveRule } from "../../shared/scenario/rules.ts";
 import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
-import type { Travel } from "./control.ts";
+import type { Travel } from "../../shared/lab/pacer.ts";
 import { Links, type LossReason } from "./links.ts";
 import { Outgoing } from "./outgoing.ts";
 import { OutgoingRules } from "./rules.ts";

@@ -15,6 +15,9 @@ export function canonicalText(value: unknown): string {
     .join()}}`;
 }
 
+export const isSameJson = (a: unknown, b: unknown): boolean =>
+  a === b || canonicalText(a) === canonicalText(b);
+
 /** True for JSON without an object at any depth. It has nothing to sort, and JSON.stringify is much faster. */
 function hasNoProperties(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return value !== undefined;

@@ -9,7 +9,8 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import { decodeJson } from "../body.ts";
-import { type DataRequest, parseDataRequest } from "../data-request.ts";
+import type { DataRequest } from "../../../shared/replica/asked-detail.ts";
+import { parseDataRequest } from "../data-request.ts";
 import { runData } from "../data-routes.ts";
 import { type Guard, sendError } from "../http.ts";
 import { type Service, targetOf } from "../routes.ts";

@@ -2,7 +2,8 @@
 import { createServer, type RequestListener, type Server } from "node:http";
 import { createServer as createTcpServer, type AddressInfo, type Server as TcpServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { type DataRequest, sendData } from "../../../main/lab/data.ts";
+import { sendData } from "../../../main/lab/data.ts";
+import type { DataRequest } from "../../../shared/lab/types.ts";
 
 async function targetOf(server: TcpServer | Server) {
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { Pacer, travelFrom } from "../../../main/lab/pacer.ts";
+import { Pacer, travelFrom } from "../../../shared/lab/pacer.ts";
 import { restingLink } from "../../../shared/contract/state.ts";
 import { membershipPresets } from "../../../shared/membership/presets.ts";
 import { text } from "../../../shared/trace/detail.ts";
@@ -37,6 +37,7 @@ it("messages are slow only while every node has the patience for it", async () =
       if (message.kind === "retime") steps.push(message.membership === lab ? "usual" : "patient");
       if (message.kind === "travel") steps.push(message.travel === null ? "fast" : "slow");
     },
+    wait: () => Promise.resolve(),
     async isTold() {
       await Promise.resolve();
       steps.push("in force");

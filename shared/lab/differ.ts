@@ -5,23 +5,18 @@
  * written with an N that is one less: the last owner is not asked, and nobody knows that it lacks the write. Message
  * rules then keep the nodes' own comparisons away from that owner until somebody asks for one.
  */
-import { z } from "zod";
-import { LabError } from "../../shared/contract/errors.ts";
-import { keepingApart, keptApartName } from "../../shared/divergence/kept-apart.ts";
-import { asKey, asNodeId } from "../../shared/ids.ts";
-import { leafMax } from "../../shared/merkle/tree.ts";
-import { Ring } from "../../shared/ring/ring.ts";
-import type { Cluster } from "./cluster.ts";
-import { sendData } from "./data.ts";
-import { exchange, type ExchangeTarget } from "./exchange.ts";
+import { LabError } from "../contract/errors.ts";
+import { keepingApart, keptApartName } from "../divergence/kept-apart.ts";
+import { asKey, asNodeId } from "../ids.ts";
+import { leafMax } from "../merkle/tree.ts";
+import { Ring } from "../ring/ring.ts";
+import type { LabCluster, NodeClient } from "./types.ts";
 
 /** Enough for the range of the key to have branches. */
 const keysInRange = leafMax + 8;
 const keysElsewhere = 8;
 /** In the largest cluster, one key in some thousand has the right owners. */
 const triedMax = 100_000;
-
-const rangesSchema = z.object({ ranges: z.array(z.object({ range: z.string(), keys: z.number() })) });
 
 interface Candidate {
   readonly key: string;
@@ -30,10 +25,10 @@ interface Candidate {
   readonly range: string;
 }
 
-const busy = new WeakSet<Cluster>();
+const busy = new WeakSet<LabCluster>();
 
 /** Resolves when `from` holds a newer value of the key than `to`; rejects with LabError. */
-export async function makeDiffer(cluster: Cluster, from: string, to: string): Promise<{ key: string }> {
+export async function makeDiffer(cluster: LabCluster, from: string, to: string): Promise<{ key: string }> {
   checkPair(cluster, from, to);
   if (busy.has(cluster))
     throw new LabError("wrong_state", "Two nodes are being made to differ: wait until that is done.");
@@ -46,7 +41,7 @@ export async function makeDiffer(cluster: Cluster, from: string, to: string): Pr
       throw new LabError("wrong_state", message);
     }
     await release(cluster);
-    await fill(cluster.supervisor.get(from), chosen, candidates);
+    await fill(cluster.client, from, chosen, candidates);
     await leaveOut(cluster, from, to, chosen);
     return { key: chosen.key };
   } finally {
@@ -55,18 +50,18 @@ export async function makeDiffer(cluster: Cluster, from: string, to: string): Pr
 }
 
 /** Ends the rules of `makeDiffer` if they keep comparisons away from one of these nodes. */
-export async function allowComparison(cluster: Cluster, nodes: readonly string[]): Promise<void> {
+export async function allowComparison(cluster: LabCluster, nodes: readonly string[]): Promise<void> {
   const rules = cluster.network.rulesNamed(keptApartName);
   if (rules.some(({ to }) => to !== undefined && nodes.includes(to))) await release(cluster);
 }
 
-async function release({ network, supervisor }: Cluster): Promise<void> {
+async function release({ network, supervisor }: LabCluster): Promise<void> {
   if (network.rulesNamed(keptApartName).length === 0) return;
   network.endRule(keptApartName);
   await supervisor.fence();
 }
 
-function checkPair(cluster: Cluster, from: string, to: string): void {
+function checkPair(cluster: LabCluster, from: string, to: string): void {
   if (from === to) throw new LabError("bad_input", "A node cannot differ from itself: choose two.");
   for (const { id, status } of [from, to].map((node) => cluster.supervisor.get(node))) {
     if (status === "running") continue;
@@ -82,11 +77,11 @@ function checkPair(cluster: Cluster, from: string, to: string): void {
     throw new LabError("wrong_state", `The network is cut between ${from} and ${to}: heal it first.`);
 }
 
-const canTalk = ({ network }: Cluster, a: string, b: string) =>
+const canTalk = ({ network }: LabCluster, a: string, b: string) =>
   a === b || (!network.settings(a, b).blocked && !network.settings(b, a).blocked);
 
 /** Keys that both nodes own and that `from` can write to all their owners: enough of them to fill one range. */
-function candidatesOf(cluster: Cluster, from: string, to: string): Candidate[] {
+function candidatesOf(cluster: LabCluster, from: string, to: string): Candidate[] {
   const { supervisor, settings } = cluster;
   // A node that was stopped has left the ring.
   const members = supervisor.all().filter(({ status }) => status !== "stopped");
@@ -111,13 +106,14 @@ function candidatesOf(cluster: Cluster, from: string, to: string): Candidate[] {
 
 /** Writes the old value of the chosen key to all its owners, and other keys where the trees have too few. */
 async function fill(
-  node: ExchangeTarget,
+  client: NodeClient,
+  node: string,
   chosen: Candidate,
   candidates: readonly Candidate[],
 ): Promise<void> {
   // A node whose trees are being built does not list them. Writing the keys again does no harm.
-  const listed = rangesSchema.safeParse(await exchange(node, { method: "GET", path: "/api/v1/merkle-tree" }));
-  const countIn = (name: string) => listed.data?.ranges.find(({ range }) => range === name)?.keys ?? 0;
+  const counts = await client.keysByRange(node);
+  const countIn = (name: string) => counts.get(name) ?? 0;
   const others = candidates.filter((each) => each !== chosen);
   const beside = others.filter(({ range }) => range === chosen.range).slice(0, keysInRange - 1);
   const elsewhere = others.filter(({ range }) => range !== chosen.range).slice(0, keysElsewhere);
@@ -126,14 +122,14 @@ async function fill(
     ...elsewhere.filter(({ range }) => countIn(range) === 0),
   ];
   const [answer] = await Promise.all(
-    [chosen, ...missing].map(({ key, owners }) => put(node, key, "bread", owners.length)),
+    [chosen, ...missing].map(({ key, owners }) => put(client, node, key, "bread", owners.length)),
   );
   if (answer!.replicas.join() !== chosen.owners.join())
     throw new LabError("wrong_state", "A node is joining or leaving: try again when the keys have moved.");
 }
 
 async function leaveOut(
-  cluster: Cluster,
+  cluster: LabCluster,
   from: string,
   to: string,
   { key, owners }: Candidate,
@@ -143,7 +139,7 @@ async function leaveOut(
   for (const rule of rules) network.addRule(rule);
   try {
     await supervisor.fence();
-    await put(supervisor.get(from), key, "milk", owners.length - 1);
+    await put(cluster.client, from, key, "milk", owners.length - 1);
   } catch (error) {
     await release(cluster);
     throw error;
@@ -157,5 +153,5 @@ async function leaveOut(
 }
 
 /** Writes to the first `n` owners, and waits for all of them. */
-const put = (node: ExchangeTarget, key: string, value: string, n: number) =>
-  sendData(node, { op: "put", key, value, n, r: 1, w: n, sloppy: false, consistency: "eventual" });
+const put = (client: NodeClient, node: string, key: string, value: string, n: number) =>
+  client.data(node, { op: "put", key, value, n, r: 1, w: n, sloppy: false, consistency: "eventual" });

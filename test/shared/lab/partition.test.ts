@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { orderedPairs, pairName, planPartition } from "../../../main/lab/partition.ts";
+import { orderedPairs, pairName, planPartition } from "../../../shared/lab/partition.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { partitionKinds } from "../../../shared/contract/state.ts";
 

@@ -6,9 +6,9 @@
  *
  * The decision uses the events of the nodes themselves. So when the cluster is ready, the recording shows why.
  */
-import type { NodeStatus } from "../../shared/contract/state.ts";
-import { Beliefs } from "../../shared/trace/beliefs.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { NodeStatus } from "../contract/state.ts";
+import { Beliefs } from "../trace/beliefs.ts";
+import type { RecordedEvent } from "../trace/event.ts";
 
 export class Readiness {
   readonly #gossip: boolean;

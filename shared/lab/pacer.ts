@@ -10,11 +10,27 @@
  * that fit. They are changed while no message is slower than they allow, so that a change of pace makes no node suspect
  * another.
  */
-import { setTimeout as wait } from "node:timers/promises";
-import type { Pace } from "../../shared/contract/state.ts";
-import { slowMembership } from "../../shared/membership/presets.ts";
-import type { MembershipConfig } from "../../shared/membership/types.ts";
-import type { LabToNode, Travel } from "../worker/control.ts";
+import type { Pace } from "../contract/state.ts";
+import { slowMembership } from "../membership/presets.ts";
+import type { MembershipConfig } from "../membership/types.ts";
+
+/** Travel time of messages in slow motion, in milliseconds, by receiver. */
+export interface Travel {
+  readonly to: Readonly<Record<string, number>>;
+  /** For receivers that are not named. */
+  readonly otherwise: number;
+}
+
+export type PaceMessage =
+  /** Slow motion: how long messages travel, apart from faults. Null switches it off. */
+  | { readonly kind: "travel"; readonly travel: Travel | null }
+  /** Gives membership other periods, and makes comparisons of replicas rarer by this factor. */
+  | {
+      readonly kind: "retime";
+      readonly membership: MembershipConfig;
+      readonly rarity: number;
+      readonly roundTrip?: number;
+    };
 
 const firstMs = 260;
 /** Added for each lane between two nodes, for this many lanes at most. */
@@ -42,7 +58,12 @@ export function travelFrom(node: string, nodes: readonly string[]): Travel {
 }
 
 /** Comparisons are rarer too: otherwise the one write to follow would be hard to find among them. */
-const slow: LabToNode = { kind: "retime", membership: slowMembership, rarity: 4, roundTrip: 2 * underWayMs };
+const slow: PaceMessage = {
+  kind: "retime",
+  membership: slowMembership,
+  rarity: 4,
+  roundTrip: 2 * underWayMs,
+};
 
 /** The usual load in operations per second. In slow motion one write can be followed before the next begins. */
 export const usualLoad: Readonly<Record<Pace, number>> = { slow: 0.5, real: 4 };
@@ -52,9 +73,10 @@ export interface PacerOptions {
   readonly membership: MembershipConfig;
   /** The nodes of the cluster in the order of their lanes. */
   readonly nodes: () => readonly string[];
-  readonly tell: (node: string, message: LabToNode) => void;
+  readonly tell: (node: string, message: PaceMessage) => void;
   /** Resolves when every node follows what it was told. */
   readonly isTold: () => Promise<void>;
+  readonly wait: (ms: number) => Promise<void>;
 }
 
 export class Pacer {
@@ -91,7 +113,7 @@ export class Pacer {
     this.tellAll();
     await this.#options.isTold();
     // Probes that are under way still have the short time-out.
-    await wait(this.#options.membership.probeInterval);
+    await this.#options.wait(this.#options.membership.probeInterval);
     this.#isSlow = true;
     this.tellAll();
   }
@@ -101,7 +123,7 @@ export class Pacer {
     this.#isSlow = false;
     this.tellAll();
     await this.#options.isTold();
-    await wait(underWayMs);
+    await this.#options.wait(underWayMs);
     this.#isPatient = false;
     this.tellAll();
   }

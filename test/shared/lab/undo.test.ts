@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { UndoStack } from "../../../main/lab/undo.ts";
+import { UndoStack } from "../../../shared/lab/undo.ts";
 
 it("takes back the newest act that still stands, and passes over those overtaken", async () => {
   const stack = new UndoStack();

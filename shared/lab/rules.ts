@@ -4,9 +4,8 @@
  * Every sender gets all rules, and applies those that match its own messages. The counts of rules with `nth` or `times`
  * are also kept here, by sender, so that a restarted node continues to count.
  */
-import type { NodeToLab } from "../worker/control.ts";
-import type { ActiveRule } from "../../shared/scenario/rules.ts";
-import type { MessageRule } from "../../shared/scenario/schema.ts";
+import type { ActiveRule } from "../scenario/rules.ts";
+import type { MessageRule } from "../scenario/schema.ts";
 
 interface Rule {
   readonly id: number;
@@ -61,7 +60,7 @@ export class RuleTable {
   }
 
   /** Keeps the counts that a sender reports. */
-  count(from: string, seen: Extract<NodeToLab, { kind: "seen" }>["seen"]): void {
+  count(from: string, seen: Readonly<Record<number, number>>): void {
     for (const rule of this.#rules) {
       const number = seen[rule.id];
       if (number !== undefined) rule.seen[from] = number;

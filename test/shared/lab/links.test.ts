@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { LinkTable } from "../../../main/lab/links.ts";
+import { LinkTable } from "../../../shared/lab/links.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { type PartitionState, restingLink } from "../../../shared/contract/state.ts";
 

@@ -9,8 +9,8 @@
  *
  * Source: Kingsbury, Jepsen, `jepsen.nemesis`: bisect, split-one, bridge, majorities-ring.
  */
-import { LabError } from "../../shared/contract/errors.ts";
-import type { PartitionKind } from "../../shared/contract/state.ts";
+import { LabError } from "../contract/errors.ts";
+import type { PartitionKind } from "../contract/state.ts";
 
 export interface PartitionPlan {
   /** The sides. For the majorities ring: the nodes that each node still hears. */

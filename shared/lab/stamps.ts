@@ -5,7 +5,8 @@
  * another cluster. It would make future writes count as already read, and they would disappear without a sibling. A
  * single node cannot detect this, because others may be ahead of what it has heard. The lab hears all nodes.
  */
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { LabError } from "../contract/errors.ts";
+import type { RecordedEvent } from "../trace/event.ts";
 
 export class Stamps {
   readonly #highest = new Map<string, number>();
@@ -27,6 +28,16 @@ export class Stamps {
       if (counter > highest) return `${node} has reached ${highest}, not ${counter}`;
     }
     return null;
+  }
+
+  /** Throws LabError when the context has an entry that no node has reached. */
+  expectReached(context: Readonly<Record<string, number>>): void {
+    const ahead = this.aheadIn(context);
+    if (ahead === null) return;
+    throw new LabError(
+      "bad_input",
+      `This context is of another cluster (${ahead}): read the key and send back the context you get.`,
+    );
   }
 
   #reached(node: string, counter: number): void {

@@ -1,30 +1,18 @@
-/** The commands `raft.*`. They use the nodes' ordinary HTTP API, as an operator would. */
-import type { Handlers } from "../../shared/contract/handlers.ts";
-import { z } from "zod";
-import { LabError } from "../../shared/contract/errors.ts";
-import type { RaftResults } from "../../shared/contract/raft.ts";
-import type { Cluster } from "./cluster.ts";
-import type { CommandContext } from "./commands.ts";
-import { throwIfRefused } from "./data.ts";
-import { exchange, type ExchangeTarget } from "./exchange.ts";
+/** The commands `raft.*`. They ask the nodes as an operator would. */
+import { LabError } from "../contract/errors.ts";
+import type { Handlers } from "../contract/handlers.ts";
+import type { RaftResults } from "../contract/raft.ts";
+import type { GroupStatus, LabCluster, RaftOrder } from "./types.ts";
 
-const groupSchema = z.object({
-  role: z.string(),
-  term: z.number(),
-  voters: z.array(z.string()),
-  voters_pinned: z.boolean(),
-});
-const statusSchema = z.object({ groups: z.array(groupSchema) });
-type Leader = z.infer<typeof groupSchema> & { readonly target: ExchangeTarget };
+type Leader = GroupStatus & { readonly node: string };
 
 /** The running node that leads the highest term. A node that does not answer counts as one that does not lead. */
-async function findLeader({ supervisor }: Cluster, group: number): Promise<Leader | undefined> {
+async function findLeader({ supervisor, client }: LabCluster, group: number): Promise<Leader | undefined> {
   const running = supervisor.all().filter(({ status }) => status === "running");
   const answers = await Promise.all(
-    running.map(async (target) => {
-      const body = await exchange(target, { method: "GET", path: "/api/v1/raft" }).catch(() => null);
-      return statusSchema.safeParse(body).data?.groups.map((status) => ({ ...status, target })) ?? [];
-    }),
+    running.map(async ({ id: node }) =>
+      (await client.raftGroups(node)).map((status) => ({ ...status, node })),
+    ),
   );
   const count = Math.max(0, ...answers.map(({ length }) => length));
   if (count > 0 && group >= count)
@@ -35,7 +23,7 @@ async function findLeader({ supervisor }: Cluster, group: number): Promise<Leade
     .sort((a, b) => b.term - a.term)[0];
 }
 
-async function leaderOf(cluster: Cluster, group: number): Promise<Leader> {
+async function leaderOf(cluster: LabCluster, group: number): Promise<Leader> {
   const leader = await findLeader(cluster, group);
   if (leader !== undefined) return leader;
   throw new LabError(
@@ -44,22 +32,18 @@ async function leaderOf(cluster: Cluster, group: number): Promise<Leader> {
   );
 }
 
-async function steer(target: ExchangeTarget, order: string, body: object): Promise<void> {
-  throwIfRefused(await exchange(target, { method: "POST", path: `/api/v1/raft/${order}`, body }));
-}
-
 /** Sends an order to the leader, and returns the leader as it was before. */
-async function orderLeader(cluster: Cluster, group: number, order: string, body: object): Promise<Leader> {
-  const leader = await leaderOf(cluster, group);
-  await steer(leader.target, order, { group, ...body });
+async function orderLeader(cluster: LabCluster, order: RaftOrder): Promise<Leader> {
+  const leader = await leaderOf(cluster, order.group);
+  await cluster.client.steer(leader.node, order);
   return leader;
 }
 
-const named = ({ target, term }: Leader) => ({ node: target.id, term });
+const named = ({ node, term }: Leader) => ({ node, term });
 
 /** `faults`: the handlers that kill and cut, with their undo. */
 export function raftHandlers(
-  { cluster }: CommandContext,
+  cluster: () => LabCluster,
   faults: Pick<Handlers, "node.kill" | "partition.make">,
 ): Pick<Handlers, keyof RaftResults> {
   return {
@@ -69,8 +53,8 @@ export function raftHandlers(
     },
     "raft.transfer": async ({ group = 0, node }) => {
       const current = cluster();
-      const transfer = (to: string) => orderLeader(current, group, "transfer", { to });
-      const before = (await transfer(current.supervisor.get(node).id)).target.id;
+      const transfer = (to: string) => orderLeader(current, { kind: "transfer", group, to });
+      const before = (await transfer(current.supervisor.get(node).id)).node;
       if (before !== node)
         current.undo.push({
           words: `Make ${before} the leader again`,
@@ -84,14 +68,14 @@ export function raftHandlers(
       const target = cluster().supervisor.get(node);
       if (target.status !== "running")
         throw new LabError("wrong_state", `${node} is ${target.status}, so it cannot start an election.`);
-      await steer(target, "campaign", { group });
+      await cluster().client.steer(node, { kind: "campaign", group });
       return {};
     },
     "raft.voters": async ({ group = 0, nodes }) => {
       const current = cluster();
       const choose = (voters: readonly string[] | null) =>
-        orderLeader(current, group, "voters", { nodes: voters });
-      const { voters, voters_pinned: werePinned } = await choose(nodes);
+        orderLeader(current, { kind: "voters", group, nodes: voters });
+      const { voters, isPinned: werePinned } = await choose(nodes);
       current.undo.push({
         words: werePinned ? "Set the voters back" : "Let the cluster choose the voters",
         now: werePinned ? "the voters are as they were" : "the cluster chooses the voters again",

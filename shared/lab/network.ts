@@ -1,33 +1,33 @@
 /** Faults of links that the lab makes on purpose. Keeps the link table, the recording and the senders in step. */
-import { isDeepStrictEqual } from "node:util";
-import {
-  type LinkSettings,
-  type LinkState,
-  type PartitionState,
-  restingLink,
-} from "../../shared/contract/state.ts";
-import { withoutAbsent } from "../../shared/fields.ts";
+import { type LinkSettings, type LinkState, type PartitionState, restingLink } from "../contract/state.ts";
+import { withoutAbsent } from "../fields.ts";
 import type { LinkSnapshot, LinkTable } from "./links.ts";
 import { pairName, type PartitionRequest, planPartition } from "./partition.ts";
-import type { MessageRule } from "../../shared/scenario/schema.ts";
-import type { Recorder } from "./recorder.ts";
+import type { MessageRule } from "../scenario/schema.ts";
+import { isSameJson } from "../text/canonical.ts";
 import type { RuleTable } from "./rules.ts";
-import type { Supervisor } from "./supervisor.ts";
+import type { LabRecorder, LabSupervisor } from "./types.ts";
 import type { Undoable } from "./undo.ts";
+
+/** The nodes, which follow the tables from the moment at which they are sent to them. */
+interface Senders extends Pick<LabSupervisor, "all"> {
+  sendLinks(): void;
+  sendRules(): void;
+}
 
 export interface NetworkParts {
   readonly links: LinkTable;
   readonly rules: RuleTable;
-  readonly recorder: Recorder;
-  readonly supervisor: Supervisor;
+  readonly recorder: LabRecorder;
+  readonly supervisor: Senders;
   readonly onChange: () => void;
 }
 
 export class Network {
   readonly #links: LinkTable;
   readonly #rules: RuleTable;
-  readonly #recorder: Recorder;
-  readonly #supervisor: Supervisor;
+  readonly #recorder: LabRecorder;
+  readonly #supervisor: Senders;
   readonly #onChange: () => void;
   #partitions = 0;
 
@@ -91,7 +91,7 @@ export class Network {
   recordLinks(node?: string): void {
     for (const { from, to, settings } of this.#links.list()) {
       if (node !== undefined && from !== node && to !== node) continue;
-      if (!isEqual(settings, restingLink)) this.#record(from, to);
+      if (!isSameJson(settings, restingLink)) this.#record(from, to);
     }
   }
 
@@ -155,7 +155,7 @@ export class Network {
 
   /** A partition that comes back is recorded as a new one. */
   #restore(snapshot: LinkSnapshot): void {
-    const isOther = !isDeepStrictEqual(this.#links.partition, snapshot.partition);
+    const isOther = !isSameJson(this.#links.partition, snapshot.partition);
     const ended = isOther ? this.#links.partition : null;
     const before = this.#links.list();
     if (ended !== null) this.#recorder.lab("heal", { id: ended.id });
@@ -183,7 +183,7 @@ export class Network {
       const name = pairName(from, to);
       const isCut = begun?.cut.includes(name) ?? false;
       const isOpened = ended?.cut.includes(name) ?? false;
-      if (isEqual({ ...old, blocked: isCut || (old.blocked && !isOpened) }, settings)) continue;
+      if (isSameJson({ ...old, blocked: isCut || (old.blocked && !isOpened) }, settings)) continue;
       this.#record(from, to);
     }
   }
@@ -199,8 +199,6 @@ export class Network {
     this.#onChange();
   }
 }
-
-const isEqual = isDeepStrictEqual as (a: LinkSettings, b: LinkSettings) => boolean;
 
 /** The settings that differ from those of a link without faults. */
 function awayFromRest(settings: LinkSettings): Partial<LinkSettings> {

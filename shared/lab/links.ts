@@ -8,16 +8,16 @@
  * Guarantee: the proof of effect counts only what has happened since the link last got a fault, even if the sender was
  * restarted.
  */
-import { isDeepStrictEqual } from "node:util";
 import {
   type LinkCounts,
   type LinkSettings,
   type LinkState,
   type PartitionState,
   restingLink,
-} from "../../shared/contract/state.ts";
-import { LabError } from "../../shared/contract/errors.ts";
-import type { LabEventDetails } from "../../shared/trace/names.ts";
+} from "../contract/state.ts";
+import { LabError } from "../contract/errors.ts";
+import { isSameJson } from "../text/canonical.ts";
+import type { LabEventDetails } from "../trace/names.ts";
 import { orderedPairs, pairName } from "./partition.ts";
 
 const noCounts: LinkCounts = { sent: 0, blocked: 0, lost: 0, duplicated: 0, delayed: 0, reordered: 0 };
@@ -198,7 +198,7 @@ export class LinkTable {
   }
 
   #apply(link: Link, settings: LinkSettings, isOld = false): void {
-    if (!isOld && isDeepStrictEqual(link.settings, settings)) return;
+    if (!isOld && isSameJson(link.settings, settings)) return;
     if (isResting(link.settings) && !isResting(settings)) link.effect = { blocked: 0, lost: 0, delayed: 0 };
     link.settings = settings;
   }

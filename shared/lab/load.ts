@@ -5,12 +5,10 @@
  * There are few keys on purpose: they show up again and again, and both sides of a partition soon write the same one.
  * The load is limited: when the cluster does not answer, requests are skipped and not queued.
  */
-import { Agent } from "node:http";
 import { z } from "zod";
-import { commandSchemas } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
-import { type DataRequest, sendData } from "./data.ts";
-import type { ExchangeTarget } from "./exchange.ts";
+import { commandSchemas } from "../contract/contract.ts";
+import { LabError } from "../contract/errors.ts";
+import type { DataRequest, LabSupervisor, NodeClient } from "./types.ts";
 
 const baskets = ["cart", "profile", "score", "lamp"];
 const people = ["ada", "alan", "barbara", "edsger", "grace"];
@@ -28,11 +26,9 @@ const mix: readonly DataRequest["op"][] = [
   "get",
   "delete",
 ];
-const inFlightMax = 32;
+export const inFlightMax = 32;
 /** Shortest interval of the timer. At a high rate, several operations are sent each time. */
 const beatMsMin = 10;
-
-const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(Math.random() * items.length)]!;
 
 /** The flag `--load`: 0 for none, or a rate that `load.set` takes. */
 export const startLoadSchema = z
@@ -49,21 +45,28 @@ export interface LoadState {
   readonly failed: number;
 }
 
+export interface LoadOptions {
+  readonly supervisor: Pick<LabSupervisor, "all">;
+  readonly client: Pick<NodeClient, "data">;
+  /** Returns random numbers in [0, 1). */
+  readonly random: () => number;
+  /** Calls `beat` at this interval, until the returned function is called. */
+  readonly every: (ms: number, beat: () => void) => () => void;
+}
+
 export class Load {
-  readonly #targets: () => readonly ExchangeTarget[];
-  readonly #agent = new Agent({ keepAlive: true, maxSockets: inFlightMax });
+  readonly #options: LoadOptions;
   #running = false;
   #opsPerSecond: number;
   #ok = 0;
   #failed = 0;
   #inFlight = 0;
   #due = 0;
-  #timer: NodeJS.Timeout | null = null;
+  #endBeat: (() => void) | null = null;
 
-  /** `targets` returns the nodes that run now. */
-  constructor(opsPerSecond: number, targets: () => readonly ExchangeTarget[]) {
+  constructor(opsPerSecond: number, options: LoadOptions) {
     this.#opsPerSecond = opsPerSecond;
-    this.#targets = targets;
+    this.#options = options;
   }
 
   get state(): LoadState {
@@ -73,31 +76,28 @@ export class Load {
   set(running: boolean, opsPerSecond = this.#opsPerSecond): void {
     this.#running = running;
     this.#opsPerSecond = opsPerSecond;
-    if (this.#timer !== null) clearInterval(this.#timer);
-    this.#timer = null;
+    this.#endBeat?.();
+    this.#endBeat = null;
     this.#due = 0;
     if (!running) return;
     const beatMs = Math.max(beatMsMin, 1000 / opsPerSecond);
-    this.#timer = setInterval(() => {
+    this.#endBeat = this.#options.every(beatMs, () => {
       this.#due += (opsPerSecond * beatMs) / 1000;
       for (; this.#due >= 1; this.#due -= 1) void this.#operate();
-    }, beatMs);
-  }
-
-  close(): void {
-    this.set(false);
-    this.#agent.destroy();
+    });
   }
 
   async #operate(): Promise<void> {
-    const targets = this.#targets();
+    const { supervisor, client, random } = this.#options;
+    const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)]!;
+    const targets = supervisor.all().filter(({ status }) => status === "running");
     if (targets.length === 0 || this.#inFlight >= inFlightMax) return;
     const op = pick(mix);
     const key = `${pick(baskets)}:${pick(people)}`;
     this.#inFlight += 1;
     try {
-      const value = `${1 + Math.floor(Math.random() * 9)} ${pick(words)}`;
-      await sendData(pick(targets), { op, key, isLoad: true, ...(op === "put" && { value }) }, this.#agent);
+      const value = `${1 + Math.floor(random() * 9)} ${pick(words)}`;
+      await client.data(pick(targets).id, { op, key, isLoad: true, ...(op === "put" && { value }) });
       this.#ok += 1;
     } catch (error) {
       if (!(error instanceof LabError)) throw error;

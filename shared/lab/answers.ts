@@ -1,0 +1,37 @@
+/** The answers and refusals of a node in the form of the contract. */
+import type { DataAnswer } from "../contract/contract.ts";
+import { LabError, type LabErrorCode } from "../contract/errors.ts";
+
+/** The node's error codes that mean the same here. Any other refusal is "refused". */
+const codes: Readonly<Record<string, LabErrorCode>> = {
+  bad_input: "bad_input",
+  bad_quorum: "bad_input",
+  bad_context: "bad_input",
+  bad_value: "bad_input",
+  session_too_large: "bad_input",
+  too_large: "bad_input",
+  timed_out: "timed_out",
+  compare_failed: "compare_failed",
+  not_leader: "not_leader",
+  internal: "internal",
+};
+
+export interface Refusal {
+  readonly code: string;
+  readonly message: string;
+  /** True when absent. */
+  readonly definite?: boolean | undefined;
+}
+
+export const refusalOf = ({ code, message, definite }: Refusal): LabError =>
+  new LabError(codes[code] ?? "refused", message, definite);
+
+/** The field `shown`, if readers see other values than the stored versions. */
+export function shownBeside(
+  versions: DataAnswer["values"],
+  shown: readonly string[],
+): Pick<DataAnswer, "shown"> {
+  const areSame =
+    shown.length === versions.length && versions.every(({ value }, index) => value === shown[index]);
+  return areSame ? {} : { shown };
+}

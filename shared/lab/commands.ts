@@ -1,0 +1,92 @@
+/** The handlers of the commands that work on any running cluster, real or simulated. */
+import { LabError } from "../contract/errors.ts";
+import type { Handlers } from "../contract/handlers.ts";
+import { allowComparison, makeDiffer } from "./differ.ts";
+import { networkHandlers } from "./network-commands.ts";
+import { nodeHandlers } from "./node-commands.ts";
+import { raftHandlers } from "./raft-commands.ts";
+import type { DataRequest, LabCluster } from "./types.ts";
+
+const done: Record<string, never> = {};
+
+/** `cluster` returns the running one, or throws LabError. */
+export function clusterHandlers(cluster: () => LabCluster) {
+  const faults = { ...nodeHandlers(cluster), ...networkHandlers(cluster) };
+  return {
+    ...faults,
+    ...raftHandlers(cluster, faults),
+    ...tempoHandlers(cluster),
+    ...dataHandlers(cluster),
+    note: ({ text }) => {
+      cluster().recorder.lab("note", { text });
+      return done;
+    },
+    undo: async () => {
+      const act = await cluster().undo.undo();
+      return { undone: act?.words ?? null, now: act?.now ?? null };
+    },
+  } satisfies Partial<Handlers>;
+}
+
+function tempoHandlers(cluster: () => LabCluster) {
+  return {
+    "load.set": ({ running, opsPerSecond }) => {
+      const { tempo, undo } = cluster();
+      const before = tempo.load;
+      const after = { running, opsPerSecond: opsPerSecond ?? before.opsPerSecond };
+      if (after.running === before.running && after.opsPerSecond === before.opsPerSecond) return done;
+      tempo.setLoad(after.running, after.opsPerSecond);
+      const rate = `${before.opsPerSecond} operation${before.opsPerSecond === 1 ? "" : "s"} a second`;
+      undo.push({
+        ...(before.running
+          ? { words: `Go back to ${rate}`, now: `the load is ${rate} again` }
+          : { words: "Stop the load", now: "the load is paused again" }),
+        stands: () => tempo.load.running === after.running && tempo.load.opsPerSecond === after.opsPerSecond,
+        undo: () => tempo.setLoad(before.running, before.opsPerSecond),
+      });
+      return done;
+    },
+    "pace.set": async ({ pace }) => {
+      const { tempo, undo } = cluster();
+      const before = tempo.pace;
+      if (pace === before) return done;
+      const setting = tempo.setPace(pace);
+      undo.push({
+        ...(before === "slow"
+          ? { words: "Go back to slow motion", now: "the cluster runs in slow motion again" }
+          : { words: "Go back to real speed", now: "the cluster runs at real speed again" }),
+        stands: () => tempo.pace === pace,
+        undo: () => tempo.setPace(before),
+      });
+      await setting;
+      return done;
+    },
+  } satisfies Partial<Handlers>;
+}
+
+function dataHandlers(cluster: () => LabCluster) {
+  const running = (node: string) => {
+    const target = cluster().supervisor.get(node);
+    if (target.pid === null) {
+      throw new LabError("wrong_state", `${node} is not running (${target.status}): choose another node.`);
+    }
+    return target.id;
+  };
+  const send = async (node: string, request: DataRequest) => {
+    const { context } = request;
+    if (typeof context === "object") await cluster().expectKnown(context);
+    return cluster().client.data(running(node), request);
+  };
+  return {
+    "data.put": ({ node, ...request }) => send(node, { op: "put", ...request }),
+    "data.get": ({ node, ...request }) => send(node, { op: "get", ...request }),
+    "data.delete": ({ node, ...request }) => send(node, { op: "delete", ...request }),
+    "merkle.compare": async ({ from, to }) => {
+      if (from === to) throw new LabError("bad_input", "A node is compared with another one: choose two.");
+      const [asker, peer] = [running(from), cluster().supervisor.get(to).id];
+      await allowComparison(cluster(), [from, to]);
+      return cluster().client.compare(asker, peer);
+    },
+    "merkle.differ": ({ from, to }) => makeDiffer(cluster(), from, to),
+  } satisfies Partial<Handlers>;
+}

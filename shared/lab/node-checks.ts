@@ -1,0 +1,37 @@
+/** When an act on a node is possible. Each function throws LabError with the sentence that refuses it. */
+import { LabError } from "../contract/errors.ts";
+import type { LabNode } from "./types.ts";
+
+export function nodeIn<Node>(nodes: ReadonlyMap<string, Node>, id: string): Node {
+  const node = nodes.get(id);
+  if (node !== undefined) return node;
+  const names = [...nodes.keys()].join(", ");
+  throw new LabError("unknown_node", `There is no node "${id}" here: the nodes are ${names}.`);
+}
+
+export function pidOf({ id, pid, status }: LabNode): number {
+  if (pid === null) throw new LabError("wrong_state", `${id} is not running (${status}): restart it first.`);
+  return pid;
+}
+
+export function pidToPause(node: LabNode): number {
+  const pid = pidOf(node);
+  if (node.status === "running") return pid;
+  throw new LabError("wrong_state", `${node.id} is ${node.status}, not running.`);
+}
+
+export function pidToResume(node: LabNode): number {
+  const pid = pidOf(node);
+  if (node.status === "paused") return pid;
+  throw new LabError("wrong_state", `${node.id} is not paused.`);
+}
+
+export function checkRemove({ id }: LabNode, all: readonly LabNode[]): void {
+  if (all.length === 1)
+    throw new LabError("wrong_state", `${id} is the last node: start a new cluster instead of removing it.`);
+}
+
+export function checkWipe({ id, pid, status }: LabNode): void {
+  if (pid !== null)
+    throw new LabError("wrong_state", `${id} is ${status}: stop or kill it before its data is deleted.`);
+}
