@@ -3,8 +3,10 @@ import { labStore } from "./base/store.ts";
 import { startWindow } from "./shell/start.tsx";
 import { SiteLab } from "./site/lab.ts";
 import { Scenarios } from "./site/scenarios.ts";
+import { Transfers } from "./site/transfers.ts";
 
 const lab = new SiteLab(version);
 lab.add(new Scenarios(lab));
+lab.add(new Transfers(lab));
 labStore.setState({ isSite: true, place: "lessons" });
 startWindow(lab, null);

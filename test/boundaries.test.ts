@@ -123,6 +123,8 @@ const allowed: Record<string, readonly string[]> = {
     "shared/trace",
     "shared/contract",
     "shared/export",
+    "shared/page",
+    "shared/sketch",
   ],
   "shared/page": ["shared/clock", "shared/trace", "shared/contract"],
   "shared/scenario": [

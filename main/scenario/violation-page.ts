@@ -1,8 +1,9 @@
 /** The page that a violated run leaves. It opens at the proof, with a note for each violated expectation. */
+import { pageEventsMax } from "../../shared/page/blocks.ts";
 import { noAnnotations, noteLengthMax } from "../../shared/contract/annotations.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { pageEventsMax, pageOf } from "../transfer/page-file.ts";
+import { pageOf } from "../transfer/page-file.ts";
 import type { Recording } from "../transfer/recording.ts";
 
 /** Returns null when nothing is violated, or when the run is too long for a page. */

@@ -6,14 +6,15 @@ import { createContext, runInContext } from "node:vm";
 import { noAnnotations } from "../../shared/contract/annotations.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
+import { isPage } from "../../shared/import/page.ts";
 import { type InputFile, placeText } from "../../shared/import/problems.ts";
 import { readExecutions } from "../../shared/import/read.ts";
+import { isSketch, readSketch } from "../../shared/import/sketch.ts";
 import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { isSqlite, textOf } from "../files/text.ts";
-import { isPage, readPage } from "./page-file.ts";
+import { readPageFile } from "./page-file.ts";
 import { type Recording, type Report, writeRecording } from "./recording.ts";
-import { isSketch, readSketch } from "./sketch.ts";
 
 export interface ImportWish extends LogSyntax {
   readonly paths: readonly string[];
@@ -68,8 +69,8 @@ export async function readImport(wish: ImportWish): Promise<(string | Recording)
     });
     return [
       ...sessions,
-      ...pages.map(readPage),
-      ...sketches.map((file) => readSketch(file, version)),
+      ...pages.map(readPageFile),
+      ...sketches.map((file) => readSketch(file, version, Date.now())),
       ...recordings,
     ];
   } catch (error) {

@@ -1,70 +1,27 @@
-/** Reads the part of a session that is exported. Events that the export does not need stay out of the memory. */
+/** Reads the part of a session file that is exported, and makes a session of it. */
 import { getHeapStatistics } from "node:v8";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
-import type { Source } from "../../shared/export/source.ts";
-import { Causality } from "../../shared/trace/causality.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
-import { changesFaults } from "../../shared/trace/faults.ts";
-import { History } from "../../shared/trace/history.ts";
-import { isCausal, queryOf, termsOf } from "../../shared/trace/query.ts";
+import { choosePart, type Chosen, isSetting } from "../../shared/export/part.ts";
 import type { SessionFile } from "../lab/session-file.ts";
-import { batchEvents, type Recording, type Report } from "./recording.ts";
+import type { Recording, Report } from "./recording.ts";
 
-type Chosen = Pick<Source, "history" | "causality" | "isWanted">;
-
-/** The events that say which nodes and faults there are. */
-const isSetting = (event: RecordedEvent) =>
-  changesFaults(event) || (event.node === labLane && event.name === "cluster");
-
-/** With `needsOrder`, all events are kept, because a chain of causes may lead through those that are not wanted. */
-export async function readPart(
+/** Like `choosePart`. It stops with a LabError before the memory is full. */
+export function readPart(
   session: SessionFile,
   part: SessionPart,
   needsOrder: boolean,
   report: Report,
 ): Promise<Chosen> {
-  const {
-    node,
-    key,
-    request,
-    from = 0,
-    to = Number.POSITIVE_INFINITY,
-    membership = true,
-    filter = "",
-  } = part;
-  const ids = part.events && new Set(part.events);
-  const history = new History();
-  const isInPart = (event: RecordedEvent) =>
-    (membership || event.op !== "membership") &&
-    (node === undefined || event.node === node) &&
-    (key === undefined || event.key === key) &&
-    (request === undefined || event.request === request) &&
-    (ids?.has(event.id) ?? true) &&
-    event.at - history.first >= from &&
-    event.at - history.first <= to;
-  const keepsAll = needsOrder || isCausal(filter);
-  for (let after = 0; after < session.last; after += batchEvents) {
-    await report({ words: "Reading the session", share: after / session.last });
-    const page = session.page(after, batchEvents);
-    // The first page tells when the session began.
-    history.append(
-      keepsAll || after === 0 ? page : page.filter((event) => isSetting(event) || isInPart(event)),
-    );
+  return choosePart(session, part, needsOrder, (share, kept) => {
     const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
     if (used > limit / 2)
       throw new LabError(
         "bad_input",
-        `Only ${history.size} of ${session.last} events fit into memory: export a shorter time as a session file first.`,
+        `Only ${kept} of ${session.last} events fit into memory: export a shorter time as a session file first.`,
       );
-  }
-  const causality = new Causality(history);
-  const query = queryOf(termsOf(filter), { history, order: causality });
-  if (query.problem !== null) throw new LabError("bad_input", query.problem);
-  const isWanted = (event: RecordedEvent) => isInPart(event) && query.isMatch(event);
-  if (!history.all.some(isWanted))
-    throw new LabError("bad_input", `No event of this session fits: choose from ${session.last}.`);
-  return { history, causality, isWanted };
+    return report({ words: "Reading the session", share });
+  });
 }
 
 /** Makes a session of a part. Its events get new numbers, and notes and view follow them. */

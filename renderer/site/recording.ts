@@ -61,23 +61,32 @@ export class Recording {
     for (const event of events) this.#events.push(event);
   }
 
-  page(after: number, limit: number): CommandResults["events.page"] {
-    return { events: this.#events.slice(after, after + limit), last: this.#events.length };
+  /** The highest id. */
+  get last(): number {
+    return this.#events.length;
+  }
+
+  page(after: number, limit: number): RecordedEvent[] {
+    return this.#events.slice(after, after + limit);
   }
 
   /** The newest events, or those before the event `before`, from one keyframe to the next. */
   piece(before: number | undefined): Piece {
     const { keyframes } = this.index;
-    if (before === undefined) return { ...keyframes.newest(), last: this.#events.length };
+    if (before === undefined) return { ...keyframes.newest(), last: this.last };
     const keyframe = keyframes.before(before);
     const from = keyframe?.from ?? 1;
-    return { ...this.page(from - 1, before - from), start: keyframe && { keyframe, opening: null } };
+    return {
+      events: this.page(from - 1, before - from),
+      last: this.last,
+      start: keyframe && { keyframe, opening: null },
+    };
   }
 
   around(at: TimeMs): Piece {
     const { start, next } = this.index.keyframes.around(at);
     const from = start?.keyframe.from ?? 1;
-    return { ...this.page(from - 1, next - from), start };
+    return { events: this.page(from - 1, next - from), last: this.last, start };
   }
 
   /** The next event after `from`, or before it, that matches. The search goes on from the other end. */

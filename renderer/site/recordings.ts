@@ -86,7 +86,10 @@ export class Recordings {
       recording.annotations = withChange(recording.annotations, change);
       return recording.annotations;
     },
-    "events.page": ({ session, after, limit }) => this.get(session).page(after, limit),
+    "events.page": ({ session, after, limit }) => {
+      const recording = this.get(session);
+      return { events: recording.page(after, limit), last: recording.last };
+    },
     "events.piece": ({ session, before, at }) =>
       at === undefined ? this.get(session).piece(before) : this.get(session).around(at),
     "events.ofKey": ({ session, key, before }) => {

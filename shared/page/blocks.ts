@@ -8,6 +8,8 @@ import { pageViewSchema } from "../contract/transfer.ts";
 
 export const pageVersion = 1;
 export const blockEvents = 10_000;
+/** A page holds all of its events in memory. */
+export const pageEventsMax = 1_000_000;
 
 /** The `type` attributes of the elements. */
 export const blockTypes = {

@@ -1,10 +1,10 @@
 /** Makes a recording of a sketch. It keeps the text, so its slides can be shown and exported like those of a lesson. */
-import { noAnnotations } from "../../shared/contract/annotations.ts";
-import { LabError } from "../../shared/contract/errors.ts";
-import type { InputFile } from "../../shared/import/problems.ts";
-import { sketchEvents } from "../../shared/sketch/events.ts";
-import { problemText, validSketch } from "../../shared/sketch/parse.ts";
-import type { Recording } from "./recording.ts";
+import { noAnnotations } from "../contract/annotations.ts";
+import { LabError } from "../contract/errors.ts";
+import { sketchEvents } from "../sketch/events.ts";
+import { problemText, validSketch } from "../sketch/parse.ts";
+import type { InputFile } from "./problems.ts";
+import type { ImportedSession } from "./session.ts";
 
 /** Notepad adds ".txt" to a name. A diagram of Mermaid is known by its first line, whatever its file is called. */
 export const isSketch = ({ name, text }: InputFile): boolean =>
@@ -12,7 +12,11 @@ export const isSketch = ({ name, text }: InputFile): boolean =>
   /^[ \t]*sequenceDiagram\s*$/m.test(text.slice(0, 1_000));
 
 /** Throws LabError with the line of the first error. Warnings become the note of the session. */
-export function readSketch({ name: file, text }: InputFile, version: string): Recording {
+export function readSketch(
+  { name: file, text }: InputFile,
+  version: string,
+  createdAt: number,
+): ImportedSession {
   const { sketch, problems } = validSketch(text, file);
   if (sketch.items.length === 0)
     throw new LabError("bad_input", `${file} has no event. Write one as in "P: a".`);
@@ -21,7 +25,7 @@ export function readSketch({ name: file, text }: InputFile, version: string): Re
   return {
     meta: {
       name: sketch.title ?? file,
-      createdAt: Date.now(),
+      createdAt,
       recordedBy: version,
       ...(note !== "" && { note }),
     },

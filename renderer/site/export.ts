@@ -1,0 +1,37 @@
+/** Writes a recording of the site in the formats that need nothing but code. */
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import { formats } from "../../shared/export/formats.ts";
+import { choosePart } from "../../shared/export/part.ts";
+import { writers } from "../../shared/export/writers.ts";
+import { HandEvents } from "../../shared/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../shared/saved-scenario/saved-scenario.ts";
+import { needsInstall } from "./lab.ts";
+import type { Recording } from "./recording.ts";
+
+export interface Exported {
+  readonly file: Blob;
+  /** Sentences about what was left out. */
+  readonly notes: readonly string[];
+}
+
+const pause = () => new Promise<void>((resolve) => void setTimeout(resolve));
+
+/** Throws LabError. */
+export async function exportOf(
+  recording: Recording,
+  { format, part = {} }: CommandParams<"transfer.export">,
+): Promise<Exported> {
+  const { name } = recording.info;
+  if (format === "html" || format === "session")
+    throw needsInstall(`The export as a ${formats[format].title.toLowerCase()}`);
+  if (format === "scenario") {
+    const hand = new HandEvents();
+    hand.add(recording.events);
+    const { text, notes } = savedScenario(hand, { name, key: part.key, to: part.to });
+    return { file: new Blob([text]), notes };
+  }
+  const notes: string[] = [];
+  const chosen = await choosePart(recording, part, format === "shiviz", pause);
+  const pieces = writers[format]({ ...chosen, name, warn: (note) => notes.push(note) });
+  return { file: new Blob([...pieces] as BlobPart[]), notes };
+}

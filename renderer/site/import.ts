@@ -1,0 +1,38 @@
+/** Reads the files that the site can open as recordings. Nothing in them is ever run. */
+import { LabError } from "../../shared/contract/errors.ts";
+import { isPage, packedBlocksOf, readPage, unpackedBytesMax } from "../../shared/import/page.ts";
+import type { InputFile } from "../../shared/import/problems.ts";
+import type { ImportedSession } from "../../shared/import/session.ts";
+import { isSketch, readSketch } from "../../shared/import/sketch.ts";
+import { textOf } from "../base/bytes.ts";
+import { unpack } from "./packing.ts";
+
+/** The texts of a page's blocks, up to the first one that is damaged or too large. */
+async function blocksOf(file: InputFile): Promise<ReadonlyMap<string, string>> {
+  const blocks = new Map<string, string>();
+  let room = unpackedBytesMax;
+  for (const packed of packedBlocksOf(file)) {
+    const block = await unpack(packed, "gzip", room);
+    if (!block.isWhole) break;
+    blocks.set(packed, block.text);
+    room -= block.bytes;
+  }
+  return blocks;
+}
+
+/** Throws LabError. */
+export async function readFile(name: string, bytes: Uint8Array, version: string): Promise<ImportedSession> {
+  const text = textOf(bytes);
+  const file = { name, text: text ?? "" };
+  if (!isPage(file) && isSketch(file)) {
+    if (text === null) throw new LabError("bad_input", `${name} is not a text in UTF-8: save it as UTF-8.`);
+    return readSketch(file, version, Date.now());
+  }
+  if (!isPage(file))
+    throw new LabError(
+      "bad_input",
+      `${name} is not an exported page, a scenario or a sketch. To open session files and logs, install Lightcone on your computer.`,
+    );
+  const blocks = await blocksOf(file);
+  return readPage(file, (packed) => blocks.get(packed) ?? "");
+}
