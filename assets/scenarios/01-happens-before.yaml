@@ -1,28 +1,34 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Happened-before
 lesson: 1
+summary: Is “earlier” the same as “happened before”?
 setting: >
-  Three nodes, A, B and C. A sends a message m1 to B, and then B sends m2 to C. Each of them also does something
-  by itself: C does e before anything reaches it, A does a at first and g at the end.
-predict: >
-  Everybody in this room saw that C did e before B sent m2. Did e happen before that? And did A's g happen before
-  C received m2?
-answer: >
-  Neither. No chain of messages leads from e to the sending of m2, or from g to C: both pairs are concurrent.
+  Three nodes work side by side. A node knows only its own events, and what messages tell it.
+predict: C does e. Later, B sends a message to C. Did e happen before that send?
+choices: ["Yes, e was earlier", "No, the send happened before e", Neither happened before the other]
+right: Neither happened before the other
+answer: No chain of messages leads from e to the send, so the two are concurrent.
 about: >
-  Follow the arrows: whatever you can reach from an event without ever going backwards, that event may have
-  influenced. Everything else it cannot have influenced, whatever any clock on any wall says. A vector clock is
-  the shortest stamp that keeps this apart.
+  Follow the lanes and arrows forwards: an event may have influenced whatever you can reach from it. It cannot have
+  influenced anything else, whatever the wall clocks say (Lamport, 1978). A vector clock is the shortest stamp that
+  tells the two cases apart.
 cluster:
   nodes: [A, B, C]
 steps:
   - do: { local: { node: C, text: e } }
-  - do: { local: { node: A, text: a } }
+    caption: C does e, and tells nobody.
+    look: [e]
+  - after: 50ms
+    do: { local: { node: A, text: a } }
   - do: { tell: { node: A, to: B, text: m1 } }
+    caption: A does a, and sends m1 to B.
+    look: [a, c]
   - when: { event: { node: B, type: receive, name: TELL, text: m1 } }
     do:
       - local: { node: A, text: g }
       - tell: { node: B, to: C, text: m2 }
+    caption: B sends m2 to C.
+    look: [d]
   - when: { event: { node: C, type: receive, name: TELL, text: m2 } }
     do: { note: Now compare e with the sending of m2. }
 label:
@@ -45,3 +51,33 @@ expect:
   - before: [a, b, c, d, f]
   - concurrent: [d, e]
   - past: { of: f, is: [a, b, c, d, e] }
+proof:
+  look: [e, d]
+  picture:
+    diagram:
+      cone: d
+      concurrent: [e, d]
+      say:
+        d: send
+        e: { note: "earlier, but no message tells B" }
+why:
+  - caption: The past of the send has all that B can know of. Event a is in it, through m1.
+    look: [a, d]
+    picture: { diagram: { cone: d, concurrent: [a, d], say: { d: send } } }
+  - caption: "Vector clocks show it too: each of the two has an entry that is larger."
+    look: [e, d]
+    picture: { diagram: { clocks: vector } }
+changes:
+  - instead: C tells nobody of e
+    what: C sends B a message after e
+    set:
+      steps.1.do: [{ local: { node: C, text: e } }, { tell: { node: C, to: B, text: m0 } }]
+    answer: One message is enough. Now e happened before the send.
+    before:
+      look: [e, d]
+      picture: { diagram: { concurrent: [e, d], say: { d: send } } }
+    proof:
+      look: [e, d]
+      picture: { diagram: { concurrent: [e, d], say: { d: send } } }
+    expect:
+      - before: [e, d]

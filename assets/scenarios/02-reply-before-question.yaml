@@ -1,60 +1,79 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The reply before the question
 lesson: 2
+summary: Three nodes chat, and one link is slow.
 setting: >
-  Three nodes chat. A asks everybody “Lunch at noon?”, and B replies to everybody “Yes!”. The copy of the question
-  for C is stuck on a slow link. Then the same again over dinner, with causal delivery.
-predict: >
-  The question takes a second to C, the reply a millisecond. What does C show first? And what would C have to know
-  in order to do better?
-answer: >
-  C shows the reply first. To do better it has to know what the author of the reply had seen.
+  Three nodes chat, and each shows a message as soon as it arrives. The link from A to C is slow.
+predict: A asks everybody a question, and B replies. What does C show first?
+choices: [The question, The reply, Nothing until it has both]
+right: The reply
+answer: C shows the reply first, because it overtakes the question.
 about: >
-  A asks a question of everybody, and B replies to everybody. The copy of the question for C is stuck on a slow
-  link, the reply is not. First the broadcasts are delivered as they arrive, and C shows an answer to
-  nothing. Then the same again with causal delivery: the reply carries what its author had seen, so C knows that
-  something is missing, and holds it back until the question is there.
+  The network keeps no order between the messages of different senders. To do better, C has to know what the author
+  of the reply had seen. With causal delivery the reply carries that as a vector clock. So C knows that something is
+  missing, and holds the reply back until the question is there.
 cluster:
   nodes: [A, B, C]
 steps:
   - do:
       - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
       - broadcast: { node: A, text: Lunch at noon? }
+    caption: A asks everybody. B has the question at once.
+    look: [question]
   - when: { event: { node: B, name: delivered, text: Lunch at noon? } }
     do: { broadcast: { node: B, text: Yes! } }
-  - when: { event: { node: C, name: delivered, text: Yes! } }
+    caption: B replies to everybody.
+    look: [reply]
+    until: reply
+  - when: { event: { node: C, type: receive, name: BROADCAST, text: Yes! } }
     do: { end-rule: slow link }
   - when: { event: { node: C, name: delivered, text: Lunch at noon? } }
-    do:
-      - note: The same once more, with causal delivery.
-      - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
-      - broadcast: { node: A, text: Dinner at eight?, order: causal }
-  - when: { event: { node: B, name: delivered, text: Dinner at eight? } }
-    do: { broadcast: { node: B, text: With pleasure!, order: causal } }
-  - when: { event: { node: C, name: held, text: With pleasure! } }
-    do: { end-rule: slow link }
-  - when: { event: { node: C, name: delivered, text: With pleasure! } }
-    do: { note: The reply waited for its question. }
+    do: { note: C has both messages. }
 label:
   question: { node: A, name: broadcast, text: Lunch at noon? }
   reply: { node: B, name: broadcast, text: Yes! }
-  C receives the question: { node: C, type: receive, name: BROADCAST, text: Lunch at noon? }
-  C receives the reply: { node: C, type: receive, name: BROADCAST, text: Yes! }
+  slow copy: { node: A, type: send, name: BROADCAST, peer: C }
+  B shows the question: { node: B, name: delivered, text: Lunch at noon? }
   C shows the question: { node: C, name: delivered, text: Lunch at noon? }
   C shows the reply: { node: C, name: delivered, text: Yes! }
-  second question: { node: A, name: broadcast, text: Dinner at eight? }
-  second reply: { node: B, name: broadcast, text: With pleasure! }
-  C receives the second question: { node: C, type: receive, name: BROADCAST, text: Dinner at eight? }
-  C receives the second reply: { node: C, type: receive, name: BROADCAST, text: With pleasure! }
-  C shows the second question: { node: C, name: delivered, text: Dinner at eight? }
-  C shows the second reply: { node: C, name: delivered, text: With pleasure! }
 expect:
   - before: [question, reply]
-  - order: [C receives the reply, C receives the question]
   - order: [C shows the reply, C shows the question]
-  - delivery-violations: { of: causal, order: unordered, count: 1 }
-  - before: [second question, second reply]
-  - order: [C receives the second reply, C receives the second question]
-  - held: { node: C, count: 1 }
-  - order: [C shows the second question, C shows the second reply]
-  - delivery-violations: { of: causal, order: causal, count: 0 }
+  - delivery-violations: { of: causal, count: 1 }
+picture:
+  diagram:
+    hide: [{ node: A, name: BROADCAST, type: receive }, { node: A, name: delivered, text: Yes! }]
+    say:
+      question: asks “{text}”
+      reply: replies “{text}”
+      slow copy: { text: slow link, on: message }
+      B shows the question: ""
+      C shows the reply: { text: "“{text}”", note: shown first, tone: bad }
+      C shows the question: { text: the question, note: shown second }
+proof:
+  look: [C shows the reply, C shows the question]
+why:
+  - caption: The question happened before the reply. But nothing in the reply tells C so.
+    look: [question, reply]
+    picture: { diagram: { concurrent: [question, reply] } }
+changes:
+  - instead: Delivery on arrival
+    what: Causal delivery
+    set: { steps.1.do.2.broadcast.order: causal, steps.2.do.broadcast.order: causal }
+    answer: The reply says what B had seen, so C holds it back.
+    label:
+      held: { node: C, name: held, text: Yes! }
+    before:
+      look: [C shows the reply]
+      picture:
+        diagram: { say: { C shows the reply: { text: "shows “{text}”", tone: bad }, C shows the question: the question } }
+    proof:
+      look: [held, C shows the question]
+      picture:
+        diagram:
+          say:
+            held: holds “{text}” back
+            C shows the question: { text: "both, in order", tone: good }
+    expect:
+      - order: [held, C shows the question, C shows the reply]
+      - delivery-violations: { of: causal, count: 0 }

@@ -1,33 +1,62 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Clocks lie
 lesson: 3
+summary: Can timestamps put a chat in order?
 setting: >
-  Three nodes chat again, and this time no link is slow. But the clock on B's wall is five seconds behind.
-predict: >
-  Everything arrives in the right order. You sort the two messages by their timestamps: which comes first?
-answer: >
-  The reply: its timestamp is earlier than that of the question it answers.
+  Two nodes chat, and no link is slow. Each stamps its messages with its own wall clock. That of B is five seconds
+  slow.
+predict: You sort a question and its reply by their timestamps. Which comes first?
+choices: [The reply, The question, They have the same stamp]
+right: The reply
+answer: The reply has the earlier stamp, because the clock of B is slow.
 about: >
-  The question and the reply again, but this time nothing is slow: only the clock on B's wall is five seconds
-  behind. The reply bears an earlier time than the question it answers, so a list sorted by time shows the effect
-  before its cause. Neither logical clock is fooled, because neither looks at the wall: they count events, and
-  every message carries the count along.
+  A list that is sorted by time can show an effect before its cause, whenever clocks differ by more than a message
+  takes. Logical clocks are not fooled, because they do not look at the wall: they count events, and every message
+  carries the count along.
 cluster:
-  nodes: [A, B, C]
+  nodes: [A, B]
 steps:
   - do:
       - clock: { node: B, offset: -5s }
       - broadcast: { node: A, text: Lunch at noon? }
+    caption: A asks, and stamps the question with its clock.
+    look: [question]
   - when: { event: { node: B, name: delivered, text: Lunch at noon? } }
     do: { broadcast: { node: B, text: Yes! } }
-  - when: { event: { node: C, name: delivered, text: Yes! } }
+  - when: { event: { node: A, name: delivered, text: Yes! } }
     do: { note: Now sort the messages by time. }
 label:
   question: { node: A, name: broadcast, text: Lunch at noon? }
+  B reads: { node: B, name: delivered, text: Lunch at noon? }
   reply: { node: B, name: broadcast, text: Yes! }
+  A reads: { node: A, name: delivered, text: Yes! }
 expect:
   - before: [question, reply]
   - earlier-by-wall-clock: [reply, question]
   - sorted-by: { clock: wall, reversals: { at-least: 1 } }
   - sorted-by: { clock: lamport, reversals: { count: 0 } }
   - sorted-by: { clock: vector, reversals: { count: 0 } }
+picture:
+  diagram:
+    say:
+      question: { text: question, note: "stamp {wall}" }
+      B reads: ""
+      reply: { text: reply, note: "stamp {wall}" }
+      A reads: ""
+proof:
+  look: [question, reply]
+  picture: { diagram: { say: { reply: { text: "reply: sorted first", note: "stamp {wall}", tone: bad } } } }
+why:
+  - caption: Lamport's clock travels with each message, so an effect always has the larger number.
+    look: [question, reply]
+    picture: { diagram: { clocks: lamport, say: { question: question, reply: reply } } }
+changes:
+  - instead: The clock of B is slow
+    what: The clock of B is fast
+    set: { steps.1.do.1.clock.offset: 5s }
+    answer: Now the order is right, but only by luck.
+    proof:
+      look: [question, reply]
+      picture: { diagram: { say: { reply: { text: "reply: sorted second", note: "stamp {wall}", tone: good } } } }
+    expect:
+      - earlier-by-wall-clock: [question, reply]

@@ -1,25 +1,28 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Lamport is not enough
 lesson: 4
+summary: What does a smaller Lamport number tell you?
 setting: >
-  Two nodes that never speak to each other. A does one thing, a. B does two, and the second is b. Each numbers its
-  events with a Lamport clock, from 1.
-predict: >
-  A's event a has L = 1, B's event b has L = 2. Does L(a) < L(b) mean that a happened before b?
-answer: >
-  No. They are concurrent; the smaller number says only that its node has done less.
+  Two nodes number their events with Lamport clocks. A cause always has a smaller number than its effect.
+predict: Event a has L = 1, and event b has L = 2. Did a happen before b?
+choices: ["Yes, its number is smaller", The numbers cannot tell, "No, b happened before a"]
+right: The numbers cannot tell
+answer: Event a has the smaller number, and yet the two are concurrent.
 about: >
-  A and B work side by side and never speak. Lamport's clock gives each event a number, and a cause always has a
-  smaller one than its effect. The other way round it says nothing: a number can be smaller by mere chance, because
-  its node has done less. Vector clocks keep one number for each node and can say what one number cannot: these
-  two have nothing to do with each other.
+  If a happened before b, then L(a) < L(b). The other way round, Lamport's clock says nothing: a number can be smaller
+  just because its node has done less. A vector clock keeps one number for each node, so it can also say that two
+  events have nothing to do with each other.
 cluster:
   nodes: [A, B]
 steps:
-  - do:
-      - local: { node: A, text: a }
-      - local: { node: B, text: something else }
-      - local: { node: B, text: b }
+  - do: { local: { node: A, text: a } }
+    caption: A does a. It is the first event there, so L = 1.
+    look: [a]
+  - after: 20ms
+    do: { local: { node: B, text: x } }
+  - do: { local: { node: B, text: b } }
+    caption: B does x, and then b. It counts to L = 2.
+    look: [b]
 label:
   a: { node: A, name: event, text: a, detail: { lamport: 1 } }
   b: { node: B, name: event, text: b, detail: { lamport: 2 } }
@@ -29,3 +32,32 @@ expect:
       a: [1, 0]
       b: [0, 2]
   - lamport-without-cause: { count: 1 }
+picture:
+  diagram: { clocks: lamport }
+proof:
+  look: [a, b]
+  picture:
+    diagram:
+      concurrent: [a, b]
+      say:
+        b: { note: "larger L, but no message from A" }
+why:
+  - caption: Vector clocks can tell. Neither of these two is below the other.
+    look: [a, b]
+    picture: { diagram: { clocks: vector, concurrent: [a, b] } }
+changes:
+  - instead: The nodes never speak
+    what: A sends a message to B
+    set:
+      steps.1.do: [{ local: { node: A, text: a } }, { tell: { node: A, to: B, text: m } }]
+    answer: L(a) < L(b) in both runs. Only in the second did a happen before b.
+    label:
+      b: { node: B, name: event, text: b }
+    before:
+      look: [a, b]
+      picture: { diagram: { concurrent: [a, b] } }
+    proof:
+      look: [a, b]
+      picture: { diagram: { concurrent: [a, b] } }
+    expect:
+      - before: [a, b]

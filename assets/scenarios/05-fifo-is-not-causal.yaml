@@ -1,53 +1,86 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: FIFO is not causal
 lesson: 5
+summary: Every sender's messages stay in order. Is that enough?
 setting: >
-  A posts twice, and B comments. The posts reach C over a slow link, the comment over a fast one. Delivery is
-  FIFO: it never turns round two messages of one sender. Then the same again with causal delivery.
-predict: >
-  Is FIFO delivery enough for C to read this thread in order?
-answer: >
-  No. Each sender's messages arrive in order, and C still reads the comment before the posts.
+  A posts twice, and B comments. Delivery is FIFO: the messages of one sender are shown in their order. The link from
+  A to C is slow.
+predict: In which order can C show the thread?
+choices: [Only in the order in which it was written, The second post may come first, The comment may come first]
+right: The comment may come first
+answer: The posts of A stay in order, but the comment of B overtakes both.
 about: >
-  A posts twice, and B comments. Every post reaches C over a slow link, the comment over a fast one. FIFO delivery
-  keeps what A said in the order in which A said it, and what B said in B's: it keeps its promise, and still C
-  reads the comment before the posts. Causal delivery also keeps order between senders, and makes the comment wait.
+  FIFO delivery keeps what A said in A's order, and what B said in B's. It keeps its promise, and still C reads the
+  comment before the posts. Causal delivery also keeps the order between senders, and makes the comment wait.
 cluster:
   nodes: [A, B, C]
 steps:
   - do:
       - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
-      - broadcast: { node: A, text: I lost my cat., order: fifo }
-      - broadcast: { node: A, text: Found it!, order: fifo }
-  - when: { event: { node: B, name: delivered, text: Found it! } }
-    do: { broadcast: { node: B, text: How wonderful., order: fifo } }
-  - when: { event: { node: C, name: delivered, text: How wonderful. } }
+      - broadcast: { node: A, text: Lost my cat, order: fifo }
+      - broadcast: { node: A, text: Found it, order: fifo }
+    caption: A posts twice. B has both posts at once.
+    look: [first post, second post]
+  - when: { event: { node: B, name: delivered, text: Found it } }
+    do: { broadcast: { node: B, text: Great!, order: fifo } }
+    caption: B comments on the second post.
+    look: [comment]
+    until: comment
+  - when: { event: { node: C, type: receive, name: BROADCAST, text: Great! } }
     do: { end-rule: slow link }
-  - when: { event: { node: C, name: delivered, text: Found it! } }
-    do:
-      - note: The same once more, with causal delivery.
-      - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
-      - broadcast: { node: A, text: I lost my keys., order: causal }
-      - broadcast: { node: A, text: They were in the door., order: causal }
-  - when: { event: { node: B, name: delivered, text: They were in the door. } }
-    do: { broadcast: { node: B, text: What luck., order: causal } }
-  - when: { event: { node: C, name: held, text: What luck. } }
-    do: { end-rule: slow link }
-  - when: { event: { node: C, name: delivered, text: What luck. } }
-    do: { note: The comment waited for both posts. }
+  - when: { event: { node: C, name: delivered, text: Found it } }
+    do: { note: C has the whole thread. }
 label:
-  lost: { node: C, name: delivered, text: I lost my cat. }
-  found: { node: C, name: delivered, text: Found it! }
-  comment: { node: C, name: delivered, text: How wonderful. }
-  second loss: { node: C, name: delivered, text: I lost my keys. }
-  second find: { node: C, name: delivered, text: They were in the door. }
-  second comment: { node: C, name: delivered, text: What luck. }
-  the post: { node: A, name: broadcast, text: Found it! }
-  the comment on it: { node: B, name: broadcast, text: How wonderful. }
+  first post: { node: A, name: broadcast, text: Lost my cat }
+  second post: { node: A, name: broadcast, text: Found it }
+  slow copy: { node: A, type: send, name: BROADCAST, peer: C, text: Found it }
+  B reads the first: { node: B, name: delivered, text: Lost my cat }
+  B reads the second: { node: B, name: delivered, text: Found it }
+  comment: { node: B, name: broadcast, text: Great! }
+  C shows the first: { node: C, name: delivered, text: Lost my cat }
+  C shows the second: { node: C, name: delivered, text: Found it }
+  C shows the comment: { node: C, name: delivered, text: Great! }
 expect:
   - delivery-violations: { of: fifo, count: 0 }
-  - before: [the post, the comment on it]
-  - order: [comment, lost, found]
-  - delivery-violations: { of: causal, order: fifo, at-least: 1 }
-  - order: [second loss, second find, second comment]
-  - delivery-violations: { of: causal, order: causal, count: 0 }
+  - before: [second post, comment]
+  - order: [C shows the comment, C shows the first, C shows the second]
+  - delivery-violations: { of: causal, at-least: 1 }
+picture:
+  diagram:
+    hide: [{ node: A, name: BROADCAST, type: receive }, { node: A, name: delivered, text: Great! }]
+    say:
+      first post: post 1
+      second post: post 2
+      slow copy: { text: slow link, on: message }
+      B reads the first: ""
+      B reads the second: ""
+      comment: comments
+      C shows the comment: { text: comment, note: shown first, tone: bad }
+      C shows the first: post 1
+      C shows the second: { text: post 2, note: in FIFO order }
+proof:
+  look: [C shows the comment]
+  picture: { diagram: { say: { comment: { text: comments, note: on post 2 } } } }
+why:
+  - caption: FIFO keeps its promise. It says nothing about two different senders.
+    look: [C shows the first, C shows the second]
+changes:
+  - instead: FIFO delivery
+    what: Causal delivery
+    set:
+      steps.1.do.2.broadcast.order: causal
+      steps.1.do.3.broadcast.order: causal
+      steps.2.do.broadcast.order: causal
+    answer: The comment waits for the posts that B had seen.
+    label:
+      held: { node: C, name: held, text: Great! }
+    before:
+      look: [C shows the comment]
+      picture: { diagram: { say: { C shows the comment: { text: comment, tone: bad }, C shows the second: post 2 } } }
+    proof:
+      look: [held, C shows the second]
+      picture:
+        diagram: { say: { held: held back, C shows the second: { text: "post 2, comment", tone: good } } }
+    expect:
+      - order: [held, C shows the first, C shows the second, C shows the comment]
+      - delivery-violations: { of: causal, count: 0 }

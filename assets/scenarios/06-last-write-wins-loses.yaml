@@ -1,57 +1,88 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Last write wins loses a write
 lesson: 6
+summary: Two writes meet, and timestamps decide.
 setting: >
-  Two keys, “lww” and “siblings”. While the network is cut, C writes both first, and A writes both later. The
-  clock on C's wall is five seconds fast. Of “lww” the store keeps the write with the latest timestamp, of
-  “siblings” every write that no other has replaced.
-predict: >
-  The writes at A came last. What does each key hold after the cut has healed?
-answer: >
-  “lww” holds only the earlier write, because C's clock was fast. “siblings” holds both.
+  Two replicas keep one key. Of two writes, the one with the higher timestamp wins. The clock of B is five seconds
+  fast.
+predict: During a network cut, B writes first and A writes later. What is left afterwards?
+choices: [The later write, The first write, Both writes]
+right: The first write
+answer: The later write is thrown away, because the clock of B is 5 seconds fast.
 about: >
-  Two keys, the same story: while the network is cut, C writes first and A writes later, and then the cut heals. The
-  wall clock of C is five seconds fast. Under "lww" the higher stamp wins: the later write, acknowledged and newer in
-  real time, is thrown away, and nobody is told but the trace. Under "siblings" the same two writes are concurrent,
-  and both are there.
+  “Last” means the highest timestamp, and clocks differ. So a write that was acknowledged, and is newer in real time,
+  can be thrown away, and no client is told. Even with perfect clocks, one of two concurrent writes is lost. A store
+  that keeps both as siblings loses nothing, and leaves the choice to the reader.
 cluster:
-  nodes: [A, B, C]
-  n: 3
+  nodes: [A, B]
+  n: 2
   r: 1
   w: 1
   replication:
-    conflicts: { lww: last-write-wins }
+    conflicts: { k: last-write-wins }
+    hints: false
+    antiEntropyInterval: 0
 steps:
+  - do: { clock: { node: B, offset: 5s } }
   - do:
-      - clock: { node: C, offset: 5s }
-      - partition: { groups: [[A, B], [C]] }
-  - do:
-      - put: { node: C, key: lww, value: first, client: at C }
-      - put: { node: C, key: siblings, value: first, client: at C }
-  - after: 50ms
-    do:
-      - put: { node: A, key: lww, value: later, client: at A }
-      - put: { node: A, key: siblings, value: later, client: at A }
+      - partition: { groups: [[A], [B]] }
+      - put: { node: B, key: k, value: first, client: at B }
+    caption: The network is cut. B takes a write, and stamps it with its clock.
+    look: [first]
+    until: first
+  - after: 1s
+    do: { put: { node: A, key: k, value: later, client: at A } }
+    caption: One second later, A takes a write. Both clients are told “ok”.
+    look: [later]
   - do: { heal: cuts }
   - when: { settled: true }
-    do:
-      - get: { node: B, key: lww, r: 3, client: reader, as: winner }
-      - get: { node: B, key: siblings, r: 3, client: reader, as: both }
-  - when: { event: { node: C, name: stored, key: siblings, nth: 1 } }
-    do: { get: { node: B, key: lww, r: 3, client: reader } }
-end: 500ms
+    do: { compare: { node: B, with: A } }
+  - when: { event: { node: B, name: exchange-ended } }
+    do: { get: { node: A, key: k, r: 2, client: reader, as: read } }
 label:
   cut: { action: partition }
-  first at C: { node: C, name: reply, op: put, key: lww }
-  later at A: { node: A, name: reply, op: put, key: lww }
+  first: { node: B, name: request, op: put, key: k }
+  later: { node: A, name: request, op: put, key: k }
   healed: { action: heal }
+  repair: { node: B, type: send, name: REPAIR }
+  they meet: { node: A, name: stored, key: k, nth: 2 }
 expect:
-  - order: [cut, first at C, later at A, healed]
-  - operations: { f: put, outcome: ok, count: 4 }
-  - operations: { as: winner, outcome: ok, value: first, count: 1 }
-  - operations: { as: winner, outcome: ok, value: later, count: 0 }
-  - lost-writes: { key: lww, count: 1 }
-  - event: { name: discarded, key: lww }
-  - operations: { as: both, outcome: ok, value: first, count: 1 }
-  - operations: { as: both, outcome: ok, value: later, count: 1 }
-  - lost-writes: { key: siblings, count: 0 }
+  - order: [cut, first, later, healed, they meet]
+  - operations: { f: put, outcome: ok, count: 2 }
+  - operations: { as: read, values: [first], count: 1 }
+  - lost-writes: { key: k, count: 1 }
+  - event: { node: A, name: discarded, key: k }
+picture:
+  diagram:
+    only: [first, later, they meet]
+    hide: [{ name: REPLICATE }, { name: REPAIRED }]
+    say:
+      first: { text: "write “{value}”", note: "stamp {wall}" }
+      later: { text: "write “{value}”", note: "stamp {wall}" }
+      repair: { text: "", on: message }
+      they meet: { text: "discarded:", note: its stamp is lower }
+proof:
+  look: [first, later, they meet]
+  until: they meet
+why:
+  - caption: The writes are concurrent. No stamp can say which one was meant to replace the other.
+    look: [first, later]
+    picture: { diagram: { concurrent: [first, later] } }
+changes:
+  - instead: Last write wins
+    what: Concurrent writes are kept as siblings
+    set: { cluster.replication.conflicts: null }
+    answer: With siblings nothing is lost, whatever the clocks say.
+    before:
+      look: [they meet]
+      picture: { diagram: { say: { first: "write “{value}”", later: "write “{value}”", they meet: discarded } } }
+    proof:
+      look: [they meet]
+      until: they meet
+      picture:
+        diagram:
+          say: { first: "write “{value}”", later: "write “{value}”", they meet: { text: keeps both, tone: good } }
+    expect:
+      - order: [healed, they meet]
+      - operations: { as: read, values: [first, later], count: 1 }
+      - lost-writes: { key: k, count: 0 }

@@ -1,46 +1,73 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Siblings and their repair
 lesson: 7
+summary: Both sides of a cut write the same key.
 setting: >
-  The key k is kept on three nodes. The network is cut, and each side writes k: red at A, blue at C. After the cut
-  has healed a client reads k, merges what it finds into violet, and writes that back.
-predict: >
-  How many values does a read return after the cut, and how many after the merged value has been written?
-answer: >
-  Two after the cut, and one after the merged value has been written.
+  Two replicas keep a shopping cart. A version replaces only those versions that its writer had seen.
+predict: During a network cut, A writes milk and B writes bread. What does a read return afterwards?
+choices: [Milk and bread, Only the later write, An error]
+right: Milk and bread
+answer: The read returns both, because neither write has seen the other.
 about: >
-  Both sides of a cut write the same key. Neither write can have known of the other, so after the cut has healed a
-  read returns both: two siblings, whose clocks cannot be compared. The reader merges them and writes back with the
-  context it was given. That write has seen both, so it takes the place of both, and one value is left.
+  Neither write can have known of the other, so their clocks cannot be compared, and the store keeps both as siblings.
+  The reader merges them, and writes the result with the context that it was given. That write has seen both, so it
+  replaces both (DeCandia and others, Dynamo, 2007).
 cluster:
-  nodes: [A, B, C]
-  n: 3
+  nodes: [A, B]
+  n: 2
   r: 1
   w: 1
+  replication: { hints: false, antiEntropyInterval: 0 }
 steps:
-  - do: { partition: { groups: [[A, B], [C]] } }
   - do:
-      - put: { node: A, key: k, value: red, client: left }
-      - put: { node: C, key: k, value: blue, client: right }
+      - partition: { groups: [[A], [B]] }
+      - put: { node: A, key: cart, value: milk, client: left }
+    caption: The network is cut, and A takes a write.
+    look: [milk]
+  - do: { put: { node: B, key: cart, value: bread, client: right } }
+    caption: B takes a write too. It knows nothing of the milk.
+    look: [bread]
   - do: { heal: cuts }
   - when: { settled: true }
-    do: { get: { node: A, key: k, r: 3, client: merger, as: before } }
-  - do: { put: { node: A, key: k, value: violet, context: before, w: 3, client: merger, as: merged } }
-  - do: { get: { node: B, key: k, r: 3, client: reader, as: after } }
+    do: { get: { node: A, key: cart, r: 2, client: merger, as: before } }
+  - after: 50ms
+    do: { put: { node: A, key: cart, value: milk + bread, context: before, w: 2, client: merger } }
+  - do: { get: { node: B, key: cart, r: 2, client: reader, as: after } }
 label:
-  red: { node: A, name: request, op: put, key: k }
-  blue: { node: C, name: request, op: put, key: k }
-  violet: { node: A, name: request, op: put, key: k, nth: 2 }
+  milk: { node: A, name: request, op: put, key: cart }
+  bread: { node: B, name: request, op: put, key: cart }
+  read: { node: A, name: reply, op: get, key: cart }
+  merged: { node: A, name: request, op: put, key: cart, nth: 2 }
+  merged at B: { node: B, name: stored, key: cart, after: merged }
 expect:
-  - concurrent: [red, blue]
-  - operations: { as: before, outcome: ok, value: red, count: 1 }
-  - operations: { as: before, outcome: ok, value: blue, count: 1 }
-  - event: { name: conflict, key: k }
-  - before: [red, violet]
-  - before: [blue, violet]
-  - operations: { as: after, outcome: ok, value: violet, count: 1 }
-  - operations: { as: after, outcome: ok, value: red, count: 0 }
-  - operations: { as: after, outcome: ok, value: blue, count: 0 }
-  - state: { node: A, key: k, values: [violet] }
-  - state: { node: C, key: k, values: [violet] }
+  - concurrent: [milk, bread]
+  - operations: { as: before, values: [milk, bread], count: 1 }
+  - before: [milk, read, merged]
+  - before: [bread, merged]
+  - operations: { as: after, values: [milk + bread], count: 1 }
+  - state: { node: A, key: cart, values: [milk + bread] }
+  - state: { node: B, key: cart, values: [milk + bread] }
   - lost-writes: { count: 0 }
+picture:
+  diagram:
+    hide: [{ name: REPLICATE, type: lost }, { name: REPLICATE, op: get }]
+proof:
+  look: [milk, bread, read]
+  until: read
+  picture: { diagram: { concurrent: [milk, bread], say: { read: { note: both are kept as siblings } } } }
+why:
+  - caption: The reader merges the two. Its write has seen both, so it replaces both.
+    look: [merged, merged at B]
+    until: merged at B
+changes:
+  - instead: Siblings
+    what: Last write wins
+    set: { cluster.replication.conflicts: { cart: last-write-wins } }
+    answer: The milk is discarded, and no client is told.
+    before: { look: [read] }
+    proof:
+      look: [read]
+      until: read
+    expect:
+      - operations: { as: before, values: [bread], count: 1 }
+      - event: { name: discarded, key: cart }

@@ -1,68 +1,66 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Blind writes
 lesson: 8
+summary: Two clients write through one server, and neither has read.
 setting: >
-  Ten clients write one key through one server, one after the other, and none of them has read it. They do so with
-  two keys. Versions of “vectors” carry a counter for each server; versions of “dots” carry the mark of their own
-  write, beside what its client had read.
-predict: >
-  Ten writes to each key, and none has seen another. How many values does each key have?
-answer: >
-  “vectors” has one value, the last. “dots” has all ten.
+  Each version of a key has a version vector with one counter for each server. A version replaces those with a lower
+  vector.
+predict: Ann and Bob write through the same server. Neither has read the key. What is left?
+choices: [Both values as siblings, Only Ann's value, Only Bob's value]
+right: Only Bob's value
+answer: Bob's write replaces Ann's, although he has never seen it.
 about: >
-  Ten clients write one key through one server, and none of them has read it: not one of the ten writes has seen any
-  other. Under "vectors" a version bears a plain version vector with one entry per server. The server's counter grows
-  with each write, so every vector is above the one before, and each write takes the place of the last, as if its
-  client had read it. Under "dots" a version bears the dot of its own write beside the context its client had
-  read, which is nothing. All ten are concurrent, and all ten are there.
+  The server's counter grows with each write. So every vector is above the one before, and each write replaces the
+  last, as if its client had read it. A dotted version vector keeps two things apart: the dot of the write itself, and
+  the context that its client had read. Then blind writes are concurrent, and all are kept (Preguiça and others, 2010).
 cluster:
-  nodes: [A, B, C]
-  n: 3
-  r: 2
-  w: 2
+  nodes: [A]
+  n: 1
+  r: 1
+  w: 1
   replication:
-    conflicts: { vectors: server-vectors }
+    conflicts: { cart: server-vectors }
 steps:
-  - do:
-      - put: { node: A, key: vectors, value: value 1, context: blind, client: client 1 }
-      - put: { node: A, key: dots, value: value 1, context: blind, client: client 1 }
-  - do:
-      - put: { node: A, key: vectors, value: value 2, context: blind, client: client 2 }
-      - put: { node: A, key: dots, value: value 2, context: blind, client: client 2 }
-  - do:
-      - put: { node: A, key: vectors, value: value 3, context: blind, client: client 3 }
-      - put: { node: A, key: dots, value: value 3, context: blind, client: client 3 }
-  - do:
-      - put: { node: A, key: vectors, value: value 4, context: blind, client: client 4 }
-      - put: { node: A, key: dots, value: value 4, context: blind, client: client 4 }
-  - do:
-      - put: { node: A, key: vectors, value: value 5, context: blind, client: client 5 }
-      - put: { node: A, key: dots, value: value 5, context: blind, client: client 5 }
-  - do:
-      - put: { node: A, key: vectors, value: value 6, context: blind, client: client 6 }
-      - put: { node: A, key: dots, value: value 6, context: blind, client: client 6 }
-  - do:
-      - put: { node: A, key: vectors, value: value 7, context: blind, client: client 7 }
-      - put: { node: A, key: dots, value: value 7, context: blind, client: client 7 }
-  - do:
-      - put: { node: A, key: vectors, value: value 8, context: blind, client: client 8 }
-      - put: { node: A, key: dots, value: value 8, context: blind, client: client 8 }
-  - do:
-      - put: { node: A, key: vectors, value: value 9, context: blind, client: client 9 }
-      - put: { node: A, key: dots, value: value 9, context: blind, client: client 9 }
-  - do:
-      - put: { node: A, key: vectors, value: value 10, context: blind, client: client 10 }
-      - put: { node: A, key: dots, value: value 10, context: blind, client: client 10 }
-  - do:
-      - get: { node: B, key: vectors, r: 3, client: reader, as: with vectors }
-      - get: { node: B, key: dots, r: 3, client: reader, as: with dots }
-end: 500ms
+  - do: { put: { node: A, key: cart, value: milk, context: blind, client: Ann } }
+    caption: Ann writes milk. The server stamps it with its counter.
+    look: [milk]
+  - do: { put: { node: A, key: cart, value: bread, context: blind, client: Bob } }
+  - do: { get: { node: A, key: cart, client: reader, as: read } }
+label:
+  milk: { name: stored, key: cart }
+  bread: { name: stored, key: cart, nth: 2 }
+  read: { name: reply, op: get, key: cart }
 expect:
-  - operations: { f: put, outcome: ok, count: 20 }
-  - operations: { as: with vectors, outcome: ok, value: value 1, count: 0 }
-  - operations: { as: with vectors, outcome: ok, value: value 10, count: 1 }
-  - lost-writes: { key: vectors, count: 9 }
-  - operations: { as: with dots, outcome: ok, value: value 1, count: 1 }
-  - operations: { as: with dots, outcome: ok, value: value 10, count: 1 }
-  - event: { node: A, name: stored, key: dots, detail: { siblings: 10 }, count: 1 }
-  - lost-writes: { key: dots, count: 0 }
+  - order: [milk, bread, read]
+  - operations: { f: put, outcome: ok, count: 2 }
+  - operations: { as: read, values: [bread], count: 1 }
+  - lost-writes: { key: cart, count: 1 }
+picture:
+  diagram:
+    say:
+      milk: { text: Ann writes milk, note: "version {dot}" }
+      bread: { text: "Bob, blind, writes bread", note: "version {dot}" }
+proof:
+  look: [milk, bread, read]
+  picture:
+    diagram:
+      say:
+        bread: { text: Bob writes without reading, note: "{dot} is higher: it replaces milk" }
+        read: { note: milk is lost, tone: bad }
+why:
+  - caption: One counter for the server cannot say that two of its clients were concurrent.
+    look: [milk, bread]
+changes:
+  - instead: One counter for each server
+    what: Dotted version vectors
+    set: { cluster.replication.conflicts: null }
+    answer: A version also says what its client had read. Bob had read nothing, so both stay.
+    before:
+      look: [read]
+      picture: { diagram: { say: { read: { tone: bad } } } }
+    proof:
+      look: [read]
+      picture: { diagram: { say: { read: { tone: good } } } }
+    expect:
+      - operations: { as: read, values: [milk, bread], count: 1 }
+      - lost-writes: { key: cart, count: 0 }

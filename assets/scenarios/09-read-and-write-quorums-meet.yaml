@@ -1,39 +1,68 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: R + W > N
 lesson: 9
+summary: A copy is lost, and then a replica dies.
 setting: >
-  Three replicas. A write needs two of them (W = 2), and a read asks two (R = 2). A takes a write, but the copy
-  for C is lost on the way. Then A is killed.
-predict: >
-  A hundred reads follow at B and C, of which C has never seen the write. How many of them miss it?
-answer: >
-  None. Any two replicas that are asked include one that has the write.
+  Three replicas hold v0. A write needs two of them (W = 2), and a read asks two (R = 2).
+predict: A takes a write that never reaches C. Then A dies. What does a read at C return?
+choices: [The old value, The new value, An error]
+right: The new value
+answer: The read finds v1, because B is in both quorums.
 about: >
-  Three replicas, a write needs two, a read asks two. A takes a write; the copy for C is lost on the way, so only A
-  and B have it, which is enough. Then A, who took it, is killed. Any two of three and any other two have at least one
-  in common: every later read meets a replica that has the write, although one of the two holders is dead and the
-  other survivor has never heard of it.
+  Any two of three replicas and any other two have at least one in common. So every read meets a replica that has each
+  acknowledged write. That holds although one of the two holders is dead, and the node that is asked has never heard
+  of the write (Gifford, 1979).
 cluster:
   nodes: [A, B, C]
   n: 3
   r: 2
   w: 2
+  replication: { readRepair: off, hints: false, antiEntropyInterval: 0 }
 steps:
+  - do: { put: { node: A, key: k, value: v0, w: 3, client: writer } }
   - do:
       - rule: { do: drop, message: REPLICATE, from: A, to: C, key: k }
-      - put: { node: A, key: k, value: the write, client: writer, as: write }
-      - kill: A
-  - do:
-      - get: { node: C, key: k, client: reader }
-      - get: { node: B, key: k, client: reader }
-    repeat: { times: 50 }
+      - put: { node: A, key: k, value: v1, client: writer, as: write }
+    caption: A and B have v1, which is a quorum. The copy for C is lost.
+    look: [write, copy at B]
+  - do: { kill: A }
+    caption: A dies.
+  - do: { get: { node: C, key: k, client: reader, as: read } }
 label:
-  acknowledged: { node: A, op: put, name: reply, key: k }
+  write: { node: A, name: request, op: put, key: k, nth: 2 }
+  copy at B: { node: B, name: stored, key: k, nth: 2 }
+  acknowledged: { node: A, name: reply, op: put, key: k, nth: 2 }
   killed: { action: kill, node: A }
-  first read at C: { node: C, op: get, name: request, key: k }
+  read: { node: C, name: reply, op: get, key: k }
 expect:
-  - operations: { as: write, f: put, outcome: ok, count: 1 }
-  - order: [acknowledged, killed, first read at C]
-  - event: { node: C, type: receive, name: REPLICATE, peer: A, key: k, count: 0 }
-  - operations: { f: get, key: k, count: 100 }
-  - operations: { f: get, key: k, outcome: ok, value: the write, count: 100 }
+  - operations: { as: write, outcome: ok, count: 1 }
+  - order: [acknowledged, killed, read]
+  - event: { node: C, name: stored, key: k, count: 1 }
+  - operations: { as: read, values: [v1], count: 1 }
+  - before: [copy at B, read]
+picture:
+  diagram:
+    hide: [{ name: REPLICATE_ACK }, { name: READ, peer: A, type: send }, { node: A, name: reply }]
+    say:
+      write: { note: "W = 2: A and B" }
+      read: { note: "R = 2: B and C" }
+proof:
+  look: [copy at B, read]
+  picture: { diagram: { say: { copy at B: B is in both quorums } } }
+why:
+  - caption: 2 + 2 > 3. So every read quorum overlaps every write quorum.
+    look: [write, read]
+changes:
+  - instead: R = 2
+    what: R = 1
+    set: { cluster.r: 1 }
+    answer: With R + W = N, the quorums need not meet.
+    before:
+      look: [read]
+      picture: { diagram: { say: { write: {}, read: {} } } }
+    proof:
+      look: [read]
+      until: read
+      picture: { diagram: { hide: [{ name: REPLICATE_ACK }, { name: READ }, { node: A, name: reply }], say: { write: {}, read: { tone: bad } } } }
+    expect:
+      - operations: { as: read, values: [v0], count: 1 }

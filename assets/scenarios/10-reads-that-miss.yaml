@@ -1,19 +1,17 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: R + W ≤ N
 lesson: 10
+summary: One copy is enough for a write, and one for a read.
 setting: >
-  Three replicas, but one is enough for a write (W = 1) and one for a read (R = 1). A client writes three keys at
-  A. The copies of “slow” take 2 s, those of “medium” 0.3 s, those of “fast” no time. Another client reads at C:
-  at once, and again 0.6 s later.
-predict: >
-  The copies of three keys reach C after 2 s, after 0.3 s and at once. Which reads at C miss the write?
-answer: >
-  Those of “slow”. The copy of “medium” is there by the second read, and “fast” is never missed.
+  Three replicas hold v0. One is enough for a write (W = 1), and one for a read (R = 1). The link from A to C is slow.
+predict: A write at A is acknowledged. After that, a client reads at C. What does it get?
+choices: [The new value, It waits for the copy, The old value]
+right: The old value
+answer: The read misses a write that was acknowledged, because its copy is still under way.
 about: >
-  Three replicas, and one is enough for a write and one for a read. A acknowledges a write when it has it alone; the
-  copies follow, slowly. A reader at C meets C alone, who may not have heard. After each write C is read twice: soon,
-  and six tenths of a second later. Three keys, three delays of the copies: the longer the copy takes, the larger the
-  share of reads that miss a write acknowledged before they began.
+  A acknowledges a write when it has it alone, and the copies follow. A reader at C asks C alone, which may not have
+  heard yet. Both are as fast as they can be, and the replicas agree in the end. The longer a copy takes, the more reads
+  miss a write that was acknowledged before they began.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -21,26 +19,54 @@ cluster:
   w: 1
   replication: { readRepair: off, hints: false, antiEntropyInterval: 0 }
 steps:
+  - do: { put: { node: A, key: k, value: v0, w: 3, client: writer } }
   - do:
-      - rule: { do: delay, message: REPLICATE, from: A, to: C, key: slow, by: 2s }
-      - rule: { do: delay, message: REPLICATE, from: A, to: C, key: medium, by: 300ms }
-  - do:
-      - put: { node: A, key: slow, value: v, client: writer }
-      - put: { node: A, key: medium, value: v, client: writer }
-      - put: { node: A, key: fast, value: v, client: writer }
-  - do:
-      - get: { node: C, key: slow, client: reader }
-      - get: { node: C, key: medium, client: reader }
-  - after: 600ms
-    do:
-      - get: { node: C, key: slow, client: reader }
-      - get: { node: C, key: medium, client: reader }
-      - get: { node: C, key: fast, client: reader }
-end: 2s
+      - rule: { do: hold, message: REPLICATE, from: A, to: C, name: slow copy }
+      - put: { node: A, key: k, value: v1, client: writer, as: write }
+    caption: A has v1, and tells the client “ok” at once.
+    look: [write]
+  - when: { event: { node: B, name: stored, key: k } }
+    do: { get: { node: C, key: k, client: reader, as: first } }
+  - do: { end-rule: slow copy }
+  - when: { event: { node: C, name: stored, key: k } }
+    do: { get: { node: C, key: k, client: reader, as: second } }
+label:
+  write: { node: A, name: reply, op: put, key: k, nth: 2 }
+  read: { node: C, name: reply, op: get, key: k }
+  slow copy: { node: A, type: send, name: REPLICATE, peer: C, nth: 2 }
+  copy at C: { node: C, name: stored, key: k, nth: 2 }
+  second read: { node: C, name: reply, op: get, key: k, nth: 2 }
 expect:
-  - operations: { f: put, outcome: ok, count: 3 }
-  - operations: { f: get, outcome: ok, count: 5 }
-  - stale-reads: { key: slow, at-least: 1 }
-  - stale-reads: { key: medium, at-most: 1 }
-  - stale-reads: { key: fast, count: 0 }
+  - order: [write, read, copy at C]
+  - operations: { as: first, values: [v0], count: 1 }
+  - stale-reads: { key: k, count: 1 }
+  - operations: { as: second, values: [v1], count: 1 }
   - converged: true
+picture:
+  diagram:
+    hide: [{ name: REPLICATE_ACK }, { name: READ }, { name: READ_REPLY }]
+    say:
+      write: { text: "write v1: ok", note: "W = 1: only A" }
+      slow copy: { text: slow copy, on: message }
+      read: { note: "R = 1: only C", tone: bad }
+proof:
+  look: [write, read]
+  until: copy at C
+why:
+  - caption: The replicas agree in the end. A later read gets v1.
+    look: [copy at C, second read]
+    until: second read
+changes:
+  - instead: R = 1
+    what: R = 3
+    set: { cluster.r: 3 }
+    answer: With R + W > N, the read must meet the write.
+    before:
+      look: [read]
+      picture: { diagram: { say: { write: "write v1: ok", read: { tone: bad } } } }
+    proof:
+      look: [read]
+      until: read
+      picture: { diagram: { hide: [{ name: REPLICATE_ACK }], say: { write: "write v1: ok", read: { tone: good } } } }
+    expect:
+      - operations: { as: first, values: [v1], count: 1 }

@@ -1,17 +1,17 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Read repair
 lesson: 11
+summary: A copy is lost, and nobody sends it again.
 setting: >
-  Three replicas. A client writes k at A, and one copy is enough (W = 1). The copy for C is lost on the way, and A
-  never sends it again.
-predict: >
-  C has never heard of the write. What has to happen until it has it?
-answer: >
-  Somebody has to read the key from all three replicas: the read repairs C.
+  Three replicas hold v0. One copy is enough for a write (W = 1), so A never repeats a copy that is lost.
+predict: The copy of v1 for C is lost. What can bring v1 to C?
+choices: [Only another write, A read that asks C too, Nothing]
+right: A read that asks C too
+answer: The read finds that C is behind, and sends it the newer value.
 about: >
-  The copy of a write for C is lost on the way, and A, whom one copy was enough, never sends it again. Then somebody
-  reads the key and asks all three replicas. Two know the write and one does not; the reader is answered, and what
-  the answers know together goes to the one that knew less. No client has written anything for it.
+  A read that asks several replicas sees where they differ. The reader gets the newest value, and the coordinator also
+  sends it to those that knew less. No client has written anything for it. A key that nobody reads is not repaired in
+  this way: that is the work of anti-entropy.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -19,22 +19,51 @@ cluster:
   w: 1
   replication: { hints: false, antiEntropyInterval: 0 }
 steps:
+  - do: { put: { node: A, key: k, value: v0, w: 3, client: writer } }
   - do:
       - rule: { do: drop, message: REPLICATE, from: A, to: C, key: k }
-      - put: { node: A, key: k, value: the write, client: writer }
-  - do: { get: { node: B, key: k, r: 3, client: reader, as: read } }
-  - when: { event: { node: C, name: stored, key: k } }
-    do: { note: C has it. }
+      - put: { node: A, key: k, value: v1, client: writer }
+    caption: A writes v1. The copy for C is lost.
+    look: [lost]
+  - when: { event: { node: B, name: stored, key: k } }
+    do: { get: { node: B, key: k, r: 3, client: reader, as: read } }
+    caption: A client reads at B, which asks all three.
+    look: [old answer]
+    until: read
+end: 300ms
 label:
   lost: { node: A, type: lost, name: REPLICATE, key: k }
   asked: { node: B, name: request, op: get, key: k }
-  repair: { node: B, type: send, name: REPLICATE, peer: C, key: k }
-  stored at C: { node: C, name: stored, key: k }
+  old answer: { node: C, type: send, name: READ_REPLY, key: k }
+  read: { node: B, name: reply, op: get, key: k }
+  repaired: { node: C, name: stored, key: k, nth: 2 }
 expect:
-  - operations: { f: put, count: 1 }
-  - operations: { as: read, outcome: ok, value: the write, count: 1 }
-  - before: [asked, repair, stored at C]
   - order: [lost, asked]
+  - operations: { as: read, values: [v1], count: 1 }
+  - before: [old answer, repaired]
   - event: { type: send, name: REPLICATE, peer: C, op: get, key: k, count: 1 }
-  - event: { node: C, name: stored, key: k, count: 1 }
-  - state: { node: C, key: k, values: [the write] }
+  - state: { node: C, key: k, values: [v1] }
+picture:
+  diagram:
+    hide: [{ name: REPLICATE_ACK }, { name: READ, peer: A, type: send }, { node: A, name: READ_REPLY }]
+    say:
+      old answer: { text: old v0, on: message, tone: bad }
+proof:
+  look: [old answer, repaired]
+why:
+  - caption: No client wrote anything. A key that nobody reads would stay behind.
+    look: [read, repaired]
+changes:
+  - instead: Read repair
+    what: No read repair
+    set: { cluster.replication.readRepair: "off" }
+    answer: The reader still gets v1, but C keeps the old value.
+    before:
+      look: [repaired]
+      picture: &plain { diagram: { say: { old answer: { text: "", on: message } } } }
+    proof:
+      look: [read]
+      picture: *plain
+    expect:
+      - operations: { as: read, values: [v1], count: 1 }
+      - state: { node: C, key: k, values: [v0] }

@@ -1,62 +1,69 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Sloppy quorum, hinted handoff
+name: Hinted handoff
 lesson: 13
+summary: An owner of the key is down during a write.
 setting: >
-  Five nodes, and the key k belongs on B, A and C. C is killed while k is written; two copies are enough for a
-  write. C is started again. Then B and C are killed together, and k is written once more.
-predict: >
-  C is down while k is written. Where is the third copy meanwhile, and what becomes of it when C is back?
-answer: >
-  E keeps it as a hint for C, and delivers it when C is back.
+  The key belongs on A, B and C, but not on D. Two copies are enough for a write.
+predict: C is down while the key is written. What becomes of its copy?
+choices: [D keeps it until C is back, It is dropped, The write waits for C]
+right: D keeps it until C is back
+answer: D keeps the write as a hint, and hands it to C when C is back.
 about: >
-  The key k lives on B, A and C, in this order; E comes next on the ring, then D. C is killed, and k is written. Two
-  of three is a quorum, so the write is acknowledged, and E keeps a hint for C: the write itself and for whom it is.
-  When C is back, E delivers it. Then B and C are killed. A strict quorum refuses a write now, for a stand-in's copy
-  is no copy on an owner; a sloppy one accepts it, because E and D have it. Available, and not fresh: a reader who
-  asks owners only may miss it until the hints are delivered.
+  A hint is the write itself, with the name of the owner that it is meant for. The next node on the ring keeps it.
+  Under a strict quorum a hint does not count as a copy. Under a sloppy quorum it does, so writes go on when most
+  owners are down. The price is that a reader who asks only owners may miss such a write until the hints are delivered.
 cluster:
-  nodes: [A, B, C, D, E]
+  nodes: [A, B, C, D]
   n: 3
   r: 2
   w: 2
   replication: { readRepair: off, antiEntropyInterval: 0 }
 steps:
   - do: { kill: C }
+    caption: C dies.
   - when: { event: { node: A, name: member, about: C, status: dead } }
-    do: { put: { node: A, key: k, value: one, client: writer, as: first } }
-  - when: { event: { node: E, name: hint-kept, key: k } }
+    do: { put: { node: A, key: k, value: v1, client: writer, as: write } }
+    caption: A client writes v1. A and B are a quorum.
+    look: [write]
+    until: write
+  - after: 200ms
     do: { restart: C }
-  - when: { event: { node: E, name: hints-delivered } }
-    do: { snapshot: delivered }
-  - do:
-      - kill: B
-      - kill: C
-  - when: { event: { node: A, name: member, about: B, status: dead } }
-    do: { note: A believes that B is dead. }
-  - when: { settled: [A, D, E] }
-    do:
-      - put: { node: A, key: k, value: two, client: writer, as: strict }
-      - put: { node: A, key: k, value: two, sloppy: true, client: writer, as: sloppy }
-      - get: { node: D, key: k, sloppy: true, client: reader, as: read }
-  - do:
-      - restart: B
-      - restart: C
-  - when: { event: { name: stored, key: k, nth: 2 } }
-    do: { note: Both have the second value. }
+  - when: { settled: true }
+    do: { note: C is back. }
+end: 3s
 label:
   killed: { action: kill, node: C }
-  written: { node: A, name: reply, op: put, key: k }
-  kept: { node: E, name: hint-kept, key: k }
+  write: { node: A, name: request, op: put, key: k }
+  kept: { node: D, name: hint-kept, key: k }
   restarted: { action: restart, node: C }
-  delivered: { node: E, name: hints-delivered }
+  back: { node: C, name: start, nth: 2 }
+  handed over: { node: C, name: stored, key: k }
 expect:
-  - order: [killed, kept, restarted, delivered]
-  - operations: { as: first, outcome: ok, count: 1 }
-  - event: { node: E, name: hint-kept, key: k, detail: { target: C }, count: 1 }
-  - event: { node: E, name: hints-delivered, detail: { target: C }, count: 1 }
-  - operations: { as: strict, outcome: ok, count: 0 }
-  - operations: { as: sloppy, outcome: ok, count: 1 }
-  - operations: { as: read, outcome: ok, value: two, count: 1 }
-  - state: { node: C, key: k, values: [two] }
-  - state: { node: B, key: k, values: [two] }
-  - lost-writes: { count: 0 }
+  - order: [killed, kept, restarted, handed over]
+  - operations: { as: write, outcome: ok, count: 1 }
+  - event: { node: D, name: hints-delivered, detail: { target: C }, count: 1 }
+  - state: { node: C, key: k, values: [v1] }
+picture:
+  diagram:
+    hide: [{ name: REPLICATE_ACK }, { name: HINTS_ACK }, { node: A, name: reply }]
+    say:
+      kept: { text: keeps v1 for C, note: because C is down }
+proof:
+  look: [kept, handed over]
+why:
+  - caption: D is not an owner, so it answers no read. It only holds the write for C.
+    look: [kept]
+changes:
+  - instead: Hinted handoff
+    what: No hints
+    set: { cluster.replication.hints: false }
+    answer: Without a hint, C comes back without the write.
+    before:
+      look: [handed over]
+      picture: { diagram: { lanes: [A, C, D], say: { kept: keeps v1 for C } } }
+    proof:
+      look: [back]
+      picture: { diagram: { lanes: [A, C, D], say: { back: { text: restarted without v1, tone: bad } } } }
+    expect:
+      - order: [write, back]
+      - state: { node: C, key: k, values: [] }

@@ -1,43 +1,65 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The deleted thing returns
 lesson: 14
+summary: One replica misses a delete.
 setting: >
-  Three replicas hold the key k. A client deletes it, and the news does not reach B. This store forgets a deleted
-  key at once. Then k is read from all three replicas, and the read repairs whoever is behind.
-predict: >
-  B never heard of the delete. After a read of all three replicas, is the value there or gone?
-answer: >
-  The value is there again, on all three.
+  Two replicas hold a photo. This store forgets a deleted key at once. A read repairs whoever is behind.
+predict: B never hears of the delete. What happens at the next read of both?
+choices: [B deletes the photo too, The photo is back on both, The two keep differing]
+right: The photo is back on both
+answer: The photo returns, because A has kept no trace of the delete.
 about: >
-  A key is deleted, and the news does not reach B. Here a deleted key is forgotten at once. Then all three are read:
-  A and C know nothing of the key, B knows a value. Nobody can tell a value that was deleted from one that has not
-  arrived yet, so read repair does what it is for and gives it to all. Play "The deleted thing stays away" beside
-  this: it differs in one setting.
+  A knows nothing of the key, and B knows a value. Nobody can tell a value that was deleted from one that has not
+  arrived yet. So read repair does what it is for, and gives the value to all. A tombstone is a version that says
+  “deleted”. It must be kept until every replica has seen it.
 cluster:
-  nodes: [A, B, C]
-  n: 3
+  nodes: [A, B]
+  n: 2
   r: 2
-  w: 2
+  w: 1
   replication: { tombstones: false, hints: false, antiEntropyInterval: 0 }
 steps:
-  - do: { put: { node: A, key: k, value: a value, w: 3, client: writer } }
+  - do: { put: { node: A, key: k, value: photo, w: 2, client: writer } }
   - do:
       - rule: { do: drop, message: REPLICATE, to: B, key: k, name: not to B }
       - delete: { node: A, key: k, client: writer, as: deleted }
       - end-rule: not to B
-  - do: { get: { node: C, key: k, r: 3, client: reader, as: repairing } }
-  - after: 500ms
-    do: { get: { node: A, key: k, r: 3, client: reader, as: after } }
-end: 500ms
+    caption: A deletes the photo and forgets the key. The news for B is lost.
+    look: [deleted, lost]
+  - do: { get: { node: A, key: k, client: reader, as: read } }
+end: 300ms
 label:
-  lost: { node: A, type: lost, name: REPLICATE, peer: B, key: k }
   deleted: { node: A, name: reply, op: delete, key: k }
-  read: { node: C, name: request, op: get, key: k }
+  lost: { node: A, type: lost, name: REPLICATE, peer: B, key: k }
+  read: { node: A, name: reply, op: get, key: k }
 expect:
   - order: [lost, read]
   - order: [deleted, read]
   - operations: { as: deleted, outcome: ok, count: 1 }
-  - operations: { as: after, outcome: ok, value: a value, count: 1 }
-  - state: { node: A, key: k, values: [a value] }
-  - state: { node: B, key: k, values: [a value] }
-  - state: { node: C, key: k, values: [a value] }
+  - operations: { as: read, values: [photo], count: 1 }
+  - state: { node: A, key: k, values: [photo] }
+  - state: { node: B, key: k, values: [photo] }
+picture:
+  diagram:
+    say:
+      deleted: { text: delete, note: leaves no tombstone }
+proof:
+  look: [deleted, lost, read]
+  picture: { diagram: { say: { read: { text: the photo is back, note: by read repair, tone: bad } } } }
+why:
+  - caption: To A, a deleted key looks like one that has not arrived yet.
+    look: [read]
+changes:
+  - instead: A delete leaves nothing
+    what: A delete leaves a tombstone
+    set: { cluster.replication.tombstones: true }
+    answer: The tombstone is newer than the photo, so the read repairs B.
+    before:
+      look: [read]
+      picture: { diagram: { say: { deleted: delete, read: { tone: bad } } } }
+    proof:
+      look: [read]
+      picture: { diagram: { say: { deleted: delete, read: { tone: good } } } }
+    expect:
+      - operations: { as: read, values: [], count: 1 }
+      - state: { node: B, key: k, values: [] }

@@ -1,51 +1,95 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Dead, paused or cut off?
 lesson: 17
+summary: What can a failure detector know?
 setting: >
-  Three nodes. Three things happen to C, one after the other: it is killed, it is paused, and it is cut off from
-  the others. Each time it comes back.
-predict: >
-  Watch B. Can it tell which of the three happened to C?
-answer: >
-  No. All three are the same silence to B.
+  A pings B again and again. Three things happen to B, one after the other: it is killed, paused, and cut off.
+predict: Which of the three can A tell apart?
+choices: [All three, Only the kill from the others, None of them]
+right: None of them
+answer: All three are the same to A, because all it gets is silence.
 about: >
-  C is killed, then paused, then cut off from the others. These are three very different things: a process that is
-  gone, one that will go on as if nothing had happened, and one that works on and thinks the others are gone. All that
-  B ever gets of any of them is silence, and so its view goes the same way each time. Only when C answers again
-  does B learn that it was wrong, and never why.
+  These are three very different things: a process that is gone, one that will go on as if nothing had happened, and
+  one that keeps working and thinks that the others are gone. A timeout cannot tell them apart. Only when B answers
+  again does A learn that it was wrong, and never why.
 cluster:
-  nodes: [A, B, C]
+  nodes: [A, B]
 steps:
-  - do: { kill: C }
-  - when: { event: { node: B, name: member, about: C, status: dead } }
+  - do: { kill: B }
+    caption: B is killed. A gets no answer, and after a while calls it dead.
+    look: [dead]
+  - when: { event: { node: A, name: member, about: B, status: dead } }
     within: 30s
-    do: { restart: C }
-  - when: { settled: [A, B, C] }
+    do: { restart: B }
+  - when: { settled: [A, B] }
     within: 30s
-    do: { pause: C }
-  - when: { event: { node: B, name: member, about: C, status: dead } }
+    do: { pause: B }
+    caption: B is back. Then it pauses, as in a long garbage collection.
+    until: paused
+  - when: { event: { node: A, name: member, about: B, status: dead } }
     within: 30s
-    do: { resume: C }
-  - when: { settled: [A, B, C] }
+    do: { resume: B }
+  - when: { settled: [A, B] }
     within: 30s
-    do: { isolate: C }
-  - when: { event: { node: B, name: member, about: C, status: dead } }
+    do: { isolate: B }
+    caption: B runs again. Then the network cuts it off.
+    until: cut off
+  - when: { event: { node: A, name: member, about: B, status: dead } }
     within: 30s
     do: { heal: cuts }
-  - when: { settled: [A, B, C] }
+  - when: { settled: [A, B] }
     within: 30s
-    do: { note: "Each time B saw the same: suspect, dead, and alive again." }
+    do: { note: "Each time A saw the same: suspect, dead, and alive again." }
 label:
-  killed: { action: kill, node: C }
-  paused: { action: pause, node: C }
+  killed: { action: kill, node: B }
+  ping: { node: A, type: send, name: PING, after: killed }
+  dead: { node: A, name: member, about: B, status: dead }
+  back: { node: B, name: start, nth: 2 }
+  paused: { action: pause, node: B }
+  second ping: { node: A, type: send, name: PING, after: paused }
+  dead again: { node: A, name: member, about: B, status: dead, after: paused }
   cut off: { action: isolate }
-  dead: { node: B, name: member, about: C, status: dead }
-  dead again: { node: B, name: member, about: C, status: dead, nth: 2 }
-  dead for the third time: { node: B, name: member, about: C, status: dead, nth: 3 }
+  third ping: { node: A, type: send, name: PING, after: cut off }
+  dead for the third time: { node: A, name: member, about: B, status: dead, after: cut off }
 expect:
   - order: [killed, dead, paused, dead again, cut off, dead for the third time]
   - same-view:
-      node: B
-      about: C
+      node: A
+      about: B
       statuses: [suspect, dead, alive]
       after: [killed, paused, cut off]
+picture:
+  diagram:
+    only: [back]
+    say:
+      back: ""
+      ping: { text: ping, on: message }
+      second ping: { text: ping, on: message }
+      third ping: { text: ping, on: message }
+      dead: { text: “B is dead”, note: no answer }
+      dead again: { text: “B is dead”, note: no answer, tone: bad }
+      dead for the third time: { text: “B is dead”, note: no answer, tone: bad }
+proof:
+  look: [dead, dead again, dead for the third time]
+  until: dead for the third time
+why:
+  - caption: Two times out of three, A is wrong. A timeout is a guess.
+    look: [dead again, dead for the third time]
+changes:
+  - instead: A long pause
+    what: A pause that ends before the timeout
+    set: { steps.4.when.event.status: suspect }
+    answer: B answers in time. A longer timeout is wrong less often, but notices a death later.
+    label:
+      cleared: { node: A, name: member, about: B, status: alive, after: paused }
+    before:
+      look: [dead again]
+      until: dead again
+      picture: { diagram: { from: paused } }
+    proof:
+      look: [cleared]
+      until: cleared
+      picture: { diagram: { from: paused, say: { cleared: { text: “B is alive”, tone: good } } } }
+    expect:
+      - order: [paused, cleared, cut off]
+      - event: { node: A, name: member, about: B, status: dead, count: 2 }

@@ -1,35 +1,71 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Crash amnesia
 lesson: 18
+summary: A node hands out unique numbers, and crashes.
 setting: >
-  A hands out numbers that nobody must get twice: its own name and a counter. The counter is in its memory only. A
-  gives out three numbers, is killed, and is started again.
-predict: >
-  A has given out A:1, A:2 and A:3 when it is killed. Which number does it give out next?
-answer: >
-  A:1 again, which it has given out before.
+  A hands out numbers that nobody must get twice: its own name and a counter. The counter is in its memory only.
+predict: A has given out A:1, A:2 and A:3 when it is killed. Which number is next after its restart?
+choices: ["A:4", "A:1", None until it has asked the others]
+right: "A:1"
+answer: A gives out A:1 a second time, because the crash took its counter.
 about: >
-  A hands out numbers that nobody must get twice: its own name and a counter. Its clock lives in memory. A is killed
-  and started again, and counts from the beginning: the same numbers go out a second time. Every message was sent
-  correctly, and no line of code is wrong. Play "Crash amnesia, cured" beside this: it differs in one setting, and
-  the first event that differs is the restart.
+  Every message was sent correctly, and no line of code is wrong. But an algorithm that is correct for nodes that stop
+  for ever can fail when they come back. What a node has promised must be on its disk before it speaks. The same holds
+  for vector clocks, terms and votes.
 cluster:
   nodes: [A, B, C]
   clocks: memory
 steps:
   - do: { mint: { node: A, client: before } }
     repeat: { times: 3 }
+    caption: A gives out three numbers.
   - do:
       - kill: A
       - restart: A
+    caption: A is killed, and is started again.
+    until: starts again
   - do: { mint: { node: A, client: after } }
     repeat: { times: 3 }
 label:
+  first: { node: A, name: minted }
+  second: { node: A, name: minted, nth: 2 }
+  third: { node: A, name: minted, nth: 3 }
   killed: { action: kill, node: A }
   starts again: { node: A, name: start, nth: 2 }
   first again: { node: A, name: minted, nth: 4 }
 expect:
   - operations: { f: mint, outcome: ok, count: 6 }
-  - order: [killed, starts again, first again]
+  - order: [first, killed, starts again, first again]
   - event: { node: A, name: minted, detail: { id: "A:1" }, count: 2 }
   - unique-ids: false
+picture:
+  diagram:
+    lanes: [A]
+    say:
+      second: "{id}"
+      third: "{id}"
+      starts again: restarts
+proof:
+  look: [first, first again]
+  until: first again
+  picture:
+    diagram:
+      say:
+        starts again: { text: restarts at 0, note: its counter was in memory }
+        first again: { note: a second time, tone: bad }
+why:
+  - caption: The counter was in memory only. After the restart, A knows nothing of its past.
+    look: [starts again]
+    picture: { diagram: { say: { starts again: restarts at 0 } } }
+changes:
+  - instead: The counter is in memory
+    what: The counter is on disk
+    set: { cluster.clocks: durable }
+    answer: A saves its counter before it answers, so it goes on where it was.
+    proof:
+      look: [first, first again]
+      until: first again
+      picture: { diagram: { say: { starts again: restarts from its disk, first again: { tone: good } } } }
+    expect:
+      - order: [first, starts again, first again]
+      - unique-ids: true

@@ -1,50 +1,77 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A retry is not harmless
 lesson: 19
+summary: A write times out, and its client tries again.
 setting: >
-  Two shopping lists, “plain” and “named”. A client puts milk on both, but never hears that it was done. Another
-  client sees the milk and takes it off both. Then the first client tries again. For “named” its request bears a
-  name, the same both times.
-predict: >
-  After the retries, on which of the two lists is the milk?
-answer: >
-  Only on “plain”, where the retry was taken for a new request.
+  Two replicas keep an order, and a write needs both. Ann writes “tea”, but the acknowledgement is lost.
+predict: Bob changes the order to coffee. Then Ann retries her write. What is the order now?
+choices: ["Coffee, because it is the newer wish", Both as siblings, Tea again]
+right: Tea again
+answer: The retry is carried out a second time, and undoes the write of Bob.
 about: >
-  A client adds milk to two lists. Both times the write is done and the acknowledgement is lost, so the client does
-  not know. Meanwhile another client, who has seen the milk, takes it off both lists. Then the first client tries
-  again, as it was told to. On the list "plain" the milk is back: to the store this is a new request. On the list
-  "named" the request bears the same name as before; the store knows that it has been carried out, and does not do
-  it again.
+  A timeout does not say that nothing happened. Ann's write was done, and only the acknowledgement was lost. Writing
+  the same value twice looks harmless, but not when somebody else writes in between. With a request token the store
+  recognises the retry, and does not carry it out again.
 cluster:
-  nodes: [A, B, C]
-  n: 3
+  nodes: [A, B]
+  n: 2
   r: 2
   w: 2
   requestTimeout: 500ms
-  replication: { hints: false, conflicts: { "": set } }
+  replication: { hints: false, antiEntropyInterval: 0 }
 steps:
   - do:
       - rule: { do: drop, message: REPLICATE_ACK, to: A, name: no acknowledgement }
-      - put: { node: A, key: plain, value: '["milk"]', client: first }
-      - put: { node: A, key: named, value: '["milk"]', token: add-milk, client: first }
+      - put: { node: A, key: order, value: tea, client: Ann, as: first try }
       - end-rule: no acknowledgement
-  - do:
-      - get: { node: B, key: plain, client: second, as: plain list }
-      - get: { node: B, key: named, client: second, as: named list }
-      - put: { node: B, key: plain, value: "[]", context: plain list, w: 3, client: second, as: off plain }
-      - put: { node: B, key: named, value: "[]", context: named list, w: 3, client: second, as: off named }
-  - do:
-      - put: { node: A, key: plain, value: '["milk"]', w: 3, client: first, as: again }
-      - put: { node: A, key: named, value: '["milk"]', token: add-milk, w: 3, client: first, as: named again }
-  - do:
-      - get: { node: C, key: plain, r: 3, client: reader, as: plain at the end }
-      - get: { node: C, key: named, r: 3, client: reader, as: named at the end }
+    caption: Both replicas have Ann's write, but she is told “timed out”.
+    look: [lost, timed out]
+  - do: { put: { node: B, key: order, value: coffee, client: Bob, as: change } }
+    caption: Bob sees the tea, and changes it to coffee.
+    look: [change]
+  - do: { put: { node: A, key: order, value: tea, client: Ann, as: retry } }
+  - do: { get: { node: B, key: order, client: reader, as: read } }
+label:
+  first try: { node: A, name: request, op: put }
+  lost: { node: B, type: lost, name: REPLICATE_ACK }
+  timed out: { node: A, name: reply, op: put }
+  change: { node: B, name: request, op: put }
+  retry: { node: A, name: request, op: put, nth: 2 }
+  retry answered: { node: A, name: reply, op: put, nth: 2 }
 expect:
-  - operations: { client: first, f: put, outcome: unknown, count: 2 }
-  - operations: { as: plain list, outcome: ok, value: '["milk"]', count: 1 }
-  - operations: { as: named list, outcome: ok, value: '["milk"]', count: 1 }
-  - operations: { as: again, outcome: ok, count: 1 }
-  - operations: { as: named again, outcome: ok, count: 1 }
-  - operations: { as: plain at the end, outcome: ok, value: '["milk"]', count: 1 }
-  - operations: { as: named at the end, outcome: ok, value: "[]", count: 1 }
-  - event: { node: A, name: repeated, key: named, count: 1 }
+  - order: [lost, timed out, change, retry]
+  - operations: { as: first try, outcome: unknown, count: 1 }
+  - operations: { as: change, outcome: ok, count: 1 }
+  - operations: { as: read, values: [tea], count: 1 }
+picture:
+  diagram:
+    clients: true
+    only: [timed out, change, retry]
+    also: [{ name: request, op: put }, { name: stored }]
+    say:
+      first try: "tea: timeout"
+      change: "coffee: ok"
+      lost: { text: ack lost, on: message }
+      retry: { text: retry tea, note: undoes coffee, tone: bad }
+proof:
+  look: [lost, retry]
+  until: retry answered
+why:
+  - caption: A timeout does not mean that nothing happened. The first try had been carried out.
+    look: [lost, timed out]
+changes:
+  - instead: A plain retry
+    what: Both tries have the same request token
+    set: { steps.1.do.2.put.token: order-7, steps.3.do.put.token: order-7 }
+    answer: The store recognises the retry, and the coffee stays.
+    before:
+      look: [retry]
+      picture: { diagram: { clients: false, say: { first try: write tea, change: write coffee, retry: { text: retry tea, tone: bad } } } }
+    proof:
+      look: [retry]
+      until: retry answered
+      picture: { diagram: { clients: false, say: { first try: write tea, change: write coffee, retry: { text: already done, tone: good } } } }
+    expect:
+      - order: [change, retry]
+      - event: { node: A, name: repeated, count: 1 }
+      - operations: { as: read, values: [coffee], count: 1 }

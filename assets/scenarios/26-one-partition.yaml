@@ -1,17 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: One partition
 lesson: 26
+summary: The last hotel room, under three kinds of consistency.
 setting: >
-  A hotel keeps its last room on three nodes. The network cuts C off. Ann books the room at A, and then checks her
-  booking at C. Bob books the same room at C. The key is eventual, and one copy is enough for an answer.
-predict: >
-  What does Ann see at C, is Bob's booking accepted, and who has the room when the network is back?
-answer: >
-  Ann sees a free room, Bob is accepted, and afterwards both bookings stand as siblings.
+  A hotel keeps its last room on three nodes. The key is eventual: one copy is enough for an answer. The network cuts
+  C off.
+predict: Ann books the room at A. Then Bob books it at C. Who is told “ok”?
+choices: [Only Ann, Both, Neither]
+right: Both
+answer: Both get the room, because each side answers without the other.
 about: >
   Every request is answered at once, on both sides. That is availability, and it has two prices. C answers with what
-  it has, so Ann does not see her own booking. And neither side knows of the other's write, so the hotel must settle
-  the conflict later. The next two lessons play the same steps with causal and with strong consistency.
+  it has, so Ann does not see her own booking there. And the hotel must settle the conflict later. Causal consistency
+  removes the first price, and strong consistency both. Each pays with requests that C refuses (Gilbert and Lynch,
+  2002).
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -20,17 +22,75 @@ cluster:
   requestTimeout: 2s
   replication: { antiEntropyInterval: 0 }
 steps:
-  - do: { put: { node: A, key: room, value: free, w: 3, client: hotel, consistency: eventual } }
+  - do: { put: { node: A, key: room, value: free, w: 3, client: hotel } }
     show: key
   - do: { partition: { groups: [[A, B], [C]] } }
-  - do: { put: { node: A, key: room, value: Ann, client: Ann, consistency: eventual, as: Ann books } }
-  - do: { get: { node: C, key: room, client: Ann, consistency: eventual, as: Ann checks } }
-  - do: { put: { node: C, key: room, value: Bob, client: Bob, consistency: eventual, as: Bob books } }
-  - do: { heal: cuts }
+    caption: The network cuts C off.
+  - do: { put: { node: A, key: room, value: Ann, client: Ann, as: Ann books } }
+    caption: Ann books the room at A.
+    look: [Ann is answered]
+  - after: 50ms
+    do: { get: { node: C, key: room, client: Ann, as: Ann checks } }
+    caption: Ann checks her booking at C. There the room is still free.
+    look: [Ann checks]
+  - do: { put: { node: C, key: room, value: Bob, client: Bob, as: Bob books } }
+  - after: 50ms
+    do: { heal: cuts }
   - when: { settled: true }
-    do: { get: { node: C, key: room, r: 3, client: hotel, consistency: eventual, as: afterwards } }
+    do: { get: { node: C, key: room, r: 3, client: hotel, as: afterwards } }
+label:
+  Ann is answered: { node: A, name: reply, op: put, nth: 2 }
+  Ann checks: { node: C, name: reply, op: get }
+  Bob is answered: { node: C, name: reply, op: put }
+  afterwards: { node: C, name: reply, op: get, nth: 2 }
 expect:
   - operations: { as: Ann checks, value: free, count: 1 }
   - operations: { as: Bob books, outcome: ok, count: 1 }
   - operations: { as: afterwards, value: Ann, count: 1 }
   - operations: { as: afterwards, value: Bob, count: 1 }
+  - operations: { as: Ann books, outcome: ok, count: 1 }
+picture:
+  diagram:
+    hide: [{ name: REPLICATE_ACK }, { name: READ }, { name: READ_REPLY }, { name: hint-kept }, { name: HINTS }]
+    say:
+      Ann is answered: "Ann books the room: ok"
+      Bob is answered: { text: "Bob books it too: ok", tone: bad }
+proof:
+  look: [Ann is answered, Bob is answered]
+  until: Bob is answered
+  picture:
+    diagram: { say: { Bob is answered: { text: "Bob books it too: ok", note: C answers alone, tone: bad } } }
+why:
+  - caption: After the cut has healed, both bookings stand. The hotel must settle it.
+    look: [afterwards]
+    until: afterwards
+changes:
+  - instead: Eventual
+    what: Causal
+    set: { steps.3.do.put.consistency: causal, steps.4.do.get.consistency: causal }
+    answer: C refuses Ann, because it lacks her booking. Bob is still accepted.
+    before: &before
+      look: [Bob is answered]
+    proof:
+      look: [Ann checks]
+      until: Bob is answered
+    expect:
+      - operations: { as: Ann checks, outcome: fail, count: 1 }
+      - operations: { as: Bob books, outcome: ok, count: 1 }
+  - instead: Eventual
+    what: Strong
+    set: { cluster.replication.consistency: strong }
+    answer: C has no majority, so it refuses both. The room is Ann's alone.
+    before: *before
+    proof:
+      look: [Bob is answered]
+      until: Bob is answered
+      picture:
+        diagram:
+          only: [Ann is answered, Ann checks]
+          roles: false
+          say: { Bob is answered: "Bob: refused", Ann checks: "read: refused" }
+    expect:
+      - operations: { as: Ann checks, outcome: fail, count: 1 }
+      - operations: { as: Bob books, outcome: fail, count: 1 }
+      - operations: { as: afterwards, values: [Ann], count: 1 }

@@ -1,5 +1,6 @@
 /** The figures that a lesson can ask for, by their names in its file. */
 import type { PictureOptions } from "../scenario/schema/pictures.ts";
+import { isRecord } from "../trace/detail.ts";
 import { diagramOf } from "./figures/diagram.ts";
 import type { Shot } from "./shot.ts";
 import type { Figure } from "./types.ts";
@@ -13,6 +14,15 @@ const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot:
 const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>
   makers[name](options, shot);
 
+/** An option that is a table, such as `say`, is merged entry by entry. */
+function merged(usual: Readonly<Record<string, unknown>> = {}, own: Readonly<Record<string, unknown>> = {}): object {
+  const entries = Object.entries(own).map(([name, value]) => [
+    name,
+    isRecord(value) && isRecord(usual[name]) ? { ...usual[name], ...value } : value,
+  ]);
+  return { ...usual, ...Object.fromEntries(entries) };
+}
+
 /** `own`: the figures that one slide names. Their options are added to the `usual` ones of the lesson. */
 export function figuresOf(
   usual: PictureOptions = { diagram: {} },
@@ -20,6 +30,6 @@ export function figuresOf(
   shot: Shot,
 ): Figure[] {
   return (Object.keys(own) as (keyof Options)[]).map((name) =>
-    make(name, { ...usual[name], ...own[name] } as Options[typeof name], shot),
+    make(name, merged(usual[name], own[name]) as Options[typeof name], shot),
   );
 }

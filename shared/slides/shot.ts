@@ -32,8 +32,7 @@ export class Run {
   }
 
   labelled(name: string): RecordedEvent | undefined {
-    const wanted = this.scenario.label[name];
-    return wanted && labelled(this.#inTime, wanted)[(wanted.nth ?? 1) - 1];
+    return labelled(this.#inTime, this.scenario.label, name);
   }
 
   /** The event with which a step began; `index` counts from 0. */
@@ -52,12 +51,10 @@ export class Run {
     const last = event.node === labLane ? event : stepOf(this.history, event).at(-1)!;
     if (!this.#parts.has(last.id)) {
       const part = new History();
-      // A message is lost in the step that sends it, although the loss is recorded after that step.
-      const isIn = (each: RecordedEvent): boolean =>
-        timeOrder(
-          (each.type === "lost" && each.at === last.at && this.history.send(each.message!)) || each,
-          last,
-        ) <= 0;
+      // The sender's network drops a message at once, but the loss is recorded after the step that sent it.
+      const momentOf = (each: RecordedEvent): RecordedEvent =>
+        each.type === "lost" && each.detail?.["reason"] !== "unreachable" ? (this.history.send(each.message!) ?? each) : each;
+      const isIn = (each: RecordedEvent): boolean => timeOrder(momentOf(each), last) <= 0;
       part.append(this.history.all.filter(isIn));
       this.#parts.set(last.id, part);
     }

@@ -15,6 +15,7 @@ export interface Value {
   readonly id: string;
   readonly text: string;
   readonly tone: ValueTone;
+  readonly isTombstone?: true;
 }
 
 export type MarkKind = "write" | "read" | "join" | "start" | "discard" | "step";

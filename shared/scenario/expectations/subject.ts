@@ -6,7 +6,7 @@ import type { MembershipConfig } from "../../membership/types.ts";
 import { Causality } from "../../trace/causality.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { History } from "../../trace/history.ts";
-import { labelled } from "../match.ts";
+import { candidates } from "../match.ts";
 import type { ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
 import type { Expectation, Scenario } from "../schema.ts";
 import { Application } from "./application.ts";
@@ -87,7 +87,7 @@ export class Subject {
       return { verdict: "unknown", found: `The scenario has no label "${name}": add it under "label".` };
     }
     const nth = wanted.nth ?? 1;
-    const all = labelled(this.inTime, wanted);
+    const all = candidates(this.inTime, this.scenario.label, name);
     const seen = all.length;
     if (nth <= seen) return all[nth - 1]!;
     const found =

@@ -4,7 +4,7 @@ import type { Problem } from "./problem.ts";
 import { actionProblems } from "./sense-actions.ts";
 import { clusterProblems } from "./sense-cluster.ts";
 import { expectationProblems } from "./sense-expectations.ts";
-import { Names } from "./sense-names.ts";
+import { Names, undefinedName } from "./sense-names.ts";
 import { slideProblems } from "./sense-slides.ts";
 import { stepProblems } from "./sense-steps.ts";
 
@@ -20,6 +20,9 @@ export function runProblems(scenario: Scenario): Problem[] {
   const { faults, operations } = scenario.planned ?? { faults: [], operations: [] };
   return [
     ...clusterProblems(scenario),
+    ...Object.entries(scenario.label).flatMap(([name, { after }], index) =>
+      undefinedName("label", after, new Set([...names.labels].slice(0, index)), ["label", name, "after"], " further up"),
+    ),
     ...stepProblems(scenario, names),
     ...faults.flatMap(({ do: action }, index) =>
       actionProblems(action, ["planned", "faults", index, "do"], names),

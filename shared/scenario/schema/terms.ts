@@ -61,12 +61,14 @@ export const eventMatchSchema = z.strictObject({
 });
 export type EventMatch = z.infer<typeof eventMatchSchema>;
 
+const after = label.optional().describe("Only events after this label count. It must be defined further up.");
+
 /** Names for events, and for actions of the lab. */
 export const labelsSchema = z.record(
   label,
   z.union([
-    eventMatchSchema,
-    z.strictObject({ action: z.string(), node: nodeId.optional(), nth: z.number().int().min(1).optional() }),
+    z.strictObject({ ...eventMatchSchema.shape, after }),
+    z.strictObject({ action: z.string(), node: nodeId.optional(), nth: z.number().int().min(1).optional(), after }),
   ]),
 );
 

@@ -9,14 +9,17 @@ import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";
 import { tell } from "./tell.ts";
 
-const em = 22;
-/** In pixels: the room before the first mark and behind the last one, and the largest unit of the axis. */
-const room = { before: 60, behind: 90, unit: 95 };
+/** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
+const ems = [28, 25, 22] as const;
+/** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
+const room = { before: 3, behind: 3.2, unit: 6 };
 
 export interface DrawnDiagram extends Drawn, Picture {
   /** The horizontal position of a place on the story's axis. */
   px(x: number): number;
 }
+
+const flawsOf = ({ missing, crossings }: DrawnDiagram): number => missing.length * 10 + crossings;
 
 export class Diagram implements Figure {
   readonly isWide = true;
@@ -24,6 +27,7 @@ export class Diagram implements Figure {
   readonly #whole: Story;
   readonly #script: Script;
   readonly #lanes: readonly Lane[];
+  readonly #clients: readonly string[];
 
   constructor(history: History, script: Script) {
     const { whole = history } = script;
@@ -31,6 +35,7 @@ export class Diagram implements Figure {
     this.story = staged(tell(history, script), script);
     this.#whole = whole.all.length > history.all.length ? staged(tell(whole, script), script) : this.story;
     this.#lanes = script.lanes ?? this.#whole.order.map((node) => ({ name: node, nodes: [node] }));
+    this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
   }
 
   get words(): string {
@@ -51,18 +56,25 @@ export class Diagram implements Figure {
   }
 
   /** `type`: the font size in pixels, for a diagram that is not on a slide. */
-  draw(canvas: Canvas, selected: number | null, type = em): DrawnDiagram {
-    const clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
-    const still = {
-      ...canvas,
-      em: type,
-      lanes: this.#lanes,
-      slide: { clients, sizeMin: (sizeMin * type) / em },
-    };
+  draw(canvas: Canvas, selected: number | null, type?: number): DrawnDiagram {
+    if (type !== undefined) return this.#drawIn(canvas, selected, type, (sizeMin * type) / 22);
+    const rows = this.#lanes.length + this.#clients.length * 0.6;
+    const tried = ems
+      .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6)
+      .map((em) => this.#drawIn(canvas, selected, em, sizeMin));
+    return tried.reduce((best, drawn) => (flawsOf(drawn) < flawsOf(best) ? drawn : best));
+  }
+
+  #drawIn(canvas: Canvas, selected: number | null, em: number, least: number): DrawnDiagram {
+    const still = { ...canvas, em, lanes: this.#lanes, slide: { clients: this.#clients, sizeMin: least } };
     const plot = plotOf(still);
     const span = Math.max(1, ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
-    const unit = Math.min(room.unit, (plot.right - plot.left - room.before - room.behind) / span);
-    const frame: Frame = { ...still, unit, left: -room.before / unit };
+    // The last band of a lane needs room for its words.
+    const held = this.#whole.bands.flatMap(({ to, values }) => (to === null ? values : []));
+    const widest = Math.max(0, ...held.map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })));
+    const free = plot.right - plot.left - em * room.before - Math.max(em * room.behind, widest + em * 2.2);
+    const unit = Math.min(em * room.unit, Math.max(free, em) / span);
+    const frame: Frame = { ...still, unit, left: -(em * room.before + (free - unit * span) / 2) / unit };
     const picture = pictureOf(this.story, frame, focusOf(this.story, this.#script, this.#lanes, selected));
     return { ...picture, px: (x) => plot.left + (x - frame.left) * unit };
   }

@@ -1,27 +1,32 @@
 /** Puts the details of an event into the words that a lesson writes beside it, so that figures come from the run. */
 import type { Said } from "../../scenario/schema/pictures/diagram.ts";
+import { number } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { timeOrder } from "../../trace/history.ts";
+import type { Shot } from "../shot.ts";
 
-/** Details that are readings of a wall clock, in milliseconds. */
-const wallClocks: ReadonlySet<string> = new Set(["wall", "stamp"]);
+const noonMs = 12 * 3_600_000;
 
-const timeOfDay = (ms: number): string =>
-  [ms / 3_600_000, (ms / 60_000) % 60, (ms / 1_000) % 60]
-    .map((part, index) => String(Math.floor(index === 0 ? part % 24 : part)).padStart(2, "0"))
+/** What the node's wall clock showed at an event. A clock that is right shows noon when the slides begin. */
+function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
+  const set = whole.lab.findLast(
+    (act) => act.name === "clock" && act.detail?.["node"] === event.node && timeOrder(act, event) < 0,
+  );
+  const drift = ((event.at - (set?.at ?? 0)) * (number(set?.detail?.["drift"]) ?? 0)) / 1e6;
+  const ms = noonMs + event.at - start.at + (number(set?.detail?.["offset"]) ?? 0) + drift;
+  return [(ms / 3_600_000) % 24, (ms / 60_000) % 60, (ms / 1_000) % 60]
+    .map((part) => String(Math.floor(part)).padStart(2, "0"))
     .join(":");
+}
 
 /** A name in braces that is not a detail of the event stays as it is written. */
-export function filledIn(said: Said, { detail }: RecordedEvent): Said {
+export function filledIn(said: Said, event: RecordedEvent, shot: Shot): Said {
+  const { detail = {} } = event;
   const fill = (words: string) =>
     words.replaceAll(/\{(\w+)\}/g, (written, name: string) => {
-      const value = detail !== undefined && Object.hasOwn(detail, name) ? detail[name] : undefined;
-      if (value === undefined) return written;
-      if (wallClocks.has(name) && typeof value === "number") return timeOfDay(value);
-      return Array.isArray(value)
-        ? value.join(", ")
-        : typeof value === "object"
-          ? JSON.stringify(value)
-          : String(value);
+      if (name === "wall") return wallClock(event, shot);
+      if (!Object.hasOwn(detail, name)) return written;
+      return [detail[name]].flat().map((part) => (typeof part === "string" ? part : JSON.stringify(part))).join(", ");
     });
   return {
     ...said,

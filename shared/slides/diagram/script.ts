@@ -27,6 +27,8 @@ export interface Script {
   readonly said?: ReadonlyMap<number, Said>;
   /** The name of each request's client. With it, requests are bars in the rows of their clients. */
   readonly clients?: ReadonlyMap<RequestId, string> | undefined;
+  /** False for a store that forgets a key as soon as it is deleted. */
+  readonly hasTombstones?: boolean | undefined;
   readonly hasRoles?: boolean | undefined;
   readonly clocks?: Clocks | undefined;
   /** Changes the text of a clock, or with null leaves it out. */

@@ -17,7 +17,7 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
 };
 
 /** The story with the script's words on its messages and faults, and with its clients. */
-export function staged(story: Story, { said, clients, hasRoles }: Script): Story {
+export function staged(story: Story, { said, clients, hasRoles, hasTombstones }: Script): Story {
   const along = (part: Arrow | Stub) =>
     endsOf(part)
       .map(({ id }) => said?.get(id))
@@ -44,6 +44,7 @@ export function staged(story: Story, { said, clients, hasRoles }: Script): Story
       client: clients?.get(bar.request) ?? "client",
       text: said?.get(bar.asked.lead.id)?.text ?? bar.text,
     })),
+    bands: story.bands.filter(({ values }) => hasTombstones !== false || !values.every(({ isTombstone }) => isTombstone)),
     roles: hasRoles === false ? [] : story.roles,
   };
 }

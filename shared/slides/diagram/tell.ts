@@ -6,6 +6,7 @@ import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import type { Story } from "../../story/types.ts";
 import { outcomeWords } from "../../story/words.ts";
+import { carriesData } from "../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
 import { isReply, requestOf } from "../../trace/raft/flow.ts";
@@ -27,7 +28,9 @@ function chosenBy(history: History, script: Script): Chosen {
     events.filter(({ id }) => history.event(id) !== undefined);
   const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
   const asked = [...past(named), ...past(also), ...past(only ?? [])].flatMap(ends);
-  const kept = only && idsOf(asked.flatMap((event) => stepOf(history, event)));
+  // A step is kept with the message that began it.
+  const causes = asked.flatMap((event) => stepOf(history, event).slice(0, 1)).filter(carriesData).flatMap(ends);
+  const kept = only && idsOf([...asked, ...causes].flatMap((event) => stepOf(history, event)));
   const [left, wanted] = [idsOf(hidden.flatMap(ends)), idsOf(past(named).flatMap(ends))];
   const isDrawn = (node: string | undefined) =>
     node === undefined || (lanes?.some((lane) => lane.nodes.some((each) => each === node)) ?? true);
@@ -75,5 +78,5 @@ function usualLabel(
   if (isRequest(lead)) return lead.op === "get" && reply === undefined ? null : label;
   if (reply !== undefined && clients === undefined && outcomeWords(reply) !== "ok")
     return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeWords(reply)}`;
-  return lead.op === "membership" && lead.message !== undefined ? null : label;
+  return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
 }

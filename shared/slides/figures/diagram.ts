@@ -23,7 +23,7 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
       return match.nth === undefined ? found : found.slice(match.nth - 1, match.nth);
     });
   const said = Object.entries(options.say ?? {}).flatMap(([name, words]) =>
-    all([name]).map((event) => [event.id, filledIn(words, event)] as const),
+    all([name]).map((event) => [event.id, filledIn(words, event, shot)] as const),
   );
   return new Diagram(history, {
     whole,
@@ -36,6 +36,7 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
     only: options.only && all(options.only),
     said: new Map(said),
     clients: options.clients === true ? clientsOf(scenario, whole) : undefined,
+    hasTombstones: scenario.cluster.replication?.tombstones,
     hasRoles: options.roles,
     clocks: options.clocks,
     cone: one(options.cone),

@@ -12,8 +12,6 @@ export function drawClients(sheet: Sheet): void {
     const stressed = stress?.get(bar);
     const tone = bar.outcome === "failed" ? "danger" : (bar.value?.tone ?? "value-old");
     const strong = stressed === undefined || stressed === "text" ? tone : stressed;
-    const font = stressed === undefined ? sheet.font(1.05, 550) : sheet.font(1.15, 700);
-    const width = frame.measure(bar.text, font) + em * 0.7;
     const left = sheet.px(bar.from);
     // A request that is answered in its own step is a short bar.
     const right = Math.max(left + em * 0.7, Math.min(sheet.plot.right, sheet.px(bar.to ?? Infinity)));
@@ -29,7 +27,9 @@ export function drawClients(sheet: Sheet): void {
       width: thin * (stressed === undefined ? 0.5 : 1.6),
       target,
     });
-    const isInside = width <= right - left;
+    const fonts = [1.15, 1.05, 0.9].slice(stressed === undefined ? 1 : 0).map((scale) => sheet.font(scale, stressed === undefined ? 550 : 700));
+    const fitting = fonts.find((each) => frame.measure(bar.text, each) + em * 0.5 <= right - left);
+    const [font, isInside] = [fitting ?? fonts[0]!, fitting !== undefined];
     if (!isInside) sheet.taken.push(box);
     sheet.labels.push({
       lines: [{ text: bar.text, fill: strong, font }],

@@ -12,6 +12,7 @@ export function drawFaults(sheet: Sheet): void {
     const span = sheet.spanOf(fault);
     if (span === null) continue;
     if (fault.kind === "partition") drawPartition(sheet, fault, span);
+    else if (fault.kind === "node" && sheet.frame.slide !== undefined) drawChip(sheet, fault, span[0]);
     else drawOnLane(sheet, fault, span);
   }
 }
@@ -42,9 +43,11 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
   const { em, layers, rows, plot } = sheet;
   const [left, right] = span;
   const target = { kind: "event", id: fault.event } as const;
+  const reach = sheet.frame.slide === undefined ? Infinity : em * 3.8;
+  const [top, bottom] = [Math.max(rows.top, (rows.rows[0]?.y ?? 0) - reach), Math.min(plot.bottom, (rows.rows.at(-1)?.y ?? 0) + reach)];
   layers.ground.push({
     kind: "box",
-    box: { left, right, top: rows.top, bottom: plot.bottom },
+    box: { left, right, top, bottom },
     fill: "cut-soft",
   });
   const borders = bordersOf(sheet, fault);
@@ -65,8 +68,8 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
   const places = either(
     ...borders.map((y) => along(span, y, em)),
     atStart,
-    along(span, rows.top + em * 1.8, em),
-    along(span, plot.bottom, em),
+    along(span, top + em * 1.8, em),
+    along(span, bottom, em),
   );
   sheet.labels.push({
     lines: [{ text: fault.text, fill: "cut", font: sheet.font(1.05, 650) }],
@@ -75,13 +78,29 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
     target,
   });
   if (fault.to === null || !sheet.sees(fault.to)) return;
-  const ends = [...borders, rows.top + em].map((y): Point => [right, y]);
+  const ends = [...borders, top + em].map((y): Point => [right, y]);
   sheet.labels.push({
     lines: [{ text: "healed", fill: "cut", font: sheet.font(1, 550) }],
     importance: 60,
     isOptional: true,
     places: either(level(ends, em * 0.4), beside(ends[0]!, em * 0.5)),
   });
+}
+
+/** On a slide, a fault of a clock or a disk is a chip where it begins, or beside its lane's name if no mark is earlier. */
+function drawChip(sheet: Sheet, fault: Exclude<Fault, Partition>, start: number): void {
+  const { em, frame, rows, story, layers, thin } = sheet;
+  const row = rows.rowOf.get(fault.node);
+  if (row === undefined) return;
+  const font = sheet.font(0.95, 700);
+  const [width, height] = [frame.measure(fault.text, font) + em * 0.8, em * 1.5];
+  const left = story.marks.some(({ x }) => x < fault.from) ? Math.min(start, sheet.plot.right - width) : em;
+  const below = row.y + sheet.half + em * 0.3;
+  const top = below + height < frame.height ? below : row.y * 2 - below - height;
+  const [box, target] = [{ left, top, right: left + width, bottom: top + height }, { kind: "event", id: fault.event } as const];
+  layers.rings.push({ kind: "box", box, radius: em * 0.3, fill: "warning-soft", stroke: "warning", width: thin * 0.8, target });
+  layers.marks.push({ kind: "text", at: [left + em * 0.4, top + height / 2], text: fault.text, font, fill: "warning", target });
+  sheet.taken.push(box);
 }
 
 function drawOnLane(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readonly [number, number]): void {

@@ -16,6 +16,7 @@ export function drawLanes(sheet: Sheet): void {
       .sort((a, b) => a.from - b.from);
     const line = (part: Stretch, dash?: readonly number[]) => {
       const span = sheet.spanOf(part);
+      if (span !== null && sheet.frame.slide !== undefined) sheet.lines.push([[span[0], y], [span[1], y]]);
       if (span !== null)
         layers.lanes.push({
           kind: "path",
@@ -42,6 +43,10 @@ const within =
       (_, index) => [right - width - step * (index + 0.8), y - height / 2],
     );
 
+/** The height of each stripe of a band with so many values. At most three are drawn. */
+export const stripeOf = ({ half, em, rows }: Sheet, count: number): number =>
+  Math.min(count === 1 ? half * 2 : em * 1.3, (rows.pitch * 0.8) / Math.min(3, count));
+
 /** Concurrent versions lie side by side as stripes. */
 function drawValues(sheet: Sheet, band: ValueBand): void {
   const { em, half, layers } = sheet;
@@ -49,14 +54,11 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
   if (row === undefined || row.nodes.length > 1 || span === null) return;
   const [left, right] = [span[0], Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : 1))];
   const values = band.values.slice(-3);
-  const stripe = Math.min(
-    values.length === 1 ? half * 2 : em * 1.3,
-    (sheet.rows.pitch * 0.8) / values.length,
-  );
+  const stripe = stripeOf(sheet, values.length);
   const fits = stripe >= em * 1.05;
   const discarded = sheet.story.marks.find(
     ({ kind, node, x }) => kind === "discard" && node === band.node && x === band.to,
-  )?.value;
+  )?.events.flatMap(({ name, detail }) => (name === "discarded" ? [detail?.["dot"]] : [])) ?? [];
   for (const [index, { id, text, tone }] of values.entries()) {
     const top = row.y + (index - values.length / 2) * stripe;
     layers.bands.push({
@@ -78,14 +80,14 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
         {
           text: words,
           fill: tone,
-          isStruck: id === discarded?.id,
+          isStruck: discarded.includes(id),
           font: sheet.font(
             Math.min(values.length === 1 ? 1.05 : 1, (fits ? stripe : half * 2) / em / 1.27),
             650,
           ),
         },
       ],
-      importance: band.to === null || id === discarded?.id ? 70 : tone === "value-old" ? 25 : 45,
+      importance: band.to === null || discarded.includes(id) ? 70 : tone === "value-old" ? 25 : 45,
       places: within(left, right, fits ? top + stripe / 2 : row.y, em),
       halo: `${tone}-soft`,
       isOptional: true,

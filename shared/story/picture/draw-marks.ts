@@ -1,6 +1,7 @@
 /** Draws the marks of a story with their labels, and the clocks of the selected ones. */
 import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";
+import { stripeOf } from "./draw-lanes.ts";
 import { beside, either, level, type Line } from "./labels.ts";
 import { around, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -122,14 +123,16 @@ function labelOnSlide(
       ? []
       : [{ text: mark.note, fill, font: sheet.font(1, isStressed ? 550 : 450) }]),
   ];
-  const gap =
-    Math.max(radius, story.bands.some(({ node }) => node === mark.node) ? sheet.half : 0) + em * 0.2;
-  const near = (distance: number) =>
-    beside(centre, distance, centre[1] === rows.rows.at(-1)!.y && rows.rows.length > 1);
+  const stripes = Math.max(0, ...story.bands.flatMap(({ node, values }) => (node === mark.node ? values.length : [])));
+  const gap = Math.max(radius, stripes === 0 ? 0 : (stripeOf(sheet, stripes) * Math.min(3, stripes)) / 2) + em * 0.2;
+  const isLast = centre[1] === rows.rows.at(-1)!.y && rows.rows.length > 1;
+  // Further away, a label must still be nearer to its own lane than to the next.
+  const distances = rows.pitch > gap * 2 + em * 4 ? [gap, gap + em * 1.3] : [gap];
+  const places = either(...distances.map((distance) => beside(centre, distance, isLast)));
   const common = {
     target: { kind: "event", id: mark.lead.id },
     about: centre,
-    places: either(near(gap), near(gap + em * 1.3)),
+    places,
   } as const;
   if (lines.length > 0) sheet.labels.push({ ...common, lines, importance: isStressed ? 100 : 80 });
   const clock = clocks.get(mark);

@@ -3,7 +3,7 @@ import { showsOwnCounters, ownCounter } from "../numbering.ts";
 import { coneOf, relationOf } from "../order.ts";
 import type { Mark } from "../types.ts";
 import { drawCut } from "./draw-cut.ts";
-import { beside, either, level } from "./labels.ts";
+import { alongside, beside, either, level } from "./labels.ts";
 import { between, type Point } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
@@ -89,7 +89,7 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
   sheet.labels.push({
     lines: [{ text: "concurrent", fill: "text", font: sheet.font(1.15, 650) }],
     importance: 92,
-    places: either(level(points, em * 0.6), beside(points[0]!, em * 0.6)),
+    places: sheet.frame.slide === undefined ? either(level(points, em * 0.6), beside(points[0]!, em * 0.6)) : alongside(a, b, em * 0.25),
   });
 }
 

@@ -3,6 +3,7 @@
  * there is none. So a label never covers another one, a mark or an arrowhead. It crosses lines only where it must.
  */
 import {
+  between,
   type Box,
   type Font,
   type Measure,
@@ -43,6 +44,9 @@ export interface Room {
   /** Labels avoid these if they can. */
   readonly lines: readonly (readonly [Point, Point])[];
   readonly groundAt: (point: Point) => string;
+  readonly crossingCost?: number;
+  /** Called for each label that had to cross a line. */
+  readonly onCrossing?: () => void;
   /** Gets the labels for which there is no room. */
   readonly onLeftOut?: (label: Label) => void;
 }
@@ -51,11 +55,11 @@ const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - 
 
 const leading = 1.25;
 /** Crossing one line is as bad as going this far down the list of places. */
-const crossingCost = 7;
+const usualCrossingCost = 7;
 
 export function placeLabels(labels: readonly Label[], room: Room, measure: Measure): Shape[] {
   const taken = [...room.taken];
-  const { bounds } = room;
+  const { bounds, crossingCost = usualCrossingCost } = room;
   const subjects = labels.flatMap(({ about }) => (about === undefined ? [] : [about]));
   return labels
     .toSorted((a, b) => b.importance - a.importance)
@@ -88,6 +92,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
         return [];
       }
       const { box } = best;
+      if (room.lines.some((line) => crosses(line, box)) && label.isOptional !== true) room.onCrossing?.();
       // Two labels side by side must not read as one.
       taken.push({ ...box, left: box.left - height * 0.4, right: box.right + height * 0.4 });
       let top = box.top;
@@ -145,6 +150,21 @@ export const level =
       [x + gap, y - height / 2],
       [x - gap - width, y - height / 2],
     ]);
+
+/** On either side of a line and clear of it, from its middle outwards. */
+export const alongside =
+  (start: Point, end: Point, gap: number): Places =>
+  (width, height) => {
+    const length = distance(start, end);
+    const [across, down] = [Math.abs(end[1] - start[1]) / length, (Math.sign(start[1] - end[1]) * (end[0] - start[0])) / length];
+    const away = gap + (width / 2) * across + (height / 2) * Math.abs(down);
+    return [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85].flatMap((share) => {
+      const [x, y] = between(start, end, share);
+      // A label beside a steep line stays on the height of its point.
+      const shift: Point = across > 0.45 ? [away / across, 0] : [across * away, down * away];
+      return [1, -1].map((side): Point => [x + side * shift[0] - width / 2, y + side * shift[1] - height / 2]);
+    });
+  };
 
 export const either =
   (...all: readonly Places[]): Places =>

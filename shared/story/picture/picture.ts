@@ -21,6 +21,8 @@ export interface Picture {
   readonly plot: Box;
   /** The words for which there was no room. */
   readonly missing: readonly string[];
+  /** How many labels lie on a line. */
+  readonly crossings: number;
 }
 
 export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
@@ -36,10 +38,11 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
       ? { ...plot, right: plot.right + em * 0.5 }
       : { ...plot, left: em, right: frame.width - em * 0.6 };
   const missing: string[] = [];
+  let crossings = 0;
   const onLeftOut = (label: Label) => label.isOptional === true || missing.push(label.lines[0]!.text);
   const names = frame.slide === undefined ? namesOf(sheet) : slideNamesOf(sheet);
-  const labels = placeLabels(sheet.labels, { bounds, taken, lines, groundAt, onLeftOut }, frame.measure);
-  return { layers: [...sheet.inOrder, labels, names], rows: sheet.rows.rows, plot, missing };
+  const labels = placeLabels(sheet.labels, { bounds, taken, lines, groundAt, onLeftOut, onCrossing: () => (crossings += 1), ...(frame.slide && { crossingCost: 25 }) }, frame.measure);
+  return { layers: [...sheet.inOrder, labels, names], rows: sheet.rows.rows, plot, missing, crossings };
 }
 
 const noteMax = 36;
