@@ -66,7 +66,14 @@ changes:
     before:
       look: [C shows the reply]
       picture:
-        diagram: { say: { C shows the reply: { text: "shows “{text}”", tone: bad }, C shows the question: the question } }
+        diagram:
+          {
+            say:
+              {
+                C shows the reply: { text: "shows “{text}”", tone: bad },
+                C shows the question: the question,
+              },
+          }
     proof:
       look: [held, C shows the question]
       picture:

@@ -57,6 +57,7 @@ changes:
     answer: Now the order is right, but only by luck.
     proof:
       look: [question, reply]
-      picture: { diagram: { say: { reply: { text: "reply: sorted second", note: "stamp {wall}", tone: good } } } }
+      picture:
+        { diagram: { say: { reply: { text: "reply: sorted second", note: "stamp {wall}", tone: good } } } }
     expect:
       - earlier-by-wall-clock: [question, reply]

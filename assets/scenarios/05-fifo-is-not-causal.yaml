@@ -6,7 +6,8 @@ setting: >
   A posts twice, and B comments. Delivery is FIFO: the messages of one sender are shown in their order. The link from
   A to C is slow.
 predict: In which order can C show the thread?
-choices: [Only in the order in which it was written, The second post may come first, The comment may come first]
+choices:
+  [Only in the order in which it was written, The second post may come first, The comment may come first]
 right: The comment may come first
 answer: The posts of A stay in order, but the comment of B overtakes both.
 about: >
@@ -76,7 +77,10 @@ changes:
       held: { node: C, name: held, text: Great! }
     before:
       look: [C shows the comment]
-      picture: { diagram: { say: { C shows the comment: { text: comment, tone: bad }, C shows the second: post 2 } } }
+      picture:
+        {
+          diagram: { say: { C shows the comment: { text: comment, tone: bad }, C shows the second: post 2 } },
+        }
     proof:
       look: [held, C shows the second]
       picture:

@@ -75,13 +75,19 @@ changes:
     answer: With siblings nothing is lost, whatever the clocks say.
     before:
       look: [they meet]
-      picture: { diagram: { say: { first: "write “{value}”", later: "write “{value}”", they meet: discarded } } }
+      picture:
+        { diagram: { say: { first: "write “{value}”", later: "write “{value}”", they meet: discarded } } }
     proof:
       look: [they meet]
       until: they meet
       picture:
         diagram:
-          say: { first: "write “{value}”", later: "write “{value}”", they meet: { text: keeps both, tone: good } }
+          say:
+            {
+              first: "write “{value}”",
+              later: "write “{value}”",
+              they meet: { text: keeps both, tone: good },
+            }
     expect:
       - order: [healed, they meet]
       - operations: { as: read, values: [first, later], count: 1 }

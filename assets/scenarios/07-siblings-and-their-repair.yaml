@@ -50,7 +50,7 @@ expect:
   - lost-writes: { count: 0 }
 picture:
   diagram:
-    hide: [{ name: REPLICATE, type: lost }, { name: REPLICATE, op: get }]
+    hide: [{ name: REPLICATE, type: lost }, { name: REPLICATE, op: get }, { name: REPLICATE_ACK }]
 proof:
   look: [milk, bread, read]
   until: read

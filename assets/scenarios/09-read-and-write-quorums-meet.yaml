@@ -63,6 +63,13 @@ changes:
     proof:
       look: [read]
       until: read
-      picture: { diagram: { hide: [{ name: REPLICATE_ACK }, { name: READ }, { node: A, name: reply }], say: { write: {}, read: { tone: bad } } } }
+      picture:
+        {
+          diagram:
+            {
+              hide: [{ name: REPLICATE_ACK }, { name: READ }, { node: A, name: reply }],
+              say: { write: {}, read: { tone: bad } },
+            },
+        }
     expect:
       - operations: { as: read, values: [v0], count: 1 }

@@ -67,6 +67,7 @@ changes:
     proof:
       look: [read]
       until: read
-      picture: { diagram: { hide: [{ name: REPLICATE_ACK }], say: { write: "write v1: ok", read: { tone: good } } } }
+      picture:
+        { diagram: { hide: [{ name: REPLICATE_ACK }], say: { write: "write v1: ok", read: { tone: good } } } }
     expect:
       - operations: { as: first, values: [v1], count: 1 }

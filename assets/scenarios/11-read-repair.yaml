@@ -27,7 +27,7 @@ steps:
     look: [lost]
   - when: { event: { node: B, name: stored, key: k } }
     do: { get: { node: B, key: k, r: 3, client: reader, as: read } }
-    caption: A client reads at B, which asks all three.
+    caption: A client reads at B, which asks C too.
     look: [old answer]
     until: read
 end: 300ms

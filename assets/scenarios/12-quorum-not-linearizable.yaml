@@ -85,7 +85,14 @@ changes:
     proof:
       look: [second answered]
       until: second answered
-      picture: { diagram: { clients: false, say: { first answered: "read: v1, and B stores it", second answered: { tone: good } } } }
+      picture:
+        {
+          diagram:
+            {
+              clients: false,
+              say: { first answered: "read: v1, and B stores it", second answered: { tone: good } },
+            },
+        }
     expect:
       - order: [first answered, second asked]
       - operations: { as: second, outcome: ok, value: v1, count: 1 }

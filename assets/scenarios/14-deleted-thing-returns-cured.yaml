@@ -5,38 +5,35 @@ setting: >
   The same delete, and again the news does not reach B. One setting differs: a delete leaves a tombstone, which
   says that the key was deleted.
 predict: >
-  A and C hold a tombstone, and B holds the value. What does the read repair now?
+  A holds a tombstone, and B holds the value. What does the read repair now?
 answer: >
   It repairs B: the tombstone takes the place of the value, and the key stays deleted.
 about: >
   The story of "The deleted thing returns", but a delete leaves a tombstone: a version without a value, whose context
-  has seen the value it deleted. When all three are read, the tombstone overwrites what B holds, as any newer version
+  has seen the value it deleted. When both are read, the tombstone overwrites what B holds, as any newer version
   would. It may be forgotten only when every member has it.
 cluster:
-  nodes: [A, B, C]
-  n: 3
+  nodes: [A, B]
+  n: 2
   r: 2
-  w: 2
+  w: 1
   replication: { tombstones: true, hints: false, antiEntropyInterval: 0 }
 steps:
-  - do: { put: { node: A, key: k, value: a value, w: 3, client: writer } }
+  - do: { put: { node: A, key: k, value: photo, w: 2, client: writer } }
   - do:
       - rule: { do: drop, message: REPLICATE, to: B, key: k, name: not to B }
       - delete: { node: A, key: k, client: writer, as: deleted }
       - end-rule: not to B
-  - do: { get: { node: C, key: k, r: 3, client: reader, as: repairing } }
-  - after: 500ms
-    do: { get: { node: A, key: k, r: 3, client: reader, as: after } }
-end: 500ms
+  - do: { get: { node: A, key: k, client: reader, as: read } }
+end: 300ms
 label:
-  lost: { node: A, type: lost, name: REPLICATE, peer: B, key: k }
   deleted: { node: A, name: reply, op: delete, key: k }
-  read: { node: C, name: request, op: get, key: k }
+  lost: { node: A, type: lost, name: REPLICATE, peer: B, key: k }
+  read: { node: A, name: reply, op: get, key: k }
 expect:
   - order: [lost, read]
   - order: [deleted, read]
   - operations: { as: deleted, outcome: ok, count: 1 }
-  - operations: { as: after, outcome: ok, value: a value, count: 0 }
+  - operations: { as: read, values: [], count: 1 }
   - state: { node: A, key: k, values: [] }
   - state: { node: B, key: k, values: [] }
-  - state: { node: C, key: k, values: [] }

@@ -66,11 +66,25 @@ changes:
     answer: The store recognises the retry, and the coffee stays.
     before:
       look: [retry]
-      picture: { diagram: { clients: false, say: { first try: write tea, change: write coffee, retry: { text: retry tea, tone: bad } } } }
+      picture:
+        {
+          diagram:
+            {
+              clients: false,
+              say: { first try: write tea, change: write coffee, retry: { text: retry tea, tone: bad } },
+            },
+        }
     proof:
       look: [retry]
       until: retry answered
-      picture: { diagram: { clients: false, say: { first try: write tea, change: write coffee, retry: { text: already done, tone: good } } } }
+      picture:
+        {
+          diagram:
+            {
+              clients: false,
+              say: { first try: write tea, change: write coffee, retry: { text: already done, tone: good } },
+            },
+        }
     expect:
       - order: [change, retry]
       - event: { node: A, name: repeated, count: 1 }

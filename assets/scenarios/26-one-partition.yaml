@@ -51,7 +51,15 @@ expect:
   - operations: { as: Ann books, outcome: ok, count: 1 }
 picture:
   diagram:
-    hide: [{ name: REPLICATE_ACK }, { name: READ }, { name: READ_REPLY }, { name: hint-kept }, { name: HINTS }]
+    hide:
+      [
+        { name: REPLICATE_ACK },
+        { name: READ },
+        { name: READ_REPLY },
+        { name: hint-kept },
+        { name: HINTS },
+        { name: REPLICATE, op: get },
+      ]
     say:
       Ann is answered: "Ann books the room: ok"
       Bob is answered: { text: "Bob books it too: ok", tone: bad }

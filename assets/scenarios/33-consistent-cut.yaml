@@ -6,7 +6,8 @@ setting: >
   A tells everybody to save their state for a snapshot, but its messages do not reach C. B saves its state, and then
   pays C.
 predict: Can the snapshot show a payment that C has received, but B has not sent?
-choices: ["Yes, because C saves late", "No, C saves before it takes the payment", "No, the payment is refused"]
+choices:
+  ["Yes, because C saves late", "No, C saves before it takes the payment", "No, the payment is refused"]
 right: No, C saves before it takes the payment
 answer: The payment tells C of the snapshot, so C saves its state first.
 about: >
@@ -63,7 +64,11 @@ proof:
 why:
   - caption: If C saved after the payment, the snapshot would hold money that nobody has sent.
     look: [C is paid]
-    picture: { diagram: { cut: [A cuts, B cuts, C is paid], say: { C cuts: "", B pays: { text: payment, on: message } } } }
+    picture:
+      {
+        diagram:
+          { cut: [A cuts, B cuts, C is paid], say: { C cuts: "", B pays: { text: payment, on: message } } },
+      }
 changes:
   - instead: B pays after it has saved
     what: B pays before the snapshot

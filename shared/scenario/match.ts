@@ -21,18 +21,28 @@ export function matches(event: RecordedEvent, match: EventMatch): boolean {
 }
 
 /** The events that fit a label, up to the one that it means. `events` are in the order of time. */
-export function candidates(events: readonly RecordedEvent[], labels: Scenario["label"], name: string): RecordedEvent[] {
+export function candidates(
+  events: readonly RecordedEvent[],
+  labels: Scenario["label"],
+  name: string,
+): RecordedEvent[] {
   const wanted = labels[name]!;
   const earlier = wanted.after === undefined ? null : labelled(events, labels, wanted.after);
   if (earlier === undefined) return [];
   return events
     .slice(earlier === null ? 0 : events.indexOf(earlier) + 1)
-    .filter((event) => ("action" in wanted ? isAct(event, wanted.action, wanted.node) : matches(event, wanted)))
+    .filter((event) =>
+      "action" in wanted ? isAct(event, wanted.action, wanted.node) : matches(event, wanted),
+    )
     .slice(0, wanted.nth ?? 1);
 }
 
 /** The event that a label means. */
-export const labelled = (events: readonly RecordedEvent[], labels: Scenario["label"], name: string): RecordedEvent | undefined =>
+export const labelled = (
+  events: readonly RecordedEvent[],
+  labels: Scenario["label"],
+  name: string,
+): RecordedEvent | undefined =>
   Object.hasOwn(labels, name) ? candidates(events, labels, name)[(labels[name]!.nth ?? 1) - 1] : undefined;
 
 /** The names of lab events for actions with another name. */

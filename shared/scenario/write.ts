@@ -14,12 +14,16 @@ export function scenarioToYaml(scenario: Scenario): string {
 function sourceOf(scenario: Scenario): ScenarioSource {
   const { name, about, lesson, setting, predict, answer, rarePaths, cluster, network } = scenario;
   const { load, storm, planned, calm, steps, end, label, expect } = scenario;
+  const { summary, choices, right, picture, proof, why, changes } = scenario;
   return given({
     name,
     lesson,
+    summary,
     about,
     setting,
     predict,
+    choices,
+    right,
     answer,
     rarePaths,
     cluster: clusterSource(cluster),
@@ -32,6 +36,10 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     end: end === 0 ? undefined : durationText(end),
     label: isEmpty(label) ? undefined : label,
     expect: isEmpty(expect) ? undefined : expect.map(expectationSource),
+    picture,
+    proof,
+    why,
+    changes: changes?.map((change) => ({ ...change, expect: change.expect.map(expectationSource) })),
   }) as unknown as ScenarioSource;
 }
 

@@ -15,7 +15,10 @@ const make = <Name extends keyof Options>(name: Name, options: Options[Name], sh
   makers[name](options, shot);
 
 /** An option that is a table, such as `say`, is merged entry by entry. */
-function merged(usual: Readonly<Record<string, unknown>> = {}, own: Readonly<Record<string, unknown>> = {}): object {
+function merged(
+  usual: Readonly<Record<string, unknown>> = {},
+  own: Readonly<Record<string, unknown>> = {},
+): object {
   const entries = Object.entries(own).map(([name, value]) => [
     name,
     isRecord(value) && isRecord(usual[name]) ? { ...usual[name], ...value } : value,

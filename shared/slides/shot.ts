@@ -53,7 +53,9 @@ export class Run {
       const part = new History();
       // The sender's network drops a message at once, but the loss is recorded after the step that sent it.
       const momentOf = (each: RecordedEvent): RecordedEvent =>
-        each.type === "lost" && each.detail?.["reason"] !== "unreachable" ? (this.history.send(each.message!) ?? each) : each;
+        each.type === "lost" && each.detail?.["reason"] !== "unreachable"
+          ? (this.history.send(each.message!) ?? each)
+          : each;
       const isIn = (each: RecordedEvent): boolean => timeOrder(momentOf(each), last) <= 0;
       part.append(this.history.all.filter(isIn));
       this.#parts.set(last.id, part);

@@ -26,6 +26,7 @@ export function wrapHeadline(text: string, font: Font, width: number, measure: M
   if (plain.length < 2) return plain;
   const pauses = [...text.matchAll(/[.?!:,;] /g)]
     .map(({ index }) => index + 1)
+    .filter((end) => end > text.length / 5)
     .sort((a, b) => Number(text[a - 1] === ",") - Number(text[b - 1] === ",") || b - a);
   const atPauses = pauses.map((end) =>
     [text.slice(0, end), text.slice(end)].flatMap((part) => wrap(part, font, width, measure)),

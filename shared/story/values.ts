@@ -61,15 +61,23 @@ function eventualValues(
   const writes = [...copies.writes.values()].sort((a, b) => a.at - b.at);
   const isNew = ({ request }: (typeof writes)[number]) => (request ?? 0) > newFrom!.id;
   // On a slide, a value that is written twice has the same colour both times.
-  const inTurn = tonesInTurn(newFrom === null ? [] : [...new Set(writes.filter(isNew).map(({ value }) => value ?? ""))]);
-  const toneOf = newFrom === null ? valueTones(copies) : (dot: string) => inTurn(copies.writes.get(dot)?.value ?? "");
+  const inTurn = tonesInTurn(
+    newFrom === null ? [] : [...new Set(writes.filter(isNew).map(({ value }) => value ?? ""))],
+  );
+  const toneOf =
+    newFrom === null ? valueTones(copies) : (dot: string) => inTurn(copies.writes.get(dot)?.value ?? "");
   const values = new Map<string, Value>();
   const valueOf = (dot: string): Value => {
     if (!values.has(dot)) {
       const write = copies.writes.get(dot);
       const digest = text(history.event(write?.request ?? 0)?.detail?.["digest"]);
       const words = write?.op === "delete" ? "deleted" : valueWords(write?.value ?? digest);
-      values.set(dot, { id: dot, text: words, tone: toneOf(dot), ...(write?.op === "delete" && { isTombstone: true }) });
+      values.set(dot, {
+        id: dot,
+        text: words,
+        tone: toneOf(dot),
+        ...(write?.op === "delete" && { isTombstone: true }),
+      });
     }
     return values.get(dot)!;
   };

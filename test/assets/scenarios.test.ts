@@ -5,12 +5,13 @@ import { judge } from "../../shared/scenario/expectations/judge.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { scenarioSchema, type Scenario } from "../../shared/scenario/schema.ts";
+import { hasSlides } from "../../shared/slides/lesson-deck.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { History } from "../../shared/trace/history.ts";
 import { isToldInSteps } from "../../shared/trace/waits.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { mutants, type Mutant } from "./mutants.ts";
-import { complaints, demonstrations, files, sourceOf, storms, textOf } from "./scenarios.ts";
+import { complaints, demonstrations, files, oldFiles, sourceOf, storms, textOf } from "./scenarios.ts";
 
 const seeds = [1, 2, 3];
 /** Of many nodes or many keys: one seed shows that they play. */
@@ -53,6 +54,12 @@ describe("simulated", () => {
       expect(isToldInSteps(history), "the window goes through it step by step").toBe(!storms.includes(file));
     },
   );
+});
+
+it.each(oldFiles)("%s, which has no slides, holds as before", (file) => {
+  const scenario = parseScenario(textOf(file), file);
+  expect(hasSlides(scenario)).toBe(false);
+  expect(complaints(play(scenario, 1).verdict)).toEqual([]);
 });
 
 /** The cured lesson says so of the events that the timeline marks in it. */

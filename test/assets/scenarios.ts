@@ -11,7 +11,11 @@ export const files = globSync("*.yaml", { cwd: folder }).sort();
 export const demonstrations = files.filter((file) => /^\d/.test(file));
 export const storms = files.filter((file) => file.startsWith("storm-"));
 
-export const textOf = (file: string) => readFileSync(join(folder, file), "utf8");
+/** Lessons as version 0.2.0 had them, without slides. Their runs are longer, so tests of explanations use them too. */
+export const oldFiles = globSync("old/*.yaml", { cwd: import.meta.dirname }).sort();
+
+export const textOf = (file: string) =>
+  readFileSync(join(file.startsWith("old/") ? import.meta.dirname : folder, file), "utf8");
 
 /** As written, before durations and short forms are read: a fresh copy each time. */
 export const sourceOf = (file: string) => parse(textOf(file)) as ScenarioSource;

@@ -21,7 +21,13 @@ export function runProblems(scenario: Scenario): Problem[] {
   return [
     ...clusterProblems(scenario),
     ...Object.entries(scenario.label).flatMap(([name, { after }], index) =>
-      undefinedName("label", after, new Set([...names.labels].slice(0, index)), ["label", name, "after"], " further up"),
+      undefinedName(
+        "label",
+        after,
+        new Set([...names.labels].slice(0, index)),
+        ["label", name, "after"],
+        " further up",
+      ),
     ),
     ...stepProblems(scenario, names),
     ...faults.flatMap(({ do: action }, index) =>

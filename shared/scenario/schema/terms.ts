@@ -68,7 +68,12 @@ export const labelsSchema = z.record(
   label,
   z.union([
     z.strictObject({ ...eventMatchSchema.shape, after }),
-    z.strictObject({ action: z.string(), node: nodeId.optional(), nth: z.number().int().min(1).optional(), after }),
+    z.strictObject({
+      action: z.string(),
+      node: nodeId.optional(),
+      nth: z.number().int().min(1).optional(),
+      after,
+    }),
   ]),
 );
 

@@ -71,7 +71,10 @@ export class Diagram implements Figure {
     const span = Math.max(1, ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
     // The last band of a lane needs room for its words.
     const held = this.#whole.bands.flatMap(({ to, values }) => (to === null ? values : []));
-    const widest = Math.max(0, ...held.map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })));
+    const widest = Math.max(
+      0,
+      ...held.map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),
+    );
     const free = plot.right - plot.left - em * room.before - Math.max(em * room.behind, widest + em * 2.2);
     const unit = Math.min(em * room.unit, Math.max(free, em) / span);
     const frame: Frame = { ...still, unit, left: -(em * room.before + (free - unit * span) / 2) / unit };

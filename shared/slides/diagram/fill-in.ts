@@ -26,7 +26,10 @@ export function filledIn(said: Said, event: RecordedEvent, shot: Shot): Said {
     words.replaceAll(/\{(\w+)\}/g, (written, name: string) => {
       if (name === "wall") return wallClock(event, shot);
       if (!Object.hasOwn(detail, name)) return written;
-      return [detail[name]].flat().map((part) => (typeof part === "string" ? part : JSON.stringify(part))).join(", ");
+      return [detail[name]]
+        .flat()
+        .map((part) => (typeof part === "string" ? part : JSON.stringify(part)))
+        .join(", ");
     });
   return {
     ...said,

@@ -44,7 +44,9 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones }:
       client: clients?.get(bar.request) ?? "client",
       text: said?.get(bar.asked.lead.id)?.text ?? bar.text,
     })),
-    bands: story.bands.filter(({ values }) => hasTombstones !== false || !values.every(({ isTombstone }) => isTombstone)),
+    bands: story.bands.filter(
+      ({ values }) => hasTombstones !== false || !values.every(({ isTombstone }) => isTombstone),
+    ),
     roles: hasRoles === false ? [] : story.roles,
   };
 }

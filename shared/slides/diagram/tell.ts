@@ -29,7 +29,10 @@ function chosenBy(history: History, script: Script): Chosen {
   const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
   const asked = [...past(named), ...past(also), ...past(only ?? [])].flatMap(ends);
   // A step is kept with the message that began it.
-  const causes = asked.flatMap((event) => stepOf(history, event).slice(0, 1)).filter(carriesData).flatMap(ends);
+  const causes = asked
+    .flatMap((event) => stepOf(history, event).slice(0, 1))
+    .filter(carriesData)
+    .flatMap(ends);
   const kept = only && idsOf([...asked, ...causes].flatMap((event) => stepOf(history, event)));
   const [left, wanted] = [idsOf(hidden.flatMap(ends)), idsOf(past(named).flatMap(ends))];
   const isDrawn = (node: string | undefined) =>

@@ -15,11 +15,12 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
   const { history, whole, scenario, look } = shot;
   const one = (name = "") => shot.labelled(name);
   const all = (names: readonly string[] = []): RecordedEvent[] => names.flatMap((name) => one(name) ?? []);
+  const longer = history.all.length > whole.all.length ? history : whole;
   const from = one(options.from) ?? shot.start;
   const firstKey = whole.all.find((event) => isRequest(event) && timeOrder(from, event) <= 0)?.key;
   const matching = (wanted: DiagramOptions["hide"] = []) =>
     wanted.flatMap((match) => {
-      const found = whole.all.filter((event) => matches(event, match));
+      const found = longer.all.filter((event) => matches(event, match));
       return match.nth === undefined ? found : found.slice(match.nth - 1, match.nth);
     });
   const said = Object.entries(options.say ?? {}).flatMap(([name, words]) =>
@@ -35,7 +36,7 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
     also: matching(options.also),
     only: options.only && all(options.only),
     said: new Map(said),
-    clients: options.clients === true ? clientsOf(scenario, whole) : undefined,
+    clients: options.clients === true ? clientsOf(scenario, longer) : undefined,
     hasTombstones: scenario.cluster.replication?.tombstones,
     hasRoles: options.roles,
     clocks: options.clocks,

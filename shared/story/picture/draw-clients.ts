@@ -27,7 +27,9 @@ export function drawClients(sheet: Sheet): void {
       width: thin * (stressed === undefined ? 0.5 : 1.6),
       target,
     });
-    const fonts = [1.15, 1.05, 0.9].slice(stressed === undefined ? 1 : 0).map((scale) => sheet.font(scale, stressed === undefined ? 550 : 700));
+    const fonts = [1.15, 1.05, 0.9]
+      .slice(stressed === undefined ? 1 : 0)
+      .map((scale) => sheet.font(scale, stressed === undefined ? 550 : 700));
     const fitting = fonts.find((each) => frame.measure(bar.text, each) + em * 0.5 <= right - left);
     const [font, isInside] = [fitting ?? fonts[0]!, fitting !== undefined];
     if (!isInside) sheet.taken.push(box);

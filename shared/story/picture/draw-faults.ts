@@ -44,7 +44,10 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
   const [left, right] = span;
   const target = { kind: "event", id: fault.event } as const;
   const reach = sheet.frame.slide === undefined ? Infinity : em * 3.8;
-  const [top, bottom] = [Math.max(rows.top, (rows.rows[0]?.y ?? 0) - reach), Math.min(plot.bottom, (rows.rows.at(-1)?.y ?? 0) + reach)];
+  const [top, bottom] = [
+    Math.max(rows.top, (rows.rows[0]?.y ?? 0) - reach),
+    Math.min(plot.bottom, (rows.rows.at(-1)?.y ?? 0) + reach),
+  ];
   layers.ground.push({
     kind: "box",
     box: { left, right, top, bottom },
@@ -97,9 +100,27 @@ function drawChip(sheet: Sheet, fault: Exclude<Fault, Partition>, start: number)
   const left = story.marks.some(({ x }) => x < fault.from) ? Math.min(start, sheet.plot.right - width) : em;
   const below = row.y + sheet.half + em * 0.3;
   const top = below + height < frame.height ? below : row.y * 2 - below - height;
-  const [box, target] = [{ left, top, right: left + width, bottom: top + height }, { kind: "event", id: fault.event } as const];
-  layers.rings.push({ kind: "box", box, radius: em * 0.3, fill: "warning-soft", stroke: "warning", width: thin * 0.8, target });
-  layers.marks.push({ kind: "text", at: [left + em * 0.4, top + height / 2], text: fault.text, font, fill: "warning", target });
+  const [box, target] = [
+    { left, top, right: left + width, bottom: top + height },
+    { kind: "event", id: fault.event } as const,
+  ];
+  layers.rings.push({
+    kind: "box",
+    box,
+    radius: em * 0.3,
+    fill: "warning-soft",
+    stroke: "warning",
+    width: thin * 0.8,
+    target,
+  });
+  layers.marks.push({
+    kind: "text",
+    at: [left + em * 0.4, top + height / 2],
+    text: fault.text,
+    font,
+    fill: "warning",
+    target,
+  });
   sheet.taken.push(box);
 }
 

@@ -16,7 +16,11 @@ export function drawLanes(sheet: Sheet): void {
       .sort((a, b) => a.from - b.from);
     const line = (part: Stretch, dash?: readonly number[]) => {
       const span = sheet.spanOf(part);
-      if (span !== null && sheet.frame.slide !== undefined) sheet.lines.push([[span[0], y], [span[1], y]]);
+      if (span !== null && sheet.frame.slide !== undefined)
+        sheet.lines.push([
+          [span[0], y],
+          [span[1], y],
+        ]);
       if (span !== null)
         layers.lanes.push({
           kind: "path",
@@ -56,9 +60,10 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
   const values = band.values.slice(-3);
   const stripe = stripeOf(sheet, values.length);
   const fits = stripe >= em * 1.05;
-  const discarded = sheet.story.marks.find(
-    ({ kind, node, x }) => kind === "discard" && node === band.node && x === band.to,
-  )?.events.flatMap(({ name, detail }) => (name === "discarded" ? [detail?.["dot"]] : [])) ?? [];
+  const discarded =
+    sheet.story.marks
+      .find(({ kind, node, x }) => kind === "discard" && node === band.node && x === band.to)
+      ?.events.flatMap(({ name, detail }) => (name === "discarded" ? [detail?.["dot"]] : [])) ?? [];
   for (const [index, { id, text, tone }] of values.entries()) {
     const top = row.y + (index - values.length / 2) * stripe;
     layers.bands.push({

@@ -123,8 +123,12 @@ function labelOnSlide(
       ? []
       : [{ text: mark.note, fill, font: sheet.font(1, isStressed ? 550 : 450) }]),
   ];
-  const stripes = Math.max(0, ...story.bands.flatMap(({ node, values }) => (node === mark.node ? values.length : [])));
-  const gap = Math.max(radius, stripes === 0 ? 0 : (stripeOf(sheet, stripes) * Math.min(3, stripes)) / 2) + em * 0.2;
+  const stripes = Math.max(
+    0,
+    ...story.bands.flatMap(({ node, values }) => (node === mark.node ? values.length : [])),
+  );
+  const gap =
+    Math.max(radius, stripes === 0 ? 0 : (stripeOf(sheet, stripes) * Math.min(3, stripes)) / 2) + em * 0.2;
   const isLast = centre[1] === rows.rows.at(-1)!.y && rows.rows.length > 1;
   // Further away, a label must still be nearer to its own lane than to the next.
   const distances = rows.pitch > gap * 2 + em * 4 ? [gap, gap + em * 1.3] : [gap];

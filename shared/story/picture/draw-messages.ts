@@ -117,7 +117,10 @@ function drawArrow(sheet: Sheet, { from, to }: Arrow, pen: Pen, label: string | 
       },
     ],
     importance: pen.isLoud ? 55 : 15,
-    places: sheet.frame.slide === undefined ? either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4)) : alongside(start, tip, sheet.em * 0.25),
+    places:
+      sheet.frame.slide === undefined
+        ? either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4))
+        : alongside(start, tip, sheet.em * 0.25),
   });
 }
 
@@ -178,7 +181,12 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
   );
   for (const [y, receivers] of ends) {
     // On a slide the lanes are far apart, so a stub would lie on an arrow that leaves to the same side.
-    const isBeside = frame.slide !== undefined && story.arrows.some(({ from, to }) => from === stub.from && ((sheet.pointOf(to)?.[1] ?? start[1]) - start[1]) * (y - start[1]) > 0);
+    const isBeside =
+      frame.slide !== undefined &&
+      story.arrows.some(
+        ({ from, to }) =>
+          from === stub.from && ((sheet.pointOf(to)?.[1] ?? start[1]) - start[1]) * (y - start[1]) > 0,
+      );
     const end: Point = [start[0] + Math.min(em * 3.6, frame.unit * (isBeside ? 0.15 : 0.95)), y];
     const isOpen = stub.fate === "under way";
     const target = { kind: "event", id: stub.events[0]!.id } as const;

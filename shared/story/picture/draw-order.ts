@@ -89,7 +89,10 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
   sheet.labels.push({
     lines: [{ text: "concurrent", fill: "text", font: sheet.font(1.15, 650) }],
     importance: 92,
-    places: sheet.frame.slide === undefined ? either(level(points, em * 0.6), beside(points[0]!, em * 0.6)) : alongside(a, b, em * 0.25),
+    places:
+      sheet.frame.slide === undefined
+        ? either(level(points, em * 0.6), beside(points[0]!, em * 0.6))
+        : alongside(a, b, em * 0.25),
   });
 }
 

@@ -156,13 +156,19 @@ export const alongside =
   (start: Point, end: Point, gap: number): Places =>
   (width, height) => {
     const length = distance(start, end);
-    const [across, down] = [Math.abs(end[1] - start[1]) / length, (Math.sign(start[1] - end[1]) * (end[0] - start[0])) / length];
+    const [across, down] = [
+      Math.abs(end[1] - start[1]) / length,
+      (Math.sign(start[1] - end[1]) * (end[0] - start[0])) / length,
+    ];
     const away = gap + (width / 2) * across + (height / 2) * Math.abs(down);
     return [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85].flatMap((share) => {
       const [x, y] = between(start, end, share);
       // A label beside a steep line stays on the height of its point.
       const shift: Point = across > 0.45 ? [away / across, 0] : [across * away, down * away];
-      return [1, -1].map((side): Point => [x + side * shift[0] - width / 2, y + side * shift[1] - height / 2]);
+      return [1, -1].map((side): Point => [
+        x + side * shift[0] - width / 2,
+        y + side * shift[1] - height / 2,
+      ]);
     });
   };
 

@@ -41,7 +41,19 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
   let crossings = 0;
   const onLeftOut = (label: Label) => label.isOptional === true || missing.push(label.lines[0]!.text);
   const names = frame.slide === undefined ? namesOf(sheet) : slideNamesOf(sheet);
-  const labels = placeLabels(sheet.labels, { bounds, taken, lines, groundAt, onLeftOut, onCrossing: () => (crossings += 1), ...(frame.slide && { crossingCost: 25 }) }, frame.measure);
+  const labels = placeLabels(
+    sheet.labels,
+    {
+      bounds,
+      taken,
+      lines,
+      groundAt,
+      onLeftOut,
+      onCrossing: () => (crossings += 1),
+      ...(frame.slide && { crossingCost: 25 }),
+    },
+    frame.measure,
+  );
   return { layers: [...sheet.inOrder, labels, names], rows: sheet.rows.rows, plot, missing, crossings };
 }
 

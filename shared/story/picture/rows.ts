@@ -75,7 +75,10 @@ export function slideRowsOf(
   const top = names.length === 0 ? 0 : em * 0.6 + names.length * step;
   // Labels of two lines need room above the first lane and below the last one.
   const margin = Math.min(em * 4.2, Math.max(em * 2.3, (height - top) / (lanes.length + 1.2)));
-  const pitch = Math.min(em * 8, lanes.length < 2 ? height - top : (height - top - margin * 2) / (lanes.length - 1));
+  const pitch = Math.min(
+    em * 8,
+    lanes.length < 2 ? height - top : (height - top - margin * 2) / (lanes.length - 1),
+  );
   const first = (top + height - pitch * (lanes.length - 1)) / 2;
   const rows = lanes.map((lane, index) => ({ ...lane, y: first + index * pitch }));
   const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));

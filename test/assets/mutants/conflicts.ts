@@ -12,7 +12,7 @@ const deleted = (file: string, becauseOfTombstones: string, tombstones: boolean)
     change(source) {
       settingsOf(source).tombstones = tombstones;
     },
-    violates: [4, 5, 6, 7],
+    violates: [4, 5, 6],
   },
   {
     file,
@@ -24,74 +24,6 @@ const deleted = (file: string, becauseOfTombstones: string, tombstones: boolean)
 
 export const conflicts: readonly Mutant[] = [
   {
-    file: "06-last-write-wins-loses.yaml",
-    because: "the clock of C is right",
-    change: (source) => without(source, "clock"),
-    violates: [3, 4],
-  },
-  {
-    file: "06-last-write-wins-loses.yaml",
-    because: "the network is whole and a write waits for all",
-    change(source) {
-      without(source, "partition");
-      source.cluster.w = 3;
-    },
-    violates: [1, 3, 4, 5, 6, 7],
-  },
-  {
-    file: "06-last-write-wins-loses.yaml",
-    because: "A is down",
-    change(source) {
-      stepsOf(source).splice(1, 0, { do: { kill: "A" } });
-    },
-    violates: [2, 8],
-  },
-  {
-    file: "06-last-write-wins-loses.yaml",
-    because: "every disk is lost at the end",
-    change: emptyDisks,
-    violates: [9],
-  },
-  {
-    file: "07-siblings-and-their-repair.yaml",
-    because: "the network is whole and a write waits for all",
-    change(source) {
-      without(source, "partition");
-      source.cluster.w = 3;
-    },
-    violates: [1, 2, 4],
-  },
-  {
-    file: "07-siblings-and-their-repair.yaml",
-    because: "the merged value is written blindly",
-    change: (source) => replace(source, '"context":"before"', '"context":"blind"'),
-    violates: [8, 9, 10, 11],
-  },
-  {
-    file: "07-siblings-and-their-repair.yaml",
-    because: "the merged value is written before the cut heals",
-    change(source) {
-      const [cut, , , , merge] = stepsOf(source);
-      source.steps = [cut!, merge!, { do: { put: { node: "C", key: "k", value: "blue", as: "before" } } }];
-      replace(source, ',"context":"before","w":3', "");
-    },
-    violates: [2, 5, 6, 7],
-  },
-  {
-    file: "07-siblings-and-their-repair.yaml",
-    because: "every disk is wiped before the end",
-    change: emptyDisks,
-    violates: [10, 11, 12],
-  },
-  {
-    file: "07-siblings-and-their-repair.yaml",
-    because: "the right side writes nothing",
-    change(source) {
-      stepsOf(source)[1]!.do = { put: { node: "A", key: "k", value: "red", client: "left" } };
-    },
-    violates: [1, 3, 4, 6],
-  },
-  {
     file: "07-siblings-or-last-write-wins.yaml",
     because: "the key keeps siblings",
     change(source) {
@@ -99,62 +31,110 @@ export const conflicts: readonly Mutant[] = [
     },
     violates: [1, 2],
   },
-  {
-    file: "08-blind-writes.yaml",
-    because: "both keys have dots",
-    change(source) {
-      settingsOf(source).conflicts = {};
-    },
-    violates: [2, 4],
-  },
-  {
-    file: "08-blind-writes.yaml",
-    because: "each client is taken to have read",
-    change: (source) => replace(source, '"context":"blind",', ""),
-    violates: [5, 7],
-  },
-  {
-    file: "08-blind-writes.yaml",
-    because: "the last client stays away",
-    change(source) {
-      stepsOf(source).splice(9, 1);
-    },
-    violates: [1, 3, 6, 7],
-  },
-  {
-    file: "08-blind-writes.yaml",
-    because: "every disk is lost at the end",
-    change: emptyDisks,
-    violates: [8],
-  },
   ...deleted("14-deleted-thing-returns.yaml", "a delete leaves a tombstone", true),
   ...deleted("14-deleted-thing-returns-cured.yaml", "a delete leaves nothing", false),
   {
+    file: "06-last-write-wins-loses.yaml",
+    because: "the clock of B is right",
+    change: (source) => without(source, "clock"),
+    violates: [1, 3],
+  },
+  {
+    file: "06-last-write-wins-loses.yaml",
+    because: "the network is whole and a write waits for all",
+    change(source) {
+      without(source, "partition");
+      source.cluster.w = 2;
+    },
+    violates: [1, 3, 4, 5],
+  },
+  {
+    file: "06-last-write-wins-loses.yaml",
+    because: "a write needs both sides",
+    change(source) {
+      source.cluster.w = 2;
+    },
+    violates: [1, 2, 5],
+  },
+  {
+    file: "07-siblings-and-their-repair.yaml",
+    because: "the network is whole and a write waits for all",
+    change(source) {
+      without(source, "partition");
+      source.cluster.w = 2;
+    },
+    violates: [1, 2],
+  },
+  {
+    file: "07-siblings-and-their-repair.yaml",
+    because: "the merged value is written blindly",
+    change: (source) => replace(source, '"context":"before"', '"context":"blind"'),
+    violates: [5, 6, 7],
+  },
+  {
+    file: "07-siblings-and-their-repair.yaml",
+    because: "every disk is wiped before the end",
+    change: emptyDisks,
+    violates: [6, 7, 8],
+  },
+  {
+    file: "07-siblings-and-their-repair.yaml",
+    because: "the right side writes nothing",
+    change(source) {
+      stepsOf(source).splice(1, 1);
+    },
+    violates: [1, 2, 4],
+  },
+  {
+    file: "08-blind-writes.yaml",
+    because: "the key has dots",
+    change(source) {
+      settingsOf(source).conflicts = {};
+    },
+    violates: [3, 4],
+  },
+  {
+    file: "08-blind-writes.yaml",
+    because: "Bob stays away",
+    change(source) {
+      stepsOf(source).splice(1, 1);
+    },
+    violates: [1, 2, 3, 4],
+  },
+  {
     file: "19-retry-is-not-harmless.yaml",
-    because: "no request bears a name",
-    change: (source) => replace(source, '"token":"add-milk",', ""),
-    violates: [7, 8],
+    because: "both tries have a token",
+    change: (source) => replace(source, '"client":"Ann"', '"client":"Ann","token":"one"'),
+    violates: [4],
   },
   {
     file: "19-retry-is-not-harmless.yaml",
     because: "no acknowledgement is lost",
     change: (source) => without(source, "rule", "end-rule"),
-    violates: [1],
+    violates: [1, 2],
   },
   {
     file: "19-retry-is-not-harmless.yaml",
-    because: "the first client does not write at first",
+    because: "Bob stays away",
     change(source) {
-      stepsOf(source)[0]!.do = [{ note: "Nothing." }];
+      stepsOf(source).splice(1, 1);
     },
-    violates: [1, 2, 3, 8],
+    violates: [1, 3],
   },
   {
-    file: "19-retry-is-not-harmless.yaml",
-    because: "nobody tries again",
+    file: "07-siblings-and-their-repair.yaml",
+    because: "the left side writes nothing",
     change(source) {
-      stepsOf(source).splice(2, 1);
+      stepsOf(source)[0]!.do = { partition: { groups: [["A"], ["B"]] } };
     },
-    violates: [4, 5, 6, 8],
+    violates: [3],
+  },
+  {
+    file: "26-one-partition.yaml",
+    because: "a write waits for all",
+    change(source) {
+      source.cluster.w = 3;
+    },
+    violates: [2, 5],
   },
 ];

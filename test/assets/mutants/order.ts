@@ -1,14 +1,5 @@
 /** Of the demonstrations about order, clocks and failure detection. */
-import type { RunRecord } from "../../../shared/scenario/run.types.ts";
 import { type Mutant, reorder, replace, stepsOf, tampered, without } from "./change.ts";
-
-/** A core that says "causal" and delivers as it comes: played unordered, recorded as causal from the second question on. */
-const falselyCausal =
-  (...texts: string[]) =>
-  (record: RunRecord) =>
-    tampered(record, ({ detail }) =>
-      texts.some((text) => text === detail?.["text"]) ? { order: "causal" } : undefined,
-    );
 
 export const order: readonly Mutant[] = [
   {
@@ -26,39 +17,6 @@ export const order: readonly Mutant[] = [
     because: "B sends m2 before m1 arrives",
     change: (source) => reorder(source, [0, 3, 1, 2, 4]),
     violates: [1, 2, 4],
-  },
-  {
-    file: "02-reply-before-question.yaml",
-    because: "no link is slow",
-    change(source) {
-      without(source, "rule", "end-rule");
-      replace(source, '"held"', '"delivered"');
-    },
-    violates: [2, 3, 4, 6, 7],
-  },
-  {
-    file: "02-reply-before-question.yaml",
-    because: "the replies come first",
-    change(source) {
-      source.steps = [
-        { do: { broadcast: { node: "B", text: "Yes!" } } },
-        { do: { broadcast: { node: "A", text: "Lunch at noon?" } } },
-        { do: { broadcast: { node: "B", text: "With pleasure!" } } },
-        { do: { broadcast: { node: "A", text: "Dinner at eight?" } } },
-      ];
-      source.end = "1s";
-    },
-    violates: [1, 5],
-  },
-  {
-    file: "02-reply-before-question.yaml",
-    because: "the core takes causal for unordered",
-    change(source) {
-      replace(source, '"causal"', '"unordered"');
-      replace(source, '"held"', '"delivered"');
-    },
-    tamper: falselyCausal("Dinner at eight?", "With pleasure!"),
-    violates: [7, 8, 9],
   },
   {
     file: "03-clocks-lie.yaml",
@@ -97,55 +55,6 @@ export const order: readonly Mutant[] = [
     violates: [1, 2, 3],
   },
   {
-    file: "05-fifo-is-not-causal.yaml",
-    because: "no link is slow",
-    change(source) {
-      without(source, "rule", "end-rule");
-      replace(source, '"held"', '"delivered"');
-    },
-    violates: [3, 4],
-  },
-  {
-    file: "05-fifo-is-not-causal.yaml",
-    because: "only the first of A's posts is late, and nobody keeps any order",
-    change(source) {
-      replace(source, '"from":"A"', '"from":"A","times":1');
-      replace(source, '"order":"fifo"', '"order":"unordered"');
-    },
-    violates: [1],
-  },
-  {
-    file: "05-fifo-is-not-causal.yaml",
-    because: "the core takes causal for unordered",
-    change(source) {
-      replace(source, '"order":"causal"', '"order":"unordered"');
-      replace(source, '"held"', '"delivered"');
-    },
-    tamper: falselyCausal("I lost my keys.", "They were in the door.", "What luck."),
-    violates: [5, 6],
-  },
-  {
-    file: "05-fifo-is-not-causal.yaml",
-    because: "the comment comes first",
-    change(source) {
-      source.steps = [
-        { do: { broadcast: { node: "B", text: "How wonderful." } } },
-        { do: { broadcast: { node: "A", text: "Found it!" } } },
-      ];
-      source.end = "1s";
-    },
-    violates: [2],
-  },
-  {
-    file: "17-dead-paused-or-cut-off.yaml",
-    because: "the pause is short",
-    change(source) {
-      const [, , , resume] = stepsOf(source);
-      resume!.when = { event: { node: "B", name: "member", about: "C", status: "suspect" } };
-    },
-    violates: [1, 2],
-  },
-  {
     file: "18-crash-amnesia.yaml",
     because: "the clock is on disk",
     change(source) {
@@ -171,6 +80,48 @@ export const order: readonly Mutant[] = [
     file: "18-crash-amnesia-cured.yaml",
     because: "A is not started again",
     change: (source) => without(source, "restart"),
+    violates: [1, 2],
+  },
+  {
+    file: "02-reply-before-question.yaml",
+    because: "no link is slow",
+    change: (source) => without(source, "rule", "end-rule"),
+    violates: [2, 3],
+  },
+  {
+    file: "02-reply-before-question.yaml",
+    because: "the reply comes first",
+    change: (source) => reorder(source, [1, 0, 2]),
+    violates: [1, 2, 3],
+  },
+  {
+    file: "05-fifo-is-not-causal.yaml",
+    because: "no link is slow",
+    change: (source) => without(source, "rule", "end-rule"),
+    violates: [3, 4],
+  },
+  {
+    file: "05-fifo-is-not-causal.yaml",
+    because: "only the first of A's posts is late, and nobody keeps any order",
+    change(source) {
+      replace(source, '"from":"A"', '"from":"A","times":1');
+      replace(source, '"order":"fifo"', '"order":"unordered"');
+    },
+    violates: [1, 3],
+  },
+  {
+    file: "05-fifo-is-not-causal.yaml",
+    because: "the comment comes first",
+    change: (source) => reorder(source, [1, 0, 2]),
+    violates: [2, 3, 4],
+  },
+  {
+    file: "17-dead-paused-or-cut-off.yaml",
+    because: "the pause is short",
+    change(source) {
+      const [, , , resume] = stepsOf(source);
+      resume!.when = { event: { node: "A", name: "member", about: "B", status: "suspect" } };
+    },
     violates: [1, 2],
   },
 ];

@@ -24,7 +24,7 @@ const subjects = ({ history }: Run, { sentences }: Explanation) =>
 
 describe("a stale read", () => {
   it("is explained by the acknowledgement, the rule and the late copy", () => {
-    const run = played("10-reads-that-miss");
+    const run = played("old/10-reads-that-miss");
     const stale = found(run, "stale read");
     expect(stale.map(({ event }) => event.key)).toEqual(["slow", "medium", "slow"]);
     const explanation = stale[1]!.explain();
@@ -68,7 +68,7 @@ describe("a stale read", () => {
 });
 
 it("a suspicion is followed back to the probe, and compared with the truth", () => {
-  const run = played("17-dead-paused-or-cut-off");
+  const run = played("old/17-dead-paused-or-cut-off");
   const deaths = [0, 1, 2].map((nth) => why(run, 'kind:member node:B "status":"dead"', nth));
   expect(deaths.map(({ answer }) => answer.split("In truth, ")[1])).toEqual([
     "C was not running.",
@@ -80,7 +80,7 @@ it("a suspicion is followed back to the probe, and compared with the truth", () 
 });
 
 describe("with two owners down", () => {
-  const run = played("13-hinted-handoff");
+  const run = played("old/13-hinted-handoff");
 
   it("a refused write names both kills, and the copy that stays", () => {
     const { answer, sentences } = found(run, "failed request")[0]!.explain();
@@ -127,13 +127,13 @@ describe("with two owners down", () => {
 });
 
 it("a repaired copy names read repair", () => {
-  expect(why(played("11-read-repair"), "kind:stored node:C").sentences.at(-1)!.words).toContain(
+  expect(why(played("old/11-read-repair"), "kind:stored node:C").sentences.at(-1)!.words).toContain(
     "by read repair",
   );
 });
 
 it("a conflict, a discarded write and a lost copy lead to the partition, and are listed once", () => {
-  const run = played("06-last-write-wins-loses");
+  const run = played("old/06-last-write-wins-loses");
   const findings = [...found(run, "conflict"), ...found(run, "discarded write")];
   expect(findings.map(({ event }) => event.key)).toEqual(["siblings", "lww"]);
   for (const each of [...findings.map(({ explain }) => explain()), why(run, "kind:lost key:lww")])
@@ -141,9 +141,9 @@ it("a conflict, a discarded write and a lost copy lead to the partition, and are
 });
 
 it.each([
-  "06-last-write-wins-loses",
-  "07-siblings-and-their-repair",
-  "13-hinted-handoff",
+  "old/06-last-write-wins-loses",
+  "old/07-siblings-and-their-repair",
+  "old/13-hinted-handoff",
   "26-one-partition-strong",
 ])("no explanation in %s names a dot or the number of an event", (name) => {
   const { history, inquiry } = played(name);
@@ -157,7 +157,7 @@ it.each([
 });
 
 it("a conflict and a refused strong write begin with the cut", () => {
-  const run = played("06-last-write-wins-loses");
+  const run = played("old/06-last-write-wins-loses");
   for (const kind of ["conflict", "discarded write"] as const)
     expect(found(run, kind)[0]!.explain().answer).toMatch(/^The network was cut between them, so neither/);
   const [refused] = found(played("26-one-partition-strong"), "failed request");
@@ -165,12 +165,12 @@ it("a conflict and a refused strong write begin with the cut", () => {
 });
 
 it("the moment of a proof is one at which its fault was in force", () => {
-  const run = played("06-last-write-wins-loses");
+  const run = played("old/06-last-write-wins-loses");
   const [conflict] = found(run, "conflict");
   const moment = momentOf(run.history, eventsIn(conflict!.explain().sentences))!;
   expect(faultsAt(run.history, conflict!.event).join()).not.toContain("partition");
   expect(faultsAt(run.history, { at: moment, id: Infinity }).join()).toContain("partition");
-  const stale = played("10-reads-that-miss");
+  const stale = played("old/10-reads-that-miss");
   const [read] = found(stale, "stale read");
   expect(momentOf(stale.history, eventsIn(read!.explain().sentences))).toBe(read!.event.at);
 });
@@ -187,8 +187,8 @@ describe("a verdict", () => {
   });
 
   it.each([
-    ["10-reads-that-miss", 2, ["C request", "C reply", "C request", "C reply"]],
-    ["06-last-write-wins-loses", 4, ["A request", "A reply"]],
+    ["old/10-reads-that-miss", 2, ["C request", "C reply", "C request", "C reply"]],
+    ["old/06-last-write-wins-loses", 4, ["A request", "A reply"]],
   ])("of %s has the operations that it counts", (name, index, expected) => {
     const run = played(name);
     expect(subjects(run, explainVerdict(run.inquiry, run.verdict.results[index]!))).toEqual(expected);

@@ -50,13 +50,13 @@ describe("the pairs that ship", () => {
     expect(sides.flatMap((side) => valuesOf(changes, side)).join()).not.toContain("not set");
   });
 
-  it("last write wins names its setting, and loses red", () => {
+  it("last write wins names its setting, and loses the milk", () => {
     const { settings, differences } = ofPair("conflicts");
-    expect(settings).toEqual([{ field: "conflicts", left: '{"k":"last-write-wins"}', right: "not set" }]);
+    expect(settings).toEqual([{ field: "conflicts", left: '{"cart":"last-write-wins"}', right: "not set" }]);
     expect(differences.flatMap(({ changes }) => changes)).toContainEqual({
       field: "values",
-      left: '["blue"]',
-      right: '["blue","red"]',
+      left: '["bread"]',
+      right: '["bread","milk"]',
     });
   });
 });
@@ -87,8 +87,8 @@ it.each([
 
 it("puts every event into exactly one row, and finds no difference between a run and itself", () => {
   const runs = {
-    left: played("13-hinted-handoff", 1).history,
-    right: played("13-hinted-handoff", 2).history,
+    left: played("old/13-hinted-handoff", 1).history,
+    right: played("old/13-hinted-handoff", 2).history,
   };
   const { rows } = finish(compareRuns(runs, true));
   for (const side of sides)

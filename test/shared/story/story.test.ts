@@ -22,7 +22,7 @@ const bandsOf = ({ bands }: Story, node: string) =>
 
 /** Bread everywhere, then milk and eggs on the two sides of a cut. */
 const shopping = (...more: readonly unknown[]) =>
-  played("06-last-write-wins-loses", 1, (source) =>
+  played("old/06-last-write-wins-loses", 1, (source) =>
     Object.assign(source, {
       cluster: { nodes: ["A", "B", "C"], n: 3, r: 1, w: 1 },
       steps: [
@@ -134,7 +134,7 @@ it("clients are bars with their outcomes, and a read that overlaps a write lies 
 });
 
 it("a write that last-write-wins discards keeps its colour, and its end is named", () => {
-  const story = told(played("06-last-write-wins-loses").history, ["lww"]);
+  const story = told(played("old/06-last-write-wins-loses").history, ["lww"]);
   expect(bandsOf(story, "A")).toEqual(["later value-2", "first value-1"]);
   expect(story.marks.filter(({ kind }) => kind === "discard").map(({ label }) => label)).toContain(
     "later discarded",
@@ -203,7 +203,7 @@ describe("under load on 16 nodes", () => {
 });
 
 it("suspicions are drawn only after somebody has broken something", () => {
-  const { history: run } = played("17-dead-paused-or-cut-off");
+  const { history: run } = played("old/17-dead-paused-or-cut-off");
   const without = (...names: readonly string[]) => {
     const history = new History();
     history.append(run.all.filter(({ name }) => !names.includes(name)));
@@ -227,7 +227,7 @@ it("suspicions are drawn only after somebody has broken something", () => {
 });
 
 it("the keyboard follows a write to a copy before it follows it to a hint", () => {
-  const story = told(played("13-hinted-handoff").history, ["k"]);
+  const story = told(played("old/13-hinted-handoff").history, ["k"]);
   const arrows = story.arrows.toSorted((a, b) => b.to.x - a.to.x);
   expect(arrows.find(({ from }) => from === labelled(story, "write one"))!.to.label).toBe("hint for C");
   expect(markFrom({ ...story, arrows }, labelled(story, "write one"), "effect")!.lead.name).toBe("stored");

@@ -217,7 +217,7 @@ describe.each([
 
 it.each([
   ["01-happens-before", []],
-  ["02-reply-before-question", []],
+  ["old/02-reply-before-question", []],
   ["12-quorum-not-linearizable", ["k"]],
 ])("the marks of %s are ordered exactly as data messages order their events", (name, keys) => {
   const { history } = played(name);

@@ -66,8 +66,8 @@ it("says what a fault did, and what became of a link, a clock and the load", () 
 
 it("names versions by their values, and never by their dots", () => {
   const { history, find } = played("07-siblings-or-last-write-wins");
-  const siblings = played("07-siblings-and-their-repair");
-  expect(sentenceOf(find("kind:discarded")[0]!, history)).toMatch(/threw away “red” .* lost to “blue”/);
+  const siblings = played("old/07-siblings-and-their-repair");
+  expect(sentenceOf(find("kind:discarded")[0]!, history)).toMatch(/threw away “milk” .* lost to “bread”/);
   expect(sentenceOf(siblings.find("kind:conflict")[0]!, siblings.history)).toMatch(
     /“(red|blue)” and “(red|blue)”/,
   );

@@ -1,0 +1,75 @@
+/** The lessons as decks: each has the whole beat, and its answer shows the events that its expectations judge. */
+import { describe, expect, it } from "vitest";
+import { changed } from "../../shared/scenario/change.ts";
+import { judge } from "../../shared/scenario/expectations/judge.ts";
+import { simulate } from "../../shared/simulation/simulate.ts";
+import { Diagram } from "../../shared/slides/diagram/diagram.ts";
+import { labLane } from "../../shared/trace/event.ts";
+import { lessonOf } from "../shared/slides/decks.ts";
+import { unproven } from "./proofs.ts";
+import { complaints, demonstrations, sourceOf, textOf } from "./scenarios.ts";
+
+const lessons = demonstrations.filter((file) => sourceOf(file).proof !== undefined);
+const limits = { states: 1_000_000, isTimeUp: () => false };
+
+it("each number has exactly one lesson with slides", () => {
+  const numbers = new Set(demonstrations.map((file) => sourceOf(file).lesson));
+  expect(lessons.map((file) => sourceOf(file).lesson)).toEqual([...numbers]);
+});
+
+it.each(lessons)("%s shows what its run proves", (file) => {
+  const { scenario, record, verdict, history, deck } = lessonOf(textOf(file));
+  expect(deck.slides.map(({ kind }) => kind).join(" ")).toMatch(
+    /^scene question( step)+ answer( why)+( change)+$/,
+  );
+  expect(scenario.summary).toBeDefined();
+  expect(deck.choices[deck.right!]).toBeDefined();
+  expect(deck.problems).toEqual([]);
+  expect(unproven(scenario, record, verdict)).toEqual([]);
+
+  for (const { caption, events, panels } of deck.slides) {
+    const figures = panels().flatMap(({ figure, isChanged }) => (isChanged ? [] : [figure]));
+    const isDrawn = (id: number) =>
+      history.event(id)!.node === labLane ||
+      figures.some((figure) => !(figure instanceof Diagram) || figure.story.markOf.has(id));
+    expect(
+      events.filter((id) => !isDrawn(id)),
+      caption,
+    ).toEqual([]);
+  }
+
+  for (const [index, { what }] of scenario.changes!.entries()) {
+    const twin = changed(textOf(file), file, index);
+    const run = simulate({ scenario: twin, seed: 1, version: "test", buggify: false, hasher: null });
+    expect(complaints(run.verdict), what).toEqual([]);
+    expect(unproven(twin, run.record, run.verdict), what).toEqual([]);
+    expect(judge(twin, record, limits).verdict, `${what}: the first run must differ`).not.toBe("holds");
+  }
+});
+
+describe("a proof is refused", () => {
+  const text = textOf("12-quorum-not-linearizable.yaml");
+  const faultsWith = (from: string, to: string) => {
+    expect(text).toContain(from);
+    const { scenario, record, verdict } = lessonOf(text.replace(from, to));
+    return unproven(scenario, record, verdict);
+  };
+
+  it("when its event does not exist", () => {
+    expect(faultsWith("second answered: { node: C,", "second answered: { node: A,")).toEqual([
+      '"second answered" is not in the run',
+    ]);
+  });
+
+  it("when its event lies after its moment", () => {
+    expect(faultsWith("\n  until: second answered", "\n  until: first answered")).toEqual([
+      '"second answered" comes after the moment that is shown',
+    ]);
+  });
+
+  it("when no expectation is about its event", () => {
+    expect(faultsWith("{ node: C, name: reply, op: get, key: k }", "{ node: A, name: start }")).toContain(
+      'no expectation is about "second answered"',
+    );
+  });
+});
