@@ -71,5 +71,5 @@ it("names versions by their values, and never by their dots", () => {
   expect(sentenceOf(siblings.find("kind:conflict")[0]!, siblings.history)).toMatch(
     /“(red|blue)” and “(red|blue)”/,
   );
-  for (const stored of find("kind:stored")) expect(sentenceOf(stored, history)).toMatch(/stored “\w+”/);
+  for (const stored of find("kind:stored")) expect(sentenceOf(stored, history)).toMatch(/stored “[a-z +]+”/);
 });
