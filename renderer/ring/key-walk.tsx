@@ -7,7 +7,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import { cx } from "../base/ui/cx.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
-import { ownersOn, type Step, turnOf } from "./geometry.ts";
+import { ownersOn, type Step, turnOf } from "../../shared/ring/arcs.ts";
 import { reachingGroups } from "./health.ts";
 import { quorumWarning, verdictsOn } from "./quorum.ts";
 import styles from "./ring.module.css";

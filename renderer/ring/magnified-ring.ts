@@ -1,8 +1,8 @@
 /** The ring of many places: it is pale, and a lens outside of it magnifies the few places that matter. */
 import type { Size } from "../base/ui/use-size.ts";
 import { onCircle } from "../cluster/geometry.ts";
-import { coarse, type Step, turnOf } from "./geometry.ts";
-import { spread } from "./spread.ts";
+import { coarse, type Step, turnOf } from "../../shared/ring/arcs.ts";
+import { spread } from "../../shared/story/picture/spread.ts";
 import type { RingSubject } from "./subject.ts";
 import {
   ahead,

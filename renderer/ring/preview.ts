@@ -3,7 +3,7 @@
  * the number of nodes.
  */
 import { asKey, type Key, type NodeId } from "../../shared/ids.ts";
-import { Ring } from "../../shared/ring/ring.ts";
+import { moduloOwner, Ring } from "../../shared/ring/ring.ts";
 
 interface Moved {
   readonly moved: number;
@@ -33,8 +33,6 @@ export function previewOf(keys: readonly number[], before: Ring, after: Ring, n:
   }
   return { keys: keys.length, ring: movedIn(byRing), modulo: movedIn(byModulo), copies };
 }
-
-const moduloOwner = (position: number, nodes: readonly NodeId[]) => nodes[position % nodes.length];
 
 function count(ways: Map<string, number>, from: NodeId | undefined, to: NodeId | undefined): void {
   if (from === undefined || to === undefined || from === to) return;

@@ -8,7 +8,7 @@ import { cx } from "../base/ui/cx.ts";
 import type { Size } from "../base/ui/use-size.ts";
 import { onCircle } from "../cluster/geometry.ts";
 import { textWidth } from "../cluster/labels.ts";
-import { arcPath } from "./geometry.ts";
+import { arcPath } from "./arc-path.ts";
 import styles from "./ring-drawing.module.css";
 import { noteUnits, type Scene } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";

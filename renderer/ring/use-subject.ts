@@ -12,7 +12,7 @@ import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";
 import { useCopies } from "../cluster/use-copies.ts";
 import { changeAt, type RingChange } from "./change.ts";
-import { arcsOf, movesBetween, sharesOf, walk } from "./geometry.ts";
+import { arcsOf, movesBetween, sharesOf, walk } from "../../shared/ring/arcs.ts";
 import { keysToCount, positionsOf, previewOf } from "./preview.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 

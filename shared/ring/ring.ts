@@ -28,6 +28,10 @@ function ringPosition(text: string): number {
   return Number.parseInt(sha256Hex(text).slice(0, 8), 16);
 }
 
+/** The owner of a position without a ring: the hash modulo the number of nodes. */
+export const moduloOwner = (position: number, nodes: readonly NodeId[]): NodeId | undefined =>
+  nodes[position % nodes.length];
+
 /** A cache of up to `max` results. Results never change, so the whole process shares them. */
 class Known<Result extends object | number> {
   readonly #max: number;

@@ -1,7 +1,7 @@
 /** Expectations about the data of single nodes and the placement of keys. */
 import { absentKey } from "../../clock/dotted.ts";
 import type { Key, NodeId } from "../../ids.ts";
-import { Ring } from "../../ring/ring.ts";
+import { moduloOwner, Ring } from "../../ring/ring.ts";
 import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
 import type { NodeView } from "../run.types.ts";
 import { listed } from "../../text/listed.ts";
@@ -71,7 +71,7 @@ function place(before: Ring, after: Ring, keys: number) {
       gained.add(next);
     }
     const hash = after.position(key);
-    if (before.nodes[hash % before.nodes.length] !== after.nodes[hash % after.nodes.length]) modulo += 1;
+    if (moduloOwner(hash, before.nodes) !== moduloOwner(hash, after.nodes)) modulo += 1;
   }
   return { ring: ring / keys, modulo: modulo / keys, gained: [...gained].sort() };
 }

@@ -7,8 +7,8 @@
  * "Epidemic Algorithms", §1.3), and a slow machine does not change it.
  */
 import type { NodeId } from "../../ids.ts";
-import { texts } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { tellerOf } from "../../trace/news.ts";
 import { listed } from "../../text/listed.ts";
 import { counted } from "./ranges.ts";
 import { byTime, result, type Judge, type Subject } from "./subject.ts";
@@ -35,7 +35,7 @@ export const judgeSpread: Judge<"spread"> = (value, subject) => {
   if (deaf.length > 0) return result(words, "violated", `It never reached ${listed(deaf)}.`, arrivals);
   const interval = subject.membership.gossipInterval;
   const took = (arrivals.at(-1)!.at - begin.at) / interval;
-  const sizes = generations(arrivals, `${about} ${status} `, subject);
+  const sizes = generations(arrivals, subject);
   const found = `It reached ${counted(listeners.length, "node")} in ${took.toFixed(1)} rounds of ${interval} ms, generation by generation ${sizes.join(", ")}.`;
   const isHeld = took <= rounds && (!wantsCurve || isCurved(sizes));
   const curve = arrivals.map((event) => Math.round(((event.at - begin.at) / interval) * 100) / 100);
@@ -57,15 +57,11 @@ function listenersTo(begin: RecordedEvent, about: string, { running, inTime }: S
 }
 
 /** The sizes of the generations: how many nodes knew the rumour themselves, how many heard it from those, and so on. */
-function generations(
-  arrivals: readonly RecordedEvent[],
-  rumour: string,
-  subject: Subject,
-): readonly number[] {
+function generations(arrivals: readonly RecordedEvent[], subject: Subject): readonly number[] {
   const generation = new Map<NodeId, number>();
   const sizes: number[] = [];
   for (const event of arrivals) {
-    const teller = tellerOf(event, rumour, subject);
+    const teller = tellerOf(subject.history, event);
     const known = teller === null ? undefined : generation.get(teller);
     const own = known === undefined ? 0 : known + 1;
     generation.set(event.node, own);
@@ -73,19 +69,6 @@ function generations(
     sizes[own]! += 1;
   }
   return sizes;
-}
-
-/** The node that sent the message with the rumour; null when the node found it out itself. */
-function tellerOf(event: RecordedEvent, rumour: string, { history }: Subject): NodeId | null {
-  const lane = history.lane(event.node);
-  for (let index = lane.indexOf(event) - 1; index >= 0; index--) {
-    const before = lane[index]!;
-    if (before.type === "local") continue;
-    if (before.type !== "receive") return null;
-    const claims = [...texts(before.detail?.["rumours"]), ...texts(before.detail?.["members"])];
-    return claims.some((claim) => claim.startsWith(rumour)) ? (before.peer ?? null) : null;
-  }
-  return null;
 }
 
 /**

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance } from "../../../renderer/cluster/geometry.ts";
-import { arcsOf, movesBetween, sharesOf, walk } from "../../../renderer/ring/geometry.ts";
+import { arcsOf, movesBetween, sharesOf, walk } from "../../../shared/ring/arcs.ts";
 import { keysToCount, previewOf } from "../../../renderer/ring/preview.ts";
 import { sceneOf } from "../../../renderer/ring/scene.ts";
 import type { RingSubject } from "../../../renderer/ring/subject.ts";

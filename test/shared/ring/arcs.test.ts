@@ -2,14 +2,13 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   type Arc,
-  arcPath,
   arcsOf,
   coarse,
   movesBetween,
   ownersOn,
   sharesOf,
   walk,
-} from "../../../renderer/ring/geometry.ts";
+} from "../../../shared/ring/arcs.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { Ring, ringSize } from "../../../shared/ring/ring.ts";
 
@@ -133,12 +132,5 @@ describe("arcs too thin to be seen", () => {
     const shares = sharesOf(cells);
     for (const node of ring.nodes)
       expect(Math.abs((shares.get(node) ?? 0) - ring.share(node))).toBeLessThan(2 / 120);
-  });
-});
-
-describe("an arc as a path", () => {
-  it("is drawn clockwise, in two halves when it is long", () => {
-    expect(arcPath({ from: 0, to: 0.25 }, 100)).toBe("M0,-100A100,100 0 0 1 100,0");
-    expect(arcPath({ from: 0, to: 1 }, 100)).toBe("M0,-100A100,100 0 0 1 0,100A100,100 0 0 1 0,-100");
   });
 });
