@@ -1,4 +1,5 @@
 # What a change must pass, on every system. A tag such as v1.2.3 also makes the packages (docs/releasing.md).
+# The site is published only on request (docs/site.md).
 name: CI
 
 on:
@@ -6,6 +7,12 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  workflow_dispatch:
+    inputs:
+      publish-site:
+        description: Publish the site on GitHub Pages
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -43,6 +50,36 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: "${{ matrix.node }}" }
       - run: .ci/install
+
+  site:
+    if: inputs.publish-site || (vars.PUBLISH_SITE == 'true' && github.event_name == 'push' && github.ref == 'refs/heads/main')
+    needs: test
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - run: npm ci
+      - run: npm run build:site
+      - uses: actions/upload-pages-artifact@v4
+        with: { path: dist/site }
+
+  # A job of its own, so that no package is installed where the right to publish is.
+  publish-site:
+    needs: site
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    concurrency: pages
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - uses: actions/deploy-pages@v4
+        id: deployment
 
   package:
     if: startsWith(github.ref, 'refs/tags/v')
