@@ -4,31 +4,51 @@
  *
  * So the site is built as CommonJS, and each file is wrapped in a call that registers it. The loader in the page runs a
  * file when another one requires it, and answers `import()` by adding script elements.
+ *
+ * The files that the first lesson does not need are packed, because the site has a limit of size on the disk.
  */
+import { gzipSync } from "node:zlib";
 
-/** The code of a chunk as a classic script. Its `import("./x.js")` has been replaced by `load("x.js")`. */
+/** The code of a chunk as a classic script. Its `import("./x.js")` has been replaced by `lightconeLoad("./x.js")`. */
 export const scriptOf = (file: string, code: string): string =>
   // The brackets around the function make the browser compile it while the file is still being read.
   `lightconeFiles[${JSON.stringify(file)}]=(function(require,exports,module,lightconeLoad){${code}\n});\n`;
 
+/** A script that registers the text of another one. The loader unpacks that text and runs it. */
+export const packedScriptOf = (file: string, script: string): string =>
+  `lightconeFiles[${JSON.stringify(file)}]="${gzipSync(script, { level: 9 }).toString("base64")}";\n`;
+
 /**
- * The script in the page itself. `needs` has, for the entry and for each file that is loaded on demand, all files that
- * must be there before it runs.
+ * The script in the page itself. `needs` has, for each file, all files that
+ * must be there before it runs. `lesson` is the file that a link to a lesson needs next.
  */
-export const loaderOf = (entry: string, needs: Readonly<Record<string, readonly string[]>>): string => `
+export const loaderOf = (
+  entry: string,
+  needs: Readonly<Record<string, readonly string[]>>,
+  lesson: string,
+): string => `
 const lightconeFiles = {};
 (() => {
   const needs = ${JSON.stringify(needs)};
   const [fetched, modules] = [new Map(), new Map()];
   const nameOf = (path) => path.slice(path.lastIndexOf("/") + 1);
+  const run = (src) => new Promise((onload, onerror) => {
+    document.head.append(Object.assign(document.createElement("script"), { src, onload, onerror }));
+  });
+  async function arrive(file) {
+    await run("assets/" + file);
+    const packed = lightconeFiles[file];
+    if (typeof packed !== "string") return;
+    const bytes = Uint8Array.fromBase64?.(packed) ?? Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
+    const stream = new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"));
+    const address = URL.createObjectURL(new Blob([await new Response(stream).blob()], { type: "text/javascript;charset=utf-8" }));
+    await run(address).finally(() => URL.revokeObjectURL(address));
+  }
   function fetchFile(file) {
     if (!fetched.has(file))
-      fetched.set(file, new Promise((resolve, reject) => {
-        const onerror = () => {
-          fetched.delete(file);
-          reject(new Error("A part of the site (" + file + ") could not be loaded: check the connection, and reload the page."));
-        };
-        document.head.append(Object.assign(document.createElement("script"), { src: "assets/" + file, onload: resolve, onerror }));
+      fetched.set(file, arrive(file).catch(() => {
+        fetched.delete(file);
+        throw new Error("A part of the site could not be loaded (" + file + "): check the connection, or reload the page.");
       }));
     return fetched.get(file);
   }
@@ -46,5 +66,6 @@ const lightconeFiles = {};
     document.querySelector("#lab p").textContent = "Lightcone could not start, perhaps because this browser is too old. " + error.message;
     throw error;
   });
+  if (location.hash.includes("lesson=")) for (const file of needs[${JSON.stringify(lesson)}]) fetchFile(file).catch(() => {});
 })();
 `;

@@ -11,7 +11,7 @@ export interface PageParts {
 export function pageOf({ loader, styleFile, icon }: PageParts): string {
   const policy = [
     "default-src 'none'",
-    `script-src 'self' 'sha256-${createHash("sha256").update(loader).digest("base64")}'`,
+    `script-src 'self' blob: 'sha256-${createHash("sha256").update(loader).digest("base64")}'`,
     "style-src 'self' 'unsafe-inline'",
     "font-src data:",
     "img-src data: blob:",

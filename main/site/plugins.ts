@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Plugin, Rolldown } from "vite";
 import manifest from "../../package.json" with { type: "json" };
-import { loaderOf, scriptOf } from "./loader.ts";
+import { loaderOf, packedScriptOf, scriptOf } from "./loader.ts";
 import { pageOf } from "./page.ts";
 
 /** The modules that renderer/site/built.d.ts declares. Files are parsed here, so that the page only parses the one it plays. */
@@ -53,25 +53,28 @@ function filesOf(chunk: Rolldown.OutputChunk, chunks: readonly Rolldown.OutputCh
   return [...found].map(({ fileName }) => basename(fileName));
 }
 
-const classicScripts = (root: string): Plugin => ({
+/** Makes classic scripts of the chunks, and returns the loader for them. */
+function wrap(chunks: readonly Rolldown.OutputChunk[]): string {
+  const nameOf = ({ fileName }: Rolldown.OutputChunk) => basename(fileName);
+  const entry = chunks.find(({ isEntry }) => isEntry)!;
+  const lesson = chunks.find(({ name }) => name === "simulator")!;
+  const plain = new Set([entry, lesson].flatMap((chunk) => filesOf(chunk, chunks)));
+  for (const chunk of chunks) {
+    const code = chunk.code.replaceAll(/\bimport\((?=["`]\.\/[\w.-]+\.js["`]\))/g, "lightconeLoad(");
+    const script = scriptOf(nameOf(chunk), code);
+    chunk.code = plain.has(nameOf(chunk)) ? script : packedScriptOf(nameOf(chunk), script);
+  }
+  const needs = Object.fromEntries(chunks.map((chunk) => [nameOf(chunk), filesOf(chunk, chunks)]));
+  return loaderOf(nameOf(entry), needs, nameOf(lesson));
+}
+
+const page = (root: string): Plugin => ({
   name: "site-page",
   generateBundle: {
     order: "post",
     handler(_options, bundle) {
-      const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
-      const loaded = new Set(chunks.flatMap(({ dynamicImports }) => dynamicImports));
-      const needs = chunks
-        .filter(({ isEntry, fileName }) => isEntry || loaded.has(fileName))
-        .map((chunk) => [basename(chunk.fileName), filesOf(chunk, chunks)] as const);
-      for (const chunk of chunks) {
-        const code = chunk.code.replaceAll(/\bimport\((?=["`]\.\/[\w.-]+\.js["`]\))/g, "lightconeLoad(");
-        chunk.code = scriptOf(basename(chunk.fileName), code);
-      }
       const source = pageOf({
-        loader: loaderOf(
-          basename(chunks.find(({ isEntry }) => isEntry)!.fileName),
-          Object.fromEntries(needs),
-        ),
+        loader: wrap(Object.values(bundle).filter((file) => file.type === "chunk")),
         styleFile: Object.keys(bundle).find((name) => name.endsWith(".css"))!,
         icon: readFileSync(join(root, "renderer", "base", "icon.svg"), "utf8"),
       });
@@ -82,4 +85,4 @@ const classicScripts = (root: string): Plugin => ({
 });
 
 /** `root` is the folder of the checkout. */
-export const sitePlugins = (root: string): Plugin[] => [facts(root), latinFonts, classicScripts(root)];
+export const sitePlugins = (root: string): Plugin[] => [facts(root), latinFonts, page(root)];

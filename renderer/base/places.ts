@@ -4,6 +4,9 @@
 export const places = ["lab", "lessons", "recordings", "hunts"] as const;
 export type Place = (typeof places)[number];
 
+/** The site does not have these, because they need processes. */
+export const installedPlaces: readonly Place[] = ["hunts"];
+
 /** The views with a title row of their own, below the timeline. */
 const viewNames = ["cluster", "ring", "merkle", "raft", "keys", "storage", "events"] as const;
 export type ViewName = (typeof viewNames)[number];

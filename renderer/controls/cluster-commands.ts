@@ -14,6 +14,7 @@ export const clusterCommands: readonly WindowCommand[] = [
   },
   {
     id: "cluster.resume",
+    needsInstall: true,
     title: "Resume an earlier cluster…",
     group: "Session",
     needsLab: true,
@@ -22,6 +23,7 @@ export const clusterCommands: readonly WindowCommand[] = [
   },
   {
     id: "tidy",
+    needsInstall: true,
     title: "Tidy up clusters and recordings…",
     group: "Session",
     needsLab: true,
@@ -30,6 +32,7 @@ export const clusterCommands: readonly WindowCommand[] = [
   },
   {
     id: "speed",
+    needsInstall: true,
     title: "Measure one node against several…",
     group: "Cluster",
     words: "benchmark latency throughput chart",

@@ -17,6 +17,7 @@ export const scenarioCommands: readonly WindowCommand[] = [
   },
   {
     id: "hunt.run",
+    needsInstall: true,
     title: "Hunt for failures…",
     group: "Scenarios",
     needsLab: true,

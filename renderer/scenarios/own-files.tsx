@@ -5,6 +5,16 @@ import { scenarioFolder } from "./words.ts";
 /** Explains where to put own scenarios, and how to run them from a terminal. */
 export function OwnFiles() {
   const folder = useLab(({ lab }) => (lab === null ? null : scenarioFolder(lab.session.path)));
+  const isSite = useLab((state) => state.isSite);
+  if (isSite)
+    return (
+      <div className={styles["teach"]}>
+        <p>
+          Drop a scenario file on this page to play it. To run one on real processes or over many seeds,
+          install Lightcone on your computer.
+        </p>
+      </div>
+    );
   return (
     <div className={styles["teach"]}>
       <p>

@@ -43,6 +43,7 @@ export function ScenarioStart({ scenario }: { readonly scenario: ScenarioInfo })
 function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
   const seed = useStudio((state) => state.seed);
   const isRunning = useLab((state) => state.lab?.studio.run?.status === "running");
+  const isSite = useLab((state) => state.isSite);
   const problem = seedProblem(seed);
   const seedId = useId();
   const problemId = `${seedId}-problem`;
@@ -67,14 +68,16 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
         >
           Simulate
         </Button>
-        <Button
-          icon={Cpu}
-          disabled={problem !== null || isRunning}
-          title="A cluster of its own, in real time, beside the one that runs"
-          onClick={() => start("real")}
-        >
-          Run on real processes
-        </Button>
+        {!isSite && (
+          <Button
+            icon={Cpu}
+            disabled={problem !== null || isRunning}
+            title="A cluster of its own, in real time, beside the one that runs"
+            onClick={() => start("real")}
+          >
+            Run on real processes
+          </Button>
+        )}
       </div>
       <span className={styles["inline"]}>
         <label htmlFor={seedId}>Seed</label>

@@ -23,6 +23,7 @@ export const sessionCommands: readonly WindowCommand[] = [
   },
   {
     id: "session.export",
+    needsInstall: true,
     title: "Save a copy of this session as a file…",
     group: "Session",
     needsLab: true,

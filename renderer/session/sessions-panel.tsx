@@ -28,6 +28,7 @@ function Row(props: {
   const { session, cluster, isLive } = props;
   const problem = resumeProblem(session, cluster);
   const isConnected = useLab((state) => state.connected === "open");
+  const hasFiles = useLab((state) => !state.isSite);
   return (
     <tr data-shown={props.isShown}>
       <th scope="row">
@@ -38,8 +39,13 @@ function Row(props: {
       </th>
       <td>{dateText(session.createdAt)}</td>
       <td className={styles["number"]}>{groupedCount(session.events)}</td>
-      <td className={styles["number"]}>{bytesText(session.bytes)}</td>
-      <td className={styles["number"]}>{cluster === undefined ? "–" : bytesText(cluster.bytes)}</td>
+      {hasFiles && (
+        <>
+          {" "}
+          <td className={styles["number"]}>{bytesText(session.bytes)}</td>
+          <td className={styles["number"]}>{cluster === undefined ? "–" : bytesText(cluster.bytes)}</td>
+        </>
+      )}
       <td className={styles["tools"]}>
         {cluster !== undefined && !cluster.isRunning && (
           <Button
@@ -59,11 +65,13 @@ function Row(props: {
         >
           {isLive ? "Keep…" : "Open"}
         </Button>
-        <IconButton
-          icon={Download}
-          label="Save a copy as a file…"
-          onClick={() => void exportSession(session)}
-        />
+        {hasFiles && (
+          <IconButton
+            icon={Download}
+            label="Save a copy as a file…"
+            onClick={() => void exportSession(session)}
+          />
+        )}
         {!isLive && <IconButton icon={Trash2} label="Delete…" onClick={() => void deleteSession(session)} />}
       </td>
     </tr>
@@ -74,6 +82,7 @@ function Row(props: {
 export function SessionsPanel() {
   const { sessions, clusters } = useSessions();
   const mode = useLab((state) => state.mode);
+  const hasFiles = useLab((state) => !state.isSite);
   useEffect(watchSessions, []);
   const shown = mode.kind === "recorded" ? mode.session.id : null;
   const current = useLab((state) => state.lab?.session.id);
@@ -85,12 +94,13 @@ export function SessionsPanel() {
     <div className={styles["panel"]}>
       <div className={styles["bar"]}>
         <span>
-          Each recording is one file.
-          {sessions !== null &&
+          {hasFiles ? "Each recording is one file." : "This page keeps its recordings until it is reloaded."}
+          {hasFiles &&
+            sessions !== null &&
             ` Recordings take ${bytesText(bytesOf(sessions))}, the data of clusters ${bytesText(bytesOf(clusters))}.`}
         </span>
-        <Button onClick={() => runCommand("tidy")}>Tidy up…</Button>
-        {mode.kind === "live" && (
+        {hasFiles && <Button onClick={() => runCommand("tidy")}>Tidy up…</Button>}
+        {mode.kind === "live" && (hasFiles || live.length > 0) && (
           <Button icon={Save} onClick={() => runCommand("session.save")}>
             Keep this recording…
           </Button>
@@ -99,7 +109,7 @@ export function SessionsPanel() {
           Import…
         </Button>
       </div>
-      {sessions !== null && (
+      {sessions !== null && sessions.length > 0 && (
         <table className={styles["table"]}>
           <thead>
             <tr>
@@ -108,12 +118,16 @@ export function SessionsPanel() {
               <th scope="col" className={styles["number"]}>
                 Events
               </th>
-              <th scope="col" className={styles["number"]}>
-                Size
-              </th>
-              <th scope="col" className={styles["number"]}>
-                Cluster’s data
-              </th>
+              {hasFiles && (
+                <>
+                  <th scope="col" className={styles["number"]}>
+                    Size
+                  </th>
+                  <th scope="col" className={styles["number"]}>
+                    Cluster’s data
+                  </th>
+                </>
+              )}
               <th scope="col">
                 <Aloud>What can be done</Aloud>
               </th>

@@ -71,7 +71,7 @@ export async function exportSession(session: SessionInfo): Promise<void> {
 export async function deleteSession(session: SessionInfo): Promise<void> {
   const yes = await confirm({
     title: `Delete “${session.name}”?`,
-    text: `The recording of ${dateText(session.createdAt)} is deleted from the disk. ${fateOfCluster(session)}This cannot be undone.`,
+    text: `The recording of ${dateText(session.createdAt)} is deleted${labStore.getState().isSite ? "" : " from the disk"}. ${fateOfCluster(session)}This cannot be undone.`,
     confirm: "Delete the recording",
   });
   if (!yes) return;

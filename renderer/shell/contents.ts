@@ -5,7 +5,7 @@ import { modelAt } from "../../shared/trace/model.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 
 export interface Contents {
-  /** A lab answers questions about the session. An exported page has none. */
+  /** An installed lab answers questions about the session. An exported page and the site have none. */
   readonly lab: boolean;
   /** Nodes of the store, with their links and disks. Logs of other programs have none. */
   readonly cluster: boolean;
@@ -16,13 +16,13 @@ export interface Contents {
 }
 
 /** Of the whole session, so that views do not come and go with the cursor. */
-export function contentsOf({ history, mode, isPage }: LabStore): Contents {
+export function contentsOf({ history, mode, isPage, isSite }: LabStore): Contents {
   const model = modelAt(history, null);
   const cluster = mode.kind === "live" || model.cluster !== null;
   const rules = model.cluster?.consistency ?? {};
   const isAllStrong = rules[""] === "strong" && !Object.values(rules).includes("eventual");
   return {
-    lab: !isPage,
+    lab: !isPage && !isSite,
     cluster,
     ring: cluster && !isAllStrong,
     raft: model.raft.members.length > 0,

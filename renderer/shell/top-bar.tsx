@@ -2,7 +2,7 @@
 import { Ellipsis } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { runCommand } from "../base/commands.ts";
-import { places } from "../base/places.ts";
+import { installedPlaces, places } from "../base/places.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu } from "../base/ui/menu.tsx";
@@ -17,9 +17,11 @@ import { windowMenu } from "./window-menu.ts";
 
 function PlaceLinks() {
   const open = useLab((state) => state.place);
+  const isSite = useLab((state) => state.isSite);
+  const offered = places.filter((place) => !isSite || !installedPlaces.includes(place));
   return (
     <nav className={styles["places"]} aria-label="Places">
-      {places.map((place) => (
+      {offered.map((place) => (
         <button
           key={place}
           type="button"

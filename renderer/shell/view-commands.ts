@@ -1,6 +1,6 @@
 /** The commands that choose what the window shows, and how. */
 import type { WindowCommand } from "../base/commands.ts";
-import { type Place, places } from "../base/places.ts";
+import { installedPlaces, type Place, places } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
 import { type LabStore, showsMembership } from "../base/store.ts";
 import { choose } from "../lessons/progress.ts";
@@ -215,6 +215,7 @@ export const viewCommands: readonly WindowCommand[] = [
     words: placeWords[place],
     slides: "too",
     needsLab: true,
+    needsInstall: installedPlaces.includes(place),
     run: (state) => state.openPlace(place),
   })),
   ...themes.map((theme): WindowCommand => ({

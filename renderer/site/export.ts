@@ -1,6 +1,6 @@
 /** Writes a recording of the site in the formats that need nothing but code. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { formats } from "../../shared/export/formats.ts";
+import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
 import { choosePart } from "../../shared/export/part.ts";
 import { writers } from "../../shared/export/writers.ts";
 import { HandEvents } from "../../shared/saved-scenario/hand-events.ts";
@@ -22,8 +22,7 @@ export async function exportOf(
   { format, part = {} }: CommandParams<"transfer.export">,
 ): Promise<Exported> {
   const { name } = recording.info;
-  if (format === "html" || format === "session")
-    throw needsInstall(`The export as a ${formats[format].title.toLowerCase()}`);
+  if (isInstalledFormat(format)) throw needsInstall(`The export as a ${formats[format].title.toLowerCase()}`);
   if (format === "scenario") {
     const hand = new HandEvents();
     hand.add(recording.events);

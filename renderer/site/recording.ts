@@ -5,6 +5,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
+import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { plainTermsOf, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
@@ -73,20 +74,13 @@ export class Recording {
   /** The newest events, or those before the event `before`, from one keyframe to the next. */
   piece(before: number | undefined): Piece {
     const { keyframes } = this.index;
-    if (before === undefined) return { ...keyframes.newest(), last: this.last };
-    const keyframe = keyframes.before(before);
-    const from = keyframe?.from ?? 1;
-    return {
-      events: this.page(from - 1, before - from),
-      last: this.last,
-      start: keyframe && { keyframe, opening: null },
-    };
+    return before === undefined
+      ? { ...keyframes.newest(), last: this.last }
+      : pieceBefore(this, keyframes, before);
   }
 
   around(at: TimeMs): Piece {
-    const { start, next } = this.index.keyframes.around(at);
-    const from = start?.keyframe.from ?? 1;
-    return { events: this.page(from - 1, next - from), last: this.last, start };
+    return pieceAround(this, this.index.keyframes, at);
   }
 
   /** The next event after `from`, or before it, that matches. The search goes on from the other end. */

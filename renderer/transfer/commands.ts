@@ -1,6 +1,6 @@
 /** The commands for exports and imports, for keys, menus and the palette. */
 import { type ExportFormatName, exportFormatNames } from "../../shared/contract/transfer.ts";
-import { formats } from "../../shared/export/formats.ts";
+import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
 import { confirm } from "../base/ask.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";
@@ -22,13 +22,17 @@ export const transferCommands: readonly WindowCommand[] = [
   { ...exporting("export", "Export…", "html"), keys: ["Ctrl+E"] },
   ...exportFormatNames
     .filter((format) => format !== "scenario")
-    .map((format) => exporting(`export.${format}`, `Export: ${formats[format].title}…`, format)),
+    .map((format) => ({
+      ...exporting(`export.${format}`, `Export: ${formats[format].title}…`, format),
+      needsInstall: isInstalledFormat(format),
+    })),
   {
     ...exporting("export.scenario", "Save what I did as a scenario", "scenario"),
     words: "export download yaml record replay repeat run again",
     run: async () => void (await saveScenario()),
   },
-  exporting("perfetto", "Open in Perfetto…", "perfetto"),
+  // The site makes no request to another host.
+  { ...exporting("perfetto", "Open in Perfetto…", "perfetto"), needsInstall: true },
   ...(["svg", "png"] as const).map((format): WindowCommand => ({
     id: `picture.${format}`,
     title: `Save the timeline as ${format.toUpperCase()}`,
@@ -52,14 +56,15 @@ export const transferCommands: readonly WindowCommand[] = [
     title: "Import…",
     group: "Session",
     keyOnly: true,
-    async run() {
-      const text = `${importable} You can also drop files on the window.`;
+    async run(state) {
+      const text = `${importable(state)} You can also drop files on the window.`;
       if (await confirm({ title: "Import", text, confirm: "Choose files…", isHarmless: true }))
         await importFiles(await pickFiles());
     },
   },
   {
     id: "import.pattern",
+    needsInstall: true,
     title: "Import a log with your own pattern…",
     group: "Session",
     words: "shiviz govector regular expression regex delimiter",

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { type ExportFormatName, exportFormatNames } from "../../shared/contract/transfer.ts";
-import { formats } from "../../shared/export/formats.ts";
+import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
 import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -25,7 +25,10 @@ const closing = (start: () => Promise<unknown>) => (event: { preventDefault(): v
 /** Until the person chooses, a diagram shows the selection, and every other format the whole session. */
 export function ExportDialog(request: ExportRequest) {
   const [parts] = useState(() => partsOf(labStore.getState(), request.rows));
-  const [format, setFormat] = useState(request.format);
+  const { isSite } = labStore.getState();
+  const offered = exportFormatNames.filter((name) => !isSite || !isInstalledFormat(name));
+  const [format, setFormat] = useState(offered.includes(request.format) ? request.format : offered[0]!);
+  const hasViewer = format === "perfetto" && !isSite;
   const [chosen, choose] = useState(request.rows === undefined ? null : 0);
   const [withMembership, setMembership] = useState<boolean | null>(null);
   const [address, setAddress] = useState(perfettoAddress);
@@ -47,7 +50,7 @@ export function ExportDialog(request: ExportRequest) {
               value={format}
               onChange={({ target }) => setFormat(target.value as ExportFormatName)}
             >
-              {exportFormatNames.map((name) => (
+              {offered.map((name) => (
                 <option key={name} value={name}>
                   {formats[name].title} (.{formats[name].extension})
                 </option>
@@ -78,7 +81,7 @@ export function ExportDialog(request: ExportRequest) {
             />
           </>
         )}
-        {format === "perfetto" && (
+        {hasViewer && (
           <Field
             label="Address of Perfetto"
             hint="The trace goes to the tab with this address, and is not uploaded."
@@ -92,7 +95,7 @@ export function ExportDialog(request: ExportRequest) {
         <div className={styles["actions"]}>
           <Button onClick={close}>Cancel</Button>
           {isDiagram && <Button onClick={closing(() => exportSession(format, part, copy))}>Copy</Button>}
-          {format === "perfetto" && (
+          {hasViewer && (
             <Button disabled={viewer === null} onClick={closing(() => openInPerfetto(viewer!, part))}>
               Open in Perfetto
             </Button>

@@ -1,13 +1,15 @@
 /** Imports the files that somebody chooses or drops, and opens the first session. A scenario is played. */
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";
 import { sendImport } from "../base/transfer.ts";
 import { playIfScenario } from "./scenario.ts";
 
-export const importable =
-  "Lightcone opens scenarios, sketches, session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";
+export const importable = ({ isSite }: LabStore): string =>
+  isSite
+    ? "This page opens scenarios, sketches and exported pages."
+    : "Lightcone opens scenarios, sketches, session files, exported pages, ShiViz and GoVector logs, JSON Lines and OpenTelemetry JSON.";
 
 /** A regular expression cannot help with files that end like this. */
 const notLog = /\.(lightcone|sketch|mmd|mermaid|html?|jsonl?|png|jpe?g|pdf|zip)(\.gz)?$/i;
@@ -23,7 +25,7 @@ export async function importFiles(files: readonly File[], syntax: LogSyntax = {}
 }
 
 async function importSessions(files: readonly File[], syntax: LogSyntax): Promise<void> {
-  const { openRecorded, openPlace } = labStore.getState();
+  const { openRecorded, openPlace, isSite } = labStore.getState();
   try {
     const sessions = await sendImport(files, syntax);
     if (sessions === null) return;
@@ -35,7 +37,8 @@ async function importSessions(files: readonly File[], syntax: LogSyntax): Promis
         action: { label: "Show all", run: () => openPlace("recordings") },
       });
   } catch (error) {
-    if (syntax.pattern === undefined && files.some(({ name }) => notLog.test(name)))
+    // The site does not read logs.
+    if (isSite || (syntax.pattern === undefined && files.some(({ name }) => notLog.test(name))))
       showToast({ level: "error", text: sentenceOf(error) });
     else openTransferDialog({ kind: "import", files, ...syntax, error: sentenceOf(error) });
   }

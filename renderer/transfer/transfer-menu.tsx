@@ -14,11 +14,11 @@ export function TransferMenu() {
     : [
         item("export", state, Download),
         item("export.scenario", state, ListChecks),
-        item("perfetto", state, ExternalLink),
+        ...(state.isSite ? [] : [item("perfetto", state, ExternalLink)]),
         ...pictures,
         "separator",
         item("session.import", state, FolderInput),
-        item("import.pattern", state, Regex),
+        ...(state.isSite ? [] : [item("import.pattern", state, Regex)]),
       ];
   return (
     <Menu entries={entries}>

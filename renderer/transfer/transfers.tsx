@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { labStore } from "../base/store.ts";
 import { closeTransferDialog, useTransferDialog } from "../base/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { ExportDialog } from "./export-dialog.tsx";
@@ -51,7 +52,7 @@ export function Transfers() {
         <div className={styles["drop"]}>
           <p>
             <b>Drop to open</b>
-            {importable}
+            {importable(labStore.getState())}
           </p>
         </div>
       )}

@@ -9,6 +9,10 @@ export interface Format {
 
 const format = (title: string, extension: string, about: string): Format => ({ title, extension, about });
 
+/** Only an installed lab writes these. The site has neither the viewer of a page nor SQLite. */
+export const isInstalledFormat = (name: ExportFormatName): name is "html" | "session" =>
+  name === "html" || name === "session";
+
 export const formats: Readonly<Record<ExportFormatName, Format>> = {
   html: format("Web page", "html", "one file with viewer and session, for any browser, without network"),
   session: format("Session file", "lightcone", "a session file for another lab"),
