@@ -35,6 +35,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/contract",
   ],
   "shared/slides": [
+    "shared/causes/work.ts",
     "shared/sketch",
     "shared/memoise.ts",
     "shared/ids.ts",

@@ -1,16 +1,18 @@
 /**
- * Restricts what a page in our window may do, whoever wrote it: it may not navigate to another address, open windows,
- * embed other contents, get permissions that it does not need, or talk to the main process from a foreign frame.
+ * Restricts what a page in our window may do, whoever wrote it: it may not navigate to another address, open windows
+ * with content of their own, embed other contents, get permissions that it does not need, or talk to the main process from a foreign frame.
  *
  * The window shows keys and values that strangers may have written. If one of them ever became a script, these
  * restrictions would protect the machine.
  */
 import { type App, type Session, shell, type WebContents, type WebFrameMain } from "electron";
+import { presenterWindowName } from "../../shared/contract/bridge.ts";
 import { isOwnUrl } from "./scheme.ts";
 
-/** Our own pages may copy text after a click of the user. */
-const isGranted = (permission: string, url: string) =>
-  permission === "clipboard-sanitized-write" && isOwnUrl(url);
+/** Our own pages may copy text, and present slides: on the full screen, with the display awake, on a second display. */
+const granted = new Set(["clipboard-sanitized-write", "fullscreen", "screen-wake-lock", "window-management"]);
+
+const isGranted = (permission: string, url: string) => granted.has(permission) && isOwnUrl(url);
 
 /** Denies every other permission, whether it is requested or only checked. */
 export function limitPermissions(session: Session): void {
@@ -34,7 +36,11 @@ function confine(contents: WebContents): void {
   contents.on("will-frame-navigate", (event) => event.preventDefault());
   contents.on("will-redirect", (event) => event.preventDefault());
   contents.on("will-attach-webview", (event) => event.preventDefault());
-  contents.setWindowOpenHandler(({ url }) => {
+  contents.setWindowOpenHandler(({ url, frameName }) => {
+    // An empty window has the sandbox and the policy of its opener, which draws into it. It is confined like any page,
+    // so it cannot go to an address, and it closes with its opener.
+    if (url === "about:blank" && frameName === presenterWindowName && isOwnUrl(contents.getURL()))
+      return { action: "allow", overrideBrowserWindowOptions: { autoHideMenuBar: true } };
     openOutside(url);
     return { action: "deny" };
   });

@@ -15,6 +15,7 @@ export const commandGroups = [
   "Session",
   "View",
   "Help",
+  "Lessons",
 ] as const;
 type CommandGroup = (typeof commandGroups)[number];
 

@@ -271,8 +271,20 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   openView: (view, { isEnlarged = false } = {}) =>
     set(({ hidden }) =>
       view === "why"
-        ? { place: "lab", isAsking: true, enlarged: null, hidden: { ...hidden, inspector: false } }
-        : { place: "lab", view, enlarged: isEnlarged ? "view" : null, hidden: { ...hidden, views: false } },
+        ? {
+            place: "lab",
+            slides: "off",
+            isAsking: true,
+            enlarged: null,
+            hidden: { ...hidden, inspector: false },
+          }
+        : {
+            place: "lab",
+            slides: "off",
+            view,
+            enlarged: isEnlarged ? "view" : null,
+            hidden: { ...hidden, views: false },
+          },
     ),
   closeView: () => set(({ enlarged }) => ({ view: null, enlarged: enlarged === "view" ? null : enlarged })),
   closeWhy: () => set({ isAsking: false, marked: new Set() }),

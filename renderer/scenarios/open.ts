@@ -1,5 +1,6 @@
 /** Opens a recording by its id and points at events in it. */
 import { runCommand } from "../base/commands.ts";
+import { drawn } from "../base/idle.ts";
 import { labStore } from "../base/store.ts";
 
 let forget = () => {};
@@ -12,7 +13,10 @@ export async function openSession(id: string, whenRead: () => void): Promise<voi
   forget();
   const { mode, loading, openPlace } = labStore.getState();
   if (mode.kind === "recorded" && mode.session.id === id && loading === null) {
+    const wasCovered = labStore.getState().slides === "shown";
     openPlace("lab");
+    // Slides leave no timeline below them, and a new one can go to a place only after it has laid out the events.
+    if (wasCovered) await drawn();
     whenRead();
     return;
   }

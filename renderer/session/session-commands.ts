@@ -18,6 +18,7 @@ export const sessionCommands: readonly WindowCommand[] = [
     group: "Session",
     needsLab: true,
     keys: ["Ctrl+O"],
+    slides: "too",
     words: "recording replay",
     run: (state) => state.openPlace("recordings"),
   },
@@ -28,6 +29,7 @@ export const sessionCommands: readonly WindowCommand[] = [
     group: "Session",
     needsLab: true,
     words: "export file",
+    slides: "too",
     async run(state) {
       const session = state.mode.kind === "recorded" ? state.mode.session : state.lab?.session;
       if (session !== undefined) await exportSession(session);

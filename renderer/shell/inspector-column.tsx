@@ -8,6 +8,7 @@ import { Inspector } from "../inspector/inspector.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
 import { PlayedRun } from "../scenarios/played-run.tsx";
+import { isAnswered, isExplorable, useSlides } from "../slides/store.ts";
 import styles from "./inspector-column.module.css";
 
 export function InspectorColumn() {
@@ -22,6 +23,9 @@ export function InspectorColumn() {
     const shown = mode.kind === "recorded" ? mode.session.id : "";
     return last !== null && [last.session, last.watchable].includes(shown) ? last : null;
   });
+  // Somebody who comes from a slide asks about its events, so the run stands below them.
+  const hasSlides = useSlides(isExplorable);
+  const isOut = useSlides(isAnswered);
   const hasCards = isLive && (isInCard || (!hasSelection && !isAsking));
   return (
     <aside ref={column} className={styles["column"]} aria-label="Inspector" data-part="inspector">
@@ -39,12 +43,13 @@ export function InspectorColumn() {
           <Cards />
         </div>
       )}
-      {run !== null && <PlayedRun run={run} />}
-      {(hasSelection || !(hasCards || isAsking || run !== null)) && (
+      {run !== null && !hasSlides && <PlayedRun run={run} />}
+      {(hasSelection || !(hasCards || isAsking || (run !== null && !hasSlides))) && (
         <div>
           <Inspector />
         </div>
       )}
+      {run !== null && hasSlides && isOut && <PlayedRun run={run} />}
     </aside>
   );
 }

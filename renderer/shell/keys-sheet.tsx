@@ -46,7 +46,7 @@ export function KeysSheet() {
             </section>
           );
         })}
-        <section className={styles["group"]}>
+        <section className={styles["group"]} hidden={state.slides === "shown"}>
           <h3>Pointer</h3>
           <dl>
             {pointer.map(([gesture, effect]) => (

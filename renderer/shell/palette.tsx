@@ -1,10 +1,11 @@
 import { Command } from "cmdk";
 import { Search } from "lucide-react";
-import { useState } from "react";
+import { useMemo } from "react";
 import { commandGroups, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Kbd } from "../base/ui/kbd.tsx";
+import { useLessonCommands } from "../slides/lesson-commands.ts";
 import { fitOf, offersNow } from "./offers.ts";
 import styles from "./palette.module.css";
 
@@ -12,7 +13,9 @@ const close = () => labStore.getState().openOverlay(null);
 
 /** Finds commands by typing. It lists all that can run now. */
 export function Palette() {
-  const [offers] = useState(offersNow);
+  const lessons = useLessonCommands();
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- The commands of the lessons arrive a moment later.
+  const offers = useMemo(offersNow, [lessons]);
   const byId = new Map(offers.map((offer) => [offer.command.id, offer]));
   const run = (id: string) => {
     close();

@@ -3,9 +3,12 @@ import { History } from "lucide-react";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
+import { Tooltip } from "../base/ui/tooltip.tsx";
 import { dateText, plural } from "../base/words.ts";
 import { openComparison, useComparing } from "../compare/comparing.ts";
 import { LabBar } from "../controls/lab-bar.tsx";
+import { backToSlides } from "../slides/moves.ts";
+import { isExplorable, useSlides } from "../slides/store.ts";
 import styles from "./recording-bar.module.css";
 
 /** The lab names its recordings by their date, and people often do. */
@@ -17,8 +20,11 @@ export function RecordingBar() {
   const isPage = useLab((state) => state.isPage);
   const backToLive = useLab((state) => state.backToLive);
   const isCompared = useComparing(({ shown }) => shown !== null);
+  const hasSlides = useSlides(isExplorable);
   if (session === null) return null;
-  const facts = [...(hasDate(session) ? [] : [dateText(session.createdAt)]), plural(session.events, "event")];
+  const facts = hasSlides
+    ? []
+    : [...(hasDate(session) ? [] : [dateText(session.createdAt)]), plural(session.events, "event")];
   return (
     <div className={styles["bar"]} data-part="recording">
       <output className={styles["words"]}>
@@ -30,6 +36,13 @@ export function RecordingBar() {
         {session.note !== undefined && <b>{session.note}</b>}
       </output>
       <LabBar />
+      {hasSlides && (
+        <Tooltip text="Back to the slide that you came from" keys="X">
+          <Button variant="primary" onClick={backToSlides}>
+            Back to the slide
+          </Button>
+        </Tooltip>
+      )}
       {isCompared && <Button onClick={openComparison}>Back to the comparison</Button>}
       {!isPage && (
         <Button title="Your cluster has kept running" onClick={backToLive}>

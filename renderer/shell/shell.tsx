@@ -27,6 +27,8 @@ import { ComparisonView } from "../compare/comparison-view.tsx";
 import { raftCommands, raftCommandsOf } from "../actions/raft-actions.ts";
 import { slideCommands } from "../slides/commands.ts";
 import { Player } from "../slides/player.tsx";
+import { watchPresenting } from "../slides/present.ts";
+import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { watchRecordings } from "../slides/recording.ts";
 import { useSlides } from "../slides/store.ts";
 
@@ -64,6 +66,7 @@ export function Shell() {
   const isKept = useSlides(({ own }) => own !== null);
   useNodeCommands();
   useEffect(watchRecordings, []);
+  useEffect(watchPresenting, []);
   useEffect(watchRuns, []);
   useEffect(watchAnnotations, []);
   return (
@@ -82,7 +85,7 @@ export function Shell() {
             </div>
           )
         )}
-        {isOnSlides && <Player />}
+        {isOnSlides && <Player tools={<TransferMenu />} />}
       </div>
       <Dialogs />
       <Question />

@@ -8,6 +8,7 @@ import { Choice } from "../base/ui/toggle.tsx";
 import { Asked } from "../scenarios/asked.tsx";
 import { Opening } from "../scenarios/opening.tsx";
 import { StepStrip } from "../scenarios/step-strip.tsx";
+import { isExplorable, useSlides } from "../slides/store.ts";
 import { TimelineMenu } from "../timeline/menus.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
@@ -87,13 +88,15 @@ function Time() {
 }
 
 export function TimelinePanel() {
+  // Slides ask and answer by themselves.
+  const hasSlides = useSlides(isExplorable);
   return (
     <Panel name="timeline" title="Timeline" subtitle={<About />} toolbar={<Tools />}>
       <div className={styles["column"]}>
-        <Asked />
+        {!hasSlides && <Asked />}
         <div className={styles["canvas"]}>
           <Timeline />
-          <Opening />
+          {!hasSlides && <Opening />}
         </div>
         <StepStrip />
         <Time />

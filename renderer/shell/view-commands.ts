@@ -1,5 +1,5 @@
 /** The commands that choose what the window shows, and how. */
-import type { WindowCommand } from "../base/commands.ts";
+import { runCommand, type WindowCommand } from "../base/commands.ts";
 import { installedPlaces, type Place, places } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
 import { type LabStore, showsMembership } from "../base/store.ts";
@@ -74,12 +74,15 @@ const showCommands: readonly WindowCommand[] = views
 export const viewCommands: readonly WindowCommand[] = [
   {
     id: "lecture",
-    title: (state) => (state.lecture === "off" ? "Lecture mode" : "Leave lecture mode"),
+    title: (state) => (state.lecture === "off" ? "Present (lecture mode)" : "Leave lecture mode"),
     group: "View",
     keys: ["L"],
     slides: "too",
     words: "present class room projector presentation large clicker",
-    run: (state) => state.setLecture(state.lecture === "off" ? "on" : "off"),
+    run(state) {
+      if (state.lecture === "off") runCommand("slide.back");
+      state.setLecture(state.lecture === "off" ? "on" : "off");
+    },
   },
   {
     id: "lecture.blank",
@@ -115,6 +118,7 @@ export const viewCommands: readonly WindowCommand[] = [
     title: "Three things to try",
     group: "Help",
     words: "start lessons tour first",
+    slides: "too",
     needsLab: true,
     run(state) {
       if (state.mode.kind !== "live") state.backToLive();

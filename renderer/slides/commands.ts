@@ -1,21 +1,29 @@
 /** The player by key and from the palette. Clickers send arrows or Page Up and Page Down. */
 import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
-import { backToSlides, canChoose, choose, explore, go, select } from "./moves.ts";
+import {
+  backToSlides,
+  canChoose,
+  choose,
+  explore,
+  go,
+  runOnProcesses,
+  select,
+  selectNeighbour,
+} from "./moves.ts";
 import { closeDeck } from "./open.ts";
-import { deckIn, isAnswered, showSlide, useSlides } from "./store.ts";
+import { fillScreen, presentWithNotes, usePresenting } from "./present.ts";
+import { canExplain, deckIn, isExplorable, showSlide, useSlides } from "./store.ts";
 
 const slides = useSlides.getState;
 const hasDeck = () => deckIn(slides()) !== null;
-
-export const isExplorable = (): boolean => slides().own === null && slides().recorded !== null;
 
 /** What Escape does now: it undoes one thing, the innermost first. Null when there is nothing to undo. */
 function escapeOf({ lecture, isPage }: LabStore): (() => void) | null {
   if (lecture === "blank") return () => labStore.setState({ lecture: "on" });
   if (slides().selected !== null) return () => select(null);
   if (lecture === "on") return () => labStore.setState({ lecture: "off" });
-  if (slides().isExplained && isAnswered(slides())) return () => useSlides.setState({ isExplained: false });
+  if (slides().isExplained && canExplain(slides())) return () => useSlides.setState({ isExplained: false });
   return isPage ? null : closeDeck;
 }
 
@@ -43,6 +51,15 @@ export const slideCommands: readonly WindowCommand[] = [
   }),
   onSlides({ id: "slide.first", title: "First slide", keys: ["Home"], run: () => showSlide(0) }),
   onSlides({ id: "slide.last", title: "Last slide", keys: ["End"], run: () => showSlide(Infinity) }),
+  ...([1, -1] as const).map((direction) =>
+    onSlides({
+      id: direction === 1 ? "slide.event.next" : "slide.event.previous",
+      title: `Cone of the ${direction === 1 ? "next" : "previous"} event`,
+      keys: [direction === 1 ? "]" : "["],
+      enabled: () => hasDeck() && !slides().isAtEnd && slides().drawn.length > 0,
+      run: () => selectNeighbour(direction),
+    }),
+  ),
   ...Array.from({ length: choiceKeys }, (_, choice) =>
     onSlides({
       id: `slide.choose.${choice + 1}`,
@@ -58,23 +75,45 @@ export const slideCommands: readonly WindowCommand[] = [
     title: "Show or hide the explanation",
     keys: ["I"],
     words: "notes verdict expectations",
-    enabled: ({ lecture }) => hasDeck() && lecture === "off" && isAnswered(slides()),
+    enabled: ({ lecture }) => lecture === "off" && canExplain(slides()),
     run: () => useSlides.setState(({ isExplained }) => ({ isExplained: !isExplained })),
   }),
   onSlides({
     id: "slide.explore",
     title: "Explore in the lab",
-    keys: ["E"],
+    keys: ["X"],
     words: "timeline inspector detail",
-    enabled: isExplorable,
-    run: explore,
+    enabled: () => isExplorable(slides()),
+    run: () => explore(),
+  }),
+  onSlides({
+    id: "slide.real",
+    title: "Run on real processes",
+    needsLab: true,
+    needsInstall: true,
+    enabled: () => isExplorable(slides()) && slides().recorded?.source.kind === "scenario",
+    run: runOnProcesses,
+  }),
+  onSlides({
+    id: "slide.notes",
+    title: "Present with notes",
+    keys: ["N"],
+    words: "presenter speaker second display projector",
+    run: presentWithNotes,
+  }),
+  onSlides({
+    id: "slide.full",
+    title: "Full screen, while presenting",
+    keys: ["F"],
+    enabled: ({ lecture }) => lecture !== "off" && !usePresenting.getState().isFullScreen,
+    run: () => fillScreen(),
   }),
   {
     id: "slide.back",
     title: "Back to the slide",
     group: "Slides",
-    keys: ["E"],
-    enabled: (state) => state.place === "lab" && isExplorable(),
+    keys: ["X"],
+    enabled: (state) => state.place === "lab" && isExplorable(slides()),
     run: backToSlides,
   },
   onSlides({

@@ -1,9 +1,11 @@
 /** What the clicker and the buttons do in a deck. */
+import { toBase64 } from "../base/bytes.ts";
 import { drawn } from "../base/idle.ts";
 import { showEvents } from "../base/show-event.ts";
 import { labStore } from "../base/store.ts";
+import { startRun } from "../scenarios/studio.ts";
 import { playLesson } from "./open.ts";
-import { deckIn, showSlide, type Slides, useSlides } from "./store.ts";
+import { deckIn, isExplorable, showSlide, type Slides, useSlides } from "./store.ts";
 
 /** The id of the next or previous lesson of the path. */
 export function neighbourLesson({ path, lesson }: Slides, direction: 1 | -1): string | undefined {
@@ -43,12 +45,28 @@ export function select(event: number | null): void {
   useSlides.setState(({ selected }) => ({ selected: selected === event ? null : event }));
 }
 
+/** Selects the next event to the right or left. Beyond the last one, nothing is selected. */
+export function selectNeighbour(direction: 1 | -1): void {
+  useSlides.setState((state) => {
+    const place = state.drawn.indexOf(state.selected ?? 0);
+    const first = direction === 1 ? 0 : state.drawn.length - 1;
+    return { selected: state.drawn[place === -1 ? first : place + direction] ?? null };
+  });
+}
+
+/** Follows a link to an event: to its cone, or into the lab if the slide draws no events. */
+export function showEvent(event: number): void {
+  const state = useSlides.getState();
+  if (state.drawn.length > 0 || !isExplorable(state)) select(event);
+  else void explore(event);
+}
+
 /** Shows the moment of the slide in the lab, with the events that it speaks of. */
-export async function explore(): Promise<void> {
+export async function explore(wanted?: number): Promise<void> {
   const { recorded, slide, selected } = useSlides.getState();
   const { at, events } = recorded!.deck.slides[slide]!;
   const lab = labStore.getState();
-  const id = selected ?? events[0];
+  const id = wanted ?? selected ?? events[0];
   labStore.setState({ lecture: "off", enlarged: null, hidden: { ...lab.hidden, inspector: false } });
   lab.openPlace("lab");
   lab.setCursor(at);
@@ -59,6 +77,15 @@ export async function explore(): Promise<void> {
   await drawn();
   showEvents(events);
   labStore.setState({ unfolding: at !== null });
+}
+
+/** A reopened lesson is run from the text that its recording keeps. */
+export async function runOnProcesses(): Promise<void> {
+  const { lesson, recorded } = useSlides.getState();
+  const { file: name, text, seed } = recorded!.source;
+  const content = toBase64(new TextEncoder().encode(text));
+  const id = lesson ?? (await labStore.getState().run("scenario.open", { name, content }))?.scenario;
+  if (id != null) await startRun(id, "real", seed);
 }
 
 export function backToSlides(): void {

@@ -2,7 +2,8 @@
 import type { Deck } from "../../shared/slides/types.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { labStore } from "../base/store.ts";
-import { startRun } from "../scenarios/studio.ts";
+import { startRun, useStudio } from "../scenarios/studio.ts";
+import { forgetRecording } from "./recording.ts";
 import { atStart, useSlides, within } from "./store.ts";
 
 interface Opening {
@@ -54,7 +55,8 @@ export async function playLessons(ids: readonly string[], options: PlayedLessons
 
 /** Plays one lesson, and keeps the path. */
 export async function playLesson(lesson: string, slide = 0): Promise<void> {
-  useSlides.setState({ ...atStart, slide, lesson, own: null, recorded: null });
+  forgetRecording();
+  useSlides.setState({ ...atStart, slide, lesson, own: null });
   const { lab, run, openPlace } = labStore.getState();
   const last = lab?.studio.run;
   // A link may name another lesson while the one before is still being simulated.
@@ -62,13 +64,14 @@ export async function playLesson(lesson: string, slide = 0): Promise<void> {
   const isWanted = () => useSlides.getState().lesson === lesson;
   if (!isWanted() || (await startRun(lesson, "simulated", 1)) || !isWanted()) return;
   useSlides.setState({ lesson: null, path: null });
-  labStore.setState({ lecture: "off" });
   openPlace("lessons");
 }
 
 /** Leads back to where the deck came from. */
 export function closeDeck(): void {
-  const { own, lesson } = useSlides.getState();
-  labStore.setState({ lecture: "off", slides: "off" });
+  const { own, recorded, lesson } = useSlides.getState();
+  // A lesson that is still being simulated must not open afterwards.
+  if (own === null && recorded === null) useStudio.setState({ awaited: null });
+  labStore.setState({ slides: "off" });
   if (own === null) labStore.getState().openPlace(lesson === null ? "recordings" : "lessons");
 }

@@ -1,33 +1,87 @@
 /** The player of decks. It has the whole window. */
-import { ArrowLeft } from "lucide-react";
+import { TriangleAlert } from "lucide-react";
+import { type ReactNode, useEffect, useRef } from "react";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { runCommand } from "../base/commands.ts";
 import { useLab } from "../base/store.ts";
-import { Button } from "../base/ui/button.tsx";
-import { go } from "./moves.ts";
-import { closeDeck } from "./open.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
+import { reveal } from "../scenarios/studio.ts";
+import { useShownRun } from "../scenarios/use-steps.ts";
+import { Bar } from "./bar.tsx";
+import { Explanation } from "./explanation.tsx";
+import { Foot } from "./foot.tsx";
 import styles from "./player.module.css";
-import { SlideView } from "./slide-view.tsx";
-import { deckIn, useSlides } from "./store.ts";
+import { Presenter } from "./presenter.tsx";
+import { Remote } from "./remote.tsx";
+import { Stage } from "./stage.tsx";
+import { canExplain, deckIn, isAnswered, playedOf, type Slides, useSlides } from "./store.ts";
+import { slideWords } from "./words.ts";
 
-export function Player() {
-  const state = useSlides();
-  const deck = deckIn(state);
-  const isPresenting = useLab(({ lecture }) => lecture !== "off");
+function spoken(state: Slides): string {
+  const played = playedOf(state);
+  if (played === null) return "";
+  if (state.isAtEnd) return "This is the end.";
+  const { deck, history } = played;
+  const event = history?.event(state.selected ?? 0);
+  if (event !== undefined) return sentenceOf(event, history!);
+  return slideWords(deck, state.slide, state.chosen);
+}
+
+function Problems() {
+  const problems = useSlides((state) => deckIn(state)?.problems);
+  if (problems === undefined || problems.length === 0) return null;
   return (
-    <main className={styles["player"]} aria-label="Slides">
-      {!isPresenting && (
-        <header className={styles["bar"]}>
-          <Button variant="quiet" icon={ArrowLeft} onClick={closeDeck}>
-            Back
-          </Button>
-          <Button onClick={() => go(-1)}>Previous slide</Button>
-          <Button onClick={() => go(1)}>Next slide</Button>
-          <Button onClick={() => runCommand("lecture")}>Present</Button>
-        </header>
-      )}
-      <div className={styles["stage"]} data-idle={deck !== null}>
-        {deck !== null && <SlideView {...state} deck={deck} />}
+    <div className={styles["problems"]} role="alert">
+      <TriangleAlert aria-hidden />
+      <ul>
+        {problems.map((problem, index) => (
+          <li key={index}>{problem}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** From the answer on, the lab and the list of lessons may show the outcome too. */
+function useReveal(): void {
+  const run = useShownRun();
+  const isOut = useSlides((state) => state.own === null && state.recorded !== null && isAnswered(state));
+  useEffect(() => {
+    if (isOut && run !== null) reveal(run);
+  }, [isOut, run]);
+}
+
+/** `tools` stand in the bar while the deck of a recording is played. */
+export function Player({ tools }: { readonly tools: ReactNode }) {
+  const element = useRef<HTMLElement>(null);
+  const lecture = useLab((state) => state.lecture);
+  const isExplained = useSlides((state) => state.isExplained && canExplain(state));
+  const words = useSlides(spoken);
+  const isPresenting = lecture !== "off";
+  useReveal();
+  // The control that had the focus is gone or covered, and a text field would keep the keys of the clicker.
+  useEffect(() => element.current!.focus(), [isPresenting]);
+  return (
+    <main ref={element} tabIndex={-1} className={styles["player"]} aria-label="Slides">
+      {!isPresenting && <Bar tools={tools} />}
+      {!isPresenting && <Problems />}
+      <div className={styles["middle"]}>
+        <Stage />
+        {!isPresenting && isExplained && <Explanation />}
       </div>
+      {isPresenting ? <Remote /> : <Foot />}
+      <div className={styles["spoken"]} aria-live="polite" data-part="spoken">
+        <Aloud>{words}</Aloud>
+      </div>
+      {lecture === "blank" && (
+        <button
+          type="button"
+          className={styles["blank"]}
+          aria-label="Show the slide again"
+          onClick={() => runCommand("lecture.blank")}
+        />
+      )}
+      <Presenter />
     </main>
   );
 }

@@ -1,22 +1,21 @@
 /** Gives each recording that has slides its deck, wherever it was opened. */
 import type { Source } from "../../shared/contract/source.ts";
+import { parseScenario } from "../../shared/scenario/parse.ts";
 import { deckOf } from "../../shared/slides/deck.ts";
-import type { ChangedRun } from "../../shared/slides/lesson-deck.ts";
+import { type ChangedRun, hasSlides } from "../../shared/slides/lesson-deck.ts";
+import type { Deck } from "../../shared/slides/types.ts";
 import { drawn } from "../base/idle.ts";
+import { inSlices } from "../base/slices.ts";
 import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { atStart, useSlides, within } from "./store.ts";
 
-type Mode = LabStore["mode"];
+let opening = new AbortController();
 
-const isOpen = (mode: Mode): boolean => labStore.getState().mode === mode;
-
-/** Resolves when all events of the recording are here, or when another one was opened. */
-const whenRead = (mode: Mode): Promise<void> =>
+const whenRead = (): Promise<void> =>
   new Promise((resolve) => {
     const check = () => {
-      const { loading, history } = labStore.getState();
-      if (isOpen(mode) && (loading !== null || history.size === 0)) return;
+      if (labStore.getState().loading !== null) return;
       stop();
       resolve();
     };
@@ -24,43 +23,52 @@ const whenRead = (mode: Mode): Promise<void> =>
     check();
   });
 
-/** Returns false when the source has no slides. */
-function makeDeck(source: Source, changes: readonly ChangedRun[]): boolean {
+function makeDeck(source: Source, changes: readonly ChangedRun[]): Deck {
   const { history } = labStore.getState();
-  const deck = deckOf(source, history, changes);
-  if (deck === null) return false;
+  const deck = deckOf(source, history, changes)!;
   useSlides.setState(({ own, slide }) => ({
     recorded: { deck, history, source },
     ...(own === null && { slide: within(deck, slide) }),
   }));
-  return true;
+  return deck;
 }
 
-async function addChanges(mode: Mode, source: Source): Promise<void> {
-  if (useSlides.getState().recorded?.deck.slides.some(({ kind }) => kind === "change") !== true) return;
+/** The simulator is loaded behind the first slide, and works in slices, so that the clicker goes on. */
+async function addChanges(source: Source, signal: AbortSignal): Promise<void> {
   await drawn();
-  const { playChanges } = await import("../../shared/slides/changes.ts");
-  if (isOpen(mode)) makeDeck(source, playChanges(source));
+  const { playingChanges } = await import("../../shared/slides/changes.ts");
+  const changes = await inSlices(playingChanges(source), signal, () => undefined);
+  if (changes !== null) makeDeck(source, changes);
 }
 
-async function openSlides(mode: Mode): Promise<void> {
-  const { connection } = labStore.getState();
-  const isKept = mode.kind === "recorded" && !mode.session.recording;
-  const source = isKept
-    ? (await connection!.call("session.source", { session: mode.session.id })).source
-    : null;
-  if (!isOpen(mode)) return;
+/** Null unless the open recording has slides. */
+async function sourceOf({ mode, connection }: LabStore): Promise<Source | null> {
+  if (mode.kind === "live" || mode.session.recording) return null;
+  const { source } = await connection!.call("session.source", { session: mode.session.id });
+  return source?.kind === "scenario" && !hasSlides(parseScenario(source.text, source.file)) ? null : source;
+}
+
+/** `signal` ends it when another recording is opened. */
+async function openSlides(signal: AbortSignal): Promise<void> {
+  const source = await sourceOf(labStore.getState());
+  if (signal.aborted) return;
+  if (source === null) return showLab();
   // The lab would show the whole run, and with it the answer, while the events are read.
-  if (source !== null && labStore.getState().slides === "wanted") labStore.setState({ slides: "shown" });
-  if (source !== null) await whenRead(mode);
-  if (!isOpen(mode)) return;
-  if (source !== null && makeDeck(source, [])) await addChanges(mode, source);
-  else showLab();
+  if (labStore.getState().slides === "wanted") labStore.setState({ slides: "shown" });
+  await whenRead();
+  if (signal.aborted) return;
+  if (makeDeck(source, []).slides.some(({ kind }) => kind === "change")) await addChanges(source, signal);
 }
 
 function showLab(): void {
   const { own, recorded } = useSlides.getState();
   if (own === null && recorded === null) labStore.setState({ slides: "off" });
+}
+
+/** Drops the deck of the open recording, because another lesson takes its place. */
+export function forgetRecording(): void {
+  opening.abort();
+  useSlides.setState({ recorded: null });
 }
 
 function follow({ mode, lab }: LabStore): void {
@@ -72,8 +80,11 @@ function follow({ mode, lab }: LabStore): void {
     const path = state.path?.lessons.includes(lesson ?? "") === true ? state.path : null;
     return { ...atStart, ...(isAwaited && { slide: state.slide }), recorded: null, lesson, path };
   });
-  openSlides(mode).catch((error: unknown) => {
-    if (!isOpen(mode)) return;
+  opening.abort();
+  opening = new AbortController();
+  const { signal } = opening;
+  openSlides(signal).catch((error: unknown) => {
+    if (signal.aborted) return;
     showToast({ level: "error", text: `The slides could not be made. ${sentenceOf(error)}` });
     showLab();
   });

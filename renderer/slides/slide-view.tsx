@@ -1,19 +1,31 @@
 /** One slide, scaled to its room. */
-import { type MouseEvent, useMemo } from "react";
+import { type MouseEvent, useEffect, useMemo } from "react";
 import { drawSlide, sizeFor } from "../../shared/slides/draw-slide.ts";
 import type { Deck } from "../../shared/slides/types.ts";
-import type { Box, Target } from "../../shared/story/picture/shapes.ts";
+import type { Box, Shape, Target } from "../../shared/story/picture/shapes.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";
 import { choose, select } from "./moves.ts";
 import styles from "./slide-view.module.css";
 import { useMeasure } from "./use-measure.ts";
 
-export interface SlideProps {
+interface SlideProps {
   readonly deck: Deck;
   readonly slide: number;
   readonly chosen: number | null;
   readonly selected: number | null;
+  /** Gets the ids of the events that can be clicked, from left to right. */
+  readonly onDrawn?: (events: readonly number[]) => void;
+}
+
+/** Each event that has a cone lies under a circle that catches the pointer. */
+function eventsIn(shapes: readonly Shape[]): number[] {
+  const signs = shapes.flatMap((shape) =>
+    shape.kind === "circle" && shape.target?.kind === "event"
+      ? [{ id: shape.target.id, x: shape.centre[0] }]
+      : [],
+  );
+  return [...new Set(signs.sort((a, b) => a.x - b.x).map(({ id }) => id))];
 }
 
 function selectClicked({ target }: MouseEvent): void {
@@ -29,7 +41,7 @@ const scaled = ({ left, top, right, bottom }: Box, scale: number) => ({
   height: (bottom - top) * scale,
 });
 
-export function SlideView({ deck, slide, chosen, selected }: SlideProps) {
+export function SlideView({ deck, slide, chosen, selected, onDrawn }: SlideProps) {
   const [element, room] = useSize<HTMLDivElement>();
   const measure = useMeasure();
   const hasRoom = room !== null && room.width > 0 && room.height > 0;
@@ -41,6 +53,7 @@ export function SlideView({ deck, slide, chosen, selected }: SlideProps) {
         : drawSlide(deck, slide, { width, height, measure }, { chosen, selected }),
     [deck, slide, width, height, measure, chosen, selected],
   );
+  useEffect(() => onDrawn?.(eventsIn(drawn?.layers.flat() ?? [])), [drawn, onDrawn]);
   const scale = hasRoom ? Math.min(room.width / width, room.height / height) : 0;
   return (
     <div ref={element} className={styles["room"]} data-idle={drawn !== null}>

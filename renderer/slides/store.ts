@@ -39,6 +39,8 @@ export interface Slides extends Progress {
   /** The id of the scenario that is played or being opened. Null for a deck that came from a file or a sketch. */
   readonly lesson: string | null;
   readonly path: Path | null;
+  /** The ids of the events that the slide draws, from left to right. */
+  readonly drawn: readonly number[];
 }
 
 export const atStart: Progress = {
@@ -55,12 +57,16 @@ export const useSlides = create<Slides>()(() => ({
   own: null,
   lesson: null,
   path: null,
+  drawn: [],
 }));
 
 export const playedOf = ({ own, recorded }: Slides): Played | null => own ?? recorded;
 
 /** Null while a deck is being opened. */
 export const deckIn = (state: Slides): Deck | null => playedOf(state)?.deck ?? null;
+
+/** Whether the lab can show the events of the deck. */
+export const isExplorable = ({ own, recorded }: Slides): boolean => own === null && recorded !== null;
 
 /** The nearest slide that the deck has. */
 export const within = ({ slides }: Deck, slide: number): number =>
@@ -80,3 +86,8 @@ export function isAnswered(state: Slides): boolean {
   const answer = slides.findIndex(({ kind }) => kind === "answer" || kind === "why" || kind === "change");
   return state.slide >= (answer === -1 ? slides.length - 1 : answer);
 }
+
+/** Whether there is an explanation or a verdict, and it may be shown. */
+export const canExplain = (state: Slides): boolean =>
+  isAnswered(state) &&
+  (deckIn(state)?.notes != null || (state.own === null && state.recorded?.source.kind === "scenario"));

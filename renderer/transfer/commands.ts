@@ -14,6 +14,7 @@ const exporting = (id: string, title: string, format: ExportFormatName): WindowC
   group: "Session",
   words: `download share ${format} ${formats[format].extension}`,
   needsLab: true,
+  slides: "too",
   enabled: ({ history }) => history.size > 0,
   run: () => openTransferDialog({ kind: "export", format }),
 });
@@ -47,6 +48,7 @@ export const transferCommands: readonly WindowCommand[] = [
     group: "Session",
     words:
       "open file scenario yaml sketch mermaid session recording page log shiviz govector jsonl opentelemetry",
+    slides: "too",
     needsLab: true,
     run: async () => importFiles(await pickFiles()),
   },
@@ -56,6 +58,7 @@ export const transferCommands: readonly WindowCommand[] = [
     title: "Import…",
     group: "Session",
     keyOnly: true,
+    slides: "too",
     async run(state) {
       const text = `${importable(state)} You can also drop files on the window.`;
       if (await confirm({ title: "Import", text, confirm: "Choose files…", isHarmless: true }))
@@ -68,6 +71,7 @@ export const transferCommands: readonly WindowCommand[] = [
     title: "Import a log with your own pattern…",
     group: "Session",
     words: "shiviz govector regular expression regex delimiter",
+    slides: "too",
     needsLab: true,
     async run() {
       const files = await pickFiles();

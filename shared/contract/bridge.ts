@@ -2,6 +2,9 @@
 import type { FrameChannel } from "./client.ts";
 import type { ClientFrame, HostFrame } from "./contract.ts";
 
+/** The name of the one other window that a page may open in the desktop shell: an empty one, for a presenter's notes. */
+export const presenterWindowName = "lightcone-presenter";
+
 export interface LightconeBridge {
   send(frame: ClientFrame): void;
   onFrame(listener: (frame: HostFrame) => void): () => void;

@@ -1,18 +1,30 @@
 /** Simulates the runs of a lesson in which one thing is changed. A window loads this file only when it needs them. */
+import { finish, type Work } from "../causes/work.ts";
 import type { Source } from "../contract/source.ts";
 import { changed } from "../scenario/change.ts";
 import { parseScenario } from "../scenario/parse.ts";
-import { simulate } from "../simulation/simulate.ts";
+import { virtualMsMax } from "../simulation/simulate.ts";
+import { Simulation } from "../simulation/simulation.ts";
 import { History } from "../trace/history.ts";
 import type { ChangedRun } from "./lesson-deck.ts";
 
-export function playChanges({ kind, text, file, seed }: Source): ChangedRun[] {
-  if (kind !== "scenario") return [];
-  return (parseScenario(text, file).changes ?? []).map((_, index) => {
+/** A few milliseconds of work. */
+const happeningsAtOnce = 20;
+
+export function* playingChanges({ kind, text, file, seed }: Source): Work<ChangedRun[]> {
+  const changes = kind === "scenario" ? (parseScenario(text, file).changes ?? []) : [];
+  const runs: ChangedRun[] = [];
+  for (const index of changes.keys()) {
     const scenario = changed(text, file, index);
-    const { record, verdict } = simulate({ scenario, seed, version: "", buggify: false, hasher: null });
+    const simulation = new Simulation({ scenario, seed, version: "", buggify: false, hasher: null });
+    do yield index / changes.length;
+    while (simulation.virtualMs < virtualMsMax && simulation.advance(virtualMsMax, happeningsAtOnce));
+    const { record, verdict } = simulation.result();
     const history = new History();
     history.append(record.events);
-    return { history, holds: verdict.verdict === "holds" };
-  });
+    runs.push({ history, holds: verdict.verdict === "holds" });
+  }
+  return runs;
 }
+
+export const playChanges = (source: Source): ChangedRun[] => finish(playingChanges(source));

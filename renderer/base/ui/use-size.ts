@@ -22,7 +22,8 @@ export function useSize<Element extends HTMLElement>(): readonly [RefObject<Elem
           : { width, height, em },
       );
     };
-    const sizes = new ResizeObserver(measure);
+    // The presenter's window has frames of its own, and an observer works in those of the window that made it.
+    const sizes = new (target.ownerDocument.defaultView ?? window).ResizeObserver(measure);
     sizes.observe(target);
     const theme = new MutationObserver(measure);
     theme.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] });

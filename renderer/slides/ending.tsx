@@ -1,0 +1,39 @@
+/** Behind the last slide: it says that this is the end, and offers the ways on. */
+import { ArrowRight, RotateCcw } from "lucide-react";
+import { useEffect } from "react";
+import type { Deck } from "../../shared/slides/types.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { useStudio, watchScenarios } from "../scenarios/studio.ts";
+import { lessonAfter } from "../scenarios/words.ts";
+import { closeDeck, playLesson, playLessons } from "./open.ts";
+import styles from "./player.module.css";
+import { atStart, useSlides } from "./store.ts";
+
+export function Ending({ deck }: { readonly deck: Deck }) {
+  const { lesson, path, own } = useSlides();
+  const isPage = useLab((state) => state.isPage);
+  const scenarios = useStudio((state) => state.scenarios);
+  useEffect(() => (lesson === null ? undefined : watchScenarios()), [lesson]);
+  const next = lesson === null || path !== null ? null : lessonAfter(scenarios ?? [], lesson);
+  const again = () => (path === null ? useSlides.setState(atStart) : void playLesson(path.lessons[0]!));
+  const toLessons = () => labStore.getState().openPlace("lessons");
+  return (
+    <section className={styles["ending"]} aria-label="The end">
+      <p>{path !== null ? "End of the path" : lesson !== null ? "End of the lesson" : "End of the slides"}</p>
+      <h2>{path === null ? deck.title : (path.title ?? `${path.lessons.length} lessons`)}</h2>
+      <div>
+        {next !== null && (
+          <Button variant="primary" icon={ArrowRight} onClick={() => void playLessons([next.id])}>
+            Next lesson: {next.name}
+          </Button>
+        )}
+        <Button icon={RotateCcw} onClick={again}>
+          From the start
+        </Button>
+        {own !== null && <Button onClick={closeDeck}>Close the slides</Button>}
+        {own === null && !isPage && <Button onClick={toLessons}>All lessons</Button>}
+      </div>
+    </section>
+  );
+}

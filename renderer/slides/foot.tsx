@@ -1,0 +1,70 @@
+/** The row below a slide: the events that it speaks of, and the buttons of the clicker. */
+import { ChevronLeft, ChevronRight } from "lucide-react";
+import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { Button, IconButton } from "../base/ui/button.tsx";
+import styles from "./bars.module.css";
+import { canGo, go, neighbourLesson, showEvent } from "./moves.ts";
+import { deckIn, playedOf, useSlides } from "./store.ts";
+
+function EventLinks() {
+  const state = useSlides();
+  const { selected, drawn } = state;
+  const played = playedOf(state);
+  const slide = state.isAtEnd ? undefined : played?.deck.slides[state.slide];
+  const history = played?.history;
+  const ids =
+    slide === undefined ? [] : [...new Set([...slide.events, ...(selected === null ? [] : [selected])])];
+  const events = ids.flatMap((id) => history?.event(id) ?? []);
+  if (history === undefined || events.length === 0) {
+    const isChoice = slide?.kind === "question" && played!.deck.choices.length > 0;
+    const canClick = slide !== undefined && drawn.length > 0;
+    const hint = isChoice
+      ? "Choose an answer, then go on."
+      : canClick
+        ? "Click an event to see its cone."
+        : "";
+    return <p className={styles["hint"]}>{hint}</p>;
+  }
+  return (
+    <ul className={styles["links"]} aria-label="Events of this slide">
+      {events.map((event) => (
+        <li key={event.id}>
+          <button
+            type="button"
+            title={sentenceOf(event, history)}
+            aria-pressed={event.id === selected}
+            onClick={() => showEvent(event.id)}
+          >
+            {sentenceOf(event, history)}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function Foot() {
+  const state = useSlides();
+  const count = deckIn(state)?.slides.length;
+  const isLast = state.slide + 1 === count && neighbourLesson(state, 1) !== undefined;
+  return (
+    <footer className={styles["foot"]}>
+      <EventLinks />
+      <nav className={styles["clicker"]} aria-label="Clicker">
+        <IconButton
+          icon={ChevronLeft}
+          label="Previous slide"
+          keys="ArrowLeft"
+          variant="plain"
+          aria-disabled={!canGo(state, -1)}
+          onClick={() => go(-1)}
+        />
+        <span>{count === undefined ? "" : state.isAtEnd ? "End" : `${state.slide + 1} of ${count}`}</span>
+        <Button variant="primary" aria-disabled={!canGo(state, 1)} onClick={() => go(1)}>
+          {isLast ? "Next lesson" : "Next slide"}
+          <ChevronRight aria-hidden />
+        </Button>
+      </nav>
+    </footer>
+  );
+}

@@ -1,0 +1,39 @@
+/** Lets the palette find each lesson by its name. */
+import { useEffect, useState } from "react";
+import type { ScenarioInfo } from "../../shared/contract/studio.ts";
+import { registerCommands, type WindowCommand } from "../base/commands.ts";
+import { labStore } from "../base/store.ts";
+import { inOrder } from "../scenarios/words.ts";
+import { playLessons } from "./open.ts";
+
+const commandOf = ({ id, lesson, name }: ScenarioInfo): WindowCommand => ({
+  id: `play.${id}`,
+  title: `Lesson ${lesson}: ${name}`,
+  group: "Lessons",
+  slides: "too",
+  run: () => playLessons([id]),
+});
+
+/** Registers a command for each lesson while the component is mounted. Returns their number. */
+export function useLessonCommands(): number {
+  const [count, setCount] = useState(0);
+  useEffect(() => {
+    let remove: (() => void) | null = () => undefined;
+    const add = ({ scenarios }: { readonly scenarios: readonly ScenarioInfo[] }) => {
+      if (remove === null) return;
+      const lessons = inOrder(scenarios).filter(({ lesson, error }) => lesson !== null && error === null);
+      remove = registerCommands(lessons.map(commandOf));
+      setCount(lessons.length);
+    };
+    // An exported page has no lessons, and a lab may be out of reach. The other commands work all the same.
+    labStore
+      .getState()
+      .connection?.call("scenario.list", {})
+      .then(add, () => undefined);
+    return () => {
+      remove?.();
+      remove = null;
+    };
+  }, []);
+  return count;
+}

@@ -1,0 +1,137 @@
+/** Presenting a deck: the full screen, a display that stays awake, and the presenter's window. */
+import { create } from "zustand";
+import { presenterWindowName } from "../../shared/contract/bridge.ts";
+import { handleKey } from "../base/commands.ts";
+import { labStore, type LabStore } from "../base/store.ts";
+import { showToast } from "../base/toasts.ts";
+
+/** The parts of the Window Management API that are used here. Only Chromium has it. */
+interface Display {
+  readonly availLeft: number;
+  readonly availTop: number;
+  readonly availWidth: number;
+  readonly availHeight: number;
+  readonly isInternal: boolean;
+  readonly isPrimary: boolean;
+}
+type Managed = Window & {
+  readonly screen: { readonly isExtended?: boolean };
+  getScreenDetails?(): Promise<{ readonly screens: readonly Display[] }>;
+};
+
+export const usePresenting = create<{
+  /** The presenter's window. */
+  readonly notes: Window | null;
+  readonly isFullScreen: boolean;
+}>()(() => ({ notes: null, isFullScreen: false }));
+
+export const isPresenting = ({ slides, lecture }: LabStore): boolean =>
+  slides === "shown" && lecture !== "off";
+
+const stop = () => labStore.setState({ lecture: "off" });
+
+/** A frame or a phone may refuse. The slide then fills the page instead. */
+export async function fillScreen(screen?: Display): Promise<void> {
+  if (!document.fullscreenEnabled) return;
+  const options = { navigationUI: "hide", ...(screen !== undefined && { screen }) } as const;
+  await document.documentElement.requestFullscreen(options).catch(() => undefined);
+}
+
+/** Null with one display, and where the browser or the person does not tell. */
+async function twoDisplays(): Promise<{ presenter: Display; audience: Display } | null> {
+  const managed = window as Managed;
+  if (managed.screen.isExtended !== true) return null;
+  const screens = (await managed.getScreenDetails?.().catch(() => undefined))?.screens ?? [];
+  const presenter =
+    screens.find(({ isInternal }) => isInternal) ?? screens.find(({ isPrimary }) => isPrimary);
+  const audience = screens.find((screen) => screen !== presenter);
+  return presenter === undefined || audience === undefined ? null : { presenter, audience };
+}
+
+const placeOn = ({ availLeft, availTop, availWidth, availHeight }: Display) =>
+  `left=${availLeft},top=${availTop},width=${availWidth},height=${availHeight}`;
+
+/** The window is empty. This page draws into it, so it needs the styles and the key handler of this page. */
+function furnish(notes: Window): void {
+  const { head, body, documentElement } = notes.document;
+  const styles = [...document.querySelectorAll('style, link[rel="stylesheet"]')].map((style) =>
+    Object.assign(style.cloneNode(true), style instanceof HTMLLinkElement && { href: style.href }),
+  );
+  head.replaceChildren(...styles);
+  body.replaceChildren();
+  documentElement.lang = "en";
+  notes.document.title = "Notes · Lightcone";
+  notes.document.addEventListener("keydown", handleKey);
+  notes.addEventListener("pagehide", () => usePresenting.setState({ notes: null }));
+}
+
+/**
+ * With two known displays, the slides fill one and the notes the other. Otherwise both are windows to drag, because a
+ * browser leaves the full screen when a window opens over it.
+ */
+export async function presentWithNotes(): Promise<void> {
+  const opened = usePresenting.getState().notes;
+  if (opened !== null) return opened.focus();
+  const displays = await twoDisplays();
+  if (displays !== null) await fillScreen(displays.audience);
+  const place = displays === null ? "width=1100,height=700" : placeOn(displays.presenter);
+  const notes = window.open("about:blank", presenterWindowName, `popup,${place}`);
+  if (notes === null) {
+    const text = "The browser blocked the window for your notes. Allow pop-ups for this page, and try again.";
+    showToast({ level: "error", text, action: { label: "Try again", run: () => void presentWithNotes() } });
+    if (document.fullscreenElement === null) return;
+  } else {
+    furnish(notes);
+    usePresenting.setState({ notes });
+  }
+  labStore.setState({ lecture: "on" });
+}
+
+/** The browser releases the lock whenever the page is hidden, so it is taken again. */
+function keepAwake(signal: AbortSignal): void {
+  const lock = async () => {
+    if (document.visibilityState !== "visible" || !("wakeLock" in navigator)) return;
+    // A device that saves its battery may refuse. The lecture goes on without the lock.
+    const held = await navigator.wakeLock.request("screen").catch(() => null);
+    if (signal.aborted) await held?.release();
+    else signal.addEventListener("abort", () => void held?.release());
+  };
+  document.addEventListener("visibilitychange", () => void lock(), { signal });
+  void lock();
+}
+
+function present(signal: AbortSignal): void {
+  const closeNotes = () => usePresenting.getState().notes?.close();
+  const follow = () => {
+    const isFullScreen = document.fullscreenElement !== null;
+    usePresenting.setState({ isFullScreen });
+    // The browser keeps the Escape that leaves the full screen to itself.
+    if (!isFullScreen && usePresenting.getState().notes === null) stop();
+  };
+  document.addEventListener("fullscreenchange", follow, { signal });
+  addEventListener("pagehide", closeNotes, { signal });
+  signal.addEventListener("abort", () => {
+    closeNotes();
+    usePresenting.setState({ notes: null, isFullScreen: false });
+    if (document.fullscreenElement !== null) void document.exitFullscreen();
+  });
+  keepAwake(signal);
+  if (document.fullscreenElement !== null) follow();
+  else if (usePresenting.getState().notes === null) void fillScreen();
+}
+
+/** Lecture mode on a deck is presenting. Returns the function that stops watching. */
+export function watchPresenting(): () => void {
+  let ending: AbortController | null = null;
+  const follow = () => {
+    const isOn = isPresenting(labStore.getState());
+    if (isOn === (ending !== null)) return;
+    const before = ending;
+    ending = isOn ? new AbortController() : null;
+    if (ending !== null) return present(ending.signal);
+    before?.abort();
+    stop();
+  };
+  follow();
+  return labStore.subscribe(follow);
+}

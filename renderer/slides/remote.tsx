@@ -1,0 +1,54 @@
+/** The buttons over a presented slide. They appear when the pointer moves, and when they have the focus. */
+import { ChevronLeft, ChevronRight, EyeOff, Maximize, NotebookText, X } from "lucide-react";
+import { useEffect, useState } from "react";
+import { runCommand } from "../base/commands.ts";
+import { IconButton } from "../base/ui/button.tsx";
+import styles from "./player.module.css";
+import { usePresenting } from "./present.ts";
+
+const restMs = 2_500;
+
+function usePointerMoves(): boolean {
+  const [isMoving, setMoving] = useState(false);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const ending = new AbortController();
+    const wake = () => {
+      setMoving(true);
+      clearTimeout(timer);
+      timer = setTimeout(() => setMoving(false), restMs);
+    };
+    for (const name of ["pointermove", "pointerdown"])
+      addEventListener(name, wake, { signal: ending.signal });
+    return () => {
+      ending.abort();
+      clearTimeout(timer);
+    };
+  }, []);
+  return isMoving;
+}
+
+const runs = (id: string) => () => void runCommand(id);
+
+export function Remote() {
+  const { isFullScreen, notes } = usePresenting();
+  return (
+    <nav className={styles["remote"]} aria-label="Clicker" data-awake={usePointerMoves()}>
+      <IconButton
+        icon={ChevronLeft}
+        label="Previous slide"
+        keys="ArrowLeft"
+        onClick={runs("slide.previous")}
+      />
+      <IconButton icon={ChevronRight} label="Next slide" keys="ArrowRight" onClick={runs("slide.next")} />
+      <IconButton icon={EyeOff} label="Blank the screen" keys="B" onClick={runs("lecture.blank")} />
+      {notes === null && (
+        <IconButton icon={NotebookText} label="Present with notes" keys="N" onClick={runs("slide.notes")} />
+      )}
+      {!isFullScreen && document.fullscreenEnabled && (
+        <IconButton icon={Maximize} label="Full screen" keys="F" onClick={runs("slide.full")} />
+      )}
+      <IconButton icon={X} label="Stop presenting" keys="Escape" onClick={runs("lecture")} />
+    </nav>
+  );
+}
