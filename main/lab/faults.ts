@@ -4,7 +4,14 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { LabError } from "../../shared/contract/errors.ts";
-import { checkRemove, checkWipe, pidOf, pidToPause, pidToResume } from "../../shared/lab/node-checks.ts";
+import {
+  checkRemove,
+  checkWipe,
+  pidOf,
+  pidToPause,
+  pidToResume,
+  pidToStop,
+} from "../../shared/lab/node-checks.ts";
 import type { LabFaults, StoreChange } from "../../shared/lab/types.ts";
 import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
 import type { ManagedNode } from "./managed-node.ts";
@@ -119,8 +126,7 @@ export class NodeFaults implements LabFaults {
   }
 
   #stop(node: ManagedNode): Promise<void> {
-    const pid = pidOf(node);
-    this.#recorder.lab("stop", { node: node.id, pid });
+    this.#recorder.lab("stop", { node: node.id, pid: pidToStop(node) });
     return node.stop(true);
   }
 

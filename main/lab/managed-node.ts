@@ -11,6 +11,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, NodeState, NodeStatus } from "../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../shared/contract/storage.ts";
 import { withDiskFault } from "../../shared/lab/disk-faults.ts";
+import { pidToStop } from "../../shared/lab/node-checks.ts";
 import type { LabToNode, NodeToLab } from "../worker/control.ts";
 import type { NodeCommand, NodeExit, NodeProcess, ProcessHost } from "./process-host.ts";
 import { loopback } from "./ports.ts";
@@ -178,12 +179,7 @@ export class ManagedNode {
   /** The node leaves the cluster, flushes and ends. Without `leave` the others will take it for dead. */
   async stop(leave: boolean, ms = stopMs): Promise<void> {
     this.#running();
-    if (this.#status === "paused") {
-      throw new LabError(
-        "wrong_state",
-        `${this.id} is paused and cannot stop by itself: resume it first, or kill it.`,
-      );
-    }
+    pidToStop(this);
     this.#intent = "stop";
     this.#setStatus("stopping");
     this.send({ kind: "stop", leave });

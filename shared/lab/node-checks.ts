@@ -26,6 +26,14 @@ export function pidToResume(node: LabNode): number {
   throw new LabError("wrong_state", `${node.id} is not paused.`);
 }
 
+export function pidToStop(node: LabNode): number {
+  if (node.status !== "paused") return pidOf(node);
+  throw new LabError(
+    "wrong_state",
+    `${node.id} is paused and cannot stop by itself: resume it first, or kill it.`,
+  );
+}
+
 export function checkRemove({ id }: LabNode, all: readonly LabNode[]): void {
   if (all.length === 1)
     throw new LabError("wrong_state", `${id} is the last node: start a new cluster instead of removing it.`);

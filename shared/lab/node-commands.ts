@@ -102,6 +102,8 @@ export function nodeHandlers(cluster: () => LabCluster) {
 
 /** Whether the node is still in this state, in the same process. */
 function standing({ supervisor }: LabCluster, node: string, status: NodeStatus): () => boolean {
+  // A node that was killed while it was being removed is gone already.
+  if (supervisor.statusOf(node) === undefined) return () => false;
   const { life } = supervisor.get(node);
   return () => supervisor.statusOf(node) === status && supervisor.get(node).life === life;
 }

@@ -22,6 +22,10 @@ export class RuleTable {
     return this.#rules.length === 0 && this.#clogged.length === 0;
   }
 
+  get all(): readonly ActiveRule[] {
+    return this.#rules;
+  }
+
   add(rule: MessageRule): void {
     this.#lastId += 1;
     this.#rules.push({ id: this.#lastId, rule, seen: {} });

@@ -13,7 +13,7 @@ import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
 import { transactionOf } from "../scenario/transactions.ts";
 import type { CallOutcome } from "../runtime/runtime.ts";
 import type { TransactionResult } from "../strong/operations.ts";
-import type { SimulatedHost } from "./host.ts";
+import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 export interface ClientsOptions {
@@ -22,87 +22,93 @@ export interface ClientsOptions {
   readonly random: () => number;
   /** The process that runs on the node now. */
   readonly running: (node: NodeId) => SimulatedHost | undefined;
-  returned(call: ClientCall, answer: CallAnswer): void;
+}
+
+/** One request to a node. Either `answered` or `failed` is called, once. */
+export interface Visit<Answer> {
+  /** Called when the request has reached a process. */
+  send(host: SimulatedHost, caller: Caller<Answer>): void;
+  readonly timeoutUs: number;
+  answered(answer: Answer): void;
+  /** `definite`: the request certainly had no effect. */
+  failed(code: "unreachable" | "timed_out", message: string, definite: boolean): void;
 }
 
 /** Time for a message between a client and its node. Up to the same time is added at random. */
 const wayUs = 100;
-/**
- * Time-out of a client. It is longer than the coordinator's, so that the coordinator's own error arrives. The lab's
- * client has the same.
- */
+/** Time-out of a scenario's client. It is longer than the coordinator's, so that the coordinator's own error arrives. */
 const answerUs = 8_000_000;
 
 export class Clients {
   readonly #options: ClientsOptions;
-  /** Calls that have no answer yet. */
-  readonly #open = new Map<number, ClientCall>();
 
   constructor(options: ClientsOptions) {
     this.#options = options;
   }
 
-  /** The answer comes once through `returned`, at the latest after 8 s of virtual time. */
-  call(call: ClientCall): void {
-    const { time } = this.#options;
-    this.#open.set(call.id, call);
-    time.after(this.#way(), () => this.#arrive(call));
-    time.after(answerUs, () => {
-      this.#answer(
-        call,
-        failed("timed_out", `${call.node} did not answer within ${answerUs / 1e6} s.`, false),
-      );
+  /** A call of a scenario. The answer comes once, at the latest after 8 s of virtual time. */
+  call(call: ClientCall, returned: (answer: CallAnswer) => void): void {
+    const answered = (answer: CallAnswer) => returned(harmless(call, answer));
+    this.visit<CallAnswer>(call.node, {
+      send: (host, caller) => send(host, call, caller),
+      timeoutUs: answerUs,
+      answered,
+      failed: (code, message, definite) => answered(failed(code, message, definite)),
     });
   }
 
-  #arrive(call: ClientCall): void {
-    const host = this.#options.running(call.node);
-    if (host === undefined) {
-      const message = `${call.node} cannot be reached: choose another node.`;
-      this.#back(call, failed("unreachable", message, true));
-      return;
-    }
-    const broken = () => {
-      const message = `The connection to ${call.node} broke before it answered.`;
-      this.#back(call, failed("unreachable", message, false));
+  visit<Answer>(node: NodeId, visit: Visit<Answer>): void {
+    const { time, running } = this.#options;
+    let isOpen = true;
+    const end = (tell: () => void) => {
+      if (!isOpen) return;
+      isOpen = false;
+      tell();
     };
-    const { request } = call;
-    if (request.kind === "act") {
-      host.act(request.act, {
-        answered: (answer, id) => this.#back(call, answerToAct(answer, id)),
-        broken,
+    const back = (tell: () => void) => time.after(this.#way(), () => end(tell));
+    const unreachable = (message: string, definite: boolean) =>
+      back(() => visit.failed("unreachable", message, definite));
+    time.after(this.#way(), () => {
+      const host = running(node);
+      if (host === undefined) return unreachable(`${node} cannot be reached: choose another node.`, true);
+      visit.send(host, {
+        answered: (answer) => back(() => visit.answered(answer)),
+        broken: () => unreachable(`The connection to ${node} broke before it answered.`, false),
       });
-      return;
-    }
-    if (request.kind !== "data") {
-      const [asked, token] =
-        request.kind === "steer" ? [request.order] : [transactionOf(request.body), request.token];
-      host.strong(asked, token, {
-        answered: (outcome) => this.#back(call, answerToStrong(outcome, request.kind === "transaction")),
-        broken,
-      });
-      return;
-    }
-    const { kind: _, session, ...asked } = request;
-    const isCausal = asked.consistency === "causal";
-    host.request(
-      { ...asked, ...(isCausal && { session: typeof session === "object" ? session : {} }) },
-      { answered: (outcome, id) => this.#back(call, answerToData(asked.token, outcome, id)), broken },
+    });
+    time.after(visit.timeoutUs, () =>
+      end(() =>
+        visit.failed("timed_out", `${node} did not answer within ${visit.timeoutUs / 1e6} s.`, false),
+      ),
     );
-  }
-
-  #back(call: ClientCall, answer: CallAnswer): void {
-    this.#options.time.after(this.#way(), () => this.#answer(call, answer));
-  }
-
-  #answer(call: ClientCall, answer: CallAnswer): void {
-    if (!this.#open.delete(call.id)) return;
-    this.#options.returned(call, harmless(call, answer));
   }
 
   #way(): number {
     return wayUs + Math.floor(this.#options.random() * wayUs);
   }
+}
+
+function send(host: SimulatedHost, { request }: ClientCall, caller: Caller<CallAnswer>): void {
+  const reading = <Outcome>(read: (outcome: Outcome, id: RequestId) => CallAnswer): Caller<Outcome> => ({
+    answered: (outcome, id) => caller.answered(read(outcome, id), id),
+    broken: () => caller.broken(),
+  });
+  if (request.kind === "act") return host.act(request.act, reading(answerToAct));
+  if (request.kind !== "data") {
+    const [asked, token] =
+      request.kind === "steer" ? [request.order] : [transactionOf(request.body), request.token];
+    return host.strong(
+      asked,
+      token,
+      reading((outcome) => answerToStrong(outcome, request.kind === "transaction")),
+    );
+  }
+  const { kind: _, session, ...asked } = request;
+  const isCausal = asked.consistency === "causal";
+  host.request(
+    { ...asked, ...(isCausal && { session: typeof session === "object" ? session : {} }) },
+    reading((outcome, id) => answerToData(asked.token, outcome, id)),
+  );
 }
 
 function answerToAct(answer: ActAnswer, request: RequestId): CallAnswer {

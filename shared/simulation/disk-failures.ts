@@ -16,6 +16,10 @@ export class Failures {
     this.#planned.push({ failure, left: failure.nth });
   }
 
+  remove(failure: DiskFailure): void {
+    this.#planned = this.#planned.filter((each) => each.failure !== failure);
+  }
+
   /** Must be called for each operation. Returns null when it succeeds, otherwise the reason for the failure. */
   next(operation: "write" | "sync"): string | null {
     if (this.#planned.length === 0) return null;

@@ -122,6 +122,11 @@ export class SimulatedDisk {
     this.#failures.add(failure);
   }
 
+  /** Ends a failure that was given to `fail`. */
+  endFailure(failure: DiskFailure): void {
+    this.#failures.remove(failure);
+  }
+
   /** Must be called before a commit is written, and before it is flushed. Returns null, or the reason why it fails. */
   problemOf(operation: "write" | "sync"): string | null {
     return this.isFull ? "the disk is full" : this.#failures.next(operation);

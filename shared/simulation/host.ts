@@ -11,11 +11,12 @@ import type { NodeId, RequestId } from "../ids.ts";
 import { asRequestId } from "../ids.ts";
 import type { Act, ActAnswer } from "../broadcast/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
+import { type AskedDetails, type DataRequest, withoutMark } from "../replica/asked-detail.ts";
 import { claimsRecords } from "../replica/durable.ts";
 import type { Replica } from "../replica/replica.ts";
 import type { Emitted, Input, OutgoingMessage, Output, StrongAsk } from "../replica/types.ts";
 import type { Agreement } from "../replication/agreement.ts";
-import type { ClientRequest, OperationOutcome } from "../replication/types.ts";
+import type { OperationOutcome } from "../replication/types.ts";
 import type { CallOutcome } from "../runtime/runtime.ts";
 import type { SimulatedDisk } from "./disk.ts";
 import { Timed, usOf, type VirtualTime } from "./virtual-time.ts";
@@ -73,6 +74,8 @@ export class SimulatedHost {
   readonly agreement: Agreement;
   /** Number of events so far, which is the last seq. */
   seq = 0;
+  /** Null unless the first event of a request says how the client asked. */
+  asked: AskedDetails | null = null;
   readonly #owner: HostOwner;
   readonly #time: VirtualTime;
   readonly #disk: SimulatedDisk;
@@ -136,10 +139,11 @@ export class SimulatedHost {
     this.#commit([nothingOf([event])]);
   }
 
-  request(request: Omit<ClientRequest, "id">, caller: Caller<OperationOutcome>): void {
+  request(request: DataRequest, caller: Caller<OperationOutcome>): void {
     const id = this.#newRequest();
     this.#replies.set(id, { kind: "request", caller });
-    this.input({ kind: "request", request: { id, ...request } });
+    this.asked?.noteData(id, request);
+    this.input({ kind: "request", request: { id, ...(request.isLoad ? withoutMark(request) : request) } });
   }
 
   act(act: Act, caller: Caller<ActAnswer>): void {
@@ -151,6 +155,8 @@ export class SimulatedHost {
   strong(asked: StrongAsk, token: string | undefined, caller: Caller<CallOutcome>): void {
     const request = this.#newRequest();
     this.#replies.set(request, { kind: "strong", caller });
+    const ordered = this.asked?.noteStrong(request, asked, token, this.#time.now) ?? null;
+    if (ordered !== null) this.emit(ordered);
     this.input({ kind: "strong", request, asked, token });
   }
 

@@ -34,11 +34,17 @@ export interface Sent {
   readonly message: OutgoingMessage;
 }
 
+const noCounts = () => ({ sent: 0, blocked: 0, lost: 0, duplicated: 0, delayed: 0, reordered: 0 });
+
 export class Link {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly random: () => number;
   settings: LinkSettings;
+  /** In slow motion, every message takes this much longer. That is not a fault, so it does not count as a delay. */
+  travelUs = 0;
+  /** Numbers of messages since the sender last started. */
+  counts = noCounts();
   /** Messages in order do not arrive before this time. */
   lastUs = 0;
   /** The time at which the link was last blocked. Messages that were on their way then are lost. */
@@ -57,6 +63,10 @@ export class Link {
     this.to = to;
     this.settings = settings;
     this.random = random;
+  }
+
+  senderStarted(): void {
+    this.counts = noCounts();
   }
 
   /** Returns true with this probability. For a share of 0, no random number is drawn. */

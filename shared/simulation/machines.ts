@@ -7,6 +7,7 @@ import type { RarePaths } from "../buggify.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
 import { membershipWith } from "../membership/settings.ts";
+import { AskedDetails } from "../replica/asked-detail.ts";
 import { recoveredEvent } from "../replica/recovered-event.ts";
 import { Replica } from "../replica/replica.ts";
 import { agreementOf } from "../replication/agreement.ts";
@@ -43,7 +44,10 @@ interface MachinesOwner {
   emitted(host: SimulatedHost, events: readonly Emitted[]): void;
   send(host: SimulatedHost, message: OutgoingMessage): void;
   addressed(node: NodeId, address: string): void;
-  processEnded(host: SimulatedHost): void;
+  /** Called before the process gets its first input. */
+  processStarted(host: SimulatedHost): void;
+  /** `diskProblem`: why its commit failed, if that has ended it. */
+  processEnded(host: SimulatedHost, diskProblem: string | null): void;
   processResumed(host: SimulatedHost): void;
 }
 
@@ -53,6 +57,8 @@ export interface MachinesOptions {
   readonly streams: Streams;
   readonly rare: RarePaths;
   readonly owner: MachinesOwner;
+  /** True when the first event of a request says how the client asked. */
+  readonly notesAsked: boolean;
 }
 
 /** Time for a process to start. Up to half of it is added at random. */
@@ -61,6 +67,8 @@ const startUs = 20_000;
 const leaveUs = 5_000_000;
 /** The first process gets the next number. */
 const lastPid = 1_000;
+
+const killed = { code: null, signal: "SIGKILL", expected: true };
 
 export class Machines implements HostOwner {
   readonly time: VirtualTime;
@@ -142,7 +150,13 @@ export class Machines implements HostOwner {
 
   kill(machine: Machine): void {
     this.#options.owner.lab("kill", { node: machine.node, pid: machine.pid });
-    this.#end(machine, "killed", { code: null, signal: "SIGKILL", expected: true });
+    this.#end(machine, "killed", killed);
+  }
+
+  /** Ends the process, and loses what it had not flushed. The caller records the act. */
+  cutPower(machine: Machine): void {
+    machine.disk.willTear = true;
+    this.#end(machine, "killed", killed);
   }
 
   /** Leaves the cluster, flushes the disk and ends the process. */
@@ -198,7 +212,7 @@ export class Machines implements HostOwner {
   commitFailed(host: SimulatedHost, why: string): void {
     const machine = this.get(host.node);
     const error = `node.db of ${host.node} could not be written (${why}); nothing more is acknowledged.`;
-    this.#end(machine, "failed", { code: 1, signal: null, expected: false }, error);
+    this.#end(machine, "failed", { code: 1, signal: null, expected: false }, error, why);
   }
 
   turned(host: SimulatedHost): void {
@@ -234,9 +248,11 @@ export class Machines implements HostOwner {
     const replica = new Replica(this.#config(machine, life, cluster), found.restored, this.time.now);
     const agreement = agreementOf({ ...cluster, ...quorumOf(cluster) });
     const process = new SimulatedHost(life, replica, node, disk, this, agreement);
+    if (this.#options.notesAsked) process.asked = new AskedDetails();
     machine.process = process;
     machine.status = "running";
     owner.lab("node-started", { node, pid: machine.pid, life, clockStore: clockStoreOf(clocks) });
+    owner.processStarted(process);
     const { wall } = machine;
     if (wall !== null) {
       const drifted = (wall.driftPpm * (this.time.us - wall.us)) / 1e9;
@@ -259,6 +275,7 @@ export class Machines implements HostOwner {
     status: Status,
     exit: { readonly code: number | null; readonly signal: string | null; readonly expected: boolean },
     error?: string,
+    diskProblem: string | null = null,
   ): void {
     const { owner } = this.#options;
     const { process, disk, started, ended } = machine;
@@ -272,7 +289,7 @@ export class Machines implements HostOwner {
       const clock = inFlight?.clock ?? process.replica.clock;
       const outcome = exit.signal === null ? disk.ended(outputs, clock) : disk.crash(outputs, clock);
       if (outcome === "kept") for (const { events } of inFlight!.outputs) owner.emitted(process, events);
-      owner.processEnded(process);
+      owner.processEnded(process, diskProblem);
     }
     owner.lab("exited", { node: machine.node, ...exit });
     started?.(error ?? `${machine.node} was ended while it was starting.`);

@@ -88,6 +88,7 @@ export class SimulatedNetwork {
     }
     const link = this.#link(host.node, to, message.to.address);
     const sent = { host, message };
+    link.counts.sent += 1;
     const decision = this.#options.decide(host.node, to, sent);
     switch (decision?.kind) {
       case undefined:
@@ -130,6 +131,10 @@ export class SimulatedNetwork {
     return link.settings;
   }
 
+  setTravel(from: NodeId, to: NodeId, ms: number): void {
+    this.#linkBetween(from, to).travelUs = Math.round(ms * 1_000);
+  }
+
   /** The node is gone for good. If another one comes under its name, its links have the initial settings again. */
   forgetNode(node: NodeId): void {
     for (const { from, to } of this.links())
@@ -139,6 +144,10 @@ export class SimulatedNetwork {
   /** Every link that was ever used or changed, for healing. */
   *links(): Generator<Link> {
     for (const links of this.#links.values()) yield* links.values();
+  }
+
+  started(host: SimulatedHost): void {
+    for (const link of this.#links.get(host.node)?.values() ?? []) link.senderStarted();
   }
 
   /** A process has ended. Connected nodes notice that, unless the network between them is cut. */
@@ -174,9 +183,9 @@ export class SimulatedNetwork {
 
   /** A message has arrived at the other end of its link. */
   arrive(arrival: Arrival): void {
-    const { link, host, message } = arrival;
+    const { link } = arrival;
     if (link.cutAtUs >= arrival.sentUs) {
-      this.#lose(host, message, link.to, "blocked");
+      this.#drop(link, arrival, "blocked");
       return;
     }
     const target = this.#options.running(link.to);
@@ -194,21 +203,30 @@ export class SimulatedNetwork {
 
   #enter(link: Link, sent: Sent, extraUs: number): void {
     const { settings } = link;
-    if (settings.blocked) return this.#lose(sent.host, sent.message, link.to, "blocked");
-    if (link.happens(settings.loss)) return this.#lose(sent.host, sent.message, link.to, "loss");
+    if (settings.blocked) return this.#drop(link, sent, "blocked");
+    if (link.happens(settings.loss)) return this.#drop(link, sent, "loss");
     if (settings.clogged) {
       link.held.push(sent);
       return;
     }
     this.#travel(link, sent, extraUs);
-    if (link.happens(settings.duplicate)) this.#travel(link, sent, extraUs);
+    if (!link.happens(settings.duplicate)) return;
+    link.counts.duplicated += 1;
+    this.#travel(link, sent, extraUs);
+  }
+
+  #drop(link: Link, { host, message }: Sent, reason: "blocked" | "loss"): void {
+    link.counts[reason === "loss" ? "lost" : reason] += 1;
+    this.#lose(host, message, link.to, reason);
   }
 
   #travel(link: Link, sent: Sent, extraUs: number): void {
     const { us } = this.#time;
-    const latency = link.drawUs();
+    const latency = link.drawUs() + link.travelUs;
+    if (link.settings.latency !== null) link.counts.delayed += 1;
     const arrival = new Arrival(this, link, sent, us);
     if (link.happens(link.settings.reorder)) {
+      link.counts.reordered += 1;
       const hold = Math.round(Math.max(reorderHoldUs, latency) * (1 + link.random()));
       this.#time.schedule(arrival, us + latency + hold + extraUs);
     } else if (extraUs > 0) {

@@ -71,7 +71,6 @@ export class Simulation {
       streams,
       rare: buggify ? createRarePaths(streams.open("buggify"), reached) : { buggify: () => false, reached },
       recorded: (node, life, seq, events) => this.#record(node, life, seq, events),
-      returned: ({ id }, answer) => this.#feed({ kind: "returned", call: id, answer }),
     });
     this.#world.start((why) => (this.#broken ??= `The cluster did not start: ${why}`));
     this.#awaitReady();
@@ -179,9 +178,11 @@ export class Simulation {
 
   #carryOut(output: RunOutput): void {
     switch (output.kind) {
-      case "call":
-        this.#world.call(output.call);
+      case "call": {
+        const { call } = output;
+        this.#world.clients.call(call, (answer) => this.#feed({ kind: "returned", call: call.id, answer }));
         break;
+      }
       case "fault": {
         const { id, action } = output;
         this.#world.act(action, (error) =>

@@ -9,9 +9,9 @@ import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
 import { aboutMessage } from "../replica/describe.ts";
 import type { Emitted } from "../replica/types.ts";
-import type { CallAnswer, ClientCall, FaultAction, NodeView } from "../scenario/run.types.ts";
+import type { FaultAction, NodeView } from "../scenario/run.types.ts";
 import { quorumOf } from "../scenario/quorum.ts";
-import { type Decision, RuleSet } from "../scenario/rules.ts";
+import { type ActiveRule, type Decision, RuleSet } from "../scenario/rules.ts";
 import type { MessageRule, Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
 import { Clients } from "./clients.ts";
@@ -44,15 +44,21 @@ export interface WorldOptions {
   readonly rare: RarePaths;
   /** The next events of a lane. The first has the number `seq`. */
   recorded(node: NodeId, life: number, seq: number, events: readonly Emitted[]): void;
-  returned(call: ClientCall, answer: CallAnswer): void;
+  /** Present when a person works on the cluster through a lab. Its nodes also record how clients asked. */
+  readonly lab?: {
+    /** Called before the node gets its first input. */
+    started(node: NodeId, life: number): void;
+    /** `diskProblem`: why a commit failed, if that has ended the node. */
+    ended(node: NodeId, diskProblem: string | null): void;
+  };
 }
 
 export class World {
   readonly time = new VirtualTime();
   readonly machines: Machines;
   readonly network: SimulatedNetwork;
+  readonly clients: Clients;
   readonly #options: WorldOptions;
-  readonly #clients: Clients;
   readonly #faults: Faults;
   readonly #rules = new RuleSet<Sent>();
   readonly #images = new Map<string, ReadonlyMap<NodeId, DiskImage>>();
@@ -68,12 +74,20 @@ export class World {
       time,
       streams,
       rare: options.rare,
+      notesAsked: options.lab !== undefined,
       owner: {
         lab: (name, detail) => this.lab(name, detail),
         emitted: (host, events) => this.#emitted(host, events),
         send: (host, message) => this.network.send(host, message),
         addressed: (node, address) => this.network.addNode(node, address),
-        processEnded: (host) => this.network.ended(host),
+        processStarted: (host) => {
+          this.network.started(host);
+          options.lab?.started(host.node, host.life);
+        },
+        processEnded: (host, diskProblem) => {
+          this.network.ended(host);
+          options.lab?.ended(host.node, diskProblem);
+        },
         processResumed: (host) => this.network.resumed(host),
       },
     });
@@ -84,12 +98,7 @@ export class World {
       running,
       decide: (from, to, sent) => this.#decide(from, to, sent),
     });
-    this.#clients = new Clients({
-      time,
-      random: streams.open("clients"),
-      running,
-      returned: (call, answer) => options.returned(call, answer),
-    });
+    this.clients = new Clients({ time, random: streams.open("clients"), running });
     this.#faults = new Faults(this);
   }
 
@@ -157,10 +166,6 @@ export class World {
     });
   }
 
-  call(call: ClientCall): void {
-    this.#clients.call(call);
-  }
-
   /** Calls `done` once: when the action has taken effect, or with a sentence why it was not possible. */
   act(action: FaultAction, done: (error?: string) => void): void {
     this.#faults.act(action, done);
@@ -207,6 +212,11 @@ export class World {
     this.network.release(name === null ? this.#rules.endAll() : this.#rules.end(name));
   }
 
+  /** Puts exactly these rules in force. Messages that others held are sent. */
+  replaceRules(rules: readonly ActiveRule[]): void {
+    this.network.release(this.#rules.replace(rules));
+  }
+
   /** Records an action of the lab. */
   lab(name: string, detail: Detail): void {
     this.#labSeq += 1;
@@ -215,7 +225,13 @@ export class World {
   }
 
   #emitted(host: SimulatedHost, events: readonly Emitted[]): void {
-    this.#options.recorded(host.node, host.life, host.seq + 1, events);
+    const { node, life, seq, asked } = host;
+    this.#options.recorded(
+      node,
+      life,
+      seq + 1,
+      asked === null ? events : events.map((each) => asked.addedTo(each)),
+    );
     host.seq += events.length;
   }
 

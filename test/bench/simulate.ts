@@ -98,10 +98,6 @@ export function simulateForAnHour(): Promise<void> {
       events += placed.length;
       hash.add(node, life, seq, placed);
     },
-    returned: ({ id, client }) => {
-      answers += 1;
-      ask(id + 1, client);
-    },
   });
   const random = streams.open("load");
   const ask = (id: number, client: string) =>
@@ -115,7 +111,10 @@ export function simulateForAnHour(): Promise<void> {
         quorum: {},
         ...(random() < 0.5 ? put : { op: "get" as const }),
       } as const;
-      world.call({ id, client, node, request });
+      world.clients.call({ id, client, node, request }, () => {
+        answers += 1;
+        ask(id + 1, client);
+      });
     });
   world.start((why) => {
     throw new Error(why);

@@ -47,10 +47,6 @@ export class SimulatedLab {
         this.#hash.add(node, life, seq, events);
         events.forEach((event, i) => this.#record({ node, life, seq: seq + i, ...event }));
       },
-      returned: ({ id }, answer) => {
-        expect(this.answers.has(id), `call ${id} is answered once`).toBe(false);
-        this.answers.set(id, answer);
-      },
     });
     this.world.start((why) => this.problems.push(why));
   }
@@ -111,7 +107,10 @@ export class SimulatedLab {
 
   send(call: ClientCall): ClientCall {
     this.calls.push(call);
-    this.world.call(call);
+    this.world.clients.call(call, (answer) => {
+      expect(this.answers.has(call.id), `call ${call.id} is answered once`).toBe(false);
+      this.answers.set(call.id, answer);
+    });
     return call;
   }
 
