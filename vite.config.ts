@@ -74,6 +74,19 @@ const licences: Plugin = {
   },
 };
 
+/** PDFKit imports all of fontkit. In a browser it gets only our own fonts, which need half of that code. */
+const slimFontkit = { alias: [{ find: /^fontkit$/, replacement: "fontkit/core" }] };
+
+/** Under Node, fontkit and its unicode-properties read tables from files. Their builds for browsers have them inside. */
+const fontkitFile = (name: string) => at("node_modules", "fontkit", "dist", "browser", `${name}.js`);
+const bundledFontkit = {
+  alias: [
+    { find: /^fontkit$/, replacement: fontkitFile("index") },
+    { find: /^fontkit\/(.+)/, replacement: fontkitFile("$1") },
+    { find: "#binary-trie", replacement: at("node_modules", "unicode-properties", "binaryTrie.browser.js") },
+  ],
+};
+
 /**
  * Four builds, one per world: `renderer` (the window), `main` (everything that runs under Node), `preload` (the one
  * CommonJS file a sandboxed Electron window may load) and `client` (what other people's programs import). They need no other package: only electron stays
@@ -85,6 +98,7 @@ const builds: Record<string, UserConfig> = {
     root: at("renderer"),
     base: "./",
     plugins: [react(), licences],
+    resolve: slimFontkit,
     build: {
       outDir: at("dist", "renderer"),
       emptyOutDir: true,
@@ -93,6 +107,13 @@ const builds: Record<string, UserConfig> = {
       // Small files stay files: the page's policy loads nothing from data: addresses.
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 1500,
+      // An exported page is put together from this list (main/transfer/viewer.ts). It can load neither styles nor
+      // scripts by their address, so there is one style, and `import()` preloads nothing.
+      manifest: "manifest.json",
+      cssCodeSplit: false,
+      modulePreload: {
+        resolveDependencies: (_file, files, { hostType }) => (hostType === "html" ? files : []),
+      },
       rolldownOptions: {
         input: ["index.html", "desktop.html", "page.html"].map((name) => at("renderer", name)),
       },
@@ -102,6 +123,7 @@ const builds: Record<string, UserConfig> = {
     root: at("renderer"),
     base: "./",
     plugins: [react(), licences, sitePlugins(at())],
+    resolve: slimFontkit,
     build: {
       outDir: at("dist", "site"),
       emptyOutDir: true,
@@ -122,6 +144,7 @@ const builds: Record<string, UserConfig> = {
   main: {
     root: at(),
     plugins: [sqlite, workerBundle, licences],
+    resolve: bundledFontkit,
     ssr: { noExternal: true, external: ["better-sqlite3", "electron"] },
     build: {
       ssr: true,

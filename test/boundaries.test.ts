@@ -50,6 +50,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/simulation",
     "shared/contract",
   ],
+  "shared/handouts": ["shared/text", "shared/story", "shared/slides", "shared/export/formats.ts"],
   "shared/divergence": ["shared/ids.ts", "shared/ring", "shared/merkle", "shared/trace"],
   "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
   "shared/membership": [

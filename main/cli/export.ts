@@ -1,47 +1,60 @@
-/** `lightcone export`: a recorded session as a web page, as a scenario, or in the format of another tool. */
-import { basename, resolve } from "node:path";
+/** `lightcone export`: a session, lesson or sketch as a web page, as slides, as a scenario, or in the format of another tool. */
+import { basename } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { LabError } from "../../shared/contract/errors.ts";
-import {
-  type ExportFormatName,
-  exportFormatNames,
-  type SessionPart,
-} from "../../shared/contract/transfer.ts";
+import { exportFormatNames, type SessionPart } from "../../shared/contract/transfer.ts";
 import { formats } from "../../shared/export/formats.ts";
+import { isSlideFormat, slideFormatNames, slideFormats } from "../../shared/handouts/formats.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
-import { SessionFile } from "../lab/session-file.ts";
 import { Output } from "../terminal/output.ts";
 import { tell } from "../terminal/print.ts";
 import { exportTo, piecesOf } from "../transfer/export.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
-import { sessionPath } from "./session-path.ts";
+import { inputPath, withSessionOf } from "./export-input.ts";
+import { type SlideFlags, writeSlides } from "./export-slides.ts";
+import { parseSeed } from "./seed.ts";
 import { assertFree, Work } from "./work.ts";
 
-interface ExportFlags extends SessionPart {
-  readonly format?: ExportFormatName;
+const formatNames = [...exportFormatNames, ...slideFormatNames];
+const allFormats = { ...formats, ...slideFormats };
+type FormatName = (typeof formatNames)[number];
+
+interface ExportFlags extends SessionPart, SlideFlags {
+  readonly format?: FormatName;
+  readonly seed?: number;
   readonly output?: string;
   readonly force?: boolean;
 }
 
-const about = exportFormatNames
-  .map((name) => `  ${name.padEnd(9)} .${formats[name].extension.padEnd(11)} ${formats[name].about}`)
+const about = formatNames
+  .map((name) => `  ${name.padEnd(9)} .${allFormats[name].extension.padEnd(11)} ${allFormats[name].about}`)
   .join("\n");
 const examples = `
   lightcone export lesson.lightcone --output lesson.html
+  lightcone export 12-quorum-not-linearizable --output quorum.pdf
+  lightcone export crossing.sketch --format png --wide --output slides
   lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s
   lightcone export session.lightcone --output what-i-did.yaml`;
 
-export function exportCommand(): Command {
+export function exportCommand(version: string): Command {
   return new Command("export")
-    .description("Write a recorded session as a web page, as a scenario, or in the format of another tool")
-    .argument("<file>", "a session file (.lightcone), or the folder of a run")
+    .description(
+      "Write a session, lesson or sketch as a web page, as slides, as a scenario, or for another tool",
+    )
+    .argument(
+      "<file>",
+      "a session file, the folder of a run, a scenario file, the name of a lesson, or a sketch",
+    )
     .addOption(
       new Option("--format <name>", "the format; by default the ending of --output tells it").choices(
-        exportFormatNames,
+        formatNames,
       ),
     )
-    .option("--output <file>", "write into this file instead of the terminal")
+    .option("--output <file>", "write into this file instead of the terminal; for several slides, a folder")
     .option("--force", "replace the file")
+    .option("--seed <number>", "the seed with which a scenario is simulated (default: 1)", parseSeed)
+    .option("--slide <number>", "only this slide, counted from 1", slideNumber)
+    .option("--wide", "slides in 16:9 instead of 4:3")
     .option("--node <id>", "only this node")
     .option("--key <key>", "only this key")
     .option("--request <id>", "only what was done for this request")
@@ -53,7 +66,7 @@ export function exportCommand(): Command {
     )
     .option("--no-membership", "leave out probes and rumours")
     .addHelpText("after", `\nFormats:\n${about}\n\nExamples:${examples}`)
-    .action((file: string, flags: ExportFlags) => Work.run((work) => run(file, flags, work)));
+    .action((file: string, flags: ExportFlags) => Work.run((work) => run(file, flags, version, work)));
 }
 
 function moment(text: string): number {
@@ -62,42 +75,66 @@ function moment(text: string): number {
   return ms;
 }
 
-async function run(file: string, flags: ExportFlags, work: Work): Promise<void> {
-  const { output, force = false, format = formatOf(output), ...part } = flags;
-  if (
-    output === undefined &&
-    (format === "session" || format === "perfetto" || (format === "html" && process.stdout.isTTY))
-  )
-    throw new LabError(
-      "bad_input",
-      `The format ${format} needs a file: add --output NAME.${formats[format].extension}.`,
-    );
-  const session = SessionFile.open(resolve(sessionPath(file)), true);
-  try {
+function slideNumber(text: string): number {
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError("It takes a whole number, 1 or more.");
+  return Number(text);
+}
+
+async function run(file: string, flags: ExportFlags, version: string, work: Work): Promise<void> {
+  const { output, force = false, format = formatOf(output), seed, slide: _, wide: __, ...part } = flags;
+  assertFitting(format, flags, part);
+  const input = inputPath(file);
+  await withSessionOf(input, { seed, version, work }, async (session) => {
     const notes = session.note === null ? [] : [`${basename(file)}: ${session.note}`];
-    const warn = (note: string) => notes.push(note);
-    const wish = { format, part, view: {}, rendererDir: builtRenderer, report: work.report, warn };
-    if (output === undefined) await printAll(await piecesOf(session, wish), work);
+    if (isSlideFormat(format))
+      notes.push(...(await writeSlides(session, { ...flags, format, output: output!, force, input }, work)));
     else {
-      assertFree(output, force, [session.path]);
-      await work.writeFile(output, (unfinished) => exportTo(unfinished, session, wish));
+      const warn = (note: string) => notes.push(note);
+      const wish = { format, part, view: {}, rendererDir: builtRenderer, report: work.report, warn };
+      if (output === undefined) await printAll(await piecesOf(session, wish), work);
+      else {
+        assertFree(output, force, [input]);
+        await work.writeFile(output, (unfinished) => exportTo(unfinished, session, wish));
+      }
     }
     work.clear();
     notes.forEach(tell);
-  } finally {
-    session.close();
-  }
+  });
 }
 
-function formatOf(output = ""): ExportFormatName {
-  const format = exportFormatNames.find((name) =>
+/** Throws LabError when the format needs an option that is missing, or cannot use one that is given. */
+function assertFitting(format: FormatName, { output, slide, wide }: ExportFlags, part: SessionPart): void {
+  const isSlides = isSlideFormat(format);
+  const isBinary = isSlides || format === "session" || format === "perfetto";
+  if (output === undefined && (isBinary || (format === "html" && process.stdout.isTTY)))
+    throw new LabError(
+      "bad_input",
+      format === "svg" || format === "png"
+        ? `The format ${format} needs a folder: add --output FOLDER.`
+        : `The format ${format} needs a file: add --output NAME.${allFormats[format].extension}.`,
+    );
+  if (!isSlides && (slide !== undefined || wide !== undefined))
+    throw new LabError(
+      "bad_input",
+      `--slide and --wide are only for slides: choose ${slideFormatNames.join(", ")}.`,
+    );
+  const [option] = Object.entries(part).find(([, condition]) => condition !== true) ?? [];
+  if (isSlides && option !== undefined)
+    throw new LabError(
+      "bad_input",
+      `Slides are made from the whole session: leave out --${option === "membership" ? "no-" : ""}${option}.`,
+    );
+}
+
+function formatOf(output = ""): FormatName {
+  const format = formatNames.find((name) =>
     output
       .toLowerCase()
       .replace(/\.yml$/, ".yaml")
-      .endsWith(`.${formats[name].extension}`),
+      .endsWith(`.${allFormats[name].extension}`),
   );
   if (format === undefined)
-    throw new LabError("bad_input", `Choose a format with --format: ${exportFormatNames.join(", ")}.`);
+    throw new LabError("bad_input", `Choose a format with --format: ${formatNames.join(", ")}.`);
   return format;
 }
 

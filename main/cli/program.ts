@@ -51,7 +51,7 @@ export function lightconeProgram(): Command {
     .addCommand(whyCommand())
     .addCommand(compareCommand(packageJson.version))
     .addCommand(sqlCommand())
-    .addCommand(exportCommand())
+    .addCommand(exportCommand(packageJson.version))
     .addCommand(importCommand(packageJson.version))
     .addCommand(tidyCommand())
     .hook("preSubcommand", (program, command) => {

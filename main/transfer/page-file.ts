@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { Source } from "../../shared/contract/source.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { readPage, unpackedBytesMax } from "../../shared/import/page.ts";
 import type { InputFile } from "../../shared/import/problems.ts";
@@ -13,15 +14,30 @@ import {
   pageVersion,
 } from "../../shared/page/blocks.ts";
 import { toColumns } from "../../shared/page/columns.ts";
+import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { markupOf } from "../../shared/text/escape.ts";
 import type { Recording } from "./recording.ts";
 import { loader, viewerIn } from "./viewer.ts";
 
-const block = (type: string, value: unknown) =>
-  `<script type="${type}">${gzipSync(JSON.stringify(value)).toString("base64")}</script>\n`;
+const block = (type: string, text: string, attributes = "") =>
+  `<script type="${type}"${attributes}>${gzipSync(text).toString("base64")}</script>\n`;
+
+/** Only a lesson in which one thing is changed needs the simulator. */
+function lazyModulesFor(source: Source | null): string[] {
+  if (source?.kind !== "scenario") return [];
+  try {
+    return parseScenario(source.text, source.file).changes === undefined
+      ? []
+      : ["../shared/slides/changes.ts"];
+  } catch (error) {
+    // The page will show this mistake.
+    if (error instanceof ScenarioError) return [];
+    throw error;
+  }
+}
 
 export function* pageOf(
-  { meta, events, annotations, source }: Recording,
+  { meta, events, annotations, source = null }: Recording,
   view: PageView,
   rendererDir: string,
 ): Generator<string> {
@@ -30,7 +46,7 @@ export function* pageOf(
       "bad_input",
       `A page holds up to ${pageEventsMax} events, and these are ${events.length}: choose a part.`,
     );
-  const { licences, ...viewer } = viewerIn(rendererDir);
+  const { licences, parts } = viewerIn(rendererDir, lazyModulesFor(source));
   const hash = createHash("sha256").update(loader).digest("base64");
   const policy = `default-src 'none'; script-src 'sha256-${hash}' blob:; style-src 'unsafe-inline'; font-src data:; img-src data: blob:; base-uri 'none'; form-action 'none'`;
   const about: PageAbout = {
@@ -50,10 +66,11 @@ export function* pageOf(
 <title>${markupOf(meta.name)} · Lightcone</title>
 <div id="lab"><p style="padding: 40vh 2em 0; text-align: center; font-family: sans-serif">Opening the session. If this text stays, JavaScript is blocked or the file is cut short.</p></div>
 `;
-  yield block(blockTypes.about, about);
+  yield block(blockTypes.about, JSON.stringify(about));
   for (let from = 0; from < events.length; from += blockEvents)
-    yield block(blockTypes.events, toColumns(events.slice(from, from + blockEvents)));
-  yield block(blockTypes.viewer, viewer);
+    yield block(blockTypes.events, JSON.stringify(toColumns(events.slice(from, from + blockEvents))));
+  for (const { name, text, imports } of parts)
+    yield block(blockTypes.viewer, text, ` id="${name}" data-imports="${imports.join(" ")}"`);
   yield `<script>${loader}</script>\n`;
   yield `<template id="licences">\n${licences.split(/\r?\n/).map(markupOf).join("\n")}</template>\n</html>\n`;
 }

@@ -1,11 +1,11 @@
 /**
  * The viewer of exported pages. It is the built window itself, with the entry page.html, so it needs no build of its own.
  *
- * A page cannot load files. So a small loader unpacks the modules, gives each a blob address, and writes these addresses
- * into the imports of the modules that follow.
+ * A page cannot load files. So each module is a block of the page. A small loader unpacks a module when it is needed,
+ * gives it a blob address, and writes that address into the modules that import it.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { blockTypes } from "../../shared/page/blocks.ts";
 import { readText } from "../files/text.ts";
@@ -13,57 +13,87 @@ import { readText } from "../files/text.ts";
 /** The built window lies beside the built programs. */
 export const builtRenderer = join(import.meta.dirname, "..", "renderer");
 
+/** A module or the style. Its name is the id of its block. */
+export interface ViewerPart {
+  readonly name: string;
+  readonly text: string;
+  /** The names of the modules that must be there before it runs. */
+  readonly imports: readonly string[];
+}
+
 export interface Viewer {
-  /** Each module comes after those that it imports. The entry is the last. */
-  readonly modules: readonly (readonly [name: string, code: string])[];
-  readonly style: string;
+  /** The style, then the entry, then the other modules. */
+  readonly parts: readonly ViewerPart[];
   /** The notices that must travel with every copy of the libraries and fonts. */
   readonly licences: string;
 }
 
-export const loader = `(async () => {
-  const { text } = document.querySelector('[type="${blockTypes.viewer}"]');
+export const loader = `const lightconeAddresses = new Map();
+function lightconeUnpack({ text }) {
   const bytes = Uint8Array.fromBase64?.(text) ?? Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
-  const stream = new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"));
-  const { modules, style } = await new Response(stream).json();
-  document.head.append(Object.assign(document.createElement("style"), { textContent: style }));
-  const addresses = new Map();
-  for (let [name, code] of modules) {
-    for (const [other, address] of addresses) code = code.replaceAll("./" + other, address);
-    addresses.set(name, URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
-  }
-  await import([...addresses.values()].pop());
+  return new Response(new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"))).text();
+}
+async function lightconeLink(block) {
+  if (block === null) throw new Error("This needs a lab: start Lightcone, and drop this file on its window.");
+  const imports = block.dataset.imports.match(/\\S+/g) ?? [];
+  let [code, ...addresses] = await Promise.all([lightconeUnpack(block), ...imports.map(lightconeAddress)]);
+  for (const [index, name] of imports.entries()) code = code.replaceAll("./" + name, addresses[index]);
+  return URL.createObjectURL(new Blob([code], { type: "text/javascript" }));
+}
+function lightconeAddress(name) {
+  if (!lightconeAddresses.has(name)) lightconeAddresses.set(name, lightconeLink(document.getElementById(name)));
+  return lightconeAddresses.get(name);
+}
+const lightconeImport = async (name) => import(await lightconeAddress(name));
+(async () => {
+  const [style, entry] = document.querySelectorAll('[type="${blockTypes.viewer}"]');
+  const [textContent] = await Promise.all([lightconeUnpack(style), lightconeAddress(entry.id)]);
+  document.head.append(Object.assign(document.createElement("style"), { textContent }));
+  await lightconeImport(entry.id);
 })().catch((error) => {
   document.body.textContent = "This page is damaged, or the browser is too old for it. " + error;
 });`;
 
-const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name]) => name!);
+/** Vite's list of what it has built, by the paths of the sources. */
+type Manifest = Readonly<Record<string, { readonly file: string; readonly imports?: readonly string[] }>>;
 
-export function viewerIn(rendererDir: string): Viewer {
-  if (!existsSync(join(rendererDir, "page.html")))
+const read = (rendererDir: string, file: string) => readText(join(rendererDir, file), { bytesMax: 2 ** 25 });
+
+function manifestIn(rendererDir: string): Manifest {
+  if (!existsSync(join(rendererDir, "manifest.json")))
     throw new LabError("internal", `The window's files are not in ${rendererDir}. Run "npm run build".`);
-  const read = (...path: string[]) => readText(join(rendererDir, ...path), { bytesMax: 2 ** 25 });
-  const html = read("page.html");
-  const modules = new Map<string, string>();
-  const add = (name: string) => {
-    if (modules.has(name)) return;
-    const code = read("assets", name).replace(/^\/\/# sourceMappingURL=.*/m, "");
-    found(code, /(?:from|import)\s*"\.\/([\w.-]+\.js)"/g).forEach(add);
-    modules.set(name, code);
-  };
-  found(html, /<script[^>]* src="\.\/assets\/([^"]+)"/g).forEach(add);
+  return JSON.parse(read(rendererDir, "manifest.json")) as Manifest;
+}
+
+export const styleIn = (rendererDir: string): string =>
+  read(rendererDir, manifestIn(rendererDir)["style.css"]!.file);
+
+/** `lazy`: the modules that the window loads on demand and that this page needs, as paths from the folder renderer. */
+export function viewerIn(rendererDir: string, lazy: readonly string[]): Viewer {
+  const manifest = manifestIn(rendererDir);
+  const sources = new Set(["page.html", ...lazy]);
+  for (const source of sources) for (const other of manifest[source]!.imports ?? []) sources.add(other);
+  const nameOf = (source: string) => basename(manifest[source]!.file);
+  const modules = [...sources].map((source) => ({
+    name: nameOf(source),
+    text: read(rendererDir, manifest[source]!.file)
+      .replace(/^\/\/# sourceMappingURL=.*/m, "")
+      .replaceAll(/\bimport\((["`])\.\/(?=[\w.-]+\.js\1\))/g, "lightconeImport($1"),
+    imports: (manifest[source]!.imports ?? []).map(nameOf),
+  }));
 
   /** Only the Latin fonts go along. Other scripts use the fonts of the system. */
   const embedded = (face: string) => {
-    const [file] = found(face, /url\(\.\/([^)]*-latin-wght[^)]*)\)/g);
+    const [, file] = /url\(\.\/([^)]*-latin-wght[^)]*)\)/.exec(face) ?? [];
     if (file === undefined) return "";
     return face.replace(
       `./${file}`,
       `data:font/woff2;base64,${readFileSync(join(rendererDir, "assets", file), "base64")}`,
     );
   };
-  const style = found(html, /href="\.\/assets\/([^"]+\.css)"/g)
-    .map((name) => read("assets", name).replaceAll(/@font-face\{[^}]*\}/g, embedded))
-    .join("\n");
-  return { modules: [...modules], style, licences: read("THIRD-PARTY-LICENSES.txt") };
+  const style = styleIn(rendererDir).replaceAll(/@font-face\{[^}]*\}/g, embedded);
+  return {
+    parts: [{ name: nameOf("style.css"), text: style, imports: [] }, ...modules],
+    licences: read(rendererDir, "THIRD-PARTY-LICENSES.txt"),
+  };
 }

@@ -2,60 +2,8 @@
  * Records what the timeline paints, as SVG with real paths and text. It takes the place of the drawing methods of a real
  * canvas context. That context still keeps the styles, resolves colours and measures text.
  */
-import { markupOf } from "../../shared/text/escape.ts";
-
-const short = (value: number) => Math.round(value * 100) / 100;
-
-type Attributes = Readonly<Record<string, string | number | false>>;
-
-function element(name: string, attributes: Attributes, content?: string): string {
-  const pairs = Object.entries(attributes).map(([key, value]) =>
-    value === false ? "" : ` ${key}="${typeof value === "number" ? short(value) : markupOf(value)}"`,
-  );
-  return `<${name}${pairs.join("")}${content === undefined ? "/>" : `>${content}</${name}>`}`;
-}
-
-/** The methods of a context that build a path. `take` returns its SVG data. */
-function pathRecorder() {
-  let data = "";
-  const add = (command: string, ...values: number[]) => void (data += command + values.map(short).join(" "));
-  const lineTo = (x: number, y: number) => add(data === "" ? "M" : "L", x, y);
-  const methods = {
-    beginPath: () => void (data = ""),
-    closePath: () => add(data === "" ? "" : "Z"),
-    moveTo: (x: number, y: number) => add("M", x, y),
-    lineTo,
-    bezierCurveTo: (...points: number[]) => add("C", ...points),
-    quadraticCurveTo: (...points: number[]) => add("Q", ...points),
-    rect: (...box: Box) => add(boxData(...box)),
-    /** In two halves, because one SVG arc cannot be a whole circle. */
-    arc(x: number, y: number, r: number, from: number, to: number) {
-      const at = (angle: number) => [x + r * Math.cos(angle), y + r * Math.sin(angle)] as const;
-      lineTo(...at(from));
-      for (const angle of [(from + to) / 2, to]) add("A", r, r, 0, 0, 1, ...at(angle));
-    },
-    roundRect(x: number, y: number, width: number, height: number, radius: number) {
-      const r = Math.min(radius, width / 2, height / 2);
-      const [left, top, right, bottom] = [x + r, y + r, x + width - r, y + height - r];
-      add("M", x + width, bottom);
-      for (const [turn, [cx, cy]] of (
-        [
-          [right, bottom],
-          [left, bottom],
-          [left, top],
-          [right, top],
-        ] as const
-      ).entries())
-        methods.arc(cx, cy, r, (turn * Math.PI) / 2, ((turn + 1) * Math.PI) / 2);
-      add("Z");
-    },
-  };
-  return { methods, take: () => data };
-}
-
-type Box = [x: number, y: number, width: number, height: number];
-const boxData = (...[x, y, width, height]: Box) =>
-  `M${short(x)} ${short(y)}h${short(width)}v${short(height)}h${short(-width)}Z`;
+import { pathRecorder, type Rect, rectData, short } from "../../shared/handouts/path.ts";
+import { type Attributes, element, svgFile, textElement } from "../../shared/handouts/svg.ts";
 
 function fillOf({ fillStyle, globalAlpha }: CanvasRenderingContext2D): Attributes {
   return { fill: fillStyle as string, "fill-opacity": globalAlpha < 1 && globalAlpha };
@@ -77,7 +25,7 @@ function strokeOf(ctx: CanvasRenderingContext2D): Attributes {
 const anchors = { start: false, left: false, center: "middle", right: "end", end: "end" } as const;
 
 /** Many SVG readers know only the alphabetic baseline, so the text is moved to it. */
-function textElement(
+function textOf(
   ctx: CanvasRenderingContext2D,
   paint: Attributes,
   text: string,
@@ -92,15 +40,8 @@ function textElement(
     "font-weight": style.fontWeight,
   };
   const { alphabeticBaseline, width } = ctx.measureText(text);
-  // With its length given, a text keeps its room where the reader has another font.
-  const place = {
-    x,
-    y: y - alphabeticBaseline,
-    textLength: width,
-    lengthAdjust: "spacingAndGlyphs",
-    "text-anchor": anchors[ctx.textAlign],
-  };
-  return element("text", { ...place, ...font, ...paint }, markupOf(text));
+  const place = { x, y: y - alphabeticBaseline, "text-anchor": anchors[ctx.textAlign] };
+  return textElement(text, width, { ...place, ...font, ...paint });
 }
 
 export function svgOf(width: number, height: number, paint: (ctx: CanvasRenderingContext2D) => void): string {
@@ -115,11 +56,10 @@ export function svgOf(width: number, height: number, paint: (ctx: CanvasRenderin
     Object.assign(ctx, path.methods, {
       fill: () => draw(path.take(), fillOf(ctx)),
       stroke: () => draw(path.take(), strokeOf(ctx)),
-      fillRect: (...box: Box) => draw(boxData(...box), fillOf(ctx)),
-      strokeRect: (...box: Box) => draw(boxData(...box), strokeOf(ctx)),
-      fillText: (text: string, x: number, y: number) => lines.push(textElement(ctx, fillOf(ctx), text, x, y)),
-      strokeText: (text: string, x: number, y: number) =>
-        lines.push(textElement(ctx, strokeOf(ctx), text, x, y)),
+      fillRect: (...rect: Rect) => draw(rectData(...rect), fillOf(ctx)),
+      strokeRect: (...rect: Rect) => draw(rectData(...rect), strokeOf(ctx)),
+      fillText: (text: string, x: number, y: number) => lines.push(textOf(ctx, fillOf(ctx), text, x, y)),
+      strokeText: (text: string, x: number, y: number) => lines.push(textOf(ctx, strokeOf(ctx), text, x, y)),
       clip(rule?: CanvasFillRule) {
         const id = `clip-${lines.length}`;
         lines.push(
@@ -138,6 +78,5 @@ export function svgOf(width: number, height: number, paint: (ctx: CanvasRenderin
       },
     }),
   );
-  const root = { xmlns: "http://www.w3.org/2000/svg", width, height, viewBox: `0 0 ${width} ${height}` };
-  return `${element("svg", root, `\n${[...lines, ...ends].filter(Boolean).join("\n")}\n`)}\n`;
+  return svgFile(width, height, [...lines, ...ends]);
 }

@@ -1,15 +1,18 @@
 /** Shows the shapes of a story: as SVG in the window, and on a canvas for pictures. */
 import { memo, type ReactNode } from "react";
+import { trace } from "../../../shared/handouts/path.ts";
 import type { Picture } from "../../../shared/story/picture/picture.ts";
-import type { Font, Measure, Shape } from "../../../shared/story/picture/shapes.ts";
+import {
+  baselineOf,
+  type Font,
+  haloOf,
+  type Measure,
+  type Shape,
+} from "../../../shared/story/picture/shapes.ts";
 import type { TimelineTokens } from "../tokens.ts";
 
 const colourOf = (token: string | undefined) => (token === undefined ? "none" : `var(--lc-${token})`);
 const round = (value: number) => Math.round(value * 10) / 10;
-
-/** In multiples of the font size: from the middle of a line to its baseline, and the halo around letters. */
-const baseline = 0.35;
-const haloWidth = 0.22;
 
 const lookOf = ({ fill, stroke, width, dash, opacity, target }: Shape) => ({
   fill: colourOf(fill),
@@ -55,12 +58,12 @@ function elementOf(shapes: readonly Shape[], key: string): ReactNode {
       key={key}
       {...lookOf(shape)}
       x={round(at[0])}
-      y={round(at[1] + font.size * baseline)}
+      y={round(baselineOf(shape))}
       fontSize={font.size}
       fontWeight={font.weight}
       fontFamily={font.isMono === true ? "var(--lc-mono)" : undefined}
       stroke={halo && colourOf(halo)}
-      strokeWidth={font.size * haloWidth}
+      strokeWidth={haloOf(font)}
     >
       {text}
     </text>
@@ -120,24 +123,17 @@ export function paintShapes(
     if (shape.fill !== undefined) ctx.fillStyle = colour(shape.fill);
     if (shape.kind === "text") {
       const { at, font, halo, text } = shape;
-      const y = at[1] + font.size * baseline;
+      const y = baselineOf(shape);
       ctx.font = fontOf(font, tokens);
       if (halo !== undefined) {
-        [ctx.strokeStyle, ctx.lineWidth] = [colour(halo), font.size * haloWidth];
+        [ctx.strokeStyle, ctx.lineWidth] = [colour(halo), haloOf(font)];
         ctx.strokeText(text, at[0], y);
       }
       ctx.fillText(text, at[0], y);
       continue;
     }
     ctx.beginPath();
-    if (shape.kind === "circle") ctx.arc(...shape.centre, shape.radius, 0, 2 * Math.PI);
-    else if (shape.kind === "box") {
-      const { left, top, right, bottom } = shape.box;
-      ctx.roundRect(left, top, right - left, bottom - top, shape.radius ?? 0);
-    } else {
-      for (const [index, point] of shape.points.entries()) ctx[index === 0 ? "moveTo" : "lineTo"](...point);
-      if (shape.isClosed === true) ctx.closePath();
-    }
+    trace(shape, ctx);
     if (shape.fill !== undefined) ctx.fill();
     if (shape.stroke === undefined) continue;
     [ctx.strokeStyle, ctx.lineWidth] = [colour(shape.stroke), shape.width ?? 1];

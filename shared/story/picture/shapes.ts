@@ -51,6 +51,13 @@ export type Shape = Look &
 /** The width of a text in pixels. */
 export type Measure = (text: string, font: Font) => number;
 
+/** The baseline of a text. */
+export const baselineOf = ({ at, font }: { readonly at: Point; readonly font: Font }): number =>
+  at[1] + font.size * 0.35;
+
+/** The width of the line around letters that makes their halo. */
+export const haloOf = ({ size }: Font): number => size * 0.22;
+
 export const around = ([x, y]: Point, radius: number): Box => ({
   left: x - radius,
   top: y - radius,

@@ -1,0 +1,78 @@
+/** Finds the session that `lightcone export` reads. A scenario is simulated for it, and a sketch is imported. */
+import { existsSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { LabError } from "../../shared/contract/errors.ts";
+import { isSketch } from "../../shared/import/sketch.ts";
+import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
+import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
+import { Simulation } from "../../shared/simulation/simulation.ts";
+import { scratchDir } from "../files/scratch.ts";
+import { SessionFile } from "../lab/session-file.ts";
+import { readScenario } from "../scenario/read-scenario.ts";
+import { runFiles } from "../scenario/run-files.ts";
+import { openRunFolder, simulatedRun } from "../scenario/run-folder.ts";
+import { asSessionFiles, readImport } from "../transfer/import.ts";
+import { sessionPath } from "./session-path.ts";
+import type { Work } from "./work.ts";
+
+export interface InputWish {
+  /** For a scenario. The default is 1. */
+  readonly seed: number | undefined;
+  readonly version: string;
+  readonly work: Work;
+}
+
+const lessons = join(import.meta.dirname, "..", "..", "assets", "scenarios");
+/** How far a simulation goes between two reports. */
+const [strideMs, strideHappenings] = [60_000, 5_000];
+
+/** The file that an argument names. The name of a lesson counts only if no file has that name. */
+export function inputPath(typed: string): string {
+  const lesson = join(lessons, `${typed}.yaml`);
+  return !existsSync(typed) && basename(typed) === typed && existsSync(lesson) ? lesson : sessionPath(typed);
+}
+
+/** Calls `use` with the session of a file. One that had to be made is deleted afterwards. */
+export async function withSessionOf(
+  path: string,
+  wish: InputWish,
+  use: (session: SessionFile) => Promise<void>,
+): Promise<void> {
+  const open = async (file: string) => {
+    const session = SessionFile.open(resolve(file), true);
+    await use(session).finally(() => session.close());
+  };
+  const make = hasScenarioEnding(path) ? simulated : isSketch({ name: path, text: "" }) ? imported : null;
+  if (wish.seed !== undefined && make !== simulated)
+    throw new LabError("bad_input", `${basename(path)} is not a scenario, so it takes no --seed.`);
+  if (make === null) await open(path);
+  else await wish.work.inFolder(scratchDir(), async (folder) => open(await make(path, folder, wish)));
+}
+
+async function simulated(
+  file: string,
+  folder: string,
+  { seed = 1, version, work }: InputWish,
+): Promise<string> {
+  const { text, scenario } = readScenario(file);
+  const buggify = takesRarePaths(scenario);
+  const simulation = new Simulation({ scenario, seed, version, buggify, hasher: null });
+  while (simulation.advance(strideMs, strideHappenings))
+    await work.report({ words: `Simulating: ${simulation.events} events`, share: null });
+  const left = openRunFolder(folder, { text, file });
+  try {
+    left.write(simulatedRun(scenario.name, text, simulation.result(), buggify));
+  } finally {
+    left.close();
+  }
+  return join(folder, runFiles.session);
+}
+
+async function imported(
+  file: string,
+  folder: string,
+  { version, work: { report } }: InputWish,
+): Promise<string> {
+  const [path] = await asSessionFiles(await readImport({ paths: [file], version, report }), folder, report);
+  return path!;
+}
