@@ -292,7 +292,14 @@ const allowed: Record<string, readonly string[]> = {
   "renderer/causes": ["shared", "renderer/base"],
   "renderer/compare": ["shared", "renderer/base", "renderer/timeline", "renderer/scenarios"],
   "renderer/snapshots": ["shared", "renderer/base"],
-  "renderer/sketch": ["shared", "renderer/base", "renderer/slides", "renderer/timeline", "renderer/transfer"],
+  "renderer/sketch": [
+    "assets/sketches",
+    "shared",
+    "renderer/base",
+    "renderer/slides",
+    "renderer/timeline",
+    "renderer/transfer",
+  ],
   "renderer/sql": ["shared", "renderer/base"],
   "renderer/transfer": [
     "shared",

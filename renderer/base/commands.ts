@@ -1,6 +1,7 @@
 import type { LucideIcon } from "lucide-react";
 import { createStore } from "zustand/vanilla";
 import { isMac, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts";
+import type { Place } from "./places.ts";
 import { type LabStore, labStore } from "./store.ts";
 import type { MenuItem } from "./ui/menu.tsx";
 
@@ -12,6 +13,7 @@ export const commandGroups = [
   "Data",
   "Scenarios",
   "Slides",
+  "Sketch",
   "Session",
   "View",
   "Help",
@@ -42,6 +44,8 @@ export interface WindowCommand {
   readonly needsInstall?: boolean;
   /** Whether it is available only on slides, or there too. Other commands act on what the slides cover. */
   readonly slides?: "only" | "too";
+  /** The only place in which the command is available. There its keys come before those of other commands. */
+  readonly place?: Place;
   /** True when the shortcut also works while text is typed or a dialog is open. */
   readonly everywhere?: boolean;
   /** True for commands that are only useful with a key, so that the palette leaves them out. */
@@ -76,6 +80,7 @@ export function isPresent(command: WindowCommand, state: LabStore): boolean {
   if (state.isPage && command.needsLab === true) return false;
   if (state.slides === "shown" ? command.slides === undefined : command.slides === "only") return false;
   if (state.isSite && command.needsInstall === true) return false;
+  if (command.place !== undefined && command.place !== state.place) return false;
   return state.mode.kind === "live" ? command.recorded !== true : command.live !== true;
 }
 
@@ -119,8 +124,10 @@ export function commandItem(id: string, state: LabStore, icon?: LucideIcon, labe
 /** The window's one key handler. */
 export function handleKey(event: KeyboardEvent): void {
   if (event.defaultPrevented || event.isComposing) return;
-  const owner = strokeOwner(event.target);
-  for (const command of registry.getState().commands.values()) {
+  // For a key in a shadow root, the event's target is only the element around it.
+  const owner = strokeOwner(event.composedPath()[0] ?? null);
+  const rank = ({ place }: WindowCommand) => (place === undefined ? 1 : 0);
+  for (const command of allCommands().toSorted((a, b) => rank(a) - rank(b))) {
     if (!mayFire(owner, event.key, command.everywhere === true)) continue;
     if (command.keys?.some((keys) => matchesKey(event, keys, isMac)) !== true) continue;
     if (runCommand(command.id)) {

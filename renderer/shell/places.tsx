@@ -6,6 +6,7 @@ import { ComparePanel } from "../compare/compare-panel.tsx";
 import { HuntPanel } from "../scenarios/hunt-panel.tsx";
 import { ScenariosPanel } from "../scenarios/scenarios-panel.tsx";
 import { SessionsPanel } from "../session/sessions-panel.tsx";
+import { LazySketchPlace } from "../sketch/lazy-place.tsx";
 import { Covered, Lab } from "./lab.tsx";
 import styles from "./places.module.css";
 import { placeTitles } from "./view-commands.ts";
@@ -13,7 +14,7 @@ import { placeTitles } from "./view-commands.ts";
 const lab = <Lab />;
 
 const pages: Readonly<
-  Record<Exclude<Place, "lab">, { readonly about: string; readonly content: ReactNode }>
+  Record<Exclude<Place, "lab" | "sketch">, { readonly about: string; readonly content: ReactNode }>
 > = {
   lessons: {
     about: "Each lesson is a scenario: predict what happens, then go through it step by step.",
@@ -40,7 +41,9 @@ const pages: Readonly<
 export function Places() {
   const place = useLab((state) => state.place);
   const page =
-    place === "lab" ? null : (
+    place === "lab" ? null : place === "sketch" ? (
+      <LazySketchPlace />
+    ) : (
       <div key={place} className={styles["page"]} data-part={place}>
         <header className={styles["head"]}>
           <h2>{placeTitles[place]}</h2>

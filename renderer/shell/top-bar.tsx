@@ -7,6 +7,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
+import { SketchTools } from "../sketch/tools.tsx";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { useContents } from "./contents.ts";
 import { Notices } from "./notices.tsx";
@@ -46,7 +47,19 @@ function WindowMenu() {
   );
 }
 
+function SessionTools() {
+  return (
+    <>
+      <Tooltip text="Lecture mode: large type, and nothing but the picture" keys="L">
+        <Button onClick={() => runCommand("lecture")}>Present</Button>
+      </Tooltip>
+      <TransferMenu />
+    </>
+  );
+}
+
 export function TopBar() {
+  const isSketch = useLab((state) => state.place === "sketch");
   const isPage = useLab((state) => state.isPage);
   return (
     <header className={styles["bar"]} data-part="top">
@@ -55,10 +68,7 @@ export function TopBar() {
       <Notices />
       <div className={styles["tools"]}>
         <SearchField />
-        <Tooltip text="Lecture mode: large type, and nothing but the picture" keys="L">
-          <Button onClick={() => runCommand("lecture")}>Present</Button>
-        </Tooltip>
-        <TransferMenu />
+        {isSketch ? <SketchTools /> : <SessionTools />}
         <WindowMenu />
       </div>
     </header>

@@ -11,6 +11,7 @@ import { isOffered, openViewOf, usualViews, views } from "./views.ts";
 export const placeTitles: Readonly<Record<Place, string>> = {
   lab: "Lab",
   lessons: "Lessons",
+  sketch: "Sketch",
   recordings: "Recordings",
   hunts: "Hunts",
 };
@@ -18,6 +19,7 @@ export const placeTitles: Readonly<Record<Place, string>> = {
 const placeWords: Readonly<Record<Place, string>> = {
   lab: "show timeline",
   lessons: "show scenarios",
+  sketch: "draw type own diagram mermaid exercise",
   recordings: "show sessions compare import",
   hunts: "show seeds",
 };

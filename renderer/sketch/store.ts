@@ -14,6 +14,8 @@ export type KeptSketch = z.infer<typeof keptSchema>;
 interface SketchStore extends KeptSketch {
   /** The sketches that others replaced, newest first. */
   readonly earlier: readonly KeptSketch[];
+  /** Counts the sketches that were opened. It stays the same while one is edited. */
+  readonly opened: number;
 }
 
 const keys = { open: "lightcone.sketch.1", earlier: "lightcone.sketches.1" };
@@ -31,7 +33,7 @@ function read<Value>(key: string, schema: z.ZodType<Value>, otherwise: Value): V
 const readOpen = () => read(keys.open, keptSchema, { text: "", file: null });
 const readEarlier = () => read(keys.earlier, z.array(keptSchema), []);
 
-export const useSketch = create<SketchStore>()(() => ({ ...readOpen(), earlier: readEarlier() }));
+export const useSketch = create<SketchStore>()(() => ({ ...readOpen(), earlier: readEarlier(), opened: 0 }));
 
 let hasWarned = false;
 
@@ -60,10 +62,10 @@ function putAside({ text, file }: KeptSketch): void {
 /** The text that this tab last saw in the storage. Any other text there was typed in another tab. */
 let storedText = useSketch.getState().text;
 
-function keep(sketch: KeptSketch): void {
+function keep(sketch: KeptSketch, opened: number): void {
   const stored = readOpen();
   if (stored.text !== storedText) putAside(stored);
-  useSketch.setState(sketch);
+  useSketch.setState({ ...sketch, opened });
   write(keys.open, sketch);
   storedText = readOpen().text;
 }
@@ -72,16 +74,17 @@ export const sketchText = (): string => useSketch.getState().text;
 
 /** Changes the text of the open sketch, as typing and drawing do. */
 export function editSketchText(text: string): void {
-  keep({ text, file: useSketch.getState().file });
+  const { file, opened } = useSketch.getState();
+  keep({ text, file }, opened);
 }
 
 /** Opens another sketch, as a file or a link does. The one that was open stays among the earlier ones. */
 export function setSketchText(given: string, file: string | null = null): void {
   const text = given.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
   const before = useSketch.getState();
-  if (text === before.text) return keep({ text, file: file ?? before.file });
+  if (text === before.text) return keep({ text, file: file ?? before.file }, before.opened + 1);
   putAside(before);
-  keep({ text, file });
+  keep({ text, file }, before.opened + 1);
   if (before.text.trim() === "") return;
   showToast({
     level: "info",

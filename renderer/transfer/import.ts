@@ -45,8 +45,8 @@ async function importSessions(files: readonly File[], syntax: LogSyntax): Promis
 }
 
 /** Resolves to an empty list when the person cancels. */
-export function pickFiles(): Promise<File[]> {
-  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true });
+export function pickFiles(accept = ""): Promise<File[]> {
+  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true, accept });
   return new Promise((resolve) => {
     for (const name of ["change", "cancel"])
       input.addEventListener(name, () => resolve([...(input.files ?? [])]));

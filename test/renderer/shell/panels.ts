@@ -34,7 +34,7 @@ export async function throughTheWindow(
   }
   await real.openView("why");
   await lookAt("why");
-  for (const place of ["Lessons", "Recordings", "Hunts"] as const) {
+  for (const place of ["Lessons", "Sketch", "Recordings", "Hunts"] as const) {
     await real.goTo(place);
     await lookAt(place);
   }

@@ -1,0 +1,137 @@
+/** The commands of the place Sketch, for its buttons, keys and the palette. */
+import example from "../../assets/sketches/crossing-messages.sketch?raw";
+import { formats } from "../../shared/export/formats.ts";
+import { slideFormatNames } from "../../shared/handouts/formats.ts";
+import { withClocks, withLane } from "../../shared/sketch/edit.ts";
+import { clockKinds } from "../../shared/sketch/types.ts";
+import type { WindowCommand } from "../base/commands.ts";
+import { editor } from "./editor/editor.ts";
+import { startExercise, useExercise } from "./exercise/store.ts";
+import { openSketch, saveSketch } from "./files.ts";
+import {
+  exportAs,
+  keepAsRecording,
+  present,
+  saveAllSlides,
+  savePicture,
+  shownSketch,
+  withReady,
+} from "./hand-out.ts";
+import { clearSelection, useParsed } from "./parsed.ts";
+import { clockTitles } from "./picture/clock-choice.tsx";
+import { applyEdit } from "./picture/strokes.ts";
+import { editSketchText, setSketchText, sketchText } from "./store.ts";
+import { sessionFormats } from "./tools.tsx";
+
+type Declared = Omit<WindowCommand, "group" | "place">;
+
+const isEditing = () => !useExercise.getState().isOpen;
+
+function begin(text: string): void {
+  setSketchText(text);
+  editor.focus();
+}
+
+function addLanes(count: number): void {
+  for (let added = 0; added < count; added++) applyEdit(withLane(sketchText()));
+}
+
+const files: readonly Declared[] = [
+  { id: "new", title: "New sketch", words: "empty clear", run: () => begin("") },
+  { id: "example", title: "Open an example", words: "crossing messages", run: () => begin(example) },
+  {
+    id: "open",
+    title: "Open a file…",
+    keys: ["Ctrl+O"],
+    everywhere: true,
+    words: "mermaid",
+    run: openSketch,
+  },
+  {
+    id: "save",
+    title: "Save the sketch as a file",
+    keys: ["Ctrl+S"],
+    everywhere: true,
+    run: () => saveSketch(shownSketch()),
+  },
+];
+
+const editing: readonly Declared[] = [
+  ...clockKinds.map((kind) => ({
+    id: `clocks.${kind}`,
+    title: `Clocks: ${clockTitles[kind]}`,
+    enabled: isEditing,
+    run: () => editSketchText(withClocks(sketchText(), kind)),
+  })),
+  { id: "lane", title: "Add a lane", words: "process node draw", enabled: isEditing, run: () => addLanes(1) },
+  { id: "lanes", title: "Add three lanes", keyOnly: true, run: () => addLanes(3) },
+  // Always enabled, so that the key does not reach the lab and undo a fault there.
+  {
+    id: "undo",
+    title: "Undo in the sketch",
+    keys: ["Ctrl+Z"],
+    run: () => void (isEditing() && editor.undo()),
+  },
+  {
+    id: "redo",
+    title: "Redo in the sketch",
+    keys: ["Ctrl+Shift+Z", "Ctrl+Y"],
+    run: () => void (isEditing() && editor.redo()),
+  },
+  {
+    id: "deselect",
+    title: "Clear the selection in the sketch",
+    keys: ["Escape"],
+    enabled: () => useParsed.getState().selected.length > 0,
+    run: clearSelection,
+  },
+  { id: "exercise", title: "Make an exercise", words: "random seed quiz clocks student", run: startExercise },
+];
+
+const handingOut: readonly Declared[] = [
+  {
+    id: "present",
+    title: "Present the sketch",
+    keys: ["Ctrl+Enter"],
+    everywhere: true,
+    words: "play slides lecture",
+    run: () => withReady(present),
+  },
+  { id: "lecture", title: "Present the sketch", keys: ["L"], keyOnly: true, run: () => withReady(present) },
+  ...slideFormatNames.flatMap((format): Declared[] => [
+    {
+      id: `slides.${format}`,
+      title: `Export the sketch's slides as ${format.toUpperCase()}`,
+      ...(format === "pdf" && { keys: ["Ctrl+E"], everywhere: true }),
+      run: () => withReady((ready) => saveAllSlides(ready, format)),
+    },
+    {
+      id: `picture.${format}`,
+      title: `Export the sketch's picture as ${format.toUpperCase()}`,
+      run: () => withReady((ready) => savePicture(ready, format)),
+    },
+  ]),
+  ...sessionFormats.map((format) => ({
+    id: `export.${format}`,
+    title: `Export the sketch: ${formats[format].title}`,
+    words: formats[format].extension,
+    needsInstall: true,
+    run: () => withReady((ready) => exportAs(ready, format)),
+  })),
+  {
+    id: "record",
+    title: "Keep the sketch as a recording",
+    words: "import session lab timeline",
+    needsInstall: true,
+    run: () => withReady(keepAsRecording),
+  },
+];
+
+export const sketchCommands: readonly WindowCommand[] = [...files, ...editing, ...handingOut].map(
+  (command) => ({
+    ...command,
+    id: `sketch.${command.id}`,
+    group: "Sketch",
+    place: "sketch",
+  }),
+);

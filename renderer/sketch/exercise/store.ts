@@ -1,0 +1,68 @@
+/** The exercise and a student's answers. It is apart from the text of the sketch, which it never changes. */
+import { create } from "zustand";
+import { withClocks } from "../../../shared/sketch/edit.ts";
+import { exerciseOf, type ExerciseSize } from "../../../shared/sketch/exercise.ts";
+import { useSketch } from "../store.ts";
+
+export const askedClocks = ["lamport", "vector"] as const;
+
+/** These decide what is asked. */
+interface Task {
+  readonly seed: number;
+  readonly size: ExerciseSize;
+  readonly clocks: (typeof askedClocks)[number];
+}
+
+/** By the index of an item. */
+type Answers = Readonly<Record<number, string>>;
+
+export interface ExerciseStore extends Task {
+  readonly isOpen: boolean;
+  /** By `keyOf` a task, so that a look at another task loses no answer. */
+  readonly answers: Readonly<Record<string, Answers>>;
+  /** The answers as they were at the last check; null before it. */
+  readonly checked: Answers | null;
+  readonly isSolved: boolean;
+}
+
+const keyOf = ({ seed, size, clocks }: Task) => `${seed} ${size} ${clocks}`;
+
+/** Four digits are easy to call out in a lecture hall. */
+export const randomSeed = (): number => 1000 + Math.floor(Math.random() * 9000);
+
+export const useExercise = create<ExerciseStore>()(() => ({
+  isOpen: false,
+  seed: randomSeed(),
+  size: "medium",
+  clocks: "vector",
+  answers: {},
+  checked: null,
+  isSolved: false,
+}));
+
+export const startExercise = (): void => useExercise.setState({ isOpen: true });
+export const leaveExercise = (): void => useExercise.setState({ isOpen: false });
+
+useSketch.subscribe(({ opened }, before) => {
+  if (opened !== before.opened) leaveExercise();
+});
+
+export function setTask(task: Partial<Task>): void {
+  useExercise.setState({ ...task, checked: null, isSolved: false });
+}
+
+const none: Answers = {};
+export const answersOf = (state: ExerciseStore): Answers => state.answers[keyOf(state)] ?? none;
+
+export function answer(index: number, written: string): void {
+  useExercise.setState((state) => ({
+    answers: { ...state.answers, [keyOf(state)]: { ...answersOf(state), [index]: written } },
+  }));
+}
+
+export const check = (): void =>
+  useExercise.setState((state) => ({ checked: answersOf(state), isSolved: false }));
+
+/** The exercise as a sketch. It has clocks only while the solution is shown. */
+export const exerciseText = ({ seed, size, clocks, isSolved }: ExerciseStore): string =>
+  withClocks(exerciseOf(seed, size), isSolved ? clocks : "none");

@@ -1,0 +1,103 @@
+/** Presents and exports what the place shows: the sketch, or the exercise. */
+import type { SessionInfo } from "../../shared/contract/state.ts";
+import type { ExportFormatName } from "../../shared/contract/transfer.ts";
+import { formats } from "../../shared/export/formats.ts";
+import type { SlideFormatName } from "../../shared/handouts/formats.ts";
+import { isError, parseSketch } from "../../shared/sketch/parse.ts";
+import { sketchDeck } from "../../shared/slides/sketch/deck.ts";
+import { runOf, type SketchRun } from "../../shared/slides/sketch/diagram.ts";
+import { labStore, sentenceOf } from "../base/store.ts";
+import { showToast } from "../base/toasts.ts";
+import { fetchExport, sendImport } from "../base/transfer.ts";
+import { openDeck } from "../slides/open.ts";
+import { save } from "../transfer/export.ts";
+import { saveSlides } from "../transfer/slides.ts";
+import { editor } from "./editor/editor.ts";
+import { exerciseText, useExercise } from "./exercise/store.ts";
+import { baseNameOf } from "./files.ts";
+import { useParsed } from "./parsed.ts";
+import { selectedDiagram } from "./picture/selection.ts";
+import { type KeptSketch, useSketch } from "./store.ts";
+
+export function shownSketch(): KeptSketch {
+  const exercise = useExercise.getState();
+  return exercise.isOpen ? { text: exerciseText(exercise), file: null } : useSketch.getState();
+}
+
+/** A sketch without errors. */
+export interface Ready {
+  readonly text: string;
+  /** Without an ending. */
+  readonly name: string;
+  readonly run: SketchRun;
+}
+
+/** Runs `work` on what is shown, or says why it cannot be used. */
+export async function withReady(work: (ready: Ready) => unknown): Promise<void> {
+  const { text, file } = shownSketch();
+  const { sketch, problems } = parseSketch(text);
+  const line = problems.find(isError)?.line;
+  if (line !== undefined) {
+    editor.goToLine(line);
+    return showToast({ level: "warning", text: `Line ${line} has a mistake. Correct it, and try again.` });
+  }
+  if (sketch.items.length === 0)
+    return showToast({
+      level: "warning",
+      text: 'The sketch has no events yet. Type a line such as "P -> Q: m".',
+    });
+  try {
+    await work({ text, name: baseNameOf(text, file), run: runOf(sketch) });
+  } catch (error) {
+    showToast({ level: "error", text: sentenceOf(error) });
+  }
+}
+
+const deckOf = ({ text, name }: Ready) => sketchDeck({ text, file: `${name}.sketch` });
+
+export function present(ready: Ready): void {
+  openDeck({ deck: deckOf(ready), history: ready.run.history, present: true });
+}
+
+export const saveAllSlides = (ready: Ready, format: SlideFormatName): Promise<boolean> =>
+  saveSlides(deckOf(ready), format, ready.name);
+
+/** One slide with the diagram as it is shown: with its clocks, and with the cone of the selection. */
+export function savePicture(ready: Ready, format: SlideFormatName): Promise<boolean> {
+  const { run, selected } = useExercise.getState().isOpen ? { ...ready, selected: [] } : useParsed.getState();
+  const panel = { heading: null, figure: selectedDiagram(run, selected), isChanged: false };
+  const deck = deckOf(ready);
+  const slides = [{ ...deck.slides[0]!, panels: () => [panel] }];
+  return saveSlides({ ...deck, slides, notes: null }, format, ready.name);
+}
+
+/** Undefined after a cancel. */
+async function sessionOf({ text, name }: Ready): Promise<SessionInfo | undefined> {
+  const sessions = await sendImport([new File([text], `${name}.sketch`)], {});
+  return sessions?.[0];
+}
+
+export async function keepAsRecording(ready: Ready): Promise<void> {
+  const session = await sessionOf(ready);
+  if (session === undefined) return;
+  showToast({
+    level: "info",
+    text: `“${session.name}” is now among the recordings.`,
+    action: { label: "Open it", run: () => labStore.getState().openRecorded(session) },
+  });
+}
+
+/** The lab exports sessions. So the sketch is one for a moment. */
+export async function exportAs(ready: Ready, format: ExportFormatName): Promise<void> {
+  const session = (await sessionOf(ready))?.id;
+  if (session === undefined) return;
+  const name = `${ready.name}.${formats[format].extension}`;
+  try {
+    const made = await fetchExport(name, { session, format });
+    if (made === null) return;
+    for (const text of made.notes) showToast({ level: "warning", text });
+    save(made.file, name);
+  } finally {
+    await labStore.getState().run("session.delete", { session });
+  }
+}

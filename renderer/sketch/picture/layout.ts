@@ -1,0 +1,66 @@
+/** Finds the size in which a sketch's diagram has room for all its words, and where its items then stand. */
+import type { Spot } from "../../../shared/sketch/edit.ts";
+import type { Item } from "../../../shared/sketch/types.ts";
+import type { Diagram, DrawnDiagram } from "../../../shared/slides/diagram/diagram.ts";
+import type { SketchRun } from "../../../shared/slides/sketch/diagram.ts";
+import type { Canvas } from "../../../shared/slides/types.ts";
+import type { Row } from "../../../shared/story/picture/rows.ts";
+import type { Point } from "../../../shared/story/picture/shapes.ts";
+
+export interface Layout {
+  /** It is larger than the room when the sketch must be scrolled. */
+  readonly canvas: Canvas;
+  /** The font size in pixels. */
+  readonly type: number;
+  readonly drawn: DrawnDiagram;
+  /** From left to right. */
+  readonly points: ReadonlyMap<Item, Point>;
+}
+
+/** In multiples of the font size: the least height for a lane, and the width around the axis. */
+const least = { lane: 4.6, around: 12 };
+/** In pixels for one unit of the axis. Two events of a lane are a unit apart, and a finger must hit each of them. */
+const unitMin = 28;
+/** A diagram in which words are missing is made wider by these factors, one after the other. */
+const widenings = [1.25, 1.6, 2.2, 3];
+
+/** `types`: the font sizes to try, largest first. The sketch scrolls if it does not fit in the last of them. */
+export function layoutOf(run: SketchRun, diagram: Diagram, room: Canvas, types: readonly number[]): Layout {
+  const span = diagram.story.columns.at(-1)?.x ?? 0;
+  const canvasFor = (type: number): Canvas => ({
+    ...room,
+    width: Math.max(room.width, Math.ceil(span * unitMin + type * least.around)),
+    height: Math.max(room.height, Math.ceil((run.sketch.lanes.length + 0.3) * type * least.lane)),
+  });
+  const smallest = types.at(-1)!;
+  const last = canvasFor(smallest);
+  const tries = [
+    ...types
+      .map((type) => ({ type, canvas: canvasFor(type) }))
+      .filter(({ canvas }) => canvas.width <= last.width && canvas.height <= last.height),
+    ...widenings.map((by) => ({ type: smallest, canvas: { ...last, width: Math.ceil(last.width * by) } })),
+  ];
+  let best: Omit<Layout, "points"> | undefined;
+  for (const { canvas, type } of tries) {
+    const drawn = diagram.draw(canvas, null, type);
+    if (best === undefined || drawn.missing.length < best.drawn.missing.length)
+      best = { canvas, type, drawn };
+    if (drawn.missing.length === 0) break;
+  }
+  return { ...best!, points: pointsOf(run, diagram, best!.drawn) };
+}
+
+function pointsOf({ sketch, ofItem }: SketchRun, { story }: Diagram, drawn: DrawnDiagram): Map<Item, Point> {
+  return new Map(
+    sketch.items.map((item) => {
+      const { id } = ofItem.get(item)![0]!;
+      const x = story.markOf.get(id)?.x ?? story.faults.find(({ event }) => event === id)?.from ?? 0;
+      return [item, [drawn.px(x), drawn.rows[sketch.lanes.indexOf(item.lane)]!.y]];
+    }),
+  );
+}
+
+export const spotAt = ({ points }: Layout, { nodes }: Row, x: number): Spot => ({
+  lane: nodes[0]!,
+  index: [...points.values()].filter(([left]) => left <= x).length,
+});

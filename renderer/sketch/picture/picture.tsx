@@ -1,0 +1,91 @@
+/** The right side of the place: the sketch's title, its clocks, its diagram, and a sentence about the selection. */
+import { Plus } from "lucide-react";
+import { useDeferredValue, useMemo } from "react";
+import { isError } from "../../../shared/sketch/parse.ts";
+import { clockKinds } from "../../../shared/sketch/types.ts";
+import { sketchDiagram, type SketchRun } from "../../../shared/slides/sketch/diagram.ts";
+import { runCommand } from "../../base/commands.ts";
+import { Button } from "../../base/ui/button.tsx";
+import { editor } from "../editor/editor.ts";
+import { useParsed } from "../parsed.ts";
+import { Welcome } from "../welcome.tsx";
+import { ClockChoice } from "./clock-choice.tsx";
+import { EventButtons } from "./event-buttons.tsx";
+import type { Layout } from "./layout.ts";
+import { Pencil } from "./pencil.tsx";
+import styles from "./picture.module.css";
+import { selectedDiagram, selectionWords } from "./selection.ts";
+import { Drawing, Stage } from "./stage.tsx";
+
+function Diagram({ run, layout }: { readonly run: SketchRun; readonly layout: Layout }) {
+  const selected = useParsed((state) => state.selected);
+  const { layers } = useMemo(
+    () =>
+      selected.length === 0
+        ? layout.drawn
+        : selectedDiagram(run, selected).draw(layout.canvas, null, layout.type),
+    [run, layout, selected],
+  );
+  return (
+    <>
+      <Drawing layout={layout} layers={layers} />
+      <Pencil layout={layout}>
+        <EventButtons sketch={run.sketch} layout={layout} />
+      </Pencil>
+    </>
+  );
+}
+
+function Status() {
+  const { run, selected, shows, problems } = useParsed();
+  const line = problems.find(isError)?.line;
+  if (line !== undefined && selected.length === 0)
+    return (
+      <p className={styles["hint"]}>
+        <button type="button" onClick={() => editor.goToLine(line)}>
+          Line {line}
+        </button>{" "}
+        is not right yet.{" "}
+        {shows === "last good" ? "This is the last good picture." : "The picture leaves it out."}
+      </p>
+    );
+  const words = selectionWords(run.sketch, selected);
+  const hint = ["Click an event for its cone.", "Shift+click a second event to compare the two."][
+    selected.length
+  ];
+  return (
+    <p>
+      <output>{words}</output> {run.sketch.items.length > 0 && <span className={styles["hint"]}>{hint}</span>}
+    </p>
+  );
+}
+
+export function Picture() {
+  const newest = useParsed((state) => state.run);
+  // Typing does not wait for the picture of a long sketch.
+  const run = useDeferredValue(newest);
+  const diagram = useMemo(() => sketchDiagram(run), [run]);
+  const { title, lanes, clocks } = run.sketch;
+  if (lanes.length === 0) return <Welcome title={title} />;
+  return (
+    <section className={styles["picture"]} aria-label="Diagram" data-idle={run === newest}>
+      <header className={styles["head"]}>
+        <h2 data-untitled={title === null}>{title ?? "Sketch"}</h2>
+        <ClockChoice
+          kinds={clockKinds}
+          value={clocks}
+          onChange={(kind) => runCommand(`sketch.clocks.${kind}`)}
+        />
+      </header>
+      <Stage run={run} diagram={diagram} smallest={16}>
+        {(layout) => <Diagram run={run} layout={layout} />}
+      </Stage>
+      <footer className={styles["foot"]}>
+        <Status />
+        <Button variant="quiet" icon={Plus} onClick={() => runCommand("sketch.lane")}>
+          Add a lane
+        </Button>
+      </footer>
+    </section>
+  );
+}

@@ -1,0 +1,37 @@
+/** What the selection adds to the diagram of a sketch, and what it means in words. */
+import { compare } from "../../../shared/clock/vector-clock.ts";
+import { answerOf, verdictOf } from "../../../shared/sketch/answer.ts";
+import { stampsOf } from "../../../shared/sketch/clocks.ts";
+import { nameOf } from "../../../shared/sketch/names.ts";
+import type { Item, Sketch } from "../../../shared/sketch/types.ts";
+import type { Diagram } from "../../../shared/slides/diagram/diagram.ts";
+import { sketchDiagram, type SketchRun } from "../../../shared/slides/sketch/diagram.ts";
+import { listed } from "../../../shared/text/listed.ts";
+
+export function selectedDiagram(run: SketchRun, selected: readonly Item[]): Diagram {
+  const events = selected.map((item) => run.ofItem.get(item)![0]!);
+  return sketchDiagram(run, events.length === 2 ? { concurrent: events } : { cone: events[0] });
+}
+
+const namesMax = 4;
+
+function coneWords(sketch: Sketch, item: Item): string {
+  const stamps = stampsOf(sketch);
+  const others = [...stamps.keys()].filter((other) => other !== item);
+  const groups = Object.groupBy(others, (other) =>
+    compare(stamps.get(other)!.vector, stamps.get(item)!.vector),
+  );
+  const named = (items: readonly Item[] = []) =>
+    items.length > namesMax ? `${items.length} events` : listed(items.map(nameOf)) || "nothing";
+  const { before, after, concurrent } = groups;
+  return `Before ${nameOf(item)}: ${named(before)}. After it: ${named(after)}. Concurrent: ${named(concurrent)}.`;
+}
+
+/** Without a selection, the verdict on the cut. Null when there is nothing to say. */
+export function selectionWords(sketch: Sketch, [first, second]: readonly Item[]): string | null {
+  if (first === undefined) return sketch.cut && verdictOf(sketch, sketch.cut).sentence.replace(/^t/, "T");
+  if (second === undefined) return coneWords(sketch, first);
+  const topic = { kind: "order", pair: [first, second], claim: null } as const;
+  const { sentence, why } = answerOf({ ...sketch, question: { line: 0, text: "", topic, answer: null } })!;
+  return why === null ? sentence : `${sentence} ${why}`;
+}

@@ -1,0 +1,54 @@
+/** Present and Export in the top bar, while the place is Sketch. The place registers their commands when it is loaded. */
+import { FileImage, FileText, Globe, Image, Microscope, Shapes } from "lucide-react";
+import { exportFormatNames } from "../../shared/contract/transfer.ts";
+import { formats } from "../../shared/export/formats.ts";
+import { commandItem, runCommand } from "../base/commands.ts";
+import { labStore } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
+import { Tooltip } from "../base/ui/tooltip.tsx";
+
+/** A sketch has no clients and no cluster, so it makes no Jepsen history and no scenario. */
+export const sessionFormats = exportFormatNames.filter((name) => name !== "edn" && name !== "scenario");
+
+function exportEntries(): readonly MenuEntry[] {
+  const state = labStore.getState();
+  const item = (id: string, label: string, icon?: typeof Image) =>
+    commandItem(`sketch.${id}`, state, icon, label);
+  const pictures = [
+    item("slides.pdf", "Slides as PDF", FileText),
+    item("slides.svg", "Slides as SVG", FileImage),
+    item("slides.png", "Slides as PNG", FileImage),
+    {
+      label: "Only this picture",
+      icon: Image,
+      entries: ["pdf", "svg", "png"].map((format) => item(`picture.${format}`, format.toUpperCase())),
+    },
+  ];
+  if (state.isSite) return pictures;
+  const others = sessionFormats.filter((name) => name !== "html");
+  return [
+    ...pictures,
+    "separator",
+    item("export.html", "Web page", Globe),
+    {
+      label: "Other formats",
+      icon: Shapes,
+      entries: others.map((name) => item(`export.${name}`, formats[name].title)),
+    },
+    item("record", "Keep as a recording", Microscope),
+  ];
+}
+
+export function SketchTools() {
+  return (
+    <>
+      <Tooltip text="Play the sketch as slides: question, steps and answer" keys="Ctrl+Enter">
+        <Button onClick={() => runCommand("sketch.present")}>Present</Button>
+      </Tooltip>
+      <Menu entries={exportEntries}>
+        <Button variant="primary">Export</Button>
+      </Menu>
+    </>
+  );
+}
