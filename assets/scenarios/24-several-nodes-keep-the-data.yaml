@@ -1,13 +1,14 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Several nodes keep the data
 lesson: 24
+summary: The leader dies after a write that only one follower has.
 setting: >
-  Three nodes keep one log with Raft, and A is the leader. A write reaches B, but its copy for C is lost. A
-  acknowledges it, and then dies for good. C is the first to ask for votes.
-predict: >
-  C asks first, and does not have the write. Who becomes the leader, and is the write still there?
-answer: >
-  B becomes the leader, and the write is there, also when you ask C.
+  Three nodes keep one log with Raft. The leader A acknowledges a write that has reached B, but not C. Then A dies for
+  good.
+predict: C is the first to ask for votes. What happens to the write?
+choices: [C is elected and the write is lost, C is elected and fetches it from B, B is elected and keeps it]
+right: B is elected and keeps it
+answer: B refuses to vote for C, whose log is behind. B is elected, and the write survives.
 about: >
   A write is acknowledged when a majority has it on disk: here A and B. A leader needs the votes of a majority too,
   and any two majorities share a node. That node refuses every candidate whose log is behind its own. So C cannot win,
@@ -25,14 +26,81 @@ steps:
     show: raft
   - do: { rule: { do: drop, message: APPEND, from: A, to: C } }
   - do: { put: { node: A, key: order, value: paid, as: write } }
+    caption: The write reaches B, but not C. Two of three have it, so A acknowledges it.
+    look: [acknowledged]
+    picture: { logs: { say: { copy: copy, lost copy: copy lost, acknowledged: { tone: good } } } }
   - do: { kill: A }
+    caption: A dies, and does not come back.
+    look: [death]
   - do: { campaign: { node: C } }
+    caption: The election timer of C runs out first. It asks B for its vote.
+    look: [C asks]
+    until: C asks
+    picture: { logs: { say: { C asks: "vote for me?" } } }
   - when: { event: { node: C, type: receive, name: VOTE_REPLY, peer: B } }
     do: { campaign: { node: B } }
   - when: { leader: [B, C] }
     do: { get: { node: C, key: order, as: read } }
+label:
+  copy: { node: A, type: send, name: APPEND, peer: B, key: order }
+  lost copy: { node: A, type: send, name: APPEND, peer: C, key: order }
+  acknowledged: { node: A, name: reply, key: order }
+  death: { action: kill, node: A }
+  C asks: { node: C, type: send, name: VOTE, peer: B }
+  C is answered: { node: C, type: receive, name: VOTE_REPLY, peer: B }
+  elected: { node: B, name: raft-role, detail: { role: leader } }
+  caught up: { node: C, type: receive, name: APPEND, peer: B, detail: { entries: 2 } }
+  read: { node: C, name: reply, key: order }
 expect:
   - operations: { as: write, outcome: ok, count: 1 }
   - event: { node: C, type: receive, name: VOTE_REPLY, peer: B, detail: { granted: false } }
   - leader: { is: B }
   - operations: { as: read, value: paid, count: 1 }
+  - order: [death, C is answered, elected]
+picture: { logs: {} }
+proof:
+  look: [C is answered]
+  until: elected
+  picture:
+    logs:
+      say:
+        acknowledged: { text: acknowledged it, note: and then died }
+        C is answered: { text: "no vote for C: its log lacks the write", tone: bad }
+        elected: { text: elected instead, note: the write survives, tone: good }
+        C asks: { text: asked first, note: and lost the election, on: mark }
+why:
+  - caption: A write needs a majority, and so does a leader. Any two majorities share a node.
+    look: [copy, C is answered]
+    until: C is answered
+    picture:
+      logs:
+        say:
+          copy: { text: "the write needed A and B", tone: good }
+          C is answered: { text: "C needs B, and B says no", tone: bad }
+  - caption: So a leader has every acknowledged write. B copies this one to C.
+    look: [read]
+    until: read
+    picture: { logs: { say: { caught up: copy, read: { tone: good } } } }
+changes:
+  - instead: The write reaches B
+    what: The write reaches nobody
+    set: { steps.2.do.rule.to: null, steps.6: null }
+    answer: Now C is elected, and the write is lost. But A never acknowledged it.
+    label:
+      timed out: { node: A, name: reply, key: order }
+    before:
+      look: [read]
+      until: read
+      picture:
+        logs:
+          say: { acknowledged: { tone: good }, C is answered: no vote, read: { tone: good } }
+    proof:
+      look: [read]
+      picture:
+        logs:
+          say: { timed out: { tone: bad }, C is answered: vote, read: {} }
+    expect:
+      - operations: { as: write, outcome: unknown, count: 1 }
+      - leader: { is: C }
+      - operations: { as: read, values: [], count: 1 }
+      - order: [timed out, C is answered, read]

@@ -1,13 +1,14 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Recovery after failures
 lesson: 25
+summary: A node returns, and what it missed is in no log any more.
 setting: >
-  Three nodes with Raft keep only their last four log entries. The leader A is killed, and the others take twelve
-  writes. Then they lose their power too. Only A and B start again.
-predict: >
-  A has missed twelve writes, and most of them are in no log any more. What does a client read at A?
-answer: >
-  The newest value: B sends A a snapshot, and A answers only after that.
+  Three Raft nodes keep only their last few log entries. A dies, and misses twelve writes. Then B and C lose their
+  power. Only A and B start again.
+predict: Most of what A missed is in no log any more. What does a client read at A?
+choices: [The newest value, The value that A had when it died, An error until C is back]
+right: The newest value
+answer: The client reads the newest value, because B first sends A a snapshot.
 about: >
   Nobody has to step in. When the heartbeats stop, an election timer runs out, and B and C elect a leader. The power
   cut loses nothing, because each entry was flushed before it was acknowledged. Afterwards A and B are a majority, and
@@ -24,18 +25,69 @@ steps:
   - do: { transfer: { to: A } }
     show: raft
   - do: { put: { node: A, key: stock, value: old } }
-  - do: { kill: A }
+  - when: { caught-up: true }
+    do: { kill: A }
+    caption: The leader A dies. B and C elect a new one.
   - when: { leader: [B, C] }
     do: { fill: { node: B, keys: 11, prefix: item- } }
   - do: { put: { node: B, key: stock, value: new } }
+    caption: They take twelve writes, and replace their oldest entries with a snapshot.
+    look: [written]
+    picture: { logs: { say: { written: { tone: good } } } }
   - do:
       - disk: { node: B, tear: true }
       - disk: { node: C, tear: true }
-  - do: [{ kill: B }, { kill: C }]
+      - kill: B
+      - kill: C
+    caption: B and C lose their power. No node is running.
   - do: [{ restart: A }, { restart: B }]
+    caption: A and B start again, each with what is on its disk.
+    until: B is back
   - when: { leader: true }
     do: { get: { node: A, key: stock, as: read } }
+label:
+  written: { node: B, name: reply, key: stock }
+  A is back: { node: A, name: raft-log, detail: { reason: start }, after: written }
+  B is back: { node: B, name: raft-log, detail: { reason: start }, after: written }
+  vote: { node: B, type: receive, name: VOTE_REPLY, peer: A, detail: { granted: true }, after: written }
+  snapshot: { node: A, type: receive, name: SNAPSHOT, peer: B }
+  read: { node: A, name: reply, op: get, key: stock }
 expect:
   - operations: { f: put, outcome: ok, count: 13 }
-  - event: { node: A, type: receive, name: SNAPSHOT, peer: B }
+  - order: [snapshot, read]
   - operations: { as: read, value: new, count: 1 }
+picture: { logs: { keys: [stock] } }
+proof:
+  look: [snapshot, read]
+  picture:
+    logs:
+      say:
+        A is back: missed 12 writes
+        snapshot: { text: B sends a snapshot, note: its log no longer has what A missed }
+        read: { tone: good }
+why:
+  - caption: A and B are a majority. Only B can win, because its log is newer.
+    look: [vote]
+    until: vote
+    picture: { logs: { say: { vote: vote } } }
+  - caption: The snapshot replaces the log of A. The newer entries follow as usual.
+    look: [snapshot]
+    until: snapshot
+    picture: { logs: { say: { snapshot: "everything up to index {index}" } } }
+changes:
+  - instead: The logs keep 4 entries
+    what: The logs keep 2,000 entries
+    set: { cluster.replication.raft.keptEntries: 2000 }
+    answer: B still has every entry that A missed, so it needs no snapshot.
+    label:
+      entries: { node: A, type: receive, name: APPEND, peer: B, detail: { previousIndex: 3 } }
+    before:
+      look: [snapshot]
+      picture: { logs: { say: { snapshot: snapshot, read: { tone: good } } } }
+    proof:
+      look: [entries]
+      picture: { logs: { say: { entries: entries, read: { tone: good } } } }
+    expect:
+      - event: { node: A, type: receive, name: SNAPSHOT, count: 0 }
+      - order: [entries, read]
+      - operations: { as: read, value: new, count: 1 }

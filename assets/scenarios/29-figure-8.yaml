@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Figure 8, an entry on a majority
 lesson: 29
+summary: Two leaders take turns, and an entry reaches three of five nodes.
 setting: >
-  Five nodes, and leaders whose messages get lost. S1 copies x = new only to S2. S5 is elected, and puts an entry of
-  its own at the same index, which reaches nobody. S1 is elected again, and copies x = new to S3. Then S5 asks for
-  votes once more.
-predict: >
-  x = new is on three of five disks, and the leader S1 knows that. Can it still be lost?
-answer: >
-  Yes: S5 wins and overwrites it everywhere, so S1 was right not to commit it.
+  Five Raft nodes lose many messages. S1 writes x = new, is replaced by S5, and is elected again. Then it copies
+  x = new to a third node.
+predict: x = new is on three of five disks, and the leader knows that. Can it still be lost?
+choices: ["No: a majority has it", Only if one of these disks fails, "Yes: another leader can overwrite it"]
+right: "Yes: another leader can overwrite it"
+answer: S5 is elected, and overwrites x = new everywhere. So S1 was right not to commit it.
 about: >
   Voters compare the terms of the last entries first. S5's entry has a later term than x = new, so S3 and S4 vote for
   S5. That is why a leader commits only entries of its own term by counting copies. Older entries are committed
   together with those. If S1's next entry had reached S3 too, S5 could not have won. No promise is broken: the client
   was told that its write may or may not have happened. This is figure 8 of the Raft paper (Ongaro and Ousterhout
-  2014), with lost messages in place of crashes.
+  2014), with lost messages in place of crashes. A no-op is the empty entry with which each leader begins its term.
 cluster:
   nodes: [S1, S2, S3, S4, S5]
   requestTimeout: 2s
@@ -26,32 +26,102 @@ steps:
   - do: { transfer: { to: S1 } }
     show: raft
   - do: { put: { node: S1, key: x, value: old } }
-  - do: [{ get: { node: S3, key: x } }, { get: { node: S4, key: x } }, { get: { node: S5, key: x } }]
-  - do:
+  - when: { caught-up: true }
+    do:
       - rule: { do: drop, message: APPEND, from: S1, to: S3, name: S3 gets nothing }
       - rule: { do: drop, message: APPEND, from: S1, to: S4 }
       - rule: { do: drop, message: APPEND, from: S1, to: S5 }
   - do: { put: { node: S1, key: x, value: new, as: write } }
+    caption: S1 leads term 1, and writes x = new. Only S2 gets a copy.
+    look: [first copy]
   - do:
       - rule: { do: drop, message: APPEND, from: S5, name: S5 reaches nobody }
       - campaign: { node: S5 }
+    caption: S3 and S4 elect S5. Its own entry has the same index, and reaches nobody.
+    look: [rival]
+    picture: { logs: { votes: true } }
   - when: { event: { node: S5, type: receive, name: VOTE_REPLY, nth: 4 } }
     do:
       - end-rule: S3 gets nothing
       # The first message finds where the logs differ, the second has x = new, and the third the entry of the new term.
       - rule: { do: drop, message: APPEND, from: S1, to: S3, nth: 3 }
       - campaign: { node: S1 }
+    caption: S1 is elected again, and copies x = new to S3. Now a majority has it.
+    look: [third copy]
+    picture: { logs: { say: { third copy: { text: the third copy, tone: good } } } }
   - when: { event: { node: S1, type: receive, name: APPEND_ACK, nth: 2 } }
-    do: { note: "x = new is on S1, S2 and S3, but S1 does not commit it." }
+    do: { note: "x = new is on S1, S2 and S3." }
   - after: 500ms
     do:
       - end-rule: S5 reaches nobody
       - campaign: { node: S5 }
+    caption: S5 asks for votes once more.
+    look: [S5 asks]
+    until: S5 asks
+    picture: { logs: { say: { S5 asks: "vote for me?" } } }
   - when: { caught-up: true }
     do: { get: { node: S1, key: x, as: read } }
+label:
+  timed out: { node: S1, name: reply, op: put, nth: 2 }
+  first copy: { node: S2, name: raft-append, detail: { index: 4 } }
+  rival: { node: S5, name: raft-append, detail: { index: 4 } }
+  third copy: { node: S3, name: raft-append, detail: { index: 4 } }
+  S5 asks: { node: S5, name: raft-role, detail: { role: candidate, term: 4 } }
+  S3 answers: { node: S3, type: send, name: VOTE_REPLY, peer: S5, after: S5 asks }
+  elected: { node: S5, name: raft-role, detail: { role: leader, term: 4 } }
+  overwritten: { node: S2, name: raft-append, detail: { index: 4 }, after: elected }
+  read: { node: S1, name: reply, op: get }
 expect:
   - event: { node: S3, type: receive, name: APPEND, peer: S1, key: x, count: 2 }
   - leader: { is: S5 }
   - operations: { as: read, value: old, count: 1 }
   - operations: { as: write, outcome: unknown, count: 1 }
   - raft-invariants: hold
+  - order: [third copy, elected, overwritten]
+picture: { logs: { indexes: [3, 4, 5] } }
+proof:
+  look: [overwritten, elected]
+  picture:
+    logs:
+      indexes: [4]
+      say:
+        overwritten: { text: S5 overwrites it, note: despite a majority, tone: bad }
+        elected: { text: S5 is elected, note: its entry has the later term }
+why:
+  - caption: Voters compare the terms of the last entries. For S3 and S4, the log of S5 is newer.
+    look: [S3 answers]
+    until: elected
+    picture:
+      logs:
+        votes: true
+        say: { S3 answers: { text: term 2 beats 1, on: mark } }
+  - caption: So a leader counts copies only for entries of its own term. This one is older.
+    look: [third copy]
+    until: third copy
+    picture:
+      logs: { say: { third copy: { text: a majority, note: "but of term 1, and S1 leads term 3" } } }
+  - caption: No promise is broken. The write was never acknowledged, and nobody has read it.
+    look: [timed out, read]
+    picture: { logs: { indexes: [3, 4] } }
+changes:
+  - instead: S3 gets only x = new
+    what: S3 gets the entry of term 3 too
+    set:
+      steps.6.do.2: null
+      steps.9:
+        { when: { event: { node: S5, type: receive, name: VOTE_REPLY, nth: 4 } }, do: { note: S5 has lost. } }
+    answer: An entry of term 3 on a majority commits x = new too. S5 can no longer win.
+    before:
+      look: [S3 answers]
+      until: elected
+      picture:
+        logs: { indexes: [4, 5], say: { S3 answers: { text: votes for S5, tone: bad, on: mark } } }
+    proof:
+      look: [S3 answers]
+      picture:
+        logs: { indexes: [4, 5], say: { S3 answers: { text: refuses S5, tone: good, on: mark } } }
+    expect:
+      - event: { node: S1, name: raft-apply, detail: { index: 4 }, count: 1 }
+      - event: { node: S3, type: send, name: VOTE_REPLY, peer: S5, detail: { term: 4, granted: false } }
+      - event: { node: S5, name: raft-role, detail: { role: leader, term: 4 }, count: 0 }
+      - raft-invariants: hold

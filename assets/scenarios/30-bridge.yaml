@@ -1,18 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The bridge
 lesson: 30
+summary: The leader keeps one link, to a node that the others need.
 setting: >
-  A leads five nodes. Then most links fail. B, C and D still reach each other. A reaches only B, the bridge, and E
-  reaches nobody. A client writes at C.
-predict: >
-  C and D need the vote of B, but B still gets heartbeats from A. Is the write acknowledged while the cut lasts?
-answer: >
-  Yes, within 1.5 seconds: A steps down, and then B, C and D elect a leader.
+  A leads five Raft nodes, but most links have just failed. A reaches only B, the bridge. B, C and D reach each other, and
+  E reaches nobody.
+predict: A client writes at C. Is the write acknowledged while the cut lasts?
+choices: ["Yes: B passes it on to A", "Yes: a new leader commits it", "No: B stays loyal to A"]
+right: "Yes: a new leader commits it"
+answer: A steps down, because no majority answers it. That frees B, and a new leader commits the write.
 about: >
   With pre-vote, a node that hears a leader supports no other candidate. So B refuses C and D at first, although A
   cannot commit anything with B alone. Check-quorum ends this: a leader that no majority has answered for two election
   timeouts steps down. It must then fall completely silent, because any message of a leader would keep B loyal. The
-  write waits at C, and goes to the new leader.
+  write waits at C, and goes to the new leader. All this takes less than 1.5 seconds.
 cluster:
   nodes: [A, B, C, D, E]
   requestTimeout: 5s
@@ -23,9 +24,61 @@ steps:
   - do: { transfer: { to: A } }
     show: raft
   - do: { partition: { groups: [[A, B], [B, C, D]], partial: true } }
-  - do: { put: { node: C, key: k, value: new } }
+  - do: { put: { node: C, key: k, value: new, as: write } }
+    background: true
+    caption: A client writes at C. The write waits, because C does not reach the leader.
+    until: write
+  - when: { event: { type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false } } }
+    do: { note: B refuses its pre-vote. }
+    caption: C and D want a new leader, and need the vote of B. But B still hears A.
+    look: [refusal]
+    until: refusal
+    picture: { links: { say: { heartbeat: heartbeats, refusal: { text: "no", tone: bad } } } }
+  - when: { idle: true }
+    do: { note: The client has its answer. }
 label:
   the cut: { action: partition }
+  write: { node: C, name: request, op: put }
+  heartbeat: { node: B, type: receive, name: HEARTBEAT, peer: A, after: the cut }
+  refusal: { type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false } }
+  steps down: { node: A, name: raft-role, detail: { role: follower }, after: the cut }
+  elected: { name: raft-role, detail: { role: leader }, after: the cut }
+  answered: { node: C, name: reply, op: put }
 expect:
   - leader: { is: [B, C, D] }
   - next-write: { after: the cut, within: 1500ms }
+  - order: [the cut, steps down, elected]
+picture:
+  links:
+    places: { A: [0, 1], B: [6, 1], C: [10, 0], D: [10, 4], E: [2, 4] }
+proof:
+  look: [steps down]
+  picture:
+    links:
+      votes: true
+      say:
+        steps down: { text: old leader steps down, note: "check-quorum: no majority answers it", tone: bad }
+why:
+  - caption: This rule is check-quorum. A leader that no majority answers gives up, and falls silent.
+    look: [steps down]
+    until: steps down
+    picture: { links: { say: { steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
+  - caption: B hears no leader any more, so it may vote. B, C and D are a majority.
+    look: [elected]
+    until: elected
+    picture: { links: { votes: true } }
+changes:
+  - instead: With check-quorum
+    what: Without check-quorum
+    set: { cluster.replication.raft.checkQuorum: false }
+    answer: A stays the leader and keeps B loyal. Nothing is committed while the cut lasts.
+    before:
+      look: [steps down]
+      picture: { links: { say: { steps down: steps down } } }
+    proof:
+      look: [refusal]
+      picture: { links: { say: { heartbeat: "", refusal: { text: no vote, tone: bad } } } }
+    expect:
+      - leader: { is: A }
+      - order: [the cut, refusal, answered]
+      - operations: { as: write, outcome: ok, count: 0 }

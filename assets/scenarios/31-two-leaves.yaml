@@ -1,17 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Two leaves
 lesson: 31
+summary: One node hears no leader, and its election timer keeps running out.
 setting: >
-  A leads five nodes. A, B and C reach each other. The other two are leaves: D reaches only B, and E only A. A client
-  writes at C six times.
-predict: >
-  D hears no leader, so its election timer runs out again and again. How often does the term rise?
-answer: >
-  Never: A stays the leader, and every write is acknowledged.
+  A leads five Raft nodes, with pre-vote. Half the links have failed, and two nodes are leaves: D reaches only B, and E
+  only A.
+predict: The election timer of D runs out again and again. How often does the term rise?
+choices: [Never, Once, At each timeout]
+right: Never
+answer: The term never rises. D asks before it raises its term, and B says no.
 about: >
   With pre-vote, a node first asks whether it could win, and raises its term only when a majority says yes (Ongaro
   2014, §9.6). D reaches only B, which hears the leader and says no. So D asks for ever, and disturbs nobody. It gets
-  no entries either, because only the leader sends them. The next lesson switches pre-vote off.
+  no entries either, because only the leader sends them. Without pre-vote, B takes the higher term of D, and its next
+  answer tells A that its term is over. If B wins the election, E hears no leader and does the same through A. So a
+  majority with perfect links is not enough for plain Raft to keep a leader.
 cluster:
   nodes: [A, B, C, D, E]
   requestTimeout: 5s
@@ -23,11 +26,64 @@ steps:
     show: raft
   - do: { partition: { groups: [[A, B, C], [B, D], [A, E]], partial: true } }
   - do: { put: { node: C, key: k, value: new } }
-    repeat: { times: 6, every: 500ms }
+    caption: A client writes at C. The leader reaches a majority, so the write is committed.
+    until: first write
+  - after: 500ms
+    do: { put: { node: C, key: k, value: new } }
+    repeat: { times: 5, every: 500ms }
+    caption: D gets no heartbeats, so its election timer runs out.
+    look: [timeout]
+    until: timeout
+    picture: { links: { say: { timeout: { text: timeout, note: D hears no leader } } } }
 label:
   the cut: { action: partition }
+  first write: { node: C, name: reply, op: put }
+  heartbeat: { node: B, type: receive, name: HEARTBEAT, peer: A, after: the cut }
+  timeout: { node: D, name: raft-role, detail: { role: pre-candidate } }
+  question: { node: B, type: receive, name: PRE_VOTE, peer: D }
+  refusal: { node: D, type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false } }
 expect:
-  - event: { node: D, type: send, name: PRE_VOTE, peer: B }
+  - event: { node: D, type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false }, at-least: 3 }
   - new-terms: { after: the cut, count: 0 }
   - leader: { is: A }
   - operations: { f: put, outcome: ok, count: 6 }
+picture:
+  links:
+    places: { A: [0, 0], B: [4, 1], C: [3.5, 3], D: [10, 1], E: [0, 3] }
+proof:
+  look: [refusal]
+  picture:
+    links:
+      say:
+        question: "pre-vote?"
+        refusal: { text: refused, note: B hears the leader, tone: good }
+        timeout: { text: keeps timing out, note: but stays in term 1 }
+why:
+  - caption: A pre-vote only asks whether D could win. It changes the term of no node.
+    look: [question]
+    until: question
+    picture: { links: { say: { question: "could I win?" } } }
+  - caption: B still gets heartbeats, so it says no. D stays without a majority, and disturbs nobody.
+    look: [heartbeat]
+    picture: { links: { say: { heartbeat: heartbeats, refusal: "no" } } }
+changes:
+  - instead: With pre-vote
+    what: Without pre-vote
+    set: { cluster.replication.raft.preVote: false }
+    answer: Every leader is out of reach of one leaf, whose higher term deposes it.
+    label:
+      D disturbs: { node: B, type: receive, name: VOTE, peer: D }
+      A is deposed: { node: A, type: receive, name: STALE_TERM, peer: B }
+    before:
+      look: [refusal]
+      picture: { links: { say: { refusal: { text: "no", tone: good } } } }
+    proof:
+      look: [D disturbs, A is deposed]
+      picture:
+        links:
+          say:
+            D disturbs: { text: higher term, tone: bad }
+            A is deposed: { text: deposed, tone: bad }
+    expect:
+      - new-terms: { after: the cut, at-least: 4 }
+      - order: [the cut, D disturbs, A is deposed]

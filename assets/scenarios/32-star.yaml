@@ -1,18 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The star
 lesson: 32
+summary: All links fail except those of one follower.
 setting: >
-  A leads five nodes. Then all links fail except those of the hub. Every node reaches the hub, and nobody else. A
-  client writes at the hub.
-predict: >
-  No three nodes all reach each other. Can the write be acknowledged?
-answer: >
-  Yes: the leadership moves to the hub.
+  A leads five Raft nodes, but all links have just failed except those of the hub. No three nodes all reach each other.
+predict: A client writes at the hub. Can the write be acknowledged?
+choices: ["No: there is no majority", "Yes: A commits it through the hub", "Yes: the hub takes over"]
+right: "Yes: the hub takes over"
+answer: A steps down, and the hub is elected. Only the leader has to reach a majority.
 about: >
   Raft does not need a majority whose nodes all reach each other. It needs one node that reaches a majority, and here
   that is the hub. But the hub has no reason to campaign while it gets heartbeats from A. With check-quorum, A notices
-  that only one node answers, and steps down. Then the timer of the hub runs out, and it wins. The next lesson
-  switches check-quorum off.
+  that only one node answers, and steps down. Then the timer of the hub runs out, and it wins. Without check-quorum,
+  pre-vote protects A from disturbance, although A is useless. So pre-vote needs check-quorum beside it.
 cluster:
   nodes: [A, B, C, D, hub]
   requestTimeout: 5s
@@ -24,6 +24,62 @@ steps:
     show: raft
   - do: { partition: { groups: [[A, hub], [B, hub], [C, hub], [D, hub]], partial: true } }
   - do: { put: { node: hub, key: k, value: new, as: write } }
+    background: true
+    caption: A client writes at the hub. A and the hub get the entry, but two of five cannot commit it.
+    look: [copy]
+    until: copy
+    picture: { links: { say: { copy: the entry } } }
+  - when: { event: { type: receive, name: PRE_VOTE_REPLY, peer: hub, detail: { granted: false } } }
+    do: { note: The hub refuses its pre-vote. }
+    caption: The other three hear no leader. But the hub still does, so it refuses them.
+    look: [refusal]
+    until: refusal
+    picture: { links: { say: { heartbeat: heartbeats, refusal: no vote } } }
+  - when: { idle: true }
+    do: { note: The client has its answer. }
+label:
+  the cut: { action: partition }
+  copy: { node: hub, type: receive, name: APPEND, peer: A, key: k }
+  heartbeat: { node: hub, type: receive, name: HEARTBEAT, peer: A, after: the cut }
+  refusal: { type: receive, name: PRE_VOTE_REPLY, peer: hub, detail: { granted: false } }
+  steps down: { node: A, name: raft-role, detail: { role: follower }, after: the cut }
+  elected: { node: hub, name: raft-role, detail: { role: leader } }
+  answered: { node: hub, name: reply, op: put }
 expect:
   - leader: { is: hub }
   - operations: { as: write, outcome: ok, count: 1 }
+  - order: [the cut, steps down, elected]
+picture:
+  links:
+    places: { A: [0, 0], B: [2, 0], C: [2, 2], D: [0, 2], hub: [1, 1] }
+proof:
+  look: [elected]
+  picture:
+    links:
+      say:
+        steps down: { text: old leader steps down, note: it reaches no majority, tone: bad }
+why:
+  - caption: No majority answers A, so it steps down and falls silent. This rule is check-quorum.
+    look: [steps down]
+    until: steps down
+    picture: { links: { say: { steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
+  - caption: Then the timer of the hub runs out. Every vote and every copy needs only a link to the hub.
+    look: [elected]
+    until: elected
+    picture: { links: { votes: true } }
+changes:
+  - instead: With check-quorum
+    what: Without check-quorum
+    set: { cluster.replication.raft.checkQuorum: false }
+    answer: A stays the leader and commits nothing. Its heartbeats keep the hub from taking over.
+    before:
+      look: [elected]
+      picture: { links: { say: { steps down: steps down } } }
+    proof:
+      look: [answered]
+      picture: { links: { say: { heartbeat: { text: heartbeats, tone: bad } } } }
+    expect:
+      - leader: { is: A }
+      - new-terms: { after: the cut, count: 0 }
+      - operations: { as: write, outcome: unknown, count: 1 }
+      - order: [the cut, refusal, answered]

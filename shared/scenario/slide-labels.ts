@@ -39,6 +39,10 @@ function ofShot(
     ...(["from", "only", "cone", "concurrent", "next", "cut"] as const).flatMap((field) =>
       at(diagram[field], "picture", "diagram", field),
     ),
-    ...Object.keys(diagram.say ?? {}).flatMap((name) => at(name, "picture", "diagram", "say", name)),
+    ...Object.entries(picture ?? {}).flatMap(([figure, options]) =>
+      Object.keys((options && "say" in options && options.say) || {}).flatMap((name) =>
+        at(name, "picture", figure, "say", name),
+      ),
+    ),
   ];
 }

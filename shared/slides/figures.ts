@@ -2,6 +2,8 @@
 import type { PictureOptions } from "../scenario/schema/pictures.ts";
 import { isRecord } from "../trace/detail.ts";
 import { diagramOf } from "./figures/diagram.ts";
+import { linksOf } from "./figures/links.ts";
+import { logsOf } from "./figures/logs.ts";
 import type { Shot } from "./shot.ts";
 import type { Figure } from "./types.ts";
 
@@ -9,6 +11,8 @@ type Options = { [Name in keyof PictureOptions]-?: NonNullable<PictureOptions[Na
 
 const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot: Shot) => Figure } = {
   diagram: diagramOf,
+  links: linksOf,
+  logs: logsOf,
 };
 
 const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>

@@ -73,7 +73,8 @@ export function storyOf(
 
   const deathAfter = ({ node, x }: Mark) =>
     faults.find((fault) => fault.kind === "down" && fault.node === node && fault.from > x)?.from ?? null;
-  const isAboutRaft = marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
+  const isAboutRaft =
+    values.isStrong === true || marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
   const placeOnLane = (at: number, node: NodeId) =>
     marks.find((mark) => mark.node === node && mark.lead.at === at)?.x ??
     (at < chosen.from ? -Infinity : placeOf(columns, at));

@@ -24,6 +24,8 @@ export interface Values {
   readonly changes: ReadonlyMap<NodeId, readonly Change[]>;
   /** The version that a client's request wrote. */
   readonly written: ReadonlyMap<RequestId, Value>;
+  /** True for a key that Raft keeps. */
+  readonly isStrong?: boolean;
   /** The version that this event stored, kept for another node, or discarded. */
   at(event: RecordedEvent): Value | null;
 }
@@ -41,7 +43,7 @@ export function valuesOf(
     "consistency"
   ];
   return isStrong === "strong"
-    ? strongValues(history, key, until, newFrom)
+    ? { ...strongValues(history, key, until, newFrom), isStrong: true }
     : eventualValues(history, key, until, newFrom);
 }
 

@@ -1,10 +1,14 @@
 /** The figures that a slide can show, each with its options. A picture has one of them, or two. */
 import { z } from "zod";
 import { diagramSchema } from "./pictures/diagram.ts";
+import { linksSchema } from "./pictures/links.ts";
+import { logsSchema } from "./pictures/logs.ts";
 
 export const pictureSchema = z
   .strictObject({
     diagram: diagramSchema,
+    links: linksSchema,
+    logs: logsSchema,
   })
   .partial();
 export type PictureOptions = z.infer<typeof pictureSchema>;

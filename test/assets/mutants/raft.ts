@@ -18,7 +18,7 @@ export const raft: readonly Mutant[] = [
     file: "24-several-nodes-keep-the-data.yaml",
     because: "no copy arrives",
     change: losing("APPEND"),
-    violates: [1, 2, 3, 4],
+    violates: [1, 2, 3, 4, 5],
   },
   {
     file: "25-recovery-after-failures.yaml",
@@ -48,7 +48,7 @@ export const raft: readonly Mutant[] = [
     file: "27-stale-leader.yaml",
     because: "nobody writes",
     change: (source) => without(source, "put"),
-    violates: [1, 2, 3],
+    violates: [1, 2, 3, 4],
   },
   {
     file: "27-stale-leader-cured.yaml",
@@ -72,7 +72,7 @@ export const raft: readonly Mutant[] = [
     file: "28-vote-not-durable.yaml",
     because: "no vote is asked for",
     change: losing("VOTE"),
-    violates: [1],
+    violates: [1, 5],
   },
   {
     file: "28-vote-not-durable-cured.yaml",
@@ -90,7 +90,7 @@ export const raft: readonly Mutant[] = [
     file: "29-figure-8.yaml",
     because: "the entry of the new term reaches S3 too",
     change: (source) => replace(source, '"nth":3', '"nth":9'),
-    violates: [2, 3],
+    violates: [2, 3, 6],
   },
   {
     file: "29-figure-8.yaml",
@@ -117,7 +117,7 @@ export const raft: readonly Mutant[] = [
     file: "30-bridge.yaml",
     because: "the old leader does not step down",
     change: withRaft({ checkQuorum: false }),
-    violates: [1, 2],
+    violates: [1, 2, 3],
   },
   {
     file: "31-two-leaves.yaml",
@@ -147,7 +147,7 @@ export const raft: readonly Mutant[] = [
     file: "32-star.yaml",
     because: "the old leader does not step down",
     change: withRaft({ checkQuorum: false }),
-    violates: [1, 2],
+    violates: [1, 2, 3],
   },
   {
     file: "32-star-without-check-quorum.yaml",

@@ -1,0 +1,116 @@
+/** The Raft logs of all nodes, as in the figures of the paper: a row for each node, with its role and its entries. */
+import type { LogsOptions } from "../../scenario/schema/pictures/logs.ts";
+import type { Box, Point } from "../../story/picture/shapes.ts";
+import type { Shot } from "../shot.ts";
+import type { Canvas, Drawn, Figure } from "../types.ts";
+import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
+import { drawTable, footHeight, type Grid, headHeight } from "./raft/draw-cells.ts";
+import { drawMessage, drawNotes, hasRoomAlong, listOf, type Stage } from "./raft/draw-notes.ts";
+import { cellWords, type LogTable, logTableOf } from "./raft/log-table.ts";
+import { heightOfLines, Pen } from "./raft/pen.ts";
+import { type Remark, remarksOf, remarkWords, withOutcome } from "./raft/remarks.ts";
+
+interface Logs {
+  readonly cast: readonly Actor[];
+  /** For each node, the words beside its name. */
+  readonly roles: readonly (readonly string[])[];
+  readonly table: LogTable;
+  readonly remarks: readonly Remark[];
+}
+
+export function logsOf(options: LogsOptions, shot: Shot): Figure {
+  const cast = castOf(shot);
+  const roles = cast.map(({ role, vote }) =>
+    options.votes === true && vote !== null ? ["voted", `for ${vote}`] : role,
+  );
+  const table = logTableOf(options, shot, cast);
+  const remarks = remarksOf(options.say, shot).map(withOutcome);
+  const rows = cast.map(({ node }, row) => {
+    const cells = table.rows[row]!.toSorted((a, b) => a.from - b.from).map(cellWords);
+    return `${[node, ...roles[row]!].join(" ")}: ${cells.join(", ") || "none of these entries"}`;
+  });
+  const sentences = [cast.length === 0 ? noGroup : "The Raft logs", ...rows, ...remarks.map(remarkWords)];
+  return {
+    isWide: false,
+    words: sentences.filter(Boolean).join(". "),
+    draw: (canvas, selected) => draw({ cast, roles, table, remarks }, canvas, selected),
+  };
+}
+
+function draw(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
+  const { cast, roles, table, remarks } = logs;
+  const pen = new Pen(canvas, selected);
+  if (cast.length === 0) return { layers: [], missing: [noGroup] };
+  // The list below the table takes height from the rows, and then fewer words fit between them.
+  const listed = (stage: Stage) =>
+    remarks.filter((remark) => !hasRoomAlong(pen, stage, remark) && (pen.isNarrow || remark.node === null));
+  let [stage, list] = [stageOf(pen, logs, 0), listOf(pen, [])];
+  for (let round = 0; round <= remarks.length; round++) {
+    list = listOf(pen, listed(stage));
+    stage = stageOf(pen, logs, heightOfLines(list.flatMap(({ lines }) => lines)));
+  }
+  for (const [row, actor] of cast.entries()) {
+    const disc = stage.discs[row]!;
+    pen.node(actor, disc);
+    const lines = roles[row]!.map((text, index) => ({
+      text,
+      fill: roleColour(actor),
+      font: pen.font(23, actor.isLeader && index === 0 ? 700 : 500),
+    }));
+    pen.write(
+      lines.slice(0, stage.grid.cellHeight < 44 ? 1 : 2),
+      [disc.right + 16, stage.grid.rows[row]!],
+      0,
+      actor.event,
+    );
+  }
+  drawTable(
+    pen,
+    table,
+    stage.grid,
+    new Set(remarks.flatMap(({ isLoud, event }) => (isLoud ? [event.id] : []))),
+  );
+  for (const remark of remarks) drawMessage(pen, stage, remark);
+  const rest = remarks.filter(
+    (remark) => !hasRoomAlong(pen, stage, remark) && !listed(stage).includes(remark),
+  );
+  drawNotes(pen, stage, rest, list);
+  return pen.drawn;
+}
+
+const weights = { entry: 1, lost: 1, folded: 0.75 } as const;
+const columnGap = 10;
+
+/** `listHeight`: the room that words take below the table. */
+function stageOf(pen: Pen, { cast, table, remarks }: Logs, listHeight: number): Stage {
+  const { width, height, margin, isNarrow } = pen;
+  const room = height - headHeight - footHeight - listHeight - 12;
+  const cellHeight = Math.min(80, Math.max(room / cast.length - 8, 1), (room / cast.length) * 0.3 + 42);
+  const pitch = Math.min(cellHeight + 130, (room - cellHeight) / Math.max(1, cast.length - 1));
+  const rows = cast.map((_, row) => headHeight + 12 + cellHeight / 2 + row * pitch);
+  const radius = Math.min(width < 700 ? 25 : 32, pitch / 2 - 7);
+  const discAt = (actor: Actor, at: Point): Box => pen.discOf(actor, at, radius);
+  const half = Math.max(...cast.map((actor) => discAt(actor, [0, 0]).right));
+  const left = margin + 2 * half + (isNarrow ? 26 : 36) + pen.measure("candidate", pen.font(23, 500));
+  const hasArcs = remarks.some(({ message }) => {
+    const [from, to] = [message?.from, message?.to].map((end) => cast.findIndex(({ node }) => node === end));
+    return Math.abs(from! - to!) > 1;
+  });
+  const right = width - margin - (isNarrow ? (hasArcs ? 40 : 0) : width * 0.28);
+  const shares = table.columns.map(({ kind }) => weights[kind]);
+  const unit = Math.min(330, (right - left + columnGap) / shares.reduce((sum, share) => sum + share, 0));
+  const edge = (place: number) => left + unit * shares.slice(0, place).reduce((sum, share) => sum + share, 0);
+  const grid: Grid = {
+    rows,
+    cellHeight,
+    columns: shares.map((_, place) => [edge(place), edge(place + 1) - columnGap]),
+  };
+  return {
+    grid,
+    table,
+    nodes: cast.map(({ node }) => node),
+    discs: cast.map((actor, row) => discAt(actor, [margin + half, rows[row]!])),
+    right: edge(shares.length) - columnGap,
+    hasArcs,
+  };
+}
