@@ -62,7 +62,7 @@ proof:
   picture:
     logs:
       say:
-        A is back: missed 12 writes
+        A is back: A missed 12 writes
         snapshot: { text: B sends a snapshot, note: its log no longer has what A missed }
         read: { tone: good }
 why:

@@ -54,6 +54,7 @@ expect:
   - order: [changed, asked, answered]
 picture:
   diagram:
+    hide: [{ name: VOTE }, { name: raft-role, detail: { role: candidate } }]
     only: [elected, change, copied, changed, asked, answered]
     say: { changed: acknowledged, vote: { text: vote, on: message } }
 proof:

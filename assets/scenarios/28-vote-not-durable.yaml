@@ -40,16 +40,12 @@ steps:
     look: [Ann is told]
     picture: { logs: { say: { copy: copy, Ann is told: { text: Ann gets the seat, tone: good } } } }
   - do: [{ disk: { node: B, tear: true } }, { kill: B }, { restart: B }]
-    caption: B loses its power.
+    caption: B loses its power. When it is back, C will ask it for a vote, also in term 3.
     look: [power cut]
     until: power cut
     picture: { logs: { say: { power cut: { text: power cut, tone: bad } } } }
   - when: { settled: true }
     do: { campaign: { node: C } }
-    caption: B starts again. C asks it for a vote, also in term 3.
-    look: [C asks]
-    until: C asks
-    picture: { logs: { say: { C asks: "vote for me in term {term}?" } } }
   - when: { event: { node: C, type: receive, name: VOTE_REPLY, peer: B } }
     do: { put: { node: C, key: seat, value: Bob, if: { value: null }, as: Bob books } }
 label:
@@ -103,7 +99,7 @@ changes:
           say:
             first vote: vote
             C is answered: { text: second vote, tone: bad }
-            Bob is told: { text: sells the seat again, tone: bad }
+            Bob is told: { text: C sells the seat again, tone: bad }
     proof:
       look: [C is answered]
       picture:
@@ -111,7 +107,7 @@ changes:
           say:
             first vote: vote
             C is answered: { text: "no: B has voted", tone: good }
-            Bob is told: refuses Bob
+            Bob is told: C refuses Bob
     expect:
       - operations: { as: Ann books, outcome: ok, count: 1 }
       - event: { node: C, type: receive, name: VOTE_REPLY, peer: B, detail: { granted: false } }

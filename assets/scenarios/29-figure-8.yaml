@@ -88,13 +88,13 @@ proof:
         overwritten: { text: S5 overwrites it, note: despite a majority, tone: bad }
         elected: { text: S5 is elected, note: its entry has the later term }
 why:
-  - caption: Voters compare the terms of the last entries. For S3 and S4, the log of S5 is newer.
+  - caption: Voters compare the terms of the last entries. So for S3, the log of S5 is the newer one.
     look: [S3 answers]
-    until: elected
+    until: S3 answers
     picture:
       logs:
         votes: true
-        say: { S3 answers: { text: term 2 beats 1, on: mark } }
+        say: { S3 answers: { text: term 2 beats term 1, on: mark } }
   - caption: So a leader counts copies only for entries of its own term. This one is older.
     look: [third copy]
     until: third copy
@@ -115,11 +115,11 @@ changes:
       look: [S3 answers]
       until: elected
       picture:
-        logs: { indexes: [4, 5], say: { S3 answers: { text: votes for S5, tone: bad, on: mark } } }
+        logs: { indexes: [4, 5], say: { S3 answers: { text: S3 votes for S5, tone: bad, on: mark } } }
     proof:
       look: [S3 answers]
       picture:
-        logs: { indexes: [4, 5], say: { S3 answers: { text: refuses S5, tone: good, on: mark } } }
+        logs: { indexes: [4, 5], say: { S3 answers: { text: S3 refuses S5, tone: good, on: mark } } }
     expect:
       - event: { node: S1, name: raft-apply, detail: { index: 4 }, count: 1 }
       - event: { node: S3, type: send, name: VOTE_REPLY, peer: S5, detail: { term: 4, granted: false } }

@@ -57,7 +57,7 @@ proof:
     links:
       votes: true
       say:
-        steps down: { text: old leader steps down, note: "check-quorum: no majority answers it", tone: bad }
+        steps down: { text: old leader steps down, note: no majority answers it, tone: bad }
 why:
   - caption: This rule is check-quorum. A leader that no majority answers gives up, and falls silent.
     look: [steps down]

@@ -49,7 +49,7 @@ expect:
   - operations: { f: put, outcome: ok, count: 6 }
 picture:
   links:
-    places: { A: [0, 0], B: [4, 1], C: [3.5, 3], D: [10, 1], E: [0, 3] }
+    places: { A: [0, 0], B: [5, 0], C: [3, 3], D: [10, 2], E: [0, 3] }
 proof:
   look: [refusal]
   picture:
@@ -73,17 +73,19 @@ changes:
     answer: Every leader is out of reach of one leaf, whose higher term deposes it.
     label:
       D disturbs: { node: B, type: receive, name: VOTE, peer: D }
-      A is deposed: { node: A, type: receive, name: STALE_TERM, peer: B }
+      A is told: { node: A, type: receive, name: STALE_TERM, peer: B }
+      A is deposed: { node: A, name: raft-role, after: the cut }
     before:
       look: [refusal]
       picture: { links: { say: { refusal: { text: "no", tone: good } } } }
     proof:
-      look: [D disturbs, A is deposed]
+      look: [D disturbs, A is told, A is deposed]
       picture:
         links:
           say:
             D disturbs: { text: higher term, tone: bad }
+            A is told: { tone: bad }
             A is deposed: { text: deposed, tone: bad }
     expect:
       - new-terms: { after: the cut, at-least: 4 }
-      - order: [the cut, D disturbs, A is deposed]
+      - order: [the cut, D disturbs, A is told, A is deposed]

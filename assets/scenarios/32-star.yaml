@@ -63,7 +63,7 @@ why:
     look: [steps down]
     until: steps down
     picture: { links: { say: { steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
-  - caption: Then the timer of the hub runs out. Every vote and every copy needs only a link to the hub.
+  - caption: Then the timer of the hub runs out. Votes and copies need only the links of the hub.
     look: [elected]
     until: elected
     picture: { links: { votes: true } }

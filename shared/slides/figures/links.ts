@@ -1,9 +1,9 @@
 /** Who reaches whom in a Raft group: its nodes with their roles, the links that work, its leaders and its clients. */
 import type { LinksOptions } from "../../scenario/schema/pictures/links.ts";
 import type { Shot } from "../shot.ts";
-import type { Figure } from "../types.ts";
+import type { Drawn, Figure } from "../types.ts";
 import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
-import { drawGraph } from "./raft/draw-graph.ts";
+import { drawGraph, type Graph } from "./raft/draw-graph.ts";
 import { type Link, linksIn, placesIn } from "./raft/network.ts";
 import { Pen } from "./raft/pen.ts";
 import { chipRowHeight, type ChipRow, clientsOf, drawChips, leadersOf } from "./raft/progress.ts";
@@ -27,24 +27,52 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
     words: sentences.filter(Boolean).join(". "),
     draw(canvas, selected) {
       if (cast.length === 0) return { layers: [], missing: [noGroup] };
-      const pen = new Pen(canvas, selected);
-      const bottom = pen.height - rows.length * chipRowHeight - 8;
-      const bounds = { left: pen.margin / 2, top: 2, right: pen.width - pen.margin / 2, bottom };
-      const [across, down] = [pen.width * (pen.isNarrow ? 0.17 : 0.2), Math.min(bottom * 0.25, 150)];
-      const room = { left: across, right: pen.width - across, top: down, bottom: bottom - down * 0.8 };
-      drawGraph(pen, { cast, links, roles, remarks }, placesIn(room, cast, options.places), bounds);
-      pen.rule(pen.margin, pen.width - pen.margin, bottom + 2);
-      const ends = rows.map((row, place) => drawChips(pen, row, bottom + 8 + (place + 0.5) * chipRowHeight));
-      if (links.length < pairsOf(cast))
-        drawKey(
-          pen,
-          `${links.length} of ${pairsOf(cast)} links work`,
-          ends.at(-1)!,
-          pen.height - chipRowHeight / 2,
-        );
-      return pen.drawn;
+      const graph = { cast, links, roles, remarks };
+      return layouts
+        .map((layout) => draw(new Pen(canvas, selected), graph, rows, options, layout))
+        .reduce((best, drawn) => (drawn.missing.length < best.missing.length ? drawn : best));
     },
   };
+}
+
+/**
+ * The room above the nodes as a share of the height, and that for a line of words as a share of the width. The first
+ * layout in which all words have room is taken.
+ */
+const layouts = [
+  { above: 0.25, words: 0.42 },
+  { above: 0.25, words: 0.55 },
+  { above: 0.36, words: 0.55 },
+  { above: 0.36, words: 0.28 },
+];
+
+/** From the middle of a node to the top of a role in two lines. */
+const roleHeight = 116;
+
+function draw(
+  pen: Pen,
+  graph: Graph,
+  rows: readonly ChipRow[],
+  { places }: LinksOptions,
+  { above, words }: (typeof layouts)[number],
+): Drawn {
+  const { cast, links } = graph;
+  const bottom = pen.height - rows.length * chipRowHeight - 8;
+  const bounds = { left: pen.margin / 2, top: 2, right: pen.width - pen.margin / 2, bottom };
+  const across = pen.width * (pen.isNarrow ? 0.17 : 0.2);
+  const top = Math.max(bottom * above, Math.min(roleHeight, bottom / 2));
+  const room = { left: across, right: pen.width - across, top, bottom: bottom * 0.8 };
+  drawGraph(pen, graph, placesIn(room, cast, places), bounds, Math.min(pen.width, 810) * words);
+  pen.rule(pen.margin, pen.width - pen.margin, bottom + 2);
+  const ends = rows.map((row, place) => drawChips(pen, row, bottom + 8 + (place + 0.5) * chipRowHeight));
+  if (links.length < pairsOf(cast))
+    drawKey(
+      pen,
+      `${links.length} of ${pairsOf(cast)} links work`,
+      ends.at(-1)!,
+      pen.height - chipRowHeight / 2,
+    );
+  return pen.drawn;
 }
 
 const pairsOf = ({ length }: readonly Actor[]): number => (length * (length - 1)) / 2;

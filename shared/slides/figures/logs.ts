@@ -78,7 +78,15 @@ function draw(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
   return pen.drawn;
 }
 
-const weights = { entry: 1, lost: 1, folded: 0.75 } as const;
+/** A folded column is narrower than the others, unless a whole snapshot stands in it. */
+const sharesOf = ({ columns, rows }: LogTable): number[] =>
+  columns.map(({ kind }, place) => {
+    const hasSnapshot = rows
+      .flat()
+      .some((cell) => cell.kind === "snapshot" && cell.from === place && cell.to === place);
+    return kind === "folded" && !hasSnapshot ? 0.75 : 1;
+  });
+
 const columnGap = 10;
 
 /** `listHeight`: the room that words take below the table. */
@@ -97,8 +105,11 @@ function stageOf(pen: Pen, { cast, table, remarks }: Logs, listHeight: number): 
     return Math.abs(from! - to!) > 1;
   });
   const right = width - margin - (isNarrow ? (hasArcs ? 40 : 0) : width * 0.28);
-  const shares = table.columns.map(({ kind }) => weights[kind]);
-  const unit = Math.min(330, (right - left + columnGap) / shares.reduce((sum, share) => sum + share, 0));
+  const shares = sharesOf(table);
+  const unit = Math.min(
+    width < 700 ? 270 : 330,
+    (right - left + columnGap) / shares.reduce((sum, share) => sum + share, 0),
+  );
   const edge = (place: number) => left + unit * shares.slice(0, place).reduce((sum, share) => sum + share, 0);
   const grid: Grid = {
     rows,

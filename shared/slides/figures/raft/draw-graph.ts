@@ -16,8 +16,14 @@ export interface Graph {
 
 type Segment = readonly [Point, Point];
 
-/** `centres` are in the order of the cast. All words stay within `bounds`. */
-export function drawGraph(pen: Pen, graph: Graph, centres: readonly Point[], bounds: Box): void {
+/** `centres` are in the order of the cast. All words stay within `bounds`, in lines of at most `width`. */
+export function drawGraph(
+  pen: Pen,
+  graph: Graph,
+  centres: readonly Point[],
+  bounds: Box,
+  width: number,
+): void {
   const { cast, links, remarks } = graph;
   const radius = pen.width < 700 ? 28 : 38;
   const discs = new Map<string, Box>(
@@ -28,7 +34,6 @@ export function drawGraph(pen: Pen, graph: Graph, centres: readonly Point[], bou
     middleOf(discs.get(link[1].node)!),
   ]);
   const labels: Label[] = [];
-  const width = Math.min(340, pen.width * 0.42);
   for (const [place, link] of links.entries()) {
     const isUsed = remarks.some(({ message }) =>
       link.every(({ node }) => node === message?.from || node === message?.to),
@@ -72,7 +77,9 @@ export function drawGraph(pen: Pen, graph: Graph, centres: readonly Point[], bou
 
 function labelOf(remarks: readonly Remark[], lines: readonly Line[], places: Places): Label[] {
   if (lines.length === 0) return [];
-  const importance = lines.length + (remarks.some(({ isLoud }) => isLoud) ? 10 : 0);
+  // Words along a message have the fewest places, so they choose first.
+  const importance =
+    lines.length + (remarks[0]!.message === null ? 0 : 20) + (remarks.some(({ isLoud }) => isLoud) ? 10 : 0);
   return [{ lines, places, importance, target: targetOf(remarks.at(-1)!.event.id) }];
 }
 
@@ -114,7 +121,7 @@ const besideLine =
     const length = Math.hypot(b[0] - a[0], b[1] - a[1]) || 1;
     const [nx, ny] = [(b[1] - a[1]) / length, (a[0] - b[0]) / length];
     const away = 14 + (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
-    return [0, 26].flatMap((further) =>
+    return [0, 24, 48].flatMap((further) =>
       [0.5, 0.35, 0.65].flatMap((share) =>
         sides.map((sign): Point => {
           const side = sign * (away + further);

@@ -7,7 +7,7 @@ import type { Box, Point } from "../../../story/picture/shapes.ts";
 import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
 import type { LogTable } from "./log-table.ts";
 import { heightOfLines, middleOf, type Pen } from "./pen.ts";
-import type { Remark } from "./remarks.ts";
+import { type Remark, remarkWords } from "./remarks.ts";
 
 export interface Stage {
   readonly grid: Grid;
@@ -74,14 +74,12 @@ export function drawMessage(pen: Pen, stage: Stage, remark: Remark): void {
   if (words !== null) pen.write(words.lines, words.at, 0, event.id);
 }
 
-/** In the list, each remark names its place. */
+/** In the list, each remark is one sentence that names its place. */
 export const listOf = (pen: Pen, remarks: readonly Remark[]): Note[] =>
-  remarks.map((remark) => {
-    const { node, message, text, event } = remark;
-    const place = message === null ? node : `${message.from} to ${message.to}`;
-    const named = { ...remark, text: text === null || place === null ? text : `${place}: ${text}` };
-    return { lines: pen.linesOf(named, pen.width - 2 * pen.margin), event: event.id };
-  });
+  remarks.map((remark) => ({
+    lines: pen.linesOf({ ...remark, text: remarkWords(remark), note: null }, pen.width - 2 * pen.margin),
+    event: remark.event.id,
+  }));
 
 export function drawNotes(pen: Pen, stage: Stage, beside: readonly Remark[], list: readonly Note[]): void {
   const { grid, nodes, right, hasArcs } = stage;

@@ -65,9 +65,9 @@ export function withOutcome(remark: Remark): Remark {
     : remark;
 }
 
-/** The remark as one sentence that names its place. Empty when it has no words. */
+/** The remark as one sentence that names its place, once. Empty when it has no words. */
 export function remarkWords({ node, message, text: words, note }: Remark): string {
   const place = message === null ? node : `${message.from} to ${message.to}`;
   const said = [words, note].filter(Boolean).join(", ");
-  return said === "" || place === null ? said : `${place}: ${said}`;
+  return said === "" || place === null || said.split(" ").includes(place) ? said : `${place}: ${said}`;
 }
