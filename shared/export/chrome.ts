@@ -27,7 +27,7 @@ export function* chrome(source: Source): Generator<string> {
     const { id, op, clock, detail, request } = event;
     const [place, end, send] = [placeOf(event), requestEnd(event), sendOf(source, event)];
     const args = { id, clock, ...detail, ...faultsField(history, event) };
-    yield entry({ ph: "X", ...place, dur: 1, name: eventText(event), cat: op, args });
+    yield entry({ ph: "X", ...place, dur: 1, name: eventText(source.history, event), cat: op, args });
     if (end !== null)
       yield entry({
         ph: end === "request" ? "b" : "e",

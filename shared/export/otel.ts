@@ -40,7 +40,7 @@ export function* otel(source: Source): Generator<string> {
       yield `${span === spans[0] ? "" : ","}\n${jsonOf({
         ...idsOf(span),
         ...(parent !== undefined && { parentSpanId: hex(parent.event.id) }),
-        name: eventText(event),
+        name: eventText(source.history, event),
         kind: kinds[requestEnd(event) === "request" ? "request" : event.type],
         startTimeUnixNano: nanoseconds(event.at),
         endTimeUnixNano: nanoseconds(end),

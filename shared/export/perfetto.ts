@@ -78,7 +78,7 @@ function fieldsOf(source: Source, event: RecordedEvent): Bytes[] {
   const receives = type === "send" && message !== undefined ? history.receives(message).filter(isWanted) : [];
   const facts = Object.entries({ id, request, clock, detail, faults: faultsText(history, event) });
   return [
-    string(trackEvent.name, eventText(event)),
+    string(trackEvent.name, eventText(source.history, event)),
     string(trackEvent.category, event.op),
     ...receives.map((receive) => fixed64(trackEvent.flow, receive.id)),
     ...(type === "receive" && sendOf(source, event) !== undefined ? [fixed64(trackEvent.flowEnd, id)] : []),

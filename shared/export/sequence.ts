@@ -1,7 +1,8 @@
 /** The steps of a sequence diagram, for Mermaid and PlantUML. A message is drawn where it arrives, or where it is lost. */
 import type { RecordedEvent } from "../trace/event.ts";
-import { inOrder, lanesOf, type Source } from "./source.ts";
-import { faultsText, leftOutText, noteText, withKey } from "./words.ts";
+import { laneName } from "../trace/sketched.ts";
+import { drawnOf, lanesOf, type Source } from "./source.ts";
+import { faultsText, leftOutText, messageText, noteText } from "./words.ts";
 
 /** How a language writes each kind of line. Nodes are given by their aliases, and texts are escaped already. */
 export interface SequenceSyntax {
@@ -19,7 +20,7 @@ export interface SequenceSyntax {
 const reserve = 100;
 
 export function* sequence(source: Source, syntax: SequenceSyntax): Generator<string> {
-  const events = inOrder(source);
+  const events = drawnOf(source);
   const involved = new Set(events.flatMap(({ node, peer }) => [node, peer]));
   const nodes = lanesOf(source.history).filter((node) => involved.has(node));
   const aliases = new Map<string | undefined, string>(nodes.map((node, index) => [node, `n${index}`]));
@@ -27,7 +28,7 @@ export function* sequence(source: Source, syntax: SequenceSyntax): Generator<str
 
   function stepOf(event: RecordedEvent): string | null {
     const [own, other] = [aliases.get(event.node)!, aliases.get(event.peer)];
-    const words = syntax.escape(withKey(event.name, event));
+    const words = syntax.escape(messageText(source.history, event));
     if (event.type === "send" && isDrawnLater(source, event)) return null;
     if (event.type === "receive" && other !== undefined) return syntax.message(other, own, words);
     if (event.type === "lost" && other !== undefined) return syntax.lost(own, other, `${words} (lost)`);
@@ -35,7 +36,10 @@ export function* sequence(source: Source, syntax: SequenceSyntax): Generator<str
   }
 
   const head = nodes
-    .map((node) => `  ${syntax.participant(aliases.get(node)!, syntax.escape(node))}\n`)
+    .map(
+      (node) =>
+        `  ${syntax.participant(aliases.get(node)!, syntax.escape(laneName(source.history, node)))}\n`,
+    )
     .join("");
   yield head;
   let [characters, steps, faults] = [head.length + reserve, 0, ""];

@@ -31,7 +31,7 @@ export function* shiviz({ history, causality, isWanted }: Source): Generator<str
     }
     const faults = lineOf(faultsText(history, event));
     // A second space keeps a description like "stored {a}" from being read as a host and its clock.
-    const words = eventText(event).replace(/^(\S*) \{/, "$1  {");
+    const words = eventText(history, event).replace(/^(\S*) \{/, "$1  {");
     yield `${words}${faults === "" ? "" : ` [faults: ${faults}]`}\n${event.node} ${JSON.stringify(clock)}\n`;
   }
 }

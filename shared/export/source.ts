@@ -4,6 +4,7 @@ import type { Causality } from "../trace/causality.ts";
 import { causeFirst } from "../trace/cause-first.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
 import type { History } from "../trace/history.ts";
+import { opensSketch, sketchedLanes } from "../trace/sketched.ts";
 
 export interface Source {
   /** Name of the session. */
@@ -16,11 +17,17 @@ export interface Source {
   readonly warn: (sentence: string) => void;
 }
 
-export const lanesOf = (history: History): NodeId[] => [labLane, ...history.lanes];
+export const lanesOf = (history: History): NodeId[] => [
+  ...new Set([labLane, ...sketchedLanes(history), ...history.lanes]),
+];
 
 /** The wanted events in the order of time, but never a receive before its send. */
 export const inOrder = ({ history, isWanted }: Source): RecordedEvent[] =>
   causeFirst(lanesOf(history).map((node) => history.lane(node).filter(isWanted)));
+
+/** The events of a diagram. The one that opens a sketch only names its lanes. */
+export const drawnOf = (source: Source): RecordedEvent[] =>
+  inOrder(source).filter((event) => !opensSketch(event));
 
 /** The send of a receive or a loss, if it is exported too. */
 export function sendOf(

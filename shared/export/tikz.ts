@@ -3,8 +3,9 @@
  * that labels have room beside their events and the figure fits the width of a page.
  */
 import { lineOf } from "../text/escape.ts";
-import { inOrder, lanesOf, sendOf, type Source } from "./source.ts";
-import { faultsText, leftOutText, noteText, withKey } from "./words.ts";
+import { laneName } from "../trace/sketched.ts";
+import { drawnOf, lanesOf, sendOf, type Source } from "./source.ts";
+import { faultsText, leftOutText, messageText, noteText } from "./words.ts";
 
 /** TeX cannot draw anything larger than 5.7 m. */
 const eventsMax = 300;
@@ -51,7 +52,7 @@ const head = (
 `;
 
 export function* tikz(source: Source): Generator<string> {
-  const all = inOrder(source);
+  const all = drawnOf(source);
   const events = all.slice(0, eventsMax);
   const nodes = lanesOf(source.history).filter((node) =>
     events.some((one) => one.node === node || one.peer === node),
@@ -65,7 +66,9 @@ export function* tikz(source: Source): Generator<string> {
     faults = now;
     const [x, send, name] = [nodes.indexOf(event.node), sendOf(source, event), `(e${event.id})`];
     const hasArrow = send !== undefined || arrived.has(event.id);
-    const lines = linesOf(hasArrow ? lineOf(withKey(event.name, event)) : noteText(source.history, event));
+    const lines = linesOf(
+      hasArrow ? lineOf(messageText(source.history, event)) : noteText(source.history, event),
+    );
     // A label is centred on its event, so it takes rows above and below.
     const margin = send?.name === event.name ? 0 : (lines.length - 1) / 2;
     row += 1 + margin;
@@ -83,7 +86,8 @@ export function* tikz(source: Source): Generator<string> {
     row += margin;
   }
   const lanes = nodes.map(
-    (node, x) => `\\draw[lane] (${x},0) node[above, black] {${escape(node)}} -- (${x},${row + 1});`,
+    (node, x) =>
+      `\\draw[lane] (${x},0) node[above, black] {${escape(laneName(source.history, node))}} -- (${x},${row + 1});`,
   );
   yield head(nodes.length);
   for (const line of [...lanes, ...marks, ...labels]) yield `  ${line}\n`;

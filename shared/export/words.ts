@@ -4,9 +4,12 @@ import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { faultsAt } from "../trace/faults.ts";
 import type { History } from "../trace/history.ts";
 import { sentenceOf } from "../trace/sentences.ts";
+import { laneName, writtenName } from "../trace/sketched.ts";
 
 /** A few words for an event, on one line: "send REPLICATE cart:ada to node-2". */
-export function eventText({ node, type, name, key, peer, op, detail }: RecordedEvent): string {
+export function eventText(history: History, event: RecordedEvent): string {
+  const { node, type, key, peer, op, detail } = event;
+  const name = writtenName(history, event) || event.name;
   const about = node === labLane ? text(detail?.["node"]) : null;
   const words = [
     ...(type === "local" ? [] : [type]),
@@ -20,9 +23,16 @@ export function eventText({ node, type, name, key, peer, op, detail }: RecordedE
 
 /** The window's sentence about an event, for a note at its lane. An event of another program keeps its own words. */
 export function noteText(history: History, event: RecordedEvent): string {
-  const sentence = sentenceOf(event, history).replace(/\.$/, "");
-  return lineOf(sentence.startsWith(`${event.node}: `) ? sentence.slice(event.node.length + 2) : sentence);
+  const [sentence, own] = [
+    sentenceOf(event, history).replace(/\.$/, ""),
+    `${laneName(history, event.node)}: `,
+  ];
+  return lineOf(sentence.startsWith(own) ? sentence.slice(own.length) : sentence);
 }
+
+/** The words along an arrow. */
+export const messageText = (history: History, event: RecordedEvent): string =>
+  writtenName(history, event) ?? withKey(event.name, event);
 
 /** "REPLICATE cart:ada" for a message, or "put cart:ada" for a request. */
 export const withKey = (word: string, { key }: RecordedEvent): string =>

@@ -25,12 +25,14 @@ const stepMs = 100;
 
 export function sketchEvents(sketch: Sketch): SketchEvents {
   const [recorder, stamps] = [new Recorder(), stampsOf(sketch)];
-  recorder.lab("sketch", { nodes: sketch.lanes.map(({ id }) => id) });
+  recorder.lab("sketch", {
+    nodes: sketch.lanes.map(({ id }) => id),
+    names: sketch.lanes.map(({ name }) => name),
+  });
   const ofItem = new Map(
     sketch.items.map((item) => {
-      const { line, text, lane } = item;
-      const host = lane.name === lane.id ? {} : { host: lane.name };
-      return [item, recorder.item(item, { text, line, ...host, ...stamps.get(item) })] as const;
+      const { line, text } = item;
+      return [item, recorder.item(item, { text, line, ...stamps.get(item) })] as const;
     }),
   );
   const itemOf = new Map(

@@ -12,10 +12,6 @@ export function labSentence(event: RecordedEvent): string {
   switch (event.name) {
     case "cluster":
       return `The lab started a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
-    case "sketch":
-      return "This run is a sketch: it has an order of events, but no real times.";
-    case "crash":
-      return `${node} crashed.`;
     case "kill":
       return `The lab killed ${node} (SIGKILL).`;
     case "pause":

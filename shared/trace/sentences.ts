@@ -7,11 +7,13 @@ import type { History } from "./history.ts";
 import { labSentence } from "./lab-sentences.ts";
 import { duration } from "../text/time.ts";
 import { raftMeaning, raftSentence } from "./raft/sentences.ts";
+import { isSketched, sketchSentence } from "./sketched.ts";
 import { versionAt } from "./version-words.ts";
 
 export { stepText } from "./lab-sentences.ts";
 
 export function sentenceOf(event: RecordedEvent, history: History): string {
+  if (isSketched(history)) return sketchSentence(event, history);
   if (event.op === "lab") return labSentence(event);
   const about = event.key === undefined ? "" : ` for key ${event.key}`;
   const peer = event.peer ?? "a node not yet known";

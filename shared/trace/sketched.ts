@@ -1,0 +1,46 @@
+/**
+ * The words of a session that was made from a sketch (../sketch/events.ts). Its lanes and messages have written names,
+ * and its times mean nothing, so no sentence tells a duration.
+ */
+import type { NodeId } from "../ids.ts";
+import { text, texts } from "./detail.ts";
+import { labLane, type RecordedEvent } from "./event.ts";
+import type { History } from "./history.ts";
+
+/** The first event of such a session names its lanes. */
+export const opensSketch = (event?: RecordedEvent): boolean =>
+  event?.node === labLane && event.name === "sketch";
+
+export const isSketched = ({ lab }: History): boolean => opensSketch(lab[0]);
+
+/** The nodes in the order of the sketch. Empty for any other session. */
+export const sketchedLanes = (history: History): readonly NodeId[] =>
+  isSketched(history) ? (texts(history.lab[0]!.detail?.["nodes"]) as NodeId[]) : [];
+
+/** The name that was written for a lane, or else the id of its node. */
+export const laneName = (history: History, node: string): string =>
+  texts(history.lab[0]?.detail?.["names"])[sketchedLanes(history).indexOf(node as NodeId)] ?? node;
+
+/** The name that was written for an event or its message, which may be empty. Null in any other session. */
+export const writtenName = (history: History, { detail }: RecordedEvent): string | null =>
+  isSketched(history) ? text(detail?.["text"]) : null;
+
+export function sketchSentence(event: RecordedEvent, history: History): string {
+  const { type, name, message, detail } = event;
+  const [own, other] = [
+    laneName(history, text(detail?.["node"]) ?? event.node),
+    laneName(history, event.peer ?? ""),
+  ];
+  const written = writtenName(history, event);
+  const what = written ? `“${written}”` : "a message";
+  if (opensSketch(event)) return "This run is a sketch: its events have an order, but no real times.";
+  if (type === "receive") return `${own} received ${what} from ${other}.`;
+  if (type === "lost") return `${own} sent ${what} to ${other}, but it was lost.`;
+  if (type === "send") {
+    const hasArrived = message !== undefined && history.receives(message).length > 0;
+    return `${own} sent ${what} to ${other}${hasArrived ? "" : ", where it does not arrive"}.`;
+  }
+  if (name === "broadcast") return `${own} broadcast ${what}.`;
+  if (name === "crash" || name === "start") return `${own} ${name === "crash" ? "crashed" : "restarted"}.`;
+  return `${own}: ${written || "an event"}`;
+}
