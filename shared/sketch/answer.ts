@@ -23,7 +23,7 @@ export function answerOf(sketch: Sketch): Answer | null {
   if (topic?.kind !== "cut") return null;
   const { isConsistent, sentence, proof } = verdictOf(sketch, sketch.cut!);
   const claimed = topic.claim === null ? null : isConsistent === (topic.claim === "consistent");
-  const choices = ["The cut is consistent", "The cut is inconsistent"];
+  const choices = ["consistent", "inconsistent"];
   return { choices, right: isConsistent ? 0 : 1, sentence: yesOrNo(claimed) + sentence, proof, why: null };
 }
 
@@ -53,20 +53,21 @@ function orderAnswer(sketch: Sketch, { pair, claim }: Extract<Topic, { kind: "or
   const stamps = stampsOf(sketch);
   const relation = compare(stamps.get(pair[0])!.vector, stamps.get(pair[1])!.vector);
   const [a, b] = pair.map(nameOf);
-  const choices = [`${a} happened before ${b}`, `${b} happened before ${a}`, `${a} and ${b} are concurrent`];
+  const choices = [`${a} before ${b}`, `${b} before ${a}`, "concurrent"];
+  const claims = [`${a} happened before ${b}`, `${b} happened before ${a}`, `${a} and ${b} are concurrent`];
   const right = ["before", "after", "concurrent"].indexOf(relation);
   const [first, last] = relation === "after" ? [pair[1], pair[0]] : pair;
   const isOrdered = relation !== "concurrent";
   const reason = isOrdered
     ? wayWords(sketch, stamps, first, last)
     : ". No chain of messages leads from one to the other.";
-  const sentence = yesOrNo(claim === null ? null : claim === relation) + choices[right]! + reason;
+  const sentence = yesOrNo(claim === null ? null : claim === relation) + claims[right]! + reason;
   return {
     choices,
     right,
     sentence,
     proof: pair,
-    why: clockWords(sketch, stamps.get(first)!, stamps.get(last)!, isOrdered),
+    why: clockWords(sketch, stamps, [first, last], isOrdered),
   };
 }
 
@@ -88,17 +89,22 @@ function wayWords({ items }: Sketch, stamps: ReadonlyMap<Item, Stamp>, first: It
   return `, by way of ${names.length === 1 ? "a message" : `${names.length} messages`}.`;
 }
 
-function clockWords(sketch: Sketch, first: Stamp, last: Stamp, isOrdered: boolean): string | null {
+function clockWords(
+  sketch: Sketch,
+  stamps: ReadonlyMap<Item, Stamp>,
+  pair: readonly Item[],
+  isOrdered: boolean,
+): string | null {
   const { clocks } = sketch;
   if (clocks === "none") return null;
-  const [a, b] = [stampText(sketch, first, clocks), stampText(sketch, last, clocks)];
+  const [a, b] = pair.map((item) => stampText(sketch, stamps.get(item)!, clocks));
+  const both = `${nameOf(pair[0]!)} has ${a}, and ${nameOf(pair[1]!)} has ${b}`;
   if (clocks === "vector")
-    return isOrdered
-      ? `The vector clocks show it: no entry of ${a} is larger than in ${b}.`
-      : `The vector clocks show it: ${a} and ${b} each have an entry that is larger than in the other.`;
-  if (isOrdered)
-    return `The Lamport clocks agree: ${a} is less than ${b}. That alone would not prove the order.`;
-  return a === b
-    ? `Both have the Lamport clock ${a}, so neither happened before the other.`
-    : `Their Lamport clocks are ${a} and ${b}. A smaller Lamport clock does not mean "happened before".`;
+    return `Vector clocks: ${both}. ${isOrdered ? "No entry of the first is larger." : "Each is larger in some entry."}`;
+  const tells = isOrdered
+    ? "That agrees with the order, but does not prove it."
+    : a === b
+      ? "Events with equal clocks are concurrent."
+      : "A smaller clock does not mean “happened before”.";
+  return `Lamport clocks: ${both}. ${tells}`;
 }

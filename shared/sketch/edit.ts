@@ -6,7 +6,7 @@ import type { NodeId } from "../ids.ts";
 import { type Setting, spelled } from "./notation.ts";
 import { isError, parseSketch } from "./parse.ts";
 import { linesOf, readLines } from "./read.ts";
-import type { ClockKind, Item, Sketch, SketchLane } from "./types.ts";
+import type { ClockKind, Item, Send, Sketch, SketchLane } from "./types.ts";
 
 /** A place on a lane. */
 export interface Spot {
@@ -45,9 +45,14 @@ export function withMessage(text: string, from: Spot, to: Spot, isLost = false):
       [sent, `${message} ...`],
       [received, `... ${name}`],
     ]);
-  const isOvertaking = !isLost && sent > received && from.index <= to.index;
-  const opened = isOvertaking ? withLineOpened(text, sketch, sent) : null;
-  return opened === null ? inserted(text, sketch, [[sent, message]]) : withMessage(opened, from, to);
+  if (isLost || sent === received || from.index > to.index) return inserted(text, sketch, [[sent, message]]);
+  // It overtakes a message that is written in one line.
+  const opened = withLineOpened(text, sketch, sent);
+  return opened === null
+    ? {
+        refusal: `It cannot overtake the message in line ${sent}. Give that one a line and a name of its own.`,
+      }
+    : withMessage(opened, from, to);
 }
 
 /** Adds a lane below the others. */
@@ -95,13 +100,14 @@ const indentOf = (line = ""): string => /^\s*/.exec(line)![0];
 function withLineOpened(text: string, sketch: Sketch, line: number): string | null {
   const lines = linesOf(text);
   const [written, own] = [lines[line - 1]!, sketch.items.filter((item) => item.line === line)];
-  const arrival = (name: string, { word }: SketchLane, isOne: boolean) =>
-    `${indentOf(written)}... ${name}${isOne ? "" : ` at ${spelled(word)}`}`.trimEnd();
-  const parts = own.map((item) =>
-    item.kind === "receive"
-      ? arrival(item.text, item.lane, item.send.copies.length === 1)
-      : `${written.trimEnd()} ...`,
-  );
+  const end = (sign: string, { text: name, copies }: Send, { word }: SketchLane) =>
+    `${indentOf(written)}${sign} ${name}${copies.length === 1 ? "" : ` at ${spelled(word)}`}`.trimEnd();
+  const parts = own.flatMap((item) => {
+    if (item.kind === "receive") return end("...", item.send, item.lane);
+    if (item.kind !== "send") return written;
+    const lost = item.copies.filter(({ fate }) => fate === "lost");
+    return [`${written.trimEnd()} ...`, ...lost.map(({ to }) => end("-x", item, to))];
+  });
   const opened = joined(text, lines.toSpliced(line - 1, 1, ...parts));
   return own.length > 1 && outlineOf(parseSketch(opened).sketch) === outlineOf(sketch) ? opened : null;
 }

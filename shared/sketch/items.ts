@@ -1,14 +1,15 @@
 /** Follows the lines of a sketch from top to bottom, and keeps track of the messages under way and the crashed lanes. */
 import type { Mutable } from "../mutable.ts";
 import { listed } from "../text/listed.ts";
-import { suggestion } from "../text/names.ts";
 import { lanesIn, lanesMax } from "./lanes.ts";
+import { guessed } from "./names.ts";
 import { type Message, spelled, unquoted } from "./notation.ts";
+import type { Problems } from "./problems.ts";
 import type { Numbered } from "./read.ts";
-import type { Copy, Item, Problem, Send, SketchLane } from "./types.ts";
+import type { Copy, Item, Send, SketchLane } from "./types.ts";
 
-/** The story level draws so much as a whole (../story/choose.ts). Each copy of a broadcast counts as an event. */
-export const eventsMax = 400;
+/** The story level draws so much as a whole (../story/choose.ts). A loss and a copy of a broadcast count as events. */
+const eventsMax = 400;
 const crashesMax = 40;
 
 interface UnderWay {
@@ -16,24 +17,27 @@ interface UnderWay {
   readonly copy: Mutable<Copy>;
 }
 
+/** `end`: the first line that was not read, because the sketch is too large or has too many mistakes. */
 export function itemsOf(
   read: readonly Numbered[],
   lanes: ReadonlyMap<string, SketchLane>,
-  problems: Problem[],
-): { items: readonly Item[]; isWhole: boolean } {
+  problems: Problems,
+): { items: readonly Item[]; end: number } {
   const course = new Course(read, lanes, problems);
   for (const statement of read) {
-    const count = course.items.length;
+    const [{ line }, count] = [statement, course.items.length];
     const extra = lanesIn(statement).find((word) => !lanes.has(word));
     if (extra === undefined) course.follow(statement);
     const excess = extra === undefined ? course.excess : `${lanesMax} lanes, and "${extra}" is one more`;
-    if (excess === null) continue;
-    const message = `A sketch can have ${excess}. Nothing from this line on is read: split the sketch into several.`;
-    problems.push({ line: statement.line, level: "error", message });
-    return { items: course.items.slice(0, count), isWhole: false };
+    if (excess !== null)
+      problems.add(
+        line,
+        `A sketch can have ${excess}. Nothing from this line on is read: split the sketch into several.`,
+      );
+    if (excess !== null || problems.isFull) return { items: course.items.slice(0, count), end: line };
   }
   course.end();
-  return { items: course.items, isWhole: true };
+  return { items: course.items, end: Infinity };
 }
 
 const called = (text: string): string => (text === "" ? "The message" : `The message "${text}"`);
@@ -42,30 +46,32 @@ class Course {
   readonly items: Item[] = [];
   readonly #read: readonly Numbered[];
   readonly #lanes: ReadonlyMap<string, SketchLane>;
-  readonly #problems: Problem[];
+  readonly #problems: Problems;
   /** The line in which each lane that is down has crashed. */
   readonly #down = new Map<SketchLane, number>();
   #underWay: UnderWay[] = [];
-  #copies = 0;
+  /** Losses and copies of broadcasts. */
+  #extra = 0;
   #crashes = 0;
 
-  constructor(read: readonly Numbered[], lanes: ReadonlyMap<string, SketchLane>, problems: Problem[]) {
+  constructor(read: readonly Numbered[], lanes: ReadonlyMap<string, SketchLane>, problems: Problems) {
     [this.#read, this.#lanes, this.#problems] = [read, lanes, problems];
   }
 
   get excess(): string | null {
-    if (this.items.length + this.#copies > eventsMax) return `${eventsMax} events, and this one has more`;
+    if (this.items.length + this.#extra > eventsMax) return `${eventsMax} events, and this one has more`;
     return this.#crashes > crashesMax ? `${crashesMax} crashes, and this one has more` : null;
   }
 
   follow(statement: Numbered): void {
     const { line, kind } = statement;
+    if (kind === "problem") return this.#problems.add(line, statement.message, statement.level);
     if (kind === "message") return this.#send(statement);
     if (kind === "arrival" || kind === "loss") return this.#endWay(line, statement.text, kind === "loss");
     if (kind !== "local" && kind !== "crash" && kind !== "restart") return;
     const lane = this.#lanes.get(statement.lane)!;
     if (kind === "restart" && !this.#down.delete(lane))
-      return this.#report(
+      return this.#problems.add(
         line,
         `${lane.name} cannot restart, because it is running. Write "${spelled(lane.word)} crashes" before this line.`,
       );
@@ -80,18 +86,14 @@ class Course {
     for (const [send, open] of Map.groupBy(this.#underWay, (each) => each.send)) {
       const at = send.copies.length > 1 ? ` at ${listed(open.map(({ copy }) => copy.to.name))}` : "";
       const advice = `Add the line "${`... ${send.text}`.trim()}" where it arrives, or write "-x" for a message that is lost.`;
-      this.#report(send.line, `${called(send.text)} never arrives${at}. ${advice}`, "warning");
+      this.#problems.add(send.line, `${called(send.text)} never arrives${at}. ${advice}`, "warning");
     }
-  }
-
-  #report(line: number, message: string, level: Problem["level"] = "error"): void {
-    this.#problems.push({ line, message, level });
   }
 
   #isUp(lane: SketchLane, line: number): boolean {
     const since = this.#down.get(lane);
     if (since !== undefined)
-      this.#report(
+      this.#problems.add(
         line,
         `${lane.name} has crashed in line ${since}. Write "${spelled(lane.word)} restarts" before this line.`,
       );
@@ -104,13 +106,16 @@ class Course {
     const named = to === "all" ? this.#lanes.values() : new Set(to.map((word) => this.#lanes.get(word)!));
     const copies = [...named]
       .filter((other) => other !== lane)
-      .map((other): Mutable<Copy> => ({ to: other, fate: way === "lost" ? "lost" : "under way" }));
+      .map((other): Mutable<Copy> => ({ to: other, fate: "under way" }));
     if (copies.length === 0) {
       if (to === "all")
-        this.#report(line, 'There is no other lane to send to. Name the lanes, as in "lanes: P, Q, R".');
+        this.#problems.add(
+          line,
+          'There is no other lane to send to. Name the lanes, as in "lanes: P, Q, R".',
+        );
       else if (way === "at once") this.items.push({ kind: "local", line, lane, text });
       else
-        this.#report(
+        this.#problems.add(
           line,
           "A message to its own sender is drawn as one event, so it cannot be lost or arrive later.",
         );
@@ -118,28 +123,25 @@ class Course {
     }
     const send: Send = { kind: "send", line, lane, text, copies };
     this.items.push(send);
-    if (copies.length > 1) this.#copies += copies.length;
+    if (copies.length > 1) this.#extra += copies.length;
     if (way === "later") this.#underWay.push(...copies.map((copy) => ({ send, copy })));
-    else if (way === "at once") for (const copy of copies) this.#arrive({ send, copy }, line);
+    else for (const copy of copies) this.#settle({ send, copy }, line, way === "lost");
   }
 
-  /** A message that reaches a crashed lane is lost. */
-  #arrive({ send, copy }: UnderWay, line: number): void {
-    copy.fate = this.#down.has(copy.to) ? "lost" : "arrived";
-    if (copy.fate === "arrived")
-      this.items.push({ kind: "receive", line, lane: copy.to, text: send.text, send });
+  /** A message that reaches a crashed lane is lost too. */
+  #settle({ send, copy }: UnderWay, line: number, isLost: boolean): void {
+    copy.fate = isLost || this.#down.has(copy.to) ? "lost" : "arrived";
+    if (copy.fate === "lost") this.#extra += 1;
+    else this.items.push({ kind: "receive", line, lane: copy.to, text: send.text, send });
   }
 
   /** Among messages with the same name, the oldest one is meant. */
   #endWay(line: number, written: string, isLost: boolean): void {
     const fitting = this.#underWay.filter(({ send, copy }) => isCalled(written, send.text, copy.to));
     const ended = fitting.filter(({ send }) => send === fitting[0]!.send);
-    if (ended.length === 0) return this.#report(line, this.#whyNot(line, written));
+    if (ended.length === 0) return this.#problems.add(line, this.#whyNot(line, written));
     this.#underWay = this.#underWay.filter((each) => !ended.includes(each));
-    for (const each of ended) {
-      if (isLost) each.copy.fate = "lost";
-      else this.#arrive(each, line);
-    }
+    for (const each of ended) this.#settle(each, line, isLost);
   }
 
   #whyNot(line: number, written: string): string {
@@ -155,7 +157,7 @@ class Course {
     if (earlier !== undefined)
       return `${called(name)} of line ${earlier.line} is not under way any more. A message stays under way if its line ends with "...", and it arrives once.`;
     const names = this.#underWay.map(({ send }) => send.text);
-    return `No message "${name}" is under way${suggestion(name, names) || "."}`;
+    return `No message "${name}" is under way${guessed(name, names)}`;
   }
 }
 

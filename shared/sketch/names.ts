@@ -14,6 +14,12 @@ export function nameOf(item: Item): string {
     : `${kind}(${text})`;
 }
 
+const guessedLengthMax = 40;
+
+/** The end of a sentence about a name that is not known: a similar one, or only the full stop. */
+export const guessed = (written: string, names: readonly string[]): string =>
+  (written.length <= guessedLengthMax && suggestion(written, names)) || ".";
+
 const verbs = [
   ["send", /^(?:send|sending|sent|broadcast)(?: of | ?\((?=.*\)$)| )(.+?)\)?$|^(.+) (?:is )?sent$/i],
   [
@@ -50,7 +56,7 @@ export function itemCalled(words: string, items: readonly Item[], bare: "send" |
   const [first, second] = bare === "send" && sends.length > 0 ? sends : all;
   if (first === undefined) {
     const names = items.map(({ text }) => text).filter((text) => text !== "");
-    return `No event is called "${words}"${(words.length > 2 && suggestion(words, names)) || "."}`;
+    return `No event is called "${words}"${guessed(words, names)}`;
   }
   if (second === undefined) return first;
   if (second.kind === "receive" && second.send === first)

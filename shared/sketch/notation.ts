@@ -84,6 +84,8 @@ export function statementsOf(line: string): Statement[] {
 function onLane(head: string, text: string): Statement {
   const lane = unquoted(head);
   if (lane === "") return mistake(`The name of a lane is missing before the colon. ${forms}`);
+  const [arrow] = /[=~]+>+|(?<= )>+(?= )/.exec(masked(head)) ?? [];
+  if (arrow !== undefined) return mistake(`"${arrow}" is not an arrow. ${forms}`);
   const [before, behind] = [faults.get(head), faults.get(text)];
   if (before !== undefined && text !== "") return { kind: before, lane: unquoted(text), text: "" };
   return behind === undefined

@@ -43,12 +43,20 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
   const below =
     text.length > 0 ? top + heightOf(text, textFont) + 24 : Math.max(top, slide.kind === "change" ? 0 : 157);
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
-  const choices = slide.kind === "question" ? choiceBoxes(deck.choices.length, body) : [];
-  const drawn =
-    choices.length > 0
-      ? drawChoices(deck, choices, measure, doing)
-      : drawPanels(slide.panels(), body, measure, doing);
-  return { layers: [...drawn.layers, words], missing: drawn.missing, choices, top };
+  if (slide.kind !== "question" || deck.choices.length === 0) {
+    const drawn = drawPanels(slide.panels(), body, measure, doing);
+    return { layers: [...drawn.layers, words], missing: drawn.missing, choices: [], top };
+  }
+  const keepsPicture = slide.keepsPicture === true;
+  const choices = keepsPicture ? choicesBelow(deck, body, measure) : choiceBoxes(deck.choices.length, body);
+  const picture = drawPanels(
+    keepsPicture ? slide.panels() : [],
+    { ...body, top, bottom: choices[0]!.top - 8 },
+    measure,
+    {},
+  );
+  const layers = [...picture.layers, ...drawChoices(deck, choices, measure, doing).layers, words];
+  return { layers, missing: picture.missing, choices, top };
 }
 
 /** The largest type in which the headline takes two lines, or else three. */
@@ -114,11 +122,32 @@ function choiceBoxes(count: number, { top, right, bottom }: Box): Box[] {
   }));
 }
 
+const choiceFont = { size: 28, weight: 600 };
+/** The part of a choice's width that its number and its margins take. */
+const choiceInset = 110;
+
+/** At the foot of a slide: side by side if the words of each fit there in two lines. */
+function choicesBelow({ choices }: Deck, { right, bottom }: Box, measure: Measure): Box[] {
+  const gap = 14;
+  const widthOf = (columns: number) => (right - 2 * margin + gap) / columns - gap;
+  const isRow = choices.every(
+    (choice) => measure(choice, choiceFont) * 0.6 < widthOf(choices.length) - choiceInset,
+  );
+  const columns = isRow ? choices.length : 1;
+  const wrapped = choices.map((choice) => wrap(choice, choiceFont, widthOf(columns) - choiceInset, measure));
+  const height = Math.max(...wrapped.map((lines) => heightOf(lines, choiceFont))) + (isRow ? 36 : 22);
+  return choices.map((_, index) => {
+    const left = margin + (isRow ? index : 0) * (widthOf(columns) + gap);
+    const top = bottom - (isRow ? 1 : choices.length - index) * (height + gap);
+    return { left, right: left + widthOf(columns), top, bottom: top + height };
+  });
+}
+
 function drawChoices({ choices }: Deck, boxes: readonly Box[], measure: Measure, { chosen }: Doing): Drawn {
-  const font = { size: 28, weight: 600 };
+  const font = choiceFont;
   const parts = boxes.map((box, index): Shape[][] => {
     const [isChosen, y] = [index === chosen, (box.top + box.bottom) / 2];
-    const lines = wrap(choices[index]!, font, box.right - box.left - 110, measure);
+    const lines = wrap(choices[index]!, font, box.right - box.left - choiceInset, measure);
     const number = String(index + 1);
     const look = isChosen
       ? { fill: "accent-soft", stroke: "accent", width: 4 }

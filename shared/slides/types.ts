@@ -49,6 +49,8 @@ export interface Slide {
   readonly events: readonly number[];
   /** The moment that is shown; null for the end of the session. */
   readonly at: TimeMs | null;
+  /** A question that cannot be answered without its picture has the choices below it. */
+  readonly keepsPicture?: boolean;
   /** Computed at the first call. */
   panels(): readonly Panel[];
 }

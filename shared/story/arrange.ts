@@ -2,6 +2,7 @@
 import { merge, tick } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
 import { type History, timeOrder } from "../trace/history.ts";
+import { isSketched } from "../trace/sketched.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./faults.ts";
 import { isRequest, type Step } from "./marks.ts";
@@ -24,8 +25,8 @@ interface Arranged {
   readonly columns: readonly Column[];
 }
 
-/** Room on the axis behind a fault's edge, a start, and a step whose message is lost. */
-const behind = { edge: 1.2, start: 1, loss: 2 };
+/** Room on the axis behind a fault's edge, a start, a step whose message is lost, and the clock of a sketch's event. */
+const behind = { edge: 1.2, start: 1, loss: 2, clock: 0.8 };
 
 export function arrange(history: History, parts: Parts): Arranged {
   const axis = new Axis();
@@ -46,10 +47,16 @@ export function arrange(history: History, parts: Parts): Arranged {
     addEdges(first);
     const [before, sender] = [step.before && byStep.get(step.before), step.sender && byStep.get(step.sender)];
     const [meant, labelled] = [parts.meaningOf(step), labels.get(first.node)];
+    // In a sketch each arrow counts, so none may seem to end at a mark that it only passes.
+    const passed =
+      sender === undefined || !isSketched(history)
+        ? []
+        : passedBy(byStep.values(), sender, first.node, parts.order);
     const x = axis.add(first, {
-      lane: before?.x,
+      lane: before && before.x + (isSketched(history) ? behind.clock : 0),
       sender: sender?.x,
-      avoided: sender && inLineWith(receivers.get(sender) ?? [], sender, first.node, parts.order),
+      avoided:
+        sender && inLineWith([...(receivers.get(sender) ?? []), ...passed], sender, first.node, parts.order),
       label:
         meant.label === null
           ? undefined
@@ -68,10 +75,17 @@ export function arrange(history: History, parts: Parts): Arranged {
   return { byStep, edges, columns: axis.columns };
 }
 
-/** The places on a node's lane where an arrow from the sender would lie on one of the sender's other arrows. */
+/** The places on a node's lane where an arrow from the sender would point at one of these marks. */
 function inLineWith(others: readonly Mark[], sender: Mark, node: NodeId, order: readonly NodeId[]): number[] {
   const rise = (to: NodeId) => order.indexOf(to) - order.indexOf(sender.node);
   return others
     .filter((other) => rise(other.node) * rise(node) > 0)
     .map((other) => sender.x + ((other.x - sender.x) * rise(node)) / rise(other.node));
+}
+
+/** The marks right of the sender, on the lanes that an arrow to this node crosses. */
+function passedBy(marks: Iterable<Mark>, sender: Mark, node: NodeId, order: readonly NodeId[]): Mark[] {
+  const [from, to] = [order.indexOf(sender.node), order.indexOf(node)];
+  const crossed = order.slice(Math.min(from, to) + 1, Math.max(from, to));
+  return [...marks].filter((mark) => mark.x > sender.x && crossed.includes(mark.node));
 }

@@ -11,6 +11,7 @@ import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../trace/history.ts";
 import { beginsStrong, requestOf } from "../trace/raft/flow.ts";
 import { goneDuring } from "../trace/sides.ts";
+import { opensSketch } from "../trace/sketched.ts";
 import { eventsOfKey, eventsOfRequest } from "../trace/subjects.ts";
 import { listOf } from "./event-list.ts";
 import { isForeign } from "./steps.ts";
@@ -168,7 +169,7 @@ function withOtherEnds(history: History, event: RecordedEvent | undefined): read
 
 /** A story begins with the first event that it is about, or with the first step of its scenario if that is earlier. */
 function beginningOf(history: History, events: readonly RecordedEvent[]): TimeMs {
-  const step = history.lab.find(({ name }) => name === "step");
+  const step = history.lab.find((event) => event.name === "step" || opensSketch(event));
   const times = [...(step === undefined ? [] : [step]), ...events].map(({ at }) => at);
   return times.length === 0 ? Number.NEGATIVE_INFINITY : Math.min(...times);
 }

@@ -2,6 +2,7 @@
 import type { RecordedEvent } from "../trace/event.ts";
 import { type History, programOrder } from "../trace/history.ts";
 import { isReply, requestOf } from "../trace/raft/flow.ts";
+import { isSketched } from "../trace/sketched.ts";
 import type { Chosen } from "./choose.ts";
 import { isRequest, type Step } from "./marks.ts";
 import { isForeign } from "./steps.ts";
@@ -28,7 +29,12 @@ export function meaningOf(history: History, step: Step, chosen: Chosen, values: 
       value: null,
       request,
     };
-  if (first.name === "start" && first === history.lane(first.node)[0] && history.wholeFrom === null)
+  if (
+    first.name === "start" &&
+    first === history.lane(first.node)[0] &&
+    history.wholeFrom === null &&
+    !isSketched(history)
+  )
     return { lead: first, kind: "join", label: "joins", value: null, request };
   const asked = own.find(isRequest);
   if (asked !== undefined) {

@@ -120,6 +120,8 @@ export interface Story {
   readonly nodes: readonly NodeId[];
   /** The same from top to bottom, sorted by the sides of the latest partition. */
   readonly order: readonly NodeId[];
+  /** The name of a lane. Only in a sketch does it differ from the id of its node. */
+  nameOf(node: NodeId): string;
   readonly tones: ReadonlyMap<NodeId, NodeTone>;
   /** From left to right: a cause comes before its effects. */
   readonly marks: readonly Mark[];

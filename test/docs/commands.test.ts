@@ -99,6 +99,12 @@ describe("what is pasted", () => {
     for (const line of readers) run(line);
   });
 
+  it("from the page on sketches makes a session and exports it", () => {
+    const lines = shellLines(textOfFile("docs/sketch.md"));
+    expect(lines.length).toBeGreaterThan(1);
+    for (const line of lines) run(line);
+  });
+
   it("from the pages on scenarios, sessions and histories reads what a run has left", () => {
     const [simulate] = shellLines(textOfFile("docs/scenarios.md"));
     run(`${simulate!} --out run`);

@@ -53,7 +53,7 @@ export function typeSizeOf(
 export function sceneOf(given: Given): Scene {
   const { story, view, size, measure, annotations, cursor } = given;
   const order = arranged(story.order, annotations.lanes);
-  const frame = { ...size, measure, lanes: lanesOf(order, annotations.lanes) };
+  const frame = { ...size, measure, lanes: lanesOf(story, order, annotations.lanes) };
   const { left, right } = plotOf(frame);
   const room = { width: right - left, em: size.em, isComplete: given.isComplete };
   const focus = focusOf(given);
@@ -62,12 +62,15 @@ export function sceneOf(given: Given): Scene {
   return { story, size, room, sight, picture, order };
 }
 
-function lanesOf(order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] {
+function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] {
   const shown = order.filter((node) => !lanes.hidden.includes(node));
   const rows = Map.groupBy(shown, (node) =>
     groupOf(lanes, node)?.collapsed === true ? groupOf(lanes, node)! : node,
   );
-  return [...rows].map(([row, nodes]) => ({ name: typeof row === "string" ? row : row.name, nodes }));
+  return [...rows].map(([row, nodes]) => ({
+    name: typeof row === "string" ? story.nameOf(row) : row.name,
+    nodes,
+  }));
 }
 
 function focusOf({ story, selected: ids, marked, hasCones }: Given): Focus {

@@ -23,6 +23,8 @@ export interface Script {
   readonly only?: readonly RecordedEvent[] | undefined;
   /** These stand out, and all others are faint. Without any, all are drawn alike. */
   readonly look?: readonly RecordedEvent[];
+  /** Whether the end of a message stands out with it, also when its words stand along the message. */
+  readonly stressesEnds?: boolean;
   /** By the id of an event of a node, or of a fault. */
   readonly said?: ReadonlyMap<number, Said>;
   /** The name of each request's client. With it, requests are bars in the rows of their clients. */
@@ -40,4 +42,6 @@ export interface Script {
   readonly next?: readonly RecordedEvent[];
   /** The last event of each lane before a cut. A lane without one is cut at its beginning. */
   readonly cut?: readonly RecordedEvent[] | undefined;
+  /** True while the class is asked whether the cut is consistent. */
+  readonly hidesVerdict?: boolean;
 }

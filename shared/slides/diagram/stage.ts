@@ -81,12 +81,16 @@ export function focusOf(
       pair: pair.length === 2 && clicked === undefined ? [pair[0]!, pair[1]!] : null,
       next: next.length === 2 ? [next[0]!, next[1]!] : null,
       cut: script.cut === undefined ? null : marksOf(script.cut),
+      hidesVerdict: script.hidesVerdict === true,
     },
   };
 }
 
 /** A mark that stands out takes along the message that it begins with, and the bar that it ends. */
-function stressOf(story: Story, { look = [], said }: Script): ReadonlyMap<Stressed, string> | null {
+function stressOf(
+  story: Story,
+  { look = [], said, stressesEnds }: Script,
+): ReadonlyMap<Stressed, string> | null {
   if (look.length === 0) return null;
   const stress = new Map<Stressed, string>();
   for (const event of look) {
@@ -102,7 +106,7 @@ function stressOf(story: Story, { look = [], said }: Script): ReadonlyMap<Stress
       mark.kind === "discard" || bar?.outcome === "failed" ? "danger" : toneOf(mark.value ?? bar?.value);
     const colour =
       words?.tone === undefined ? (usual ?? toneOf(messages[0]?.value) ?? "text") : tones[words.tone];
-    const isAlong = words?.on === "message" || event.type === "lost";
+    const isAlong = (words?.on === "message" && stressesEnds !== true) || event.type === "lost";
     for (const part of [...(isAlong ? [] : [mark, ...(bar === undefined ? [] : [bar])]), ...messages])
       stress.set(
         part,

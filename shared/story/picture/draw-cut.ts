@@ -21,8 +21,12 @@ export function drawCut(sheet: Sheet, last: readonly Mark[]): void {
     [final[0], final[1] + reach],
   ];
   const line = [ends[0]!, ...points, ends[1]!];
-  const isConsistent = orphansOf(story, last).length === 0;
-  const colour = isConsistent ? "accent" : "danger";
+  const [text, colour] =
+    sheet.focus.slide?.hidesVerdict === true
+      ? ["cut", "text-2"]
+      : orphansOf(story, last).length === 0
+        ? ["consistent cut", "accent"]
+        : ["inconsistent cut", "danger"];
   const before: Point[] = [[plot.left, ends[0]![1]], ...line, [plot.left, ends[1]![1]]];
   sheet.layers.ground.push({ kind: "path", points: before, isClosed: true, fill: colour, opacity: 0.09 });
   sheet.layers.loud.push({
@@ -34,13 +38,7 @@ export function drawCut(sheet: Sheet, last: readonly Mark[]): void {
   });
   for (const [index, point] of line.slice(1).entries()) sheet.lines.push([line[index]!, point]);
   sheet.labels.push({
-    lines: [
-      {
-        text: isConsistent ? "consistent cut" : "inconsistent cut",
-        fill: colour,
-        font: sheet.font(1.15, 700),
-      },
-    ],
+    lines: [{ text, fill: colour, font: sheet.font(1.15, 700) }],
     importance: 86,
     places: either(
       level(ends, em * 0.5),

@@ -61,8 +61,8 @@ export function drawMessages(sheet: Sheet): void {
 /** On a slide, only the messages that its author points at are loud. So is one that makes a cut inconsistent. */
 function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const { story } = sheet;
-  const { stress, cut } = sheet.focus.slide!;
-  const orphans = new Set<Arrow | Stub>(cut === null ? [] : orphansOf(story, cut));
+  const { stress, cut, hidesVerdict } = sheet.focus.slide!;
+  const orphans = new Set<Arrow | Stub>(cut === null || hidesVerdict ? [] : orphansOf(story, cut));
   const penOf = (part: Arrow | Stub): Pen => {
     const plain =
       stress === null ? (isNew(part.value) ? part.value.tone : story.key === null ? "text-2" : null) : null;
@@ -187,8 +187,13 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
         ({ from, to }) =>
           from === stub.from && ((sheet.pointOf(to)?.[1] ?? start[1]) - start[1]) * (y - start[1]) > 0,
       );
-    const end: Point = [start[0] + Math.min(em * 3.6, frame.unit * (isBeside ? 0.15 : 0.95)), y];
     const isOpen = stub.fate === "under way";
+    const isBesideOpen =
+      frame.slide !== undefined &&
+      !isOpen &&
+      story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
+    const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isBeside || isBesideOpen ? 0.15 : 0.95;
+    const end: Point = [start[0] + Math.min(em * 3.6, frame.unit * lean), y];
     const target = { kind: "event", id: stub.events[0]!.id } as const;
     drawLine(sheet, start, end, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     if (isOpen) drawHead(sheet, start, end, pen);

@@ -32,6 +32,8 @@ interface SlideFocus {
   readonly next: readonly [Mark, Mark] | null;
   /** The last mark of each lane before a cut. */
   readonly cut: readonly Mark[] | null;
+  /** Whether the cut is drawn without saying if it is consistent. */
+  readonly hidesVerdict: boolean;
 }
 
 export interface Frame {

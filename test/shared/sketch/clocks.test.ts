@@ -16,7 +16,8 @@ const sketches = validTexts.map(sketchOf);
 describe("the clocks of a sketch", () => {
   it("are those of the textbook", () => {
     const sketch = sketchOf(crossing);
-    const all = (kind: "lamport" | "vector") => [...stampsOf(sketch).values()].map((stamp) => stampText(sketch, stamp, kind)).join(" ");
+    const all = (kind: "lamport" | "vector") =>
+      [...stampsOf(sketch).values()].map((stamp) => stampText(sketch, stamp, kind)).join(" ");
     expect(all("vector")).toBe("⟨1,0,0⟩ ⟨2,0,0⟩ ⟨0,1,0⟩ ⟨3,1,0⟩ ⟨0,0,1⟩ ⟨2,2,0⟩ ⟨2,3,0⟩ ⟨2,3,2⟩ ⟨2,3,3⟩");
     expect(all("lamport")).toBe("1 2 1 3 1 3 4 5 6");
   });
@@ -28,7 +29,10 @@ describe("the clocks of a sketch", () => {
         for (const [item, past] of pastsOf(sketch)) {
           lengths.set(item, 1 + Math.max(...[...past].map((each) => lengths.get(each) ?? 0)));
           const counts = [...Map.groupBy(past, ({ lane }) => lane.id)].map(([id, own]) => [id, own.length]);
-          expect(stamps.get(item)).toEqual({ vector: Object.fromEntries(counts), lamport: lengths.get(item) });
+          expect(stamps.get(item)).toEqual({
+            vector: Object.fromEntries(counts),
+            lamport: lengths.get(item),
+          });
         }
       }),
     );
@@ -40,13 +44,24 @@ describe("the events of a sketch", () => {
     fc.assert(
       fc.property(sketches, (sketch) => {
         const { history, ofItem, itemOf } = runOf(sketch);
-        const [causality, story, stamps, pasts] = [new Causality(history), told(history, []), stampsOf(sketch), pastsOf(sketch)];
+        const [causality, story, stamps, pasts] = [
+          new Causality(history),
+          told(history, []),
+          stampsOf(sketch),
+          pastsOf(sketch),
+        ];
         expect(story.marks).toHaveLength(stamps.size);
         expect(story.faults).toHaveLength(sketch.items.length - stamps.size);
         for (const [item, past] of pasts) {
           const { id, clock } = ofItem.get(item)![0]!;
-          expect([itemOf.get(id), clock, story.markOf.get(id)!.clock]).toEqual([item, causality.truth(id), stamps.get(item)!.vector]);
-          const before = [...pasts.keys()].filter((other) => compare(ofItem.get(other)![0]!.clock!, clock!) === "before");
+          expect([itemOf.get(id), clock, story.markOf.get(id)!.clock]).toEqual([
+            item,
+            causality.truth(id),
+            stamps.get(item)!.vector,
+          ]);
+          const before = [...pasts.keys()].filter(
+            (other) => compare(ofItem.get(other)![0]!.clock!, clock!) === "before",
+          );
           expect(new Set([item, ...before])).toEqual(past);
         }
       }),
@@ -54,8 +69,18 @@ describe("the events of a sketch", () => {
   });
 
   it("are told with the names that were written, and without made-up times", () => {
-    const { events, history } = runOf(sketchOf("节点: a\n节点 -> Data Base: m\n节点 crashes\nData Base -> 节点\n节点 restarts"));
-    expect(events.slice(1).map((event) => sentenceOf(event, history))).toEqual(["节点: a", "节点 sent “m” to Data Base.", "Data Base received “m” from 节点.", "节点 crashed.", "Data Base sent a message to 节点, where it does not arrive.", "Data Base sent a message to 节点, but it was lost.", "节点 restarted."]);
+    const { events, history } = runOf(
+      sketchOf("节点: a\n节点 -> Data Base: m\n节点 crashes\nData Base -> 节点\n节点 restarts"),
+    );
+    expect(events.slice(1).map((event) => sentenceOf(event, history))).toEqual([
+      "节点: a",
+      "节点 sent “m” to Data Base.",
+      "Data Base received “m” from 节点.",
+      "节点 crashed.",
+      "Data Base sent a message to 节点, where it does not arrive.",
+      "Data Base sent a message to 节点, but it was lost.",
+      "节点 restarted.",
+    ]);
   });
 });
 
@@ -73,15 +98,24 @@ describe("a question", () => {
     ["Could a have caused m4?", "Yes: a happened before send(m4), by way of m1 and m3."],
     ["Is send(m1) after a?", "Yes: a happened before send(m1), because P does them in this order."],
     ["Does m2 at P → m2 at Q hold?", "No: send(m2) happened before receive(m2), by way of m2."],
-    ["Is the cut consistent?\ncut: send m1, m1 received", "Yes: the cut is consistent. Each message that is received before it is also sent before it."],
-    ["Is this a consistent cut?\ncut: a, receive m1", "No: the cut is inconsistent. Q receives m1 before the cut, but P sends it after the cut."],
+    [
+      "Is the cut consistent?\ncut: send m1, m1 received",
+      "Yes: the cut is consistent. Each message that is received before it is also sent before it.",
+    ],
+    [
+      "Is this a consistent cut?\ncut: a, receive m1",
+      "No: the cut is inconsistent. Q receives m1 before the cut, but P sends it after the cut.",
+    ],
   ])("%j is answered", (question, sentence) => {
     expect(answer(`ask: ${question}`)?.sentence).toBe(sentence);
   });
 
-  it.each(["What happens before a?", "Why is e before a?", "Is e before a or after it?"])("%j is left open", (question) => {
-    expect(answer(`ask: ${question}`)).toBeNull();
-  });
+  it.each(["What happens before a?", "Why is e before a?", "Is e before a or after it?"])(
+    "%j is left open",
+    (question) => {
+      expect(answer(`ask: ${question}`)).toBeNull();
+    },
+  );
 
   it("about any two events gets the choice that the ways give", () => {
     fc.assert(
@@ -89,8 +123,15 @@ describe("a question", () => {
         const pasts = pastsOf(sketch);
         const [a, b] = [first, second].map((index) => [...pasts.keys()][index % pasts.size]);
         if (a === undefined || b === undefined || a === b) return;
-        const question = { line: 1, text: "", answer: null, topic: { kind: "order", pair: [a, b], claim: null } } as const;
-        expect(answerOf({ ...sketch, question })!.right).toBe(pasts.get(b)!.has(a) ? 0 : pasts.get(a)!.has(b) ? 1 : 2);
+        const question = {
+          line: 1,
+          text: "",
+          answer: null,
+          topic: { kind: "order", pair: [a, b], claim: null },
+        } as const;
+        expect(answerOf({ ...sketch, question })!.right).toBe(
+          pasts.get(b)!.has(a) ? 0 : pasts.get(a)!.has(b) ? 1 : 2,
+        );
       }),
     );
   });
@@ -104,12 +145,17 @@ describe("a cut", () => {
         const lanes = [...Map.groupBy(pasts.keys(), ({ lane }) => lane).values()];
         const kept = lanes.map((own) => own.slice(0, numbers.next().value % (own.length + 1)));
         const isClosed = kept.flat().every((item) => pasts.get(item)!.isSubsetOf(new Set(kept.flat())));
-        expect(verdictOf(sketch, { line: 1, last: kept.flatMap((own) => own.slice(-1)) }).isConsistent).toBe(isClosed);
+        expect(verdictOf(sketch, { line: 1, last: kept.flatMap((own) => own.slice(-1)) }).isConsistent).toBe(
+          isClosed,
+        );
       }),
     );
   });
 
   it("without names runs through all lanes at its line", () => {
-    expect(sketchOf("P: a\nP -> Q: m\ncut\nQ: b").cut?.last.map(({ kind }) => kind)).toEqual(["send", "receive"]);
+    expect(sketchOf("P: a\nP -> Q: m\ncut\nQ: b").cut?.last.map(({ kind }) => kind)).toEqual([
+      "send",
+      "receive",
+    ]);
   });
 });

@@ -22,33 +22,49 @@ describe("an exercise", () => {
     `);
   });
 
-  it.each(exerciseSizes)("that is %s has no problem, a message on each lane, and differs by its seed", (size) => {
-    const texts = Array.from({ length: 100 }, (_, seed) => exerciseOf(seed, size));
-    for (const text of texts) {
-      const { lanes, items } = sketchOf(text);
-      expect(problems(text)).toEqual([]);
-      expect(new Set(items.filter(({ kind }) => kind !== "local").map(({ lane }) => lane))).toEqual(new Set(lanes));
-    }
-    expect(new Set(texts.map((text) => text.replace(/^title.*/, ""))).size).toBeGreaterThan(50);
-  });
+  it.each(exerciseSizes)(
+    "that is %s has no problem, a message on each lane, and differs by its seed",
+    (size) => {
+      const texts = Array.from({ length: 100 }, (_, seed) => exerciseOf(seed, size));
+      for (const text of texts) {
+        const { lanes, items } = sketchOf(text);
+        expect(problems(text)).toEqual([]);
+        expect(new Set(items.filter(({ kind }) => kind !== "local").map(({ lane }) => lane))).toEqual(
+          new Set(lanes),
+        );
+      }
+      expect(new Set(texts.map((text) => text.replace(/^title.*/, ""))).size).toBeGreaterThan(50);
+    },
+  );
 });
 
 describe("a student's clock", () => {
   const sketch = sketchOf(crossing);
   const [first, send, , receive] = sketch.items;
 
-  it.each(["⟨3,1,0⟩", "<3, 1, 0>", " [3 1 0] ", "(3;1;0)", "3,1,0", "V = (3,1,0)", "（３，１，０）"])("may be written as %j", (written) => {
-    expect(checkClock(sketch, receive!, "vector", written)).toEqual({ verdict: "right" });
-  });
+  it.each(["⟨3,1,0⟩", "<3, 1, 0>", " [3 1 0] ", "(3;1;0)", "3,1,0", "V = (3,1,0)", "（３，１，０）"])(
+    "may be written as %j",
+    (written) => {
+      expect(checkClock(sketch, receive!, "vector", written)).toEqual({ verdict: "right" });
+    },
+  );
 
   it("may be a Lamport clock, or still be empty", () => {
-    expect(["3", "L = 3", " "].map((written) => checkClock(sketch, receive!, "lamport", written).verdict)).toEqual(["right", "right", "empty"]);
+    expect(
+      ["3", "L = 3", " "].map((written) => checkClock(sketch, receive!, "lamport", written).verdict),
+    ).toEqual(["right", "right", "empty"]);
   });
 
   it.each([
     [receive, "vector", "3,1", "unreadable", "in the order P, Q, R"],
     [receive, "lamport", "-3", "unreadable", "one whole number"],
-    [receive, "vector", "3,0,0", "wrong", "entry by entry, the larger of P's last clock and the clock at the send of m2"],
+    [
+      receive,
+      "vector",
+      "3,0,0",
+      "wrong",
+      "entry by entry, the larger of P's last clock and the clock at the send of m2",
+    ],
     [receive, "vector", "2,1,0", "wrong", "adds one to P's own entry"],
     [send, "vector", "2,1,0", "wrong", "only when it receives a message"],
     [receive, "lamport", "2", "wrong", "the larger of P's last clock"],

@@ -4,18 +4,29 @@ import { writers } from "../../../shared/export/writers.ts";
 import { runOf } from "../../../shared/slides/sketch/diagram.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import type { History } from "../../../shared/trace/history.ts";
-import { lesson } from "../causes/played.ts";
+import { played } from "../causes/played.ts";
 import { outline, problems, sketchOf } from "./sketches.ts";
 
 const mermaid = (...lines: string[]) => ["sequenceDiagram", ...lines].join("\n    ");
 
 const exported = (history: History): string =>
-  [...writers.mermaid({ name: "", history, causality: new Causality(history), isWanted: ({ op }) => op !== "membership", warn: () => {} })].join("");
+  [
+    ...writers.mermaid({
+      name: "",
+      history,
+      causality: new Causality(history),
+      isWanted: ({ op }) => op !== "membership",
+      warn: () => {},
+    }),
+  ].join("");
 
 describe("Mermaid", () => {
-  it.each(String.raw`-> --> ->> -->> -) --) ->>+ -->>- -|\ --|/ -\\ --// ()->>()`.split(" "))("sends with %s", (arrow) => {
-    expect(outline(mermaid(`node-1${arrow}B: hi`))).toEqual(["node-1 send hi to B", "B receive hi"]);
-  });
+  it.each(String.raw`-> --> ->> -->> -) --) ->>+ -->>- -|\ --|/ -\\ --// ()->>()`.split(" "))(
+    "sends with %s",
+    (arrow) => {
+      expect(outline(mermaid(`node-1${arrow}B: hi`))).toEqual(["node-1 send hi to B", "B receive hi"]);
+    },
+  );
 
   it.each(String.raw`/|- \|-- //- \\--`.split(" "))("sends from right to left with %s", (arrow) => {
     expect(outline(mermaid(`B${arrow}A: hi`))).toEqual(["A send hi to B", "B receive hi"]);
@@ -26,21 +37,80 @@ describe("Mermaid", () => {
   });
 
   it("is read with its fence, its settings and everything that only changes the look", () => {
-    const body = mermaid("autonumber", "accDescr {", "  A shop", "}", "box Purple The shop", "actor C as The<br/>customer", 'participant D@{ "type": "database" } as Orders', "end", "link D: Dashboard @ https://example.org", "rect rgb(0, 0, 255)", "C->>+D: buy #35;1#59; now; D->>D: think...", "activate D", "end", "Note right of D: stores it", "Note over C,D: All is well", "create participant M", "D--)M: Loading...");
-    const text = ["```mermaid", "---", "title: A shop", "config:", "  theme: dark", "---", "%%{init: {", '  "wrap": true', "}}%%", body, "```"].join("\n");
+    const body = mermaid(
+      "autonumber",
+      "accDescr {",
+      "  A shop",
+      "}",
+      "box Purple The shop",
+      "actor C as The<br/>customer",
+      'participant D@{ "type": "database" } as Orders',
+      "end",
+      "link D: Dashboard @ https://example.org",
+      "rect rgb(0, 0, 255)",
+      "C->>+D: buy #35;1#59; now; D->>D: think...",
+      "activate D",
+      "end",
+      "Note right of D: stores it",
+      "Note over C,D: All is well",
+      "create participant M",
+      "D--)M: Loading...",
+    );
+    const text = [
+      "```mermaid",
+      "---",
+      "title: A shop",
+      "config:",
+      "  theme: dark",
+      "---",
+      "%%{init: {",
+      '  "wrap": true',
+      "}}%%",
+      body,
+      "```",
+    ].join("\n");
     expect(problems(text)).toEqual([]);
-    expect(outline(text)).toEqual(["The customer send buy #1; now to Orders", "Orders receive buy #1; now", "Orders think…", "Orders stores it", "Orders send Loading… to M", "M receive Loading…"]);
+    expect(outline(text)).toEqual([
+      "The customer send buy #1; now to Orders",
+      "Orders receive buy #1; now",
+      "Orders think…",
+      "Orders stores it",
+      "Orders send Loading… to M",
+      "M receive Loading…",
+    ]);
     expect(sketchOf(text)).toMatchObject({ title: "A shop", captions: [{ text: "All is well" }] });
   });
 
   it("says at its line what has no meaning here, and draws the messages", () => {
-    const text = mermaid("loop Every minute", "A->>B: ping", "end", "alt is sick", "B->>A: no", "else", "B->>A: yes", "end", "destroy B", "A<<->>B: bye");
-    expect(problems(text).map((each) => each.split(".")[0])).toEqual(['2 warning: "loop" has no meaning here', '5 warning: "alt" has no meaning here', '10 warning: "destroy" is skipped', "11 warning: An arrow with two heads is drawn as two messages, one after the other"]);
+    const text = mermaid(
+      "loop Every minute",
+      "A->>B: ping",
+      "end",
+      "alt is sick",
+      "B->>A: no",
+      "else",
+      "B->>A: yes",
+      "end",
+      "destroy B",
+      "A<<->>B: bye",
+    );
+    expect(problems(text).map((each) => each.split(".")[0])).toEqual([
+      '2 warning: "loop" has no meaning here',
+      '5 warning: "alt" has no meaning here',
+      '10 warning: "destroy" is skipped',
+      "11 warning: An arrow with two heads is drawn as two messages, one after the other",
+    ]);
     expect(outline(text).filter((each) => each.includes("send"))).toHaveLength(5);
   });
 
   it("can be continued in the notation of sketches", () => {
-    const text = mermaid("participant A as Alice", "A->>B: m ...", "B: b", "... m", "ask: Is send m at Alice before b?");
+    const text = mermaid(
+      "participant A as Alice",
+      "A->>B: m ...",
+      "B: b",
+      "... m",
+      "ask: Is send m at Alice before b?",
+    );
     expect(outline(text)).toEqual(["Alice send m to B", "B b", "B receive m"]);
     expect(sketchOf(text).question?.topic.kind).toBe("order");
   });
@@ -51,8 +121,10 @@ describe("Mermaid", () => {
   });
 
   it("reads the export of a lesson, with each of its messages", () => {
-    const text = exported(lesson("12-quorum-not-linearizable").history);
+    const text = exported(played("12-quorum-not-linearizable").history);
     expect(problems(text).filter((each) => each.includes("error"))).toEqual([]);
-    expect(sketchOf(text).items.filter(({ kind }) => kind === "receive")).toHaveLength(text.match(/->>/g)!.length);
+    expect(sketchOf(text).items.filter(({ kind }) => kind === "receive")).toHaveLength(
+      text.match(/->>/g)!.length,
+    );
   });
 });

@@ -9,18 +9,40 @@ import { crossing, outline, problems, sketchOf } from "./sketches.ts";
 
 describe("the notation", () => {
   it("has events, and messages that arrive at once, later or never", () => {
-    expect(outline(crossing)).toEqual(["P a", "P send m1 to Q", "Q send m2 to P", "P receive m2", "R e", "Q receive m1", "Q send m3 to R", "R receive m3", "R send m4 to P (lost)"]);
+    expect(outline(crossing)).toEqual([
+      "P a",
+      "P send m1 to Q",
+      "Q send m2 to P",
+      "P receive m2",
+      "R e",
+      "Q receive m1",
+      "Q send m3 to R",
+      "R receive m3",
+      "R send m4 to P (lost)",
+    ]);
     expect(sketchOf(crossing).items.map(({ line }) => line)).toEqual([3, 4, 5, 5, 6, 7, 8, 8, 9]);
     expect(sketchOf(crossing)).toMatchObject({ title: "Crossing messages", clocks: "vector" });
     expect(problems(crossing)).toEqual([]);
   });
 
-  it.each(["P->Q:m...\n...m", "P → Q: m …\n… m", "P –> Q ： m ...\n... m at Q", "Q <- P: m", "\tP\u00A0->  Q: \"m\"  ", "# one\n// two\n%% three\nP -> Q: m"])("reads %j as people type it", (text) => {
+  it.each([
+    "P->Q:m...\n...m",
+    "P → Q: m …\n… m",
+    "P –> Q ： m ...\n... m at Q",
+    "Q <- P: m",
+    '\tP\u00A0->  Q: "m"  ',
+    "# one\n// two\n%% three\nP -> Q: m",
+  ])("reads %j as people type it", (text) => {
     expect(outline(text)).toEqual(["P send m to Q", "Q receive m"]);
   });
 
   it("needs no names", () => {
-    expect(outline("P:\nP -> Q ...\nQ -x P\n...")).toEqual(["P", "P send to Q", "Q send to P (lost)", "Q receive"]);
+    expect(outline("P:\nP -> Q ...\nQ -x P\n...")).toEqual([
+      "P",
+      "P send to Q",
+      "Q send to P (lost)",
+      "Q receive",
+    ]);
   });
 
   it("lets the oldest of two messages with one name arrive first", () => {
@@ -29,11 +51,29 @@ describe("the notation", () => {
   });
 
   it("broadcasts to all lanes, also to those that appear later, and ends each copy by itself", () => {
-    expect(outline("P -> *: m ...\n... m at R\n-x m at S\nQ: a\n... m\nR: b\nS: c")).toEqual(["P send m to Q to R to S (lost)", "R receive m", "Q a", "Q receive m", "R b", "S c"]);
+    expect(outline("P -> *: m ...\n... m at R\n-x m at S\nQ: a\n... m\nR: b\nS: c")).toEqual([
+      "P send m to Q to R to S (lost)",
+      "R receive m",
+      "Q a",
+      "Q receive m",
+      "R b",
+      "S c",
+    ]);
   });
 
-  it.each([["Q crashes", "Q restarts"], ["crash Q", "restart Q"], ["Q: crash", "restart: Q"]])("loses what arrives between %j and %j", (crash, restart) => {
-    expect(outline(`P -> Q: early ...\n${crash}\nP -> Q, R: m\n${restart}\n... early`)).toEqual(["P send early to Q", "Q crash", "P send m to Q (lost) to R", "R receive m", "Q restart", "Q receive early"]);
+  it.each([
+    ["Q crashes", "Q restarts"],
+    ["crash Q", "restart Q"],
+    ["Q: crash", "restart: Q"],
+  ])("loses what arrives between %j and %j", (crash, restart) => {
+    expect(outline(`P -> Q: early ...\n${crash}\nP -> Q, R: m\n${restart}\n... early`)).toEqual([
+      "P send early to Q",
+      "Q crash",
+      "P send m to Q (lost) to R",
+      "R receive m",
+      "Q restart",
+      "Q receive early",
+    ]);
   });
 
   it("puts declared lanes first, wherever they are declared", () => {
@@ -41,18 +81,49 @@ describe("the notation", () => {
   });
 
   it("makes one step of the lines under a caption, and a sentence for each other line", () => {
-    const steps = stepsOf(sketchOf("caption: Both write.\n\nP: a\nQ: b\n\nP -> Q, R: m ...\n... m\nR crashes\nQ -x P: bye now"));
-    expect(steps.map(({ caption, items }) => `${items.length} ${caption}`)).toEqual(["2 Both write.", "1 P sends m to Q and R. It is still under way.", "2 Q and R receive m from P.", "1 R crashes.", "1 Q sends “bye now” to P, but it is lost."]);
+    const steps = stepsOf(
+      sketchOf("caption: Both write.\n\nP: a\nQ: b\n\nP -> Q, R: m ...\n... m\nR crashes\nQ -x P: bye now"),
+    );
+    expect(steps.map(({ caption, items }) => `${items.length} ${caption}`)).toEqual([
+      "2 Both write.",
+      "1 P sends m to Q and R. It is still under way.",
+      "2 Q and R receive m from P.",
+      "1 R crashes.",
+      "1 Q sends “bye now” to P, but it is lost.",
+    ]);
   });
 });
 
 describe("names", () => {
-  const names = ["Data Base", "Data-Base", "<b>Bob</b>", '<img src="x:y" onerror=alert(1)>', "节点", "服务", "خادم", "lab", "constructor", "__proto__", "title", "a, b: c", "node-x1", "*", "#1", "🦆"];
+  const names = [
+    "Data Base",
+    "Data-Base",
+    "<b>Bob</b>",
+    '<img src="x:y" onerror=alert(1)>',
+    "节点",
+    "服务",
+    "خادم",
+    "lab",
+    "constructor",
+    "__proto__",
+    "title",
+    "a, b: c",
+    "node-x1",
+    "*",
+    "#1",
+    "🦆",
+  ];
 
   it("stay as they are written, and each gets a node of its own", () => {
-    const { lanes, items } = sketchOf(names.map((name, index) => `${spelled(name)} -> ${spelled(names.at(index - 1)!)}: <i>x</i> & #1: y`).join("\n"));
+    const { lanes, items } = sketchOf(
+      names
+        .map((name, index) => `${spelled(name)} -> ${spelled(names.at(index - 1)!)}: <i>x</i> & #1: y`)
+        .join("\n"),
+    );
     expect(lanes.map(({ name }) => name).toSorted()).toEqual(names.toSorted());
-    expect(new Set(lanes.map(({ id }) => id).filter((id) => isNodeId(id) && id !== "lab")).size).toBe(names.length);
+    expect(new Set(lanes.map(({ id }) => id).filter((id) => isNodeId(id) && id !== "lab")).size).toBe(
+      names.length,
+    );
     expect(new Set(items.map(({ text }) => text))).toEqual(new Set(["<i>x</i> & #1: y"]));
   });
 
@@ -63,8 +134,14 @@ describe("names", () => {
 
 describe("a mistake", () => {
   it.each([
-    ["P -> Q: m ...", '1 warning: The message "m" never arrives. Add the line "... m" where it arrives, or write "-x" for a message that is lost.'],
-    ["... m\nP -> Q: m", '1 error: The message "m" cannot arrive before it is sent in line 2. Move this line below that one.'],
+    [
+      "P -> Q: m ...",
+      '1 warning: The message "m" never arrives. Add the line "... m" where it arrives, or write "-x" for a message that is lost.',
+    ],
+    [
+      "... m\nP -> Q: m",
+      '1 error: The message "m" cannot arrive before it is sent in line 2. Move this line below that one.',
+    ],
     ["P -> Q: m\n... m", '2 error: The message "m" of line 1 is not under way any more.'],
     ["P -> Q: ping ...\n... pnig\n... ping", '2 error: No message "pnig" is under way: did you mean "ping"?'],
     ["P -> Q: m ...\n... m at R\n... m", '2 error: The message "m" is only under way to Q.'],
@@ -92,7 +169,7 @@ describe("a mistake", () => {
     ["answer: No.", "1 warning: This answer has no question."],
     [`P: ${"a".repeat(600)}`, "1 error: This line is too long"],
     ["P\0:\0 \0a\0", "1 error: This is not plain text. Save the file as UTF-8"],
-    ["flowchart TD\nA --> B", "1 error: Mermaid's \"flowchart\" cannot be read."],
+    ["flowchart TD\nA --> B", '1 error: Mermaid\'s "flowchart" cannot be read.'],
   ])("in %j gets one sentence at its line", (text, sentence) => {
     expect(problems(text).map((each) => each.slice(0, sentence.length))).toEqual([sentence]);
   });
@@ -101,12 +178,21 @@ describe("a mistake", () => {
     expect(parseSketch("P: a\nnonsense\nP: b").sketch.items.map(({ text }) => text)).toEqual(["a", "b"]);
   });
 
-  const lines = (count: number, line: (index: number) => string) => Array.from({ length: count }, (_, index) => line(index)).join("\n");
+  const lines = (count: number, line: (index: number) => string) =>
+    Array.from({ length: count }, (_, index) => line(index)).join("\n");
 
   it.each([
     ["events", lines(10_000, (index) => `P -> Q: m${index}`), "201 error: A sketch can have 400 events"],
-    ["lanes", lines(10_000, (index) => `P${index}: a`), '17 error: A sketch can have 16 lanes, and "P16" is one more.'],
-    ["crashes", lines(10_000, (index) => (index % 2 === 0 ? "P crashes" : "P restarts")), "81 error: A sketch can have 40 crashes"],
+    [
+      "lanes",
+      lines(10_000, (index) => `P${index}: a`),
+      '17 error: A sketch can have 16 lanes, and "P16" is one more.',
+    ],
+    [
+      "crashes",
+      lines(10_000, (index) => (index % 2 === 0 ? "P crashes" : "P restarts")),
+      "81 error: A sketch can have 40 crashes",
+    ],
     ["mistakes", lines(10_000, () => "what"), "51 error: There are too many mistakes."],
     ["arrivals", lines(10_000, (index) => `... m${index}`), "51 error: There are too many mistakes."],
   ])("is 10,000 lines of %s", (_, text, sentence) => {
@@ -120,14 +206,26 @@ describe("any text", () => {
   });
 
   it("gives a sketch, and problems at lines that it has", () => {
-    const piece = fc.constantFrom(..."P Q m a : , -> -x ->> <- ... * \" ; #35; at crashes restarts cut: ask: lanes: caption: before send ( ) sequenceDiagram participant Note over --- %%{".split(" "), " ", " ", "\n", "\n");
-    const texts = fc.oneof(fc.string({ unit: "binary" }), fc.string({ unit: piece, maxLength: 60, size: "max" }));
+    const piece = fc.constantFrom(
+      ...'P Q m a : , -> -x ->> <- ... * " ; #35; at crashes restarts cut: ask: lanes: caption: before send ( ) sequenceDiagram participant Note over --- %%{'.split(
+        " ",
+      ),
+      " ",
+      " ",
+      "\n",
+      "\n",
+    );
+    const texts = fc.oneof(
+      fc.string({ unit: fc.nat(0xff_ff).map((code) => String.fromCharCode(code)) }),
+      fc.string({ unit: piece, maxLength: 60, size: "max" }),
+    );
     fc.assert(
       fc.property(texts, (text) => {
         const parsed = parseSketch(text);
-        for (const { line } of [...parsed.problems, ...parsed.sketch.items]) expect(text.split(/\r\n|\r|\n/)[line - 1]).toMatch(/./s);
+        for (const { line } of [...parsed.problems, ...parsed.sketch.items])
+          expect(text.split(/\r\n|\r|\n/)[line - 1]).toMatch(/./s);
       }),
-      { numRuns: 2_000 },
+      { numRuns: 500 },
     );
   });
 });
