@@ -23,9 +23,9 @@ export function exerciseOf(seed: number, size: ExerciseSize = "medium"): string 
   const pick = <Each>(list: readonly Each[]): Each => list[Math.floor(random() * list.length)]!;
   // Each lane sends or receives, because each message goes where the fewest events are.
   const used: string[] = [];
+  const count = (lane: string) => used.filter((each) => each === lane).length;
   const quietest = (but?: string): string => {
     const others = lanes.filter((lane) => lane !== but);
-    const count = (lane: string) => used.filter((each) => each === lane).length;
     return pick(others.filter((lane) => count(lane) === Math.min(...others.map(count))));
   };
   const lines = Array.from({ length: messages }, (_, index) => {

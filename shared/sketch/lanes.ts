@@ -18,9 +18,10 @@ export function lanesIn(statement: Numbered): readonly string[] {
   return "lane" in statement ? [statement.lane] : declaredBy(statement);
 }
 
+const isDeclaration = (each: Numbered) => declaredBy(each).length > 0;
+
 /** By their words. Lanes beyond the limit are left out. */
 export function lanesOf(read: readonly Numbered[], problems: Problems): ReadonlyMap<string, SketchLane> {
-  const isDeclaration = (each: Numbered) => declaredBy(each).length > 0;
   const words = new Set<string>();
   for (const statement of [...read.filter(isDeclaration), ...read]) {
     const { line } = statement;

@@ -28,11 +28,12 @@ const verbs = [
   ],
 ] as const;
 
+const isOn = ({ lane }: Item, name = "") => [lane.word, lane.name].includes(unquoted(name));
+
 function fitting(words: string, items: readonly Item[]): readonly Item[] {
   const exact = items.filter(({ text, kind }) => text === unquoted(words) && kind !== "crash");
   if (exact.length > 0) return exact;
   const [, what, where] = /^(.+) (?:at|on) (.+)$/.exec(words) ?? [];
-  const isOn = ({ lane }: Item, name = "") => [lane.word, lane.name].includes(unquoted(name));
   const onLane = items.filter((item) => isOn(item, where));
   if (what !== undefined && onLane.length > 0) return fitting(what, onLane);
   const plain = words.replace(/^(the )?(event |message )?/i, "");

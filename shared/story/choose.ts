@@ -11,7 +11,7 @@ import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../trace/history.ts";
 import { beginsStrong, requestOf } from "../trace/raft/flow.ts";
 import { goneDuring } from "../trace/sides.ts";
-import { opensSketch } from "../trace/sketched.ts";
+import { isSketched, opensSketch } from "../trace/sketched.ts";
 import { eventsOfKey, eventsOfRequest } from "../trace/subjects.ts";
 import { listOf } from "./event-list.ts";
 import { isForeign } from "./steps.ts";
@@ -151,8 +151,12 @@ export function choose(history: History, subject: Subject): Chosen {
 
 /** The first starts of the nodes that were added to a running cluster. */
 function joinsOf(history: History): readonly RecordedEvent[] {
-  const founders =
-    history.lab[0]?.name === "cluster" ? texts(history.lab[0].detail?.["nodes"]) : history.lanes;
+  // A lane of a sketch may begin with a restart, which has no band because no earlier life is recorded.
+  const founders = isSketched(history)
+    ? []
+    : history.lab[0]?.name === "cluster"
+      ? texts(history.lab[0].detail?.["nodes"])
+      : history.lanes;
   const firsts = history.lanes
     .filter((node) => !founders.includes(node))
     .flatMap((node) => history.lane(node)[0] ?? []);

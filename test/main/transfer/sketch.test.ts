@@ -19,7 +19,7 @@ async function imported(name: string, content: string | Buffer) {
   const found = await readImport({ paths: [join(folder, name)], version: "test", report });
   const session = SessionFile.open((await asSessionFiles(found, folder, report))[0]!, true);
   try {
-    return { meta: session.meta, source: session.source(), events: [...session.all()] };
+    return { meta: session.meta, source: session.source, events: session.page(0, 1_000) };
   } finally {
     session.close();
   }

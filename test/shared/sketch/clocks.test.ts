@@ -84,8 +84,9 @@ describe("the events of a sketch", () => {
   });
 });
 
+const answer = (lines: string) => answerOf(sketchOf(crossing.replace(/ask:.*/, lines)));
+
 describe("a question", () => {
-  const answer = (lines: string) => answerOf(sketchOf(crossing.replace(/ask:.*/, lines)));
   const concurrent = "e and a are concurrent. No chain of messages leads from one to the other.";
 
   it.each([

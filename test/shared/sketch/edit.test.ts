@@ -71,9 +71,7 @@ describe("an edit", () => {
   });
 
   it("puts both ends of a message where they were drawn, and changes nothing else", () => {
-    const texts = validTexts
-      .map((text) => text.replaceAll(/^.* (crashes|restarts)$/gm, ""))
-      .filter((text) => sketchOf(text).lanes.length > 1);
+    const texts = validTexts.filter((text) => sketchOf(text).lanes.length > 1 && !text.includes("crashes"));
     fc.assert(
       fc.property(texts, fc.nat(), fc.nat(), fc.nat(), fc.nat(2), (text, first, second, place, length) => {
         const { lanes, items } = sketchOf(text);
@@ -88,7 +86,8 @@ describe("an edit", () => {
         if ("refusal" in edit) {
           const names = items.filter(({ kind }) => kind === "send").map((item) => item.text);
           expect(edit.refusal).toContain("a name of its own");
-          return void expect(new Set(names).size).toBeLessThan(names.length);
+          expect(new Set(names).size).toBeLessThan(names.length);
+          return;
         }
         const after = sketchOf(edit.text);
         const send = after.items.find(({ line }) => line === edit.line)!;

@@ -132,6 +132,9 @@ describe("names", () => {
   });
 });
 
+const lines = (count: number, line: (index: number) => string) =>
+  Array.from({ length: count }, (_, index) => line(index)).join("\n");
+
 describe("a mistake", () => {
   it.each([
     [
@@ -177,9 +180,6 @@ describe("a mistake", () => {
   it("leaves the other lines as they are", () => {
     expect(parseSketch("P: a\nnonsense\nP: b").sketch.items.map(({ text }) => text)).toEqual(["a", "b"]);
   });
-
-  const lines = (count: number, line: (index: number) => string) =>
-    Array.from({ length: count }, (_, index) => line(index)).join("\n");
 
   it.each([
     ["events", lines(10_000, (index) => `P -> Q: m${index}`), "201 error: A sketch can have 400 events"],
