@@ -3,7 +3,7 @@ import { followAddress } from "./page/address.ts";
 import { connectPage } from "./page/connect.ts";
 import { startWindow } from "./shell/start.tsx";
 
-const { connection, session, view } = await connectPage();
+const { connection, session, view, source } = await connectPage();
 labStore.setState({ isPage: true, mode: { kind: "recorded", session } });
-followAddress(view);
+followAddress(view, source);
 startWindow(connection, null);

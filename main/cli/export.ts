@@ -3,8 +3,12 @@ import { basename } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { LabError } from "../../shared/contract/errors.ts";
 import { exportFormatNames, type SessionPart } from "../../shared/contract/transfer.ts";
-import { formats } from "../../shared/export/formats.ts";
-import { isSlideFormat, slideFormatNames, slideFormats } from "../../shared/handouts/formats.ts";
+import {
+  allFormats,
+  type FormatName,
+  isSlideFormat,
+  slideFormatNames,
+} from "../../shared/handouts/formats.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { Output } from "../terminal/output.ts";
 import { tell } from "../terminal/print.ts";
@@ -16,8 +20,6 @@ import { parseSeed } from "./seed.ts";
 import { assertFree, Work } from "./work.ts";
 
 const formatNames = [...exportFormatNames, ...slideFormatNames];
-const allFormats = { ...formats, ...slideFormats };
-type FormatName = (typeof formatNames)[number];
 
 interface ExportFlags extends SessionPart, SlideFlags {
   readonly format?: FormatName;

@@ -1,9 +1,10 @@
 import { create } from "zustand";
-import type { ExportFormatName, LogSyntax } from "../../shared/contract/transfer.ts";
+import type { LogSyntax } from "../../shared/contract/transfer.ts";
+import type { FormatName } from "../../shared/handouts/formats.ts";
 
 export interface ExportRequest {
   readonly kind: "export";
-  readonly format: ExportFormatName;
+  readonly format: FormatName;
   /** The rows of the table from which the dialog was opened. */
   readonly rows?: readonly number[];
 }

@@ -7,7 +7,7 @@ import type {
   LabConnection,
 } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import { parseSource } from "../../shared/contract/source.ts";
+import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { blockEvents, blockTypes, type PageAbout } from "../../shared/page/blocks.ts";
@@ -41,10 +41,12 @@ export async function connectPage(): Promise<{
   connection: LabConnection;
   session: SessionInfo;
   view: PageView;
+  source: Source | null;
 }> {
   const [head] = blocksOf(blockTypes.about);
   const about = await unpack<PageAbout>(head);
   const { name, createdAt, events: last, note, view } = about;
+  const source = parseSource(about.source);
   const blocks = blocksOf(blockTypes.events);
   const bytes = blocks.reduce((sum, { text }) => sum + text.length, 0);
   const session = {
@@ -73,7 +75,7 @@ export async function connectPage(): Promise<{
       );
       return { events: events.slice(after % blockEvents).concat(...more), last };
     },
-    "session.source": () => ({ source: parseSource(about.source) }),
+    "session.source": () => ({ source }),
     "annotations.get": () => annotations,
     "annotations.change"(change) {
       annotations = withChange(annotations, change);
@@ -94,5 +96,5 @@ export async function connectPage(): Promise<{
     onConnected: never,
     close: () => undefined,
   };
-  return { connection, session, view };
+  return { connection, session, view, source };
 }

@@ -1,4 +1,4 @@
-/** The fragment of a page's address, such as `#event=120&at=12.5`. Its times are seconds since the first event. */
+/** The fragment of a page's address, such as `#slide=3` or `#event=120&at=12.5`. Its times are seconds since the first event. */
 import type { PageView } from "../../shared/contract/transfer.ts";
 
 const times = ["at", "from", "to"] as const;
@@ -24,4 +24,12 @@ export function viewIn(fragment: string): PageView | null {
     if (Number.isFinite(value)) view[name] = name === "event" ? value : value * 1e3;
   }
   return Object.keys(view).length === 0 ? null : view;
+}
+
+/** An address counts slides from 1, and the player from 0. */
+export const slideFragment = (slide: number): string => `#slide=${slide + 1}`;
+
+export function slideIn(fragment: string): number | null {
+  const number = Number(new URLSearchParams(fragment.slice(1)).get("slide"));
+  return Number.isInteger(number) && number > 0 ? number - 1 : null;
 }

@@ -1,18 +1,20 @@
 /** The commands for exports and imports, for keys, menus and the palette. */
-import { type ExportFormatName, exportFormatNames } from "../../shared/contract/transfer.ts";
-import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
+import { exportFormatNames } from "../../shared/contract/transfer.ts";
+import { isInstalledFormat } from "../../shared/export/formats.ts";
+import { allFormats, type FormatName, slideFormatNames } from "../../shared/handouts/formats.ts";
 import { confirm } from "../base/ask.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";
 import { importable, importFiles, pickFiles } from "./import.ts";
 import { savePicture } from "./picture.ts";
 import { saveScenario } from "./scenario.ts";
+import { hasRecordedSlides } from "./slides.ts";
 
-const exporting = (id: string, title: string, format: ExportFormatName): WindowCommand => ({
+const exporting = (id: string, title: string, format: FormatName): WindowCommand => ({
   id,
   title,
   group: "Session",
-  words: `download share ${format} ${formats[format].extension}`,
+  words: `download share ${format} ${allFormats[format].extension}`,
   needsLab: true,
   slides: "too",
   enabled: ({ history }) => history.size > 0,
@@ -24,9 +26,13 @@ export const transferCommands: readonly WindowCommand[] = [
   ...exportFormatNames
     .filter((format) => format !== "scenario")
     .map((format) => ({
-      ...exporting(`export.${format}`, `Export: ${formats[format].title}…`, format),
+      ...exporting(`export.${format}`, `Export: ${allFormats[format].title}…`, format),
       needsInstall: isInstalledFormat(format),
     })),
+  ...slideFormatNames.map((format) => ({
+    ...exporting(`export.${format}`, `Export: ${allFormats[format].title}…`, format),
+    enabled: hasRecordedSlides,
+  })),
   {
     ...exporting("export.scenario", "Save what I did as a scenario", "scenario"),
     words: "export download yaml record replay repeat run again",

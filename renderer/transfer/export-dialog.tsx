@@ -1,18 +1,27 @@
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { type ExportFormatName, exportFormatNames } from "../../shared/contract/transfer.ts";
-import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
+import { isInstalledFormat } from "../../shared/export/formats.ts";
+import {
+  allFormats,
+  type FormatName,
+  isSlideFormat,
+  type SlideFormatName,
+  slideFormatNames,
+} from "../../shared/handouts/formats.ts";
 import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
+import { useSlides } from "../slides/store.ts";
 import { copy, exportSession, save } from "./export.ts";
 import { partsOf } from "./parts.ts";
 import { openInPerfetto, perfettoAddress } from "./perfetto.ts";
+import { hasRecordedSlides, saveRecordedSlides } from "./slides.ts";
 import styles from "./transfer.module.css";
 
-const diagrams: ReadonlySet<ExportFormatName> = new Set(["mermaid", "plantuml", "tikz"]);
+const diagrams: ReadonlySet<FormatName> = new Set(["mermaid", "plantuml", "tikz"]);
 
 const asSentence = (words: string) => `${words[0]!.toUpperCase()}${words.slice(1)}.`;
 
@@ -22,65 +31,125 @@ const closing = (start: () => Promise<unknown>) => (event: { preventDefault(): v
   void start();
 };
 
-/** Until the person chooses, a diagram shows the selection, and every other format the whole session. */
+/** What the dialog shows and does for a format. */
+interface Choices {
+  readonly fields: ReactNode;
+  /** Buttons beside "Export". */
+  readonly actions?: ReactNode;
+  run(): Promise<unknown>;
+}
+
 export function ExportDialog(request: ExportRequest) {
-  const [parts] = useState(() => partsOf(labStore.getState(), request.rows));
-  const { isSite } = labStore.getState();
-  const offered = exportFormatNames.filter((name) => !isSite || !isInstalledFormat(name));
+  const [offered] = useState((): FormatName[] => [
+    ...(hasRecordedSlides() ? slideFormatNames : []),
+    ...exportFormatNames.filter((name) => !labStore.getState().isSite || !isInstalledFormat(name)),
+  ]);
   const [format, setFormat] = useState(offered.includes(request.format) ? request.format : offered[0]!);
-  const hasViewer = format === "perfetto" && !isSite;
-  const [chosen, choose] = useState(request.rows === undefined ? null : 0);
-  const [withMembership, setMembership] = useState<boolean | null>(null);
-  const [address, setAddress] = useState(perfettoAddress);
-  const isDiagram = diagrams.has(format);
-  const index = chosen ?? (isDiagram ? 0 : parts.length - 1);
-  const membership =
-    withMembership ?? (!isDiagram || "events" in parts[index]!.part || showsMembership(labStore.getState()));
-  const isScenario = format === "scenario";
-  const part = isScenario ? {} : { ...parts[index]!.part, membership };
-  const viewer = /^https?:\/\//.test(address) ? URL.parse(address) : null;
+  const [forSlides, forEvents] = [useSlideChoices(), useEventChoices(request.rows)];
+  const choices = isSlideFormat(format) ? forSlides(format) : forEvents(format);
   return (
     <Dialog title="Export" onClose={close}>
-      <form className={styles["form"]} onSubmit={closing(() => exportSession(format, part, save))}>
-        <Field label="Format" hint={asSentence(formats[format].about)}>
+      <form className={styles["form"]} onSubmit={closing(() => choices.run())}>
+        <Field label="Format" hint={asSentence(allFormats[format].about)}>
           {(control) => (
             <Select
               {...control}
               data-focus
               value={format}
-              onChange={({ target }) => setFormat(target.value as ExportFormatName)}
+              onChange={({ target }) => setFormat(target.value as FormatName)}
             >
               {offered.map((name) => (
                 <option key={name} value={name}>
-                  {formats[name].title} (.{formats[name].extension})
+                  {allFormats[name].title} (.{allFormats[name].extension})
                 </option>
               ))}
             </Select>
           )}
         </Field>
-        {!isScenario && (
-          <>
-            <Field
-              label="Events"
-              hint="For other parts, select an event, search, or drag over the timeline with Shift."
+        {choices.fields}
+        <div className={styles["actions"]}>
+          <Button onClick={close}>Cancel</Button>
+          {choices.actions}
+          <Button variant="primary" type="submit">
+            Export
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function useSlideChoices(): (format: SlideFormatName) => Choices {
+  const [slide, setSlide] = useState<number | undefined>();
+  const [isWide, setWide] = useState(false);
+  const slides = useSlides(({ recorded }) => recorded?.deck.slides);
+  return (format) => ({
+    run: () => saveRecordedSlides(format, { slide, isWide }),
+    fields: (
+      <>
+        <Field
+          label="Slides"
+          hint={format === "pdf" ? undefined : "Several slides are saved as one ZIP file."}
+        >
+          {(control) => (
+            <Select
+              {...control}
+              value={slide ?? ""}
+              onChange={({ target }) => setSlide(target.value === "" ? undefined : Number(target.value))}
             >
-              {(control) => (
-                <Select {...control} value={index} onChange={({ target }) => choose(Number(target.value))}>
-                  {parts.map(({ label }, value) => (
-                    <option key={label} value={value}>
-                      {label}
-                    </option>
-                  ))}
-                </Select>
-              )}
-            </Field>
-            <Toggle
-              label="Include membership (probes and rumours)"
-              checked={membership}
-              onChange={setMembership}
-            />
-          </>
-        )}
+              <option value="">All slides</option>
+              {slides?.map(({ caption }, index) => (
+                <option key={index} value={index}>
+                  {index + 1}: {caption}
+                </option>
+              ))}
+            </Select>
+          )}
+        </Field>
+        <Toggle label="Wide slides (16:9 instead of 4:3)" checked={isWide} onChange={setWide} />
+      </>
+    ),
+  });
+}
+
+/** Until the person chooses, a diagram shows the selection, and every other format the whole session. */
+function useEventChoices(rows: ExportRequest["rows"]): (format: ExportFormatName) => Choices {
+  const [parts] = useState(() => partsOf(labStore.getState(), rows));
+  const [chosen, choose] = useState(rows === undefined ? null : 0);
+  const [withMembership, setMembership] = useState<boolean | null>(null);
+  const [address, setAddress] = useState(perfettoAddress);
+  return (format) => {
+    if (format === "scenario") return { run: () => exportSession(format, {}, save), fields: null };
+    const isDiagram = diagrams.has(format);
+    const index = chosen ?? (isDiagram ? 0 : parts.length - 1);
+    const membership =
+      withMembership ??
+      (!isDiagram || "events" in parts[index]!.part || showsMembership(labStore.getState()));
+    const part = { ...parts[index]!.part, membership };
+    const hasViewer = format === "perfetto" && !labStore.getState().isSite;
+    const viewer = /^https?:\/\//.test(address) ? URL.parse(address) : null;
+    const hint =
+      hasRecordedSlides() && (format === "html" || format === "session")
+        ? "Only the whole session with its membership keeps the slides."
+        : "For other parts, select an event, search, or drag over the timeline with Shift.";
+    const fields = (
+      <>
+        <Field label="Events" hint={hint}>
+          {(control) => (
+            <Select {...control} value={index} onChange={({ target }) => choose(Number(target.value))}>
+              {parts.map(({ label }, value) => (
+                <option key={label} value={value}>
+                  {label}
+                </option>
+              ))}
+            </Select>
+          )}
+        </Field>
+        <Toggle
+          label="Include membership (probes and rumours)"
+          checked={membership}
+          onChange={setMembership}
+        />
         {hasViewer && (
           <Field
             label="Address of Perfetto"
@@ -92,19 +161,18 @@ export function ExportDialog(request: ExportRequest) {
             )}
           </Field>
         )}
-        <div className={styles["actions"]}>
-          <Button onClick={close}>Cancel</Button>
-          {isDiagram && <Button onClick={closing(() => exportSession(format, part, copy))}>Copy</Button>}
-          {hasViewer && (
-            <Button disabled={viewer === null} onClick={closing(() => openInPerfetto(viewer!, part))}>
-              Open in Perfetto
-            </Button>
-          )}
-          <Button variant="primary" type="submit">
-            Export
+      </>
+    );
+    const actions = (
+      <>
+        {isDiagram && <Button onClick={closing(() => exportSession(format, part, copy))}>Copy</Button>}
+        {hasViewer && (
+          <Button disabled={viewer === null} onClick={closing(() => openInPerfetto(viewer!, part))}>
+            Open in Perfetto
           </Button>
-        </div>
-      </form>
-    </Dialog>
-  );
+        )}
+      </>
+    );
+    return { run: () => exportSession(format, part, save), fields, actions };
+  };
 }

@@ -1,25 +1,29 @@
 /** Saves the slides of a deck as files. It needs no lab. */
 import type { HandoutWish } from "../../shared/handouts/handout.ts";
 import type { SlideFormatName } from "../../shared/handouts/formats.ts";
+import { deckOf } from "../../shared/slides/deck.ts";
 import type { Deck } from "../../shared/slides/types.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
+import { useSlides } from "../slides/store.ts";
 import { save } from "./export.ts";
+
+type SlideOptions = Pick<HandoutWish, "slide" | "isWide">;
 
 /**
  * `name` is any text, such as the title of the deck. Several pictures are saved as one ZIP file. Resolves to false when
  * it failed, which the person has then been told. Exported pages (`isPage`) lack the code for it.
  */
 export async function saveSlides(
-  deck: Deck,
+  deck: Deck | Promise<Deck>,
   format: SlideFormatName,
   name: string,
-  options: Pick<HandoutWish, "slide" | "isWide"> = {},
+  options: SlideOptions = {},
 ): Promise<boolean> {
   try {
     const { printSlides } = await import("./press.ts");
-    const { file, notes } = await printSlides(deck, { ...options, format, name: plainFileName(name) });
+    const { file, notes } = await printSlides(await deck, { ...options, format, name: plainFileName(name) });
     save(file, file.name);
     for (const text of notes) showToast({ level: "warning", text });
     return true;
@@ -27,4 +31,18 @@ export async function saveSlides(
     showToast({ level: "error", text: `The slides could not be saved. ${sentenceOf(error)}` });
     return false;
   }
+}
+
+export const hasRecordedSlides = (): boolean => useSlides.getState().recorded !== null;
+
+/** Saves the slides of the open recording, which must have some. */
+export function saveRecordedSlides(format: SlideFormatName, options: SlideOptions): Promise<boolean> {
+  const { deck, source, history } = useSlides.getState().recorded!;
+  const withChanges = async () => {
+    const { playChanges } = await import("../../shared/slides/changes.ts");
+    return deckOf(source, history!, playChanges(source))!;
+  };
+  // The player simulates the changes behind the first slides, and may not have them yet.
+  const isWhole = deck.slides.every((slide) => slide.kind !== "change" || slide.panels().length > 0);
+  return saveSlides(isWhole ? deck : withChanges(), format, deck.title, options);
 }

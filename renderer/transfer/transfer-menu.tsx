@@ -1,27 +1,46 @@
-import { Download, ExternalLink, FileImage, FolderInput, ListChecks, Regex } from "lucide-react";
+import {
+  Download,
+  ExternalLink,
+  FileImage,
+  FolderInput,
+  ListChecks,
+  Presentation,
+  Regex,
+} from "lucide-react";
+import { allFormats, slideFormatNames } from "../../shared/handouts/formats.ts";
 import { commandItem as item } from "../base/commands.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
+import { hasRecordedSlides } from "./slides.ts";
 
-/** The top bar's menu of exports and imports. */
-export function TransferMenu() {
-  useLab(({ history }) => history.size > 0);
-  const state = labStore.getState();
+function entriesOf(state: LabStore): readonly MenuEntry[] {
   const pictures = [item("picture.svg", state, FileImage), item("picture.png", state, FileImage)];
-  const entries: readonly MenuEntry[] = state.isPage
-    ? pictures
-    : [
-        item("export", state, Download),
-        item("export.scenario", state, ListChecks),
-        ...(state.isSite ? [] : [item("perfetto", state, ExternalLink)]),
-        ...pictures,
-        "separator",
-        item("session.import", state, FolderInput),
-        ...(state.isSite ? [] : [item("import.pattern", state, Regex)]),
-      ];
+  if (state.isPage) return pictures;
+  const slides = slideFormatNames.map((format) =>
+    item(`export.${format}`, state, Presentation, `${allFormats[format].title}…`),
+  );
+  const inLab = [
+    item("export.scenario", state, ListChecks),
+    ...(state.isSite ? [] : [item("perfetto", state, ExternalLink)]),
+    ...pictures,
+  ];
+  return [
+    item("export", state, Download),
+    ...(hasRecordedSlides() ? slides : []),
+    ...(state.slides === "shown" ? [] : inLab),
+    "separator",
+    item("session.import", state, FolderInput),
+    ...(state.isSite ? [] : [item("import.pattern", state, Regex)]),
+  ];
+}
+
+/** The menu of exports and imports, in the top bar and above slides. An exported page saves only its timeline. */
+export function TransferMenu() {
+  const isEmpty = useLab(({ isPage, slides }) => isPage && slides === "shown");
+  if (isEmpty) return null;
   return (
-    <Menu entries={entries}>
+    <Menu entries={() => entriesOf(labStore.getState())}>
       <Button variant="primary">Export</Button>
     </Menu>
   );

@@ -56,7 +56,7 @@ export async function handoutOf(deck: Deck, wish: HandoutWish, press: Press): Pr
   else
     for (const [place, sheet] of sheets.entries())
       files.push({
-        name: `${name}-${numberOf(indexes[place]!, deck)}.${format}`,
+        name: `${name}${numberOf(indexes[place]!, deck)}.${format}`,
         content:
           format === "svg"
             ? editableSvg(sheet, press, typesetter)
@@ -71,7 +71,7 @@ export async function handoutOf(deck: Deck, wish: HandoutWish, press: Press): Pr
 
 /** With zeros in front, so that the files are sorted like the slides. */
 const numberOf = (index: number, { slides }: Deck) =>
-  String(index + 1).padStart(Math.max(2, String(slides.length).length), "0");
+  slides.length === 1 ? "" : `-${String(index + 1).padStart(Math.max(2, String(slides.length).length), "0")}`;
 
 function listOf(texts: readonly string[]): string {
   const named = texts
