@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { create, type Font } from "fontkit";
 
-const folders = [
+const usualFolders = [
   "/usr/share/fonts",
   "/usr/local/share/fonts",
   join(homedir(), ".local", "share", "fonts"),
@@ -25,7 +25,9 @@ function usableFont(path: string): Font | null {
   try {
     const opened = create(readFileSync(path));
     const font = "fonts" in opened ? opened.fonts[0]! : opened;
-    const hasOutlines = ["TTF", "CFF"].includes(font.getGlyph(0).type) && font.getGlyph(0).path !== undefined;
+    // A font that cannot go into a PDF throws here.
+    font.createSubset().encode();
+    const hasOutlines = ["TTF", "CFF"].includes(font.getGlyph(0).type);
     return hasOutlines && !font["OS/2"].fsType.noEmbedding && font.characterSet.length > 0 ? font : null;
   } catch {
     return null;
@@ -33,7 +35,7 @@ function usableFont(path: string): Font | null {
 }
 
 /** Returns a function that looks for a font with a letter. No file is read before the first call. */
-export function systemFonts(): (codePoint: number) => Font | null {
+export function systemFonts(folders: readonly string[] = usualFolders): (codePoint: number) => Font | null {
   let paths: string[] | undefined;
   const chosen: Font[] = [];
   /** The letters of each file that was read. The files themselves would fill the memory. */

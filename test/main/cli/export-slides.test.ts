@@ -1,0 +1,99 @@
+/** `lightcone export` of slides, as a person types it. */
+import { execFile } from "node:child_process";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { cliEntry } from "../../entries.ts";
+import { readPdf } from "../../shared/handouts/pdf.ts";
+import { tinyCaptions, tinyLesson, violatedLesson } from "../transfer/lesson.ts";
+
+const dir = mkdtempSync(join(tmpdir(), "lightcone-slides-"));
+const write = (name: string, text: string) => writeFileSync(join(dir, name), text);
+const read = (name: string) => readFileSync(join(dir, name));
+write("tiny.yaml", tinyLesson);
+write("violated.yaml", violatedLesson);
+write("unmatched.yaml", tinyLesson.replace("name: reply, op: get", "name: reply, op: delete"));
+write("plain.yaml", "name: plain\ncluster: { nodes: 1 }\nsteps: [{ do: { note: look } }]\n");
+write("two.sketch", "P: a\r\nP -> Q: m1\r\n");
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+const lightcone = (words: string) =>
+  new Promise<{ code: unknown; stderr: string }>((resolve) => {
+    execFile(process.execPath, [cliEntry, ...words.split(" ")], { cwd: dir }, (error, _, stderr) =>
+      resolve({ code: error?.code ?? 0, stderr }),
+    );
+  });
+const done = { code: 0, stderr: "" };
+const refusal = (words: string) => ({ code: 2, stderr: expect.stringContaining(words) });
+
+describe.concurrent("lightcone export", () => {
+  it("writes a page for each slide of a run, with both runs of a change", async () => {
+    await lightcone("simulate tiny.yaml --out run");
+    expect(await lightcone("export run --output run.pdf")).toEqual(done);
+    const { pages, bookmarks } = await readPdf(read("run.pdf"));
+    expect(bookmarks).toEqual(tinyCaptions);
+    expect(pages[1]).toMatch(/Nothing.*What does B read\?/);
+    expect(pages.at(-1)).toMatch(/B asks itself.*B asks both/);
+    await lightcone("export run --node A --output part.lightcone");
+    expect(await lightcone("export part.lightcone --output part.pdf")).toEqual(
+      refusal("This session has no slides"),
+    );
+  });
+
+  it("writes one wide slide of a lesson, by its name", async () => {
+    expect(await lightcone("export 12-quorum-not-linearizable --slide 1 --wide --output one.png")).toEqual(
+      done,
+    );
+    const png = read("one.png");
+    expect([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([
+      "PNG",
+      2730,
+      1536,
+    ]);
+  });
+
+  it("writes the slides of a sketch into a folder, and replaces a file there only by force", async () => {
+    mkdirSync(join(dir, "slides"));
+    write("slides/two-02.svg", "mine");
+    write("slides/other.svg", "mine");
+    const words = "export two.sketch --format svg --output slides";
+    expect(await lightcone(words)).toEqual(
+      refusal("two-02.svg: choose another name, or replace it with --force"),
+    );
+    expect(readdirSync(join(dir, "slides"))).toEqual(["other.svg", "two-02.svg"]);
+    expect(await lightcone(`${words} --force`)).toEqual(done);
+    expect(read("slides/two-01.svg").toString()).toContain(">m1</text>");
+    expect(read("slides/two-02.svg").toString()).toMatch(/^<svg/);
+    expect(read("slides/other.svg").toString()).toBe("mine");
+  });
+
+  it.each([
+    ["unmatched", /^unmatched\.yaml:\d+: no event of this run matches the label "answered"/],
+    ["violated", /^Not all expectations of this run hold/],
+  ])("says what the slides of %s.yaml lack", async (name, sentence) => {
+    expect(await lightcone(`export ${name}.yaml --output ${name}.pdf`)).toEqual({
+      code: 0,
+      stderr: expect.stringMatching(sentence),
+    });
+  });
+
+  it.each([
+    ["plain.yaml --output no.pdf", 'plain.yaml has no slides: give its steps a "caption"'],
+    ["tiny.yaml --output no.svg", "no.svg cannot hold 5 slides: name a folder"],
+    ["tiny.yaml --slide 6 --output no.pdf", "There is no slide 6: choose one from 1 to 5."],
+    ["tiny.yaml --no-membership --output no.pdf", "leave out --no-membership"],
+    ["two.sketch --seed 2 --output no.pdf", "two.sketch is not a scenario"],
+  ])("refuses %s", async (words, sentence) => {
+    expect(await lightcone(`export ${words}`)).toEqual(refusal(sentence));
+    expect(existsSync(join(dir, words.split(" ").at(-1)!))).toBe(false);
+  });
+});

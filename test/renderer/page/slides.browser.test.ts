@@ -1,0 +1,112 @@
+/** Exported lessons and sketches, opened from the disk without a network. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { launchBrowser } from "../../browser.ts";
+import { cliEntry } from "../../entries.ts";
+import { tinyLesson, violatedLesson } from "../../main/transfer/lesson.ts";
+
+const dir = mkdtempSync(join(tmpdir(), "lightcone-page-"));
+const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+let browser: Browser;
+
+function lightcone(file: string, text: string, command: string, ...words: string[]): void {
+  writeFileSync(join(dir, file), text);
+  expect(
+    spawnSync(process.execPath, [cliEntry, command, file, ...words], { cwd: dir }).stderr.toString(),
+  ).toBe("");
+}
+
+beforeAll(async () => {
+  lightcone("tiny.yaml", tinyLesson, "export", "--output", "lesson.html");
+  lightcone("two.sketch", "P: a\nQ: b\nP -> Q: m1\n", "export", "--output", "sketch.html");
+  lightcone("violated.yaml", violatedLesson, "simulate", "--out", "run");
+  browser = await launchBrowser();
+});
+afterAll(async () => {
+  await browser.close();
+  rmSync(dir, { recursive: true, force: true });
+});
+
+const addressOf = (file: string) => pathToFileURL(join(dir, file)).href;
+
+/** The test fails if the page complains, or asks for anything but itself. */
+async function open(file: string, options: BrowserContextOptions = {}): Promise<Page> {
+  const page = await browser.newPage({ offline: true, reducedMotion: "reduce", ...options });
+  const complaints: string[] = [];
+  page.setDefaultTimeout(60_000);
+  page.on("pageerror", (error) => complaints.push(String(error)));
+  page.on("console", (message) => complaints.push(message.text()));
+  page.on("request", (request) => {
+    if (!/^(blob|data):/.test(request.url()) && !request.isNavigationRequest())
+      complaints.push(request.url());
+  });
+  onTestFinished(async () => {
+    await page.close();
+    expect(complaints).toEqual([]);
+  });
+  await page.goto(addressOf(file));
+  return page;
+}
+
+const slideIn = (page: Page, kind: string) =>
+  page.locator(`[data-part="stage"][aria-busy="false"] [data-kind="${kind}"]`);
+
+it("a lesson opens with its question on a phone, and plays to the run with one thing changed", async () => {
+  const page = await open("lesson.html", phone);
+  await slideIn(page, "question").getByText("What does B read?").waitFor();
+  await page.getByRole("button", { name: "v1", exact: true }).tap();
+  for (const [kind, words] of [
+    ["step", "A writes v1."],
+    ["answer", "You were right"],
+    ["change", "B asks both"],
+  ] as const) {
+    await page.getByRole("button", { name: "Next slide" }).tap();
+    await slideIn(page, kind).getByText(words).waitFor();
+    const { x, y, width, height } = (await slideIn(page, kind).boundingBox())!;
+    expect([x >= 0, y >= 0, x + width <= 390.5, y + height <= 844, width > 350]).not.toContain(false);
+  }
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+});
+
+it("the address names the slide, and a link to an event opens in the lab", async () => {
+  const page = await open("lesson.html");
+  await page.waitForURL(/#slide=2$/);
+  await page.goto(`${addressOf("lesson.html")}#slide=4`);
+  await slideIn(page, "answer").waitFor();
+  await page.reload();
+  await slideIn(page, "answer").waitFor();
+  const started = page.locator('[data-part="inspector"]').getByText("The lab started a cluster").first();
+  await page.goto(`${addressOf("lesson.html")}#event=1`);
+  await started.waitFor();
+  await page.reload();
+  await started.waitFor();
+});
+
+it("a sketch plays too, and only a lesson with changes carries the simulator", async () => {
+  await slideIn(await open("sketch.html"), "scene")
+    .getByText("m1")
+    .waitFor();
+  const modulesOf = (file: string) =>
+    Array.from(
+      readFileSync(join(dir, file), "utf8").matchAll(/ id="([\w-]+)-[\w-]{8}\.js"/g),
+      ([, name]) => name,
+    );
+  expect(modulesOf("lesson.html")).toContain("changes");
+  expect(modulesOf("sketch.html")).not.toContain("changes");
+  for (const name of ["press", "editor"]) expect(modulesOf("lesson.html")).not.toContain(name);
+});
+
+it("the page of a violated lesson opens at the proof, and not with its slides", async () => {
+  const page = await open("run/violation.html");
+  await page.waitForURL(/#(event|from)=/);
+  await page
+    .getByText(/Violated: /)
+    .first()
+    .waitFor();
+  expect(await page.locator('[data-part="stage"]').count()).toBe(0);
+});
