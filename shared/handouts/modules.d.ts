@@ -8,7 +8,7 @@ declare module "*.woff?inline" {
 declare module "pdfkit" {
   import type { Font } from "fontkit/core";
 
-  export default class PDFDocument {
+  export class PDFDocument {
     constructor(options: {
       autoFirstPage: false;
       font: null;
@@ -46,7 +46,7 @@ declare module "pdfkit" {
 }
 
 declare module "pdfkit/output" {
-  import type PDFDocument from "pdfkit";
+  import type { PDFDocument } from "pdfkit";
 
   export function toBytes(document: PDFDocument): Promise<Uint8Array>;
 }

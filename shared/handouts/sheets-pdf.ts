@@ -1,5 +1,5 @@
 /** Writes slides as one PDF: a page and a bookmark for each, with vector drawings and text that can be selected. */
-import PDFDocument from "pdfkit";
+import { PDFDocument } from "pdfkit";
 import { toBytes } from "pdfkit/output";
 import { baselineOf, haloOf, type Shape } from "../story/picture/shapes.ts";
 import { facesOf } from "./fonts.ts";

@@ -19,7 +19,9 @@ export interface Run {
   readonly width: number;
 }
 
-const letters = new Intl.Segmenter("en", { granularity: "grapheme" });
+/** A letter with its accents, or an emoji with all of its parts. */
+const letterPattern = /.(?:[\p{M}\p{Emoji_Modifier}]|\u200D\p{Extended_Pictographic})*/gsu;
+const lettersOf = (text: string): string[] => text.match(letterPattern) ?? [];
 
 export class Typesetter {
   /** The letters that were outlined or printed without a font. */
@@ -106,5 +108,3 @@ export class Typesetter {
     return boxes.join("");
   }
 }
-
-const lettersOf = (text: string) => Array.from(letters.segment(text), ({ segment }) => segment);

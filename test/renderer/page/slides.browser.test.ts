@@ -53,6 +53,12 @@ async function open(file: string, options: BrowserContextOptions = {}): Promise<
   return page;
 }
 
+const modulesOf = (file: string) =>
+  Array.from(
+    readFileSync(join(dir, file), "utf8").matchAll(/ id="([\w-]+)-[\w-]{8}\.js"/g),
+    ([, name]) => name,
+  );
+
 const slideIn = (page: Page, kind: string) =>
   page.locator(`[data-part="stage"][aria-busy="false"] [data-kind="${kind}"]`);
 
@@ -91,14 +97,9 @@ it("a sketch plays too, and only a lesson with changes carries the simulator", a
   await slideIn(await open("sketch.html"), "scene")
     .getByText("m1")
     .waitFor();
-  const modulesOf = (file: string) =>
-    Array.from(
-      readFileSync(join(dir, file), "utf8").matchAll(/ id="([\w-]+)-[\w-]{8}\.js"/g),
-      ([, name]) => name,
-    );
   expect(modulesOf("lesson.html")).toContain("changes");
   expect(modulesOf("sketch.html")).not.toContain("changes");
-  for (const name of ["press", "editor"]) expect(modulesOf("lesson.html")).not.toContain(name);
+  for (const name of ["press", "place"]) expect(modulesOf("lesson.html")).not.toContain(name);
 });
 
 it("the page of a violated lesson opens at the proof, and not with its slides", async () => {

@@ -24,7 +24,7 @@ export async function readPdf(bytes: string | Uint8Array): Promise<ReadPdf> {
   const { fnArray } = await first.getOperatorList();
   return {
     pages: text.map((page) => page.replaceAll(/\s+/g, " ")),
-    bookmarks: outline!.map(({ title }) => title),
+    bookmarks: outline.map(({ title }) => title),
     size: first.view.slice(2).map(Math.round),
     pictures: fnArray.filter((operator) => operator === OPS.paintImageXObject).length,
   };
