@@ -290,6 +290,13 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/timeline",
   ],
   "renderer/causes": ["shared", "renderer/base"],
+  "renderer/catalogue": [
+    "shared",
+    "renderer/base",
+    "renderer/scenarios",
+    "renderer/slides",
+    "renderer/timeline",
+  ],
   "renderer/compare": ["shared", "renderer/base", "renderer/timeline", "renderer/scenarios"],
   "renderer/snapshots": ["shared", "renderer/base"],
   "renderer/sketch": [

@@ -28,7 +28,18 @@ export class Library {
         return scenarioInfoOf(this.#opened.get(id) ?? { id, path, ...readScenario(path, basename(path)) });
       } catch (error) {
         const why = error instanceof Error ? error.message : String(error);
-        return { id, path, name: id, lesson: null, about: null, setting: null, predict: null, error: why };
+        return {
+          id,
+          path,
+          name: id,
+          lesson: null,
+          hasSlides: false,
+          summary: null,
+          about: null,
+          setting: null,
+          predict: null,
+          error: why,
+        };
       }
     });
   }

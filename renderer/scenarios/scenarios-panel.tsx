@@ -1,5 +1,4 @@
 import { Clapperboard } from "lucide-react";
-import { useEffect } from "react";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { OwnFiles } from "./own-files.tsx";
@@ -8,7 +7,7 @@ import styles from "./panel.module.css";
 import { RunView } from "./run-view.tsx";
 import { ScenarioList } from "./scenario-list.tsx";
 import { ScenarioStart } from "./scenario-start.tsx";
-import { useStudio, watchScenarios } from "./studio.ts";
+import { useStudio } from "./studio.ts";
 import { useBegin } from "./use-begin.ts";
 
 /** The list of scenarios, the description of the chosen one, and the result of the last run. */
@@ -16,7 +15,6 @@ export function ScenariosPanel() {
   const scenarios = useStudio((state) => state.scenarios);
   const chosenId = useStudio((state) => state.chosen);
   const run = useLab((state) => state.lab?.studio.run ?? null);
-  useEffect(watchScenarios, []);
   useBegin("lessons");
   if (scenarios === null) return <EmptyState icon={Clapperboard} title="The scenarios are being read…" />;
   const chosen = scenarios.find(({ id }) => id === chosenId) ?? scenarios[0] ?? null;

@@ -15,6 +15,8 @@ import { inOrder } from "./words.ts";
 interface Studio {
   /** Null until the first answer of the lab. */
   readonly scenarios: readonly ScenarioInfo[] | null;
+  /** What the place Lessons shows. */
+  readonly listing: "lessons" | "scenarios";
   /** Id of the chosen scenario; null for the first one. */
   readonly chosen: string | null;
   /** The seed as typed text. */
@@ -35,6 +37,7 @@ interface Studio {
 
 export const useStudio = create<Studio>()(() => ({
   scenarios: null,
+  listing: "lessons",
   chosen: null,
   seed: "1",
   hunt: { scenario: null, from: "1", to: "1000", stopAtFirst: true },
@@ -48,7 +51,13 @@ const runOf = (state: LabStore) => state.lab?.studio.run ?? null;
 /** Opens a place and moves the focus to its first control. */
 export function beginIn(place: "lessons" | "hunts"): void {
   labStore.getState().openPlace(place);
-  useStudio.setState({ begin: place });
+  useStudio.setState({ begin: place, ...(place === "lessons" && { listing: "scenarios" }) });
+}
+
+/** The list of all scenarios has the progress of the last run, or why it failed. */
+function showLastRun(): void {
+  useStudio.setState({ listing: "scenarios" });
+  labStore.getState().openPlace("lessons");
 }
 
 /** Reads the list of scenarios again, because files may have been added or removed. */
@@ -72,7 +81,7 @@ export async function startRun(scenario: string, world: World, seed: number): Pr
   // The same run again has the same recording, and its question is asked again.
   useStudio.setState({ chosen: scenario, seed: String(seed), revealed: null });
   // The progress of a run is shown among the lessons. A simulated one is over too soon for that.
-  if (world === "real") labStore.getState().openPlace("lessons");
+  if (world === "real") showLastRun();
   const answer = await labStore.getState().run("scenario.start", { scenario, world, seed });
   if (answer === undefined) return false;
   useStudio.setState({ awaited: answer.run });
@@ -86,10 +95,10 @@ function openAwaited(): void {
   if (run === null || run.id !== useStudio.getState().awaited || run.status === "running") return;
   useStudio.setState({ awaited: null });
   if (run.session !== null) return openRun(run.session);
-  const { mode, backToLive, openPlace } = labStore.getState();
+  const { mode, backToLive } = labStore.getState();
   // The person was watching a run that left no recording.
   if (mode.kind === "recorded" && mode.session.recording) backToLive();
-  openPlace("lessons");
+  showLastRun();
 }
 
 /** Shows the cluster of a run on real processes while it runs, and its recording afterwards. */

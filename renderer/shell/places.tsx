@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import type { Place } from "../base/places.ts";
 import { useLab } from "../base/store.ts";
+import { LessonsPlace } from "../catalogue/lessons-place.tsx";
 import { ComparePanel } from "../compare/compare-panel.tsx";
 import { HuntPanel } from "../scenarios/hunt-panel.tsx";
-import { ScenariosPanel } from "../scenarios/scenarios-panel.tsx";
 import { SessionsPanel } from "../session/sessions-panel.tsx";
 import { LazySketchPlace } from "../sketch/lazy-place.tsx";
 import { Covered, Lab } from "./lab.tsx";
@@ -17,8 +17,8 @@ const pages: Readonly<
   Record<Exclude<Place, "lab" | "sketch">, { readonly about: string; readonly content: ReactNode }>
 > = {
   lessons: {
-    about: "Each lesson is a scenario: predict what happens, then go through it step by step.",
-    content: <ScenariosPanel />,
+    about: "Predict what happens, watch the run, and then change one thing.",
+    content: <LessonsPlace />,
   },
   recordings: {
     about: "The running cluster is always recorded. A recording opens in the lab, like the live cluster.",

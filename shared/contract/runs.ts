@@ -1,4 +1,5 @@
 /** Scenarios and their runs in the form that a window sees. The installed lab and the site describe them alike. */
+import { hasSlides } from "../scenario/has-slides.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import type { ScenarioInfo, ScenarioRunState, World } from "./studio.ts";
@@ -18,8 +19,19 @@ export const openedId = (name: string): string =>
   `${name.replace(/\.ya?ml$/, "").slice(0, idLengthMax)}.yaml`;
 
 export function scenarioInfoOf({ id, path, scenario }: LoadedScenario): ScenarioInfo {
-  const { name, lesson = null, about = null, setting = null, predict = null } = scenario;
-  return { id, path, name, lesson, about, setting, predict, error: null };
+  const { name, lesson = null, summary = null, about = null, setting = null, predict = null } = scenario;
+  return {
+    id,
+    path,
+    name,
+    lesson,
+    hasSlides: hasSlides(scenario),
+    summary,
+    about,
+    setting,
+    predict,
+    error: null,
+  };
 }
 
 /** The state of a run that has just started. */

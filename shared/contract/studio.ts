@@ -16,6 +16,9 @@ export interface ScenarioInfo {
   readonly path: string;
   readonly name: string;
   readonly lesson: number | null;
+  readonly hasSlides: boolean;
+  /** One line that does not give the answer away. */
+  readonly summary: string | null;
   readonly about: string | null;
   /** The cluster and the planned actions in words, shown before the first step. */
   readonly setting: string | null;

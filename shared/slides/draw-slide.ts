@@ -100,10 +100,12 @@ function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = 
   const isJudged = kind === "answer" && chosen !== null && deck.right !== null;
   const beat = !isJudged ? beats[kind] : chosen === deck.right ? "You were right" : "Not what you predicted";
   const fill = !isJudged ? "accent" : chosen === deck.right ? "ok" : "danger";
+  const isAsked = !deck.slides.slice(0, index + 1).some((slide) => slide.kind === "answer");
+  const shown = (isAsked ? deck.teaser : undefined) ?? deck.title;
   const beatFont = { size: sizeMin, weight: 700 };
   const left = margin + (beat === null ? 0 : measure(beat, beatFont) + 16);
-  const [first, ...rest] = wrap(deck.title, font, width - margin - dotsWidth - 40 - left, measure);
-  const title = caption === deck.title || first === undefined ? null : rest.length > 0 ? `${first}…` : first;
+  const [first, ...rest] = wrap(shown, font, width - margin - dotsWidth - 40 - left, measure);
+  const title = caption === shown || first === undefined ? null : rest.length > 0 ? `${first}…` : first;
   return [
     ...(count > 1 ? dots : []),
     ...(beat === null ? [] : [{ kind: "text", at: [margin, y], text: beat, font: beatFont, fill } as const]),

@@ -1,6 +1,5 @@
 /** The figures that a lesson can ask for, by their names in its file. */
 import type { PictureOptions } from "../scenario/schema/pictures.ts";
-import { isRecord } from "../trace/detail.ts";
 import { diagramOf } from "./figures/diagram.ts";
 import { linksOf } from "./figures/links.ts";
 import { logsOf } from "./figures/logs.ts";
@@ -18,6 +17,9 @@ const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot:
 const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>
   makers[name](options, shot);
 
+const isTable = (value: unknown): value is object =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
 /** An option that is a table, such as `say`, is merged entry by entry. */
 function merged(
   usual: Readonly<Record<string, unknown>> = {},
@@ -25,7 +27,7 @@ function merged(
 ): object {
   const entries = Object.entries(own).map(([name, value]) => [
     name,
-    isRecord(value) && isRecord(usual[name]) ? { ...usual[name], ...value } : value,
+    isTable(value) && isTable(usual[name]) ? { ...usual[name], ...value } : value,
   ]);
   return { ...usual, ...Object.fromEntries(entries) };
 }

@@ -6,7 +6,7 @@ import type { Source } from "../contract/source.ts";
 import { changed } from "../scenario/change.ts";
 import { parseScenario, ScenarioError } from "../scenario/parse.ts";
 import { parseText } from "../scenario/parse/document.ts";
-import type { Scenario } from "../scenario/schema.ts";
+import { hasSlides } from "../scenario/has-slides.ts";
 import type { ShotOptions } from "../scenario/schema/slides.ts";
 import { labelsOfSlides } from "../scenario/slide-labels.ts";
 import type { RecordedEvent } from "../trace/event.ts";
@@ -20,10 +20,6 @@ export interface ChangedRun {
   readonly history: History;
   readonly holds: boolean;
 }
-
-/** Scenarios without slides are played step by step in the lab. */
-export const hasSlides = ({ proof, steps }: Scenario): boolean =>
-  proof !== undefined || steps.some(({ caption }) => caption !== undefined);
 
 const unexpected = "This run did not go as the lesson expects, so its answer is not shown.";
 
@@ -44,7 +40,7 @@ export function lessonDeck(
   const text = setting?.trim() ?? null;
   const scene = { ...slideOf(run, {}, run.start), text };
   const slides: Slide[] = [
-    { ...scene, kind: "scene", caption: name },
+    { ...scene, kind: "scene", caption: scenario.summary ?? name },
     ...(predict === undefined ? [] : [{ ...scene, kind: "question", caption: predict.trim() } as const]),
     ...scenario.steps.flatMap(({ caption, ...shot }, index): Slide[] =>
       caption === undefined || run.step(index) === undefined
@@ -72,6 +68,7 @@ export function lessonDeck(
   }
   return {
     title: name,
+    teaser: scenario.summary,
     notes: scenario.about?.trim() ?? null,
     choices,
     right: source.holds && right !== undefined ? choices.indexOf(right) : null,

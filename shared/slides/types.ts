@@ -57,6 +57,8 @@ export interface Slide {
 
 export interface Deck {
   readonly title: string;
+  /** Stands for the title until the answer is shown, because a title may give it away. */
+  readonly teaser?: string | undefined;
   /** The explanation for the presenter and for readers. It gives the answer away. */
   readonly notes: string | null;
   /** The answers that the slide with the question offers, and the index of the right one. */

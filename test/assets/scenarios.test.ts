@@ -5,7 +5,7 @@ import { judge } from "../../shared/scenario/expectations/judge.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { scenarioSchema, type Scenario } from "../../shared/scenario/schema.ts";
-import { hasSlides } from "../../shared/slides/lesson-deck.ts";
+import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { History } from "../../shared/trace/history.ts";
 import { isToldInSteps } from "../../shared/trace/waits.ts";

@@ -1,4 +1,6 @@
 /** The lessons as decks: each has the whole beat, and its answer shows the events that its expectations judge. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { changed } from "../../shared/scenario/change.ts";
 import { judge } from "../../shared/scenario/expectations/judge.ts";
@@ -8,9 +10,12 @@ import { labLane } from "../../shared/trace/event.ts";
 import { lessonOf } from "../shared/slides/decks.ts";
 import { unproven } from "./proofs.ts";
 import { complaints, demonstrations, sourceOf, textOf } from "./scenarios.ts";
+import { thumbnailOf } from "./thumbnails.ts";
 
 const lessons = demonstrations.filter((file) => sourceOf(file).proof !== undefined);
 const limits = { states: 1_000_000, isTimeUp: () => false };
+
+const thumbnails = new Map<string, string>();
 
 it("each number has exactly one lesson with slides", () => {
   const numbers = new Set(demonstrations.map((file) => sourceOf(file).lesson));
@@ -19,6 +24,7 @@ it("each number has exactly one lesson with slides", () => {
 
 it.each(lessons)("%s shows what its run proves", (file) => {
   const { scenario, record, verdict, history, deck } = lessonOf(textOf(file));
+  thumbnails.set(file.replace(".yaml", ""), thumbnailOf(deck));
   expect(deck.slides.map(({ kind }) => kind).join(" ")).toMatch(
     /^scene question( step)+ answer( why)+( change)+$/,
   );
@@ -45,6 +51,17 @@ it.each(lessons)("%s shows what its run proves", (file) => {
     expect(unproven(twin, run.record, run.verdict), what).toEqual([]);
     expect(judge(twin, record, limits).verdict, `${what}: the first run must differ`).not.toBe("holds");
   }
+});
+
+it("the small pictures in the list of lessons are those of these runs (UPDATE=1 writes them)", () => {
+  const path = join(import.meta.dirname, "../../renderer/catalogue/thumbnails.json");
+  const lines = lessons.map((file) => {
+    const id = file.replace(".yaml", "");
+    return `"${id}":${thumbnails.get(id) ?? thumbnailOf(lessonOf(textOf(file)).deck)}`;
+  });
+  const text = `{\n${lines.join(",\n")}\n}\n`;
+  if (process.env["UPDATE"]) writeFileSync(path, text);
+  expect(readFileSync(path, "utf8") === text).toBe(true);
 });
 
 describe("a proof is refused", () => {

@@ -46,7 +46,9 @@ export const slideFields = {
     .string()
     .max(100)
     .optional()
-    .describe("One line for the list of lessons. It must not contain the answer."),
+    .describe(
+      "One line for the list of lessons, and the title until the answer is shown. It must not contain the answer.",
+    ),
   choices: z.array(z.string().min(1).max(80)).min(2).max(4).optional().describe("Answers to choose from."),
   right: z.string().optional().describe("The right one of the choices."),
   picture: pictureSchema.optional().describe("The figures of all slides. By default, a diagram."),

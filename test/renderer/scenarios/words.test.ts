@@ -44,6 +44,8 @@ const info = (name: string, lesson: number | null): ScenarioInfo => ({
   about: null,
   setting: null,
   predict: null,
+  hasSlides: false,
+  summary: null,
   error: null,
 });
 

@@ -2,8 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { deckOf } from "../../../shared/slides/deck.ts";
+import { drawSlide, slideSize } from "../../../shared/slides/draw-slide.ts";
 import { textOf } from "../../assets/scenarios.ts";
-import { indexOf, lessonOf, shapesOn, wordsOn } from "./decks.ts";
+import { indexOf, lessonOf, measure, shapesOn, wordsOn } from "./decks.ts";
 
 const quorum = textOf("12-quorum-not-linearizable.yaml");
 
@@ -24,6 +25,15 @@ describe("the slides of lesson 12", () => {
 
   it("do not draw what has not happened yet", () => {
     for (let index = 0; index < answer; index++) expect(wordsOn(deck, index)).not.toContain("read: v0");
+  });
+
+  it("show the title only from the answer on, because it gives the answer away", () => {
+    const hasTitle = deck.slides.map((_, index) =>
+      drawSlide(deck, index, { ...slideSize, measure })
+        .layers.flat()
+        .some((shape) => shape.kind === "text" && shape.text === deck.title),
+    );
+    expect(hasTitle.indexOf(true)).toBe(answer);
   });
 
   it("keep each mark where it was on the slide before", () => {
