@@ -6,7 +6,6 @@ import { Question } from "../base/ui/question.tsx";
 import { Toaster } from "../base/ui/toaster.tsx";
 import { TooltipProvider } from "../base/ui/tooltip.tsx";
 import { scenarioCommands } from "../scenarios/commands.ts";
-import { useLessonCommands } from "../catalogue/use-lesson-commands.ts";
 import { watchRuns } from "../scenarios/studio.ts";
 import { storageOfNode } from "../actions/disk-commands.ts";
 import { Banners } from "./banners.tsx";
@@ -66,7 +65,6 @@ export function Shell() {
   // A place that plays a deck of its own keeps its state below the slides.
   const isKept = useSlides(({ own }) => own !== null);
   useNodeCommands();
-  useLessonCommands();
   useEffect(watchRecordings, []);
   useEffect(watchPresenting, []);
   useEffect(watchRuns, []);

@@ -13,6 +13,7 @@ import {
   command,
   enlarge,
   goTo,
+  listScenarios,
   liveSign,
   openView,
   type PlaceTitle,
@@ -83,6 +84,7 @@ export class RealWindow {
   readonly live = (nodes = this.#nodes) => liveSign(this.page, nodes);
   readonly search = () => searchField(this.page);
   readonly goTo = (place: PlaceTitle) => goTo(this.page, place);
+  readonly listScenarios = () => listScenarios(this.page);
   readonly openView = (view: ViewId | "why") => openView(this.page, view);
   readonly enlarge = (view: ViewName) => enlarge(this.page, view);
   readonly command = (title: string) => command(this.page, title);

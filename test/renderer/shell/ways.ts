@@ -8,6 +8,12 @@ export type PlaceTitle = "Lab" | "Lessons" | "Sketch" | "Recordings" | "Hunts";
 export const goTo = (page: Page, place: PlaceTitle): Promise<void> =>
   page.getByRole("navigation", { name: "Places" }).getByRole("button", { name: place }).click();
 
+/** The list in the place Lessons that has every scenario file, with its seed and both ways to run it. */
+export async function listScenarios(page: Page): Promise<void> {
+  await goTo(page, "Lessons");
+  await page.getByRole("radio", { name: "All scenarios" }).click();
+}
+
 /** The menu of the cluster. It is in sight while the lab shows the live cluster. */
 export const liveSign = (page: Page, nodes: number | null = null): Locator =>
   page.getByRole("button", { name: new RegExp(String.raw`\b${nodes ?? String.raw`\d+`} nodes\b`) }).first();
