@@ -2,7 +2,8 @@
 import type { Source } from "../../shared/contract/source.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { deckOf } from "../../shared/slides/deck.ts";
-import { type ChangedRun, hasSlides } from "../../shared/slides/lesson-deck.ts";
+import { hasSlides } from "../../shared/scenario/has-slides.ts";
+import type { ChangedRun } from "../../shared/slides/lesson-deck.ts";
 import type { Deck } from "../../shared/slides/types.ts";
 import { drawn } from "../base/idle.ts";
 import { inSlices } from "../base/slices.ts";
