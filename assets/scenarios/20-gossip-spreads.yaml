@@ -1,52 +1,72 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Gossip spreads in log n rounds
+name: How fast gossip spreads
 lesson: 20
+summary: News travels through 24 nodes, and nobody tells everybody.
 setting: >
-  Thirty-two nodes. In each round, twice a second, every node tells three others, picked at random, what is new.
-  Then a newcomer joins, and at first one node knows of it.
-predict: >
-  After how many rounds do all thirty-two know of the newcomer? And if three of ten messages are lost?
-answer: >
-  Within ten rounds, which are five seconds. With three of ten messages lost it may take longer, and still all
-  hear of it.
+  24 nodes gossip. In every round, each tells its news to two others that it picks at random. A message takes one
+  round.
+predict: A newcomer greets three nodes. After how many rounds do all 24 know of it?
+choices: ["A few: at most 8", About 12, About 24, Some never hear of it]
+right: "A few: at most 8"
+answer: A few rounds are enough, because every node that hears the news passes it on.
 about: >
-  Thirty-two members, and each tells three others, picked at random, whatever is new, a few times and then no more. A
-  newcomer is heard of slowly at first, then all at once, then by the last few: an S, and everybody knows after about
-  log n rounds. Then the newcomer sleeps for a moment and finds itself suspected: it raises its incarnation and refutes
-  that. At last three of ten messages are lost, and still everybody hears of the next to come: with so many ways from
-  anyone to anyone, no single message matters.
+  One node that told two others in each round would need 12 rounds. But every listener becomes a teller, so at first
+  the number of nodes that know nearly triples in each round. Near the end, most messages reach a node that knows
+  already, and the curve flattens to an S. The number of rounds grows with the logarithm of the number of nodes. It
+  depends on chance: most runs take 4 to 6 rounds. No single message matters, so lost messages only cost time.
 cluster:
-  nodes: 32
+  nodes: 24
   preset: lan
-  membership: { gossipNodes: 3, gossipInterval: 500, retransmitMult: 8, pushPullInterval: 5000 }
+  virtualNodes: 8
+  replication: { antiEntropyInterval: 0 }
+  # Probes carry news too. They are rare here, so that the rounds of gossip do the work.
+  membership: { gossipNodes: 2, gossipInterval: 400, retransmitMult: 8, probeInterval: 30s }
 steps:
-  - do: { add: newcomer }
-    show: { panel: members, about: newcomer }
-  - when: { event: { name: member, about: newcomer, status: alive, nth: 33 } }
-    within: 60s
-    do: { pause: newcomer }
-  - when: { event: { name: member, about: newcomer, status: suspect } }
-    within: 60s
-    do: { resume: newcomer }
-  - when: { event: { node: newcomer, name: refute } }
-    within: 60s
+  # The news of the cluster's own start must die down first.
+  - after: 12s
     do:
-      - link: { loss: 0.3 }
-      - add: latecomer
-    show: { panel: members, about: latecomer }
-  - when: { event: { name: member, about: latecomer, status: alive, nth: 34 } }
+      - rule: { do: delay, by: 400ms, message: JOIN }
+      - rule: { do: delay, by: 400ms, message: GOSSIP }
+  - do: { add: newcomer }
+    caption: The newcomer greets three nodes.
+    look: [third hears]
+    until: third hears
+    show: { panel: members, about: newcomer }
+  - after: 1s
+    do: { note: The news spreads. }
+    caption: Each of the three tells two others. In the next round, these tell too.
+    until: second round
+  - when: { settled: true }
     within: 60s
-    do: { heal: all }
-end: 1s
+    do: { note: Every node knows the newcomer. }
 label:
-  joined: { action: add, node: newcomer }
-  paused: { action: pause, node: newcomer }
-  suspected: { name: member, about: newcomer, status: suspect }
-  resumed: { action: resume, node: newcomer }
-  refuted: { node: newcomer, name: refute }
-  joined under loss: { action: add, node: latecomer }
-# About log2 34 = 5 rounds as a rule; the bounds are those of the slowest of very many seeds.
+  # The newcomer is the first to know of itself.
+  third hears: { name: member, about: newcomer, status: alive, nth: 4 }
+  last hears: { name: member, about: newcomer, status: alive, nth: 25 }
+  second round: { node: lab, name: note }
 expect:
-  - spread: { about: newcomer, status: alive, rounds: 10, s-curve: true, after: joined }
-  - order: [paused, suspected, resumed, refuted]
-  - spread: { about: latecomer, status: alive, rounds: 30, after: joined under loss }
+  - spread: { about: newcomer, status: alive, rounds: 8, s-curve: true }
+picture:
+  spread: {}
+proof:
+  look: [last hears]
+  until: last hears
+why:
+  - caption: At first the tellers multiply. So twice as many nodes need only one or two rounds more.
+    look: [third hears]
+  - caption: The last few take long, because most messages reach a node that knows already.
+    look: [last hears]
+    picture: { spread: { repeats: true } }
+changes:
+  - instead: No message is lost
+    what: Half of the messages are lost
+    set: { steps.2.do: [{ add: newcomer }, { link: { loss: 0.5 } }] }
+    answer: Lost messages only cost some rounds. Every node still hears the news from somebody.
+    before: { until: last hears, picture: { spread: { rounds: 12 } } }
+    proof:
+      look: [last hears]
+      until: last hears
+      picture: { spread: { rounds: 12 } }
+    expect:
+      - spread: { about: newcomer, status: alive, rounds: 20 }
+      - event: { type: lost, name: GOSSIP, at-least: 20 }

@@ -1,43 +1,79 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Bit rot
 lesson: 21
-setting: >
-  Three nodes hold the same twenty values. C is killed, and while it is down, three of its values lose a bit each
-  on the disk. Then C is started again.
-predict: >
-  Three of C's values are wrong on its disk. What will C say when it is asked for them?
-answer: >
-  Nothing, until A and B have given it the right values again: its checksums show the damage.
+summary: A stored value changes on a disk, and no program has touched it.
+setting: Three nodes have the value “milk” on their disks. While C is off, one bit of its copy flips.
+predict: C starts again, and a client reads from C alone. What does it get?
+choices: [The right value, The damaged value, Nothing]
+right: The right value
+answer: "The client gets milk: C finds the damage by a checksum, and fetches a good copy."
 about: >
-  C holds twenty values and is killed. While it is down, three of them lose a bit each, as bits on old disks do. No
-  program ran, nothing crashed, and every file has its right size. But each record has a checksum, so C finds the damage
-  at its start and serves no wrong byte: it sets aside what it had, and A and B, which hold every key too, fill it
-  again. Until they have, it answers no read and coordinates no write. Play it with "recovery: strict" and C refuses to
-  start; with "salvage" it starts without the three.
+  Bits flip on old disks. No program has run, and every file has the right size. But each record has a checksum, so C
+  finds the damage when it starts, and never serves a wrong byte. It sets all its data aside, because the damaged
+  record might have been a deletion. Then A and B fill it again. Until they have, C answers no read and coordinates no
+  write. With "recovery: strict", C refuses to start. With "salvage", it starts without the damaged value.
 cluster:
   nodes: [A, B, C]
   n: 3
-  r: 2
+  r: 1
   w: 3
   replication: { readRepair: off, antiEntropyInterval: 0 }
 steps:
-  - do: { fill: { node: A, keys: 20, prefix: "key-", value: sound } }
-  - when: { idle: true }
-    do: { kill: C }
   - do:
-      - disk: { node: C, rot: 3 }
-      - restart: C
-  - when: { event: { node: C, name: move, detail: { about: C, kind: rebuild, phase: done } } }
+      - put: { node: A, key: cart, value: milk }
+      # Damage in the last record of a log would look like a write that was interrupted.
+      - local: { node: C, text: later work }
+      - kill: C
+  - do: { disk: { node: C, rot: 1 } }
+    caption: C is off, and one bit flips on its disk. Nothing reports an error.
+    look: [rots]
+  - do: { restart: C }
+    caption: C starts and reads its log. The checksum of one record is wrong.
+    look: [discards]
+    until: discards
+  - when: { settled: true }
     within: 30s
-    do: { get: { node: C, key: key-1, r: 3, client: reader, as: read } }
+    do: { get: { node: C, key: cart, client: reader, as: read } }
 label:
-  rotten: { action: disk, node: C }
-  starts again: { node: C, name: start, nth: 2 }
-  refilled: { node: C, name: move, detail: { about: C, kind: rebuild, phase: done } }
+  rots: { action: disk, node: C }
+  discards: { node: C, name: start, detail: { keys: 0, clock: restored } }
+  refilled: { node: C, name: handover }
+  answered: { node: C, name: reply, op: get }
 expect:
-  - order: [rotten, starts again, refilled]
-  - event: { node: C, name: start, detail: { keys: 0, clock: restored }, count: 1 }
-  - event: { node: C, name: move, detail: { about: C, kind: rebuild, phase: done }, count: 1 }
-  - operations: { as: read, outcome: ok, value: sound, count: 1 }
+  - order: [rots, discards, refilled, answered]
+  - operations: { as: read, outcome: ok, values: [milk], count: 1 }
   - converged: true
-  - no-lost-writes: true
+picture:
+  disks:
+    memory: false
+    say:
+      rots: { tone: bad }
+      discards: { text: wrong checksum, note: C discards its copy, tone: bad }
+      answered: { tone: good }
+proof:
+  look: [discards, refilled, answered]
+  until: answered
+  picture: &repair
+    disks: { say: { refilled: { text: a good copy, note: "from {from}", tone: good } } }
+why:
+  - caption: A checksum shows that a record has changed. It cannot tell what the record was.
+    look: [rots, discards]
+    until: discards
+  - caption: Only another replica can bring the value back. Until then, C answers no read.
+    look: [refilled]
+    picture: *repair
+changes:
+  - instead: C fetches good copies
+    what: C only drops the damaged record
+    set: { cluster.storage.recovery: salvage }
+    answer: The checksum alone prevents a wrong value, but it does not bring milk back.
+    before:
+      look: [answered]
+      picture: { disks: { say: { discards: { text: wrong checksum } } } }
+    proof:
+      look: [answered]
+      until: answered
+      picture: { disks: { say: { discards: { text: wrong checksum }, answered: { tone: bad } } } }
+    expect:
+      - order: [rots, discards, answered]
+      - operations: { as: read, outcome: ok, values: [], count: 1 }

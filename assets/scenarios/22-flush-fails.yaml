@@ -1,48 +1,82 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A flush fails
 lesson: 22
+summary: A disk reports one error, and works again afterwards.
 setting: >
-  Three nodes, and a write needs two of them. Before a node acknowledges a write, it flushes it to its disk. On C,
-  one flush fails, and the next would succeed.
-predict: >
-  One flush on C has failed. What should C do with the write that it was flushing?
-answer: >
-  C should not acknowledge it, and end: a second flush could succeed although the data is lost.
+  A write needs two of three nodes. A node flushes a write to its disk before it acknowledges it. On C, one flush will
+  fail.
+predict: The flush has failed, and a second one would succeed. What should C do?
+choices: [Flush again and acknowledge, Stop without acknowledging, Acknowledge from its memory]
+right: Stop without acknowledging
+answer: "C stops and acknowledges nothing: it cannot know what is on its disk."
 about: >
-  Before a write is acknowledged it is flushed to the disk. On C, one flush fails. One could try again, and the second
-  time it would succeed: but the system may have dropped the bytes of the first try, and would report success for data
-  that is nowhere. So C never tries again. It acknowledges nothing more, says so and ends, and A and B go on without
-  it. The write that met the failure was not acknowledged by C; two of three had it all the same. Started again, C has
-  whatever its disk has, and gets the rest from the others.
+  After a failed flush, the operating system may drop the data and mark it as written. A second flush then has nothing
+  to do, and reports success for data that is not on the disk. PostgreSQL could lose data in this way until 2019. So C
+  never tries again. It acknowledges nothing more, reports the error and ends. When it is started again, it reads what
+  its disk really has, and gets the rest from the others.
 cluster:
   nodes: [A, B, C]
   n: 3
   r: 2
   w: 2
 steps:
-  - do: { put: { node: A, key: k, value: one, client: writer, as: first } }
-  - when: { idle: true }
-    do:
+  - do:
       - disk: { node: C, fail: { operation: sync } }
-      - put: { node: A, key: k, value: two, client: writer, as: second }
+      # So that B comes first.
+      - rule: { do: delay, by: 300ms, message: REPLICATE, to: C }
+  - do: { put: { node: A, key: cart, value: milk, as: write } }
+    background: true
+    caption: A client writes milk. A stores it, and sends copies to B and C.
+    look: [write]
+    until: write
   - when: { event: { name: exited, detail: { node: C } } }
-    do:
-      - put: { node: C, key: k, value: refused, client: other, as: refused }
-      - get: { node: B, key: k, client: reader, as: read }
-  - when: { event: { node: A, name: member, about: C, status: dead } }
-    do: { put: { node: A, key: k, value: three, client: writer, as: third } }
-  - do: { restart: C }
-  - when: { settled: true }
-    do: { get: { node: C, key: k, r: 3, client: reader, as: mended } }
+    do: { note: C has ended. }
+    caption: B flushes its copy to the disk, and only then acknowledges it. C is next.
+    look: [flushed]
+    until: flushed
+    picture: { disks: { say: { flushed: { text: flushed, tone: good } } } }
+  - when: { idle: true }
+    do: { note: The client has its answer. }
 label:
   breaks: { action: disk, node: C }
-  ended: { name: exited, detail: { node: C, expected: false } }
-  restarted: { action: restart, node: C }
+  write: { node: A, name: request, op: put }
+  flushed: { node: B, name: stored }
+  stops: { name: exited, detail: { node: C, expected: false } }
+  answered: { node: A, name: reply, op: put }
 expect:
-  - order: [breaks, ended, restarted]
-  - event: { name: exited, detail: { node: C, code: 1, expected: false }, count: 1 }
-  - operations: { client: writer, outcome: ok, count: 3 }
-  - operations: { as: refused, outcome: ok, count: 0 }
-  - operations: { as: read, outcome: ok, value: two, count: 1 }
-  - operations: { as: mended, outcome: ok, value: three, count: 1 }
+  - order: [breaks, write, stops]
+  - event: { type: receive, name: REPLICATE_ACK, peer: C, count: 0 }
+  - operations: { as: write, outcome: ok, count: 1 }
   - no-lost-writes: true
+picture:
+  disks: { say: { stops: { tone: bad } } }
+proof:
+  look: [stops]
+  picture: &cause
+    disks:
+      say:
+        stops:
+          text: "flush fails: C stops without acknowledging"
+          note: a second flush could succeed although the data is lost
+          tone: bad
+why:
+  - caption: The system may drop the data when a flush fails. A second flush then succeeds, and writes nothing.
+    look: [stops]
+    picture: *cause
+  - caption: The write is safe without C, because A and B have it on their disks.
+    look: [answered]
+    picture: { disks: { say: { answered: { tone: good } } } }
+changes:
+  - instead: A write needs two nodes
+    what: A write needs all three
+    set: { cluster.w: 3 }
+    answer: Now the write needs C. The client gets an error, and never a false promise.
+    before:
+      look: [answered]
+      picture: { disks: { say: { answered: { tone: good } } } }
+    proof:
+      look: [answered]
+      picture: { disks: { say: { answered: { tone: bad } } } }
+    expect:
+      - order: [breaks, write, stops]
+      - operations: { as: write, error: quorum_not_met, count: 1 }

@@ -1,47 +1,85 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Power cut
 lesson: 23
+summary: Three copies of a write are in one room, and the room goes dark.
 setting: >
-  Three nodes in one room, each with a copy of everything. They acknowledge a write before it is on their disks.
-  Ten writes are acknowledged by all three. Then the power of the room goes, and comes back.
-predict: >
-  Three nodes acknowledged ten writes, and then the power went. How many of the ten are there when it is back?
-answer: >
-  None: all three copies were in memory only.
+  Three nodes stand in one room. To be fast, they hand each write to the operating system, and acknowledge it at once.
+predict: All three acknowledge a write, and then the power fails. How many copies are left?
+choices: [All three, At least one, None]
+right: None
+answer: The acknowledged write is gone, because all three copies were only in memory.
 about: >
-  Three nodes in one room, each with a copy of everything. They are fast, because they hand their writes to the
-  operating system and do not wait until they are on the disk. Ten writes are acknowledged, each by all three, and then
-  the power of the room goes. A kill would have harmed nothing, for the system outlives a process and writes out what it
-  was handed. But nothing outlives the power: all three copies were in the same kind of memory, and all three are gone.
-  So are the nodes' clocks: they begin at 1 again, and the timeline marks each event whose number was used before.
-  Play "Power cut, cured" beside this: it differs in one setting.
+  The nodes do not wait until a write is on the disk. The operating system keeps it in its memory, and writes it out
+  some seconds later. That memory outlives a killed process, but not a power cut. Replicas protect against failures
+  that are independent, and this one hits all three at once. The nodes' clocks are lost too: they begin at 1 again, and
+  the timeline marks each event whose number was used before. The cure costs a flush for each write, or for each group
+  of writes that can wait a few milliseconds for each other.
 cluster:
   nodes: [A, B, C]
   n: 3
-  r: 2
+  r: 3
   w: 3
   storage: { sync: off }
 steps:
-  - do: { fill: { node: A, keys: 10, prefix: "key-", value: promised } }
-  - when: { idle: true }
-    do:
+  - do: { put: { node: A, key: cart, value: milk, as: write } }
+    caption: A client writes milk, and all three nodes acknowledge it.
+    look: [acknowledged]
+  - do:
       - disk: { node: A, tear: true }
       - disk: { node: B, tear: true }
       - disk: { node: C, tear: true }
-      - kill: A
-      - kill: B
-      - kill: C
-  - do:
-      - restart: A
-      - restart: B
-      - restart: C
+  - do: [{ kill: A }, { kill: B }, { kill: C }]
+    caption: The power of the room fails.
+    look: [dark]
+  - do: [{ restart: A }, { restart: B }, { restart: C }]
   - when: { settled: true }
-    do: { get: { node: A, key: key-1, r: 3, client: reader, as: read } }
+    do: { get: { node: A, key: cart, client: reader, as: read } }
 label:
-  dark: { action: kill, node: C }
-  starts again: { node: A, name: start, nth: 2 }
+  copied: { node: C, name: stored, key: cart }
+  acknowledged: { node: A, name: reply, op: put }
+  dark: { name: exited, detail: { node: C } }
+  answered: { node: A, name: reply, op: get }
 expect:
-  - order: [dark, starts again]
-  - operations: { f: put, outcome: ok, count: 10 }
-  - operations: { as: read, outcome: ok, value: promised, count: 0 }
-  - lost-writes: { count: 10 }
+  - order: [copied, acknowledged, dark, answered]
+  - operations: { as: write, outcome: ok, count: 1 }
+  - operations: { as: read, outcome: ok, values: [], count: 1 }
+  - lost-writes: { count: 1 }
+picture:
+  disks: { say: { answered: { tone: bad } } }
+proof:
+  look: [copied, dark, answered]
+  until: answered
+  picture: &cause
+    disks:
+      say:
+        copied: { text: not flushed, note: the disks stay empty }
+        dark: { note: all memory is lost, tone: bad }
+why:
+  - caption: An acknowledgement without a flush only says that the write is in memory.
+    look: [copied, acknowledged]
+    picture: *cause
+  - caption: Three copies help when nodes fail one by one. A power cut hits them all at once.
+    look: [dark]
+    picture: *cause
+changes:
+  - instead: Acknowledge at once
+    what: Flush first, then acknowledge
+    set: { cluster.storage.sync: commit }
+    answer: With a flush before each acknowledgement, the write survives the power cut.
+    before: &lost
+      look: [dark, answered]
+    proof: &kept
+      look: [dark, answered]
+      until: answered
+      picture: { disks: { say: { answered: { tone: good } } } }
+    expect: &survives
+      - order: [acknowledged, dark, answered]
+      - operations: { as: read, outcome: ok, values: [milk], count: 1 }
+      - lost-writes: { count: 0 }
+  - instead: The power fails
+    what: Only the processes are killed
+    set: { steps.2.do: { note: The power stays on. } }
+    answer: The operating system outlives a killed process, and still writes the data to the disk.
+    before: *lost
+    proof: *kept
+    expect: *survives

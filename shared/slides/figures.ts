@@ -3,6 +3,10 @@ import type { PictureOptions } from "../scenario/schema/pictures.ts";
 import { diagramOf } from "./figures/diagram.ts";
 import { linksOf } from "./figures/links.ts";
 import { logsOf } from "./figures/logs.ts";
+import { disksOf } from "./figures/disks.ts";
+import { merkleOf } from "./figures/merkle.ts";
+import { ringOf } from "./figures/ring.ts";
+import { spreadOf } from "./figures/spread.ts";
 import type { Shot } from "./shot.ts";
 import type { Figure } from "./types.ts";
 
@@ -12,6 +16,10 @@ const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot:
   diagram: diagramOf,
   links: linksOf,
   logs: logsOf,
+  disks: disksOf,
+  merkle: merkleOf,
+  ring: ringOf,
+  spread: spreadOf,
 };
 
 const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>

@@ -15,7 +15,7 @@ import { complaints, demonstrations, files, oldFiles, sourceOf, storms, textOf }
 
 const seeds = [1, 2, 3];
 /** Of many nodes or many keys: one seed shows that they play. */
-const large = ["15-merkle-anti-entropy.yaml", "20-gossip-spreads.yaml"];
+const large = ["20-gossip-spreads.yaml"];
 const limits = { states: 1_000_000, isTimeUp: () => false };
 
 const play = (scenario: Scenario, seed: number) =>

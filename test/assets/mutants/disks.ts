@@ -10,7 +10,7 @@ export const disks: readonly Mutant[] = [
     file: "21-bit-rot.yaml",
     because: "nothing rots",
     change: (source) => without(source, "disk"),
-    violates: [1, 2, 3, 4],
+    violates: [1],
   },
   {
     file: "21-bit-rot.yaml",
@@ -18,34 +18,34 @@ export const disks: readonly Mutant[] = [
     change(source) {
       source.cluster.storage = { recovery: "salvage" };
     },
-    violates: [2, 3, 5],
-  },
-  {
-    file: "21-bit-rot.yaml",
-    because: "all disks are lost",
-    change: emptyDisks,
-    violates: [6],
-  },
-  {
-    file: "22-flush-fails.yaml",
-    because: "no flush fails",
-    change: (source) => without(source, "disk"),
-    violates: [1, 2, 3, 5, 6],
+    violates: [1, 2, 3],
   },
   {
     file: "22-flush-fails.yaml",
     because: "no flush fails, and nobody waits for it",
     change(source) {
-      without(source, "disk");
+      without(source, "disk", "rule");
       nobodyWaits(source);
+      source.end = "1s";
     },
-    violates: [4],
+    violates: [1, 2],
+  },
+  {
+    file: "22-flush-fails.yaml",
+    because: "a write needs all three",
+    change(source) {
+      source.cluster.w = 3;
+    },
+    violates: [3],
   },
   {
     file: "22-flush-fails.yaml",
     because: "all disks are lost",
-    change: emptyDisks,
-    violates: [7],
+    change(source) {
+      stepsOf(source).push({ do: { restart: "C" } });
+      emptyDisks(source);
+    },
+    violates: [4],
   },
   {
     file: "23-power-cut.yaml",
@@ -61,9 +61,9 @@ export const disks: readonly Mutant[] = [
   },
   {
     file: "23-power-cut.yaml",
-    because: "one write is left out",
-    change: (source) => replace(source, '"keys":10', '"keys":9'),
-    violates: [2, 4],
+    because: "nobody writes",
+    change: (source) => without(source, "put"),
+    violates: [1, 2],
   },
   {
     file: "23-power-cut-cured.yaml",

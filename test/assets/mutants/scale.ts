@@ -4,11 +4,14 @@ import { type Mutant, replace, stepsOf, without } from "./change.ts";
 export const scale: readonly Mutant[] = [
   {
     file: "15-merkle-anti-entropy.yaml",
-    because: "nothing is lost, and there are fewer keys",
-    change(source) {
-      without(source, "rule", "end-rule");
-      replace(source, '"keys":10000', '"keys":500');
-    },
+    because: "nothing is lost",
+    change: (source) => without(source, "rule", "end-rule"),
+    violates: [2],
+  },
+  {
+    file: "15-merkle-anti-entropy.yaml",
+    because: "there are fewer keys",
+    change: (source) => replace(source, '"keys":999', '"keys":99'),
     violates: [1, 2],
   },
   {
@@ -17,9 +20,8 @@ export const scale: readonly Mutant[] = [
     change(source) {
       without(source, "compare");
       for (const step of stepsOf(source)) delete step.when;
-      replace(source, '"keys":10000', '"keys":500');
     },
-    violates: [2, 3, 4, 5, 6],
+    violates: [2, 3],
   },
   {
     file: "16-ring-against-modulo.yaml",
@@ -27,25 +29,22 @@ export const scale: readonly Mutant[] = [
     change(source) {
       without(source, "add");
       replace(source, '["A","B","C","D","E"]', '["A","B","C","D"]');
-      source.cluster.nodes = ["A", "B", "C", "D"];
     },
-    violates: [1],
+    violates: [1, 2, 3],
   },
   {
-    file: "20-gossip-spreads.yaml",
-    because: "nobody gossips",
+    file: "16-ring-against-modulo.yaml",
+    because: "each node has many tokens",
     change(source) {
-      source.cluster.membership = { ...source.cluster.membership, gossipNodes: 0 };
-    },
-    violates: [1, 3],
-  },
-  {
-    file: "20-gossip-spreads.yaml",
-    because: "nobody sleeps",
-    change(source) {
-      without(source, "pause", "resume");
-      for (const step of stepsOf(source).slice(2, 4)) delete step.when;
+      source.cluster.virtualNodes = 32;
     },
     violates: [2],
+  },
+  {
+    file: "20-gossip-spreads.yaml",
+    because: "every rumour is lost",
+    change: (source) =>
+      replace(source, '"delay","by":"400ms","message":"GOSSIP"', '"drop","message":"GOSSIP"'),
+    violates: [1],
   },
 ];

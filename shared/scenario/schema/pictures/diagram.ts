@@ -4,7 +4,7 @@ import { eventMatchSchema, key, label, nodeIds } from "../terms.ts";
 
 const words = z.string().max(60);
 
-const saidSchema = z.strictObject({
+export const saidSchema = z.strictObject({
   text: words.optional().describe("Replaces the usual words. {name} is that detail of the event."),
   note: words.optional().describe("A second, smaller line."),
   tone: z.enum(["good", "bad"]).optional(),
