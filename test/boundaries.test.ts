@@ -317,7 +317,7 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/timeline",
   ],
   "renderer/page": ["shared", "renderer/base", "renderer/slides", "renderer/transfer"],
-  "renderer/site": ["shared", "renderer/base"],
+  "renderer/site": ["shared", "renderer/base", "renderer/session", "renderer/sketch", "renderer/slides"],
   "renderer/shell": ["shared", "renderer"],
   "renderer/entry.page.tsx": ["renderer/base", "renderer/page", "renderer/shell"],
   "renderer/entry.site.tsx": ["renderer/base", "renderer/site", "renderer/shell"],

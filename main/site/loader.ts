@@ -5,18 +5,22 @@
  * So the site is built as CommonJS, and each file is wrapped in a call that registers it. The loader in the page runs a
  * file when another one requires it, and answers `import()` by adding script elements.
  *
- * The files that the first lesson does not need are packed, because the site has a limit of size on the disk.
+ * Each file is packed with gzip. So the site is less than half as large on the disk, and also on the way from a host
+ * that does not compress.
  */
 import { gzipSync } from "node:zlib";
 
-/** The code of a chunk as a classic script. Its `import("./x.js")` has been replaced by `lightconeLoad("./x.js")`. */
-export const scriptOf = (file: string, code: string): string =>
-  // The brackets around the function make the browser compile it while the file is still being read.
-  `lightconeFiles[${JSON.stringify(file)}]=(function(require,exports,module,lightconeLoad){${code}\n});\n`;
+const registration = (file: string, value: string) => `lightconeFiles[${JSON.stringify(file)}]=${value};\n`;
 
-/** A script that registers the text of another one. The loader unpacks that text and runs it. */
-export const packedScriptOf = (file: string, script: string): string =>
-  `lightconeFiles[${JSON.stringify(file)}]="${gzipSync(script, { level: 9 }).toString("base64")}";\n`;
+/**
+ * The file for the code of a chunk, which calls `lightconeLoad` instead of `import`. It registers a packed text. The
+ * loader unpacks and runs that text, which registers the function.
+ */
+export function scriptOf(file: string, code: string): string {
+  // The brackets around the function make the browser compile it at once, beside its main thread.
+  const script = registration(file, `(function(require,exports,module,lightconeLoad){${code}\n})`);
+  return registration(file, `"${gzipSync(script, { level: 9 }).toString("base64")}"`);
+}
 
 /**
  * The script in the page itself. `needs` has, for each file, all files that
@@ -38,7 +42,6 @@ const lightconeFiles = {};
   async function arrive(file) {
     await run("assets/" + file);
     const packed = lightconeFiles[file];
-    if (typeof packed !== "string") return;
     const bytes = Uint8Array.fromBase64?.(packed) ?? Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
     const stream = new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"));
     const address = URL.createObjectURL(new Blob([await new Response(stream).blob()], { type: "text/javascript;charset=utf-8" }));
@@ -63,7 +66,7 @@ const lightconeFiles = {};
   }
   const load = (path) => Promise.all(needs[nameOf(path)].map(fetchFile)).then(() => require(path));
   load(${JSON.stringify(entry)}).catch((error) => {
-    document.querySelector("#lab p").textContent = "Lightcone could not start, perhaps because this browser is too old. " + error.message;
+    document.querySelector("#lab p").textContent = "Lightcone could not start. " + error.message + " If that does not help, use a newer browser.";
     throw error;
   });
   if (location.hash.includes("lesson=")) for (const file of needs[${JSON.stringify(lesson)}]) fetchFile(file).catch(() => {});

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Plugin, Rolldown } from "vite";
 import manifest from "../../package.json" with { type: "json" };
-import { loaderOf, packedScriptOf, scriptOf } from "./loader.ts";
+import { loaderOf, scriptOf } from "./loader.ts";
 import { pageOf } from "./page.ts";
 
 /** The modules that renderer/site/built.d.ts declares. Files are parsed here, so that the page only parses the one it plays. */
@@ -45,25 +45,35 @@ const latinFonts: Plugin = {
   },
 };
 
+const nameOf = ({ fileName }: Rolldown.OutputChunk) => basename(fileName);
+
 /** The files that a chunk requires, directly or through others, and the chunk itself. */
 function filesOf(chunk: Rolldown.OutputChunk, chunks: readonly Rolldown.OutputChunk[]): string[] {
   const found = new Set([chunk]);
   for (const { imports } of found)
     for (const other of chunks) if (imports.includes(other.fileName)) found.add(other);
-  return [...found].map(({ fileName }) => basename(fileName));
+  return [...found].map(nameOf);
+}
+
+/** How the bundler writes `import()` in CommonJS. */
+const lateRequire = /Promise\.resolve\(\)\.then\(\(\) ?=> ?require\("\.\/([\w.-]+)"\)\)/g;
+
+function withLoads({ code, dynamicImports, imports, fileName }: Rolldown.OutputChunk): string {
+  const loading = code.replaceAll(lateRequire, 'lightconeLoad("$1")');
+  const missed = dynamicImports.find(
+    (file) =>
+      file !== fileName && !imports.includes(file) && !loading.includes(`lightconeLoad("${basename(file)}")`),
+  );
+  if (missed !== undefined)
+    throw new Error(`${fileName} loads ${missed} in a way that the site's loader does not know.`);
+  return loading;
 }
 
 /** Makes classic scripts of the chunks, and returns the loader for them. */
 function wrap(chunks: readonly Rolldown.OutputChunk[]): string {
-  const nameOf = ({ fileName }: Rolldown.OutputChunk) => basename(fileName);
   const entry = chunks.find(({ isEntry }) => isEntry)!;
   const lesson = chunks.find(({ name }) => name === "simulator")!;
-  const plain = new Set([entry, lesson].flatMap((chunk) => filesOf(chunk, chunks)));
-  for (const chunk of chunks) {
-    const code = chunk.code.replaceAll(/\bimport\((?=["`]\.\/[\w.-]+\.js["`]\))/g, "lightconeLoad(");
-    const script = scriptOf(nameOf(chunk), code);
-    chunk.code = plain.has(nameOf(chunk)) ? script : packedScriptOf(nameOf(chunk), script);
-  }
+  for (const chunk of chunks) chunk.code = scriptOf(nameOf(chunk), withLoads(chunk));
   const needs = Object.fromEntries(chunks.map((chunk) => [nameOf(chunk), filesOf(chunk, chunks)]));
   return loaderOf(nameOf(entry), needs, nameOf(lesson));
 }

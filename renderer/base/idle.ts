@@ -1,3 +1,4 @@
+import type { LabState } from "../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { labStore } from "./store.ts";
 
@@ -5,6 +6,8 @@ import { labStore } from "./store.ts";
 interface LightconeHook {
   /** The events of the open session, in the order of their arrival. */
   events(): readonly RecordedEvent[];
+  /** The state of the lab; null before its first answer. */
+  lab(): LabState | null;
   /** Resolves when everything received has been drawn. */
   idle(): Promise<void>;
 }
@@ -21,6 +24,7 @@ export async function drawn(): Promise<void> {
 export function exposeIdle(loop: { settled(): Promise<void> }): void {
   const hook: LightconeHook = {
     events: () => labStore.getState().history.all,
+    lab: () => labStore.getState().lab,
     async idle() {
       await loop.settled();
       await drawn();

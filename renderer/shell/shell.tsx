@@ -15,6 +15,7 @@ import { sessionCommands } from "../session/session-commands.ts";
 import { transferCommands } from "../transfer/commands.ts";
 import { snapshotCommands } from "../snapshots/commands.ts";
 import { viewCommands } from "./view-commands.ts";
+import { CopyLink } from "./copy-link.tsx";
 import { Dialogs } from "./dialogs.tsx";
 import { Places } from "./places.tsx";
 import styles from "./shell.module.css";
@@ -57,6 +58,13 @@ function useNodeCommands(): void {
   }, [nodes]);
 }
 
+const slideTools = (
+  <>
+    <CopyLink />
+    <TransferMenu />
+  </>
+);
+
 /** The whole window. */
 export function Shell() {
   const isLecture = useLab((state) => state.lecture !== "off");
@@ -85,7 +93,7 @@ export function Shell() {
             </div>
           )
         )}
-        {isOnSlides && <Player tools={<TransferMenu />} />}
+        {isOnSlides && <Player tools={slideTools} />}
       </div>
       <Dialogs />
       <Question />

@@ -32,7 +32,9 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   document.addEventListener("keydown", handleKey);
   releaseFocusAfterClicks();
   exposeIdle(startSessionLoop(connection, files));
-  if (!labStore.getState().isPage) followBrowserHistory();
+  const { isPage, isSite } = labStore.getState();
+  // These two follow their own addresses.
+  if (!isPage && !isSite) followBrowserHistory();
   root().render(
     <StrictMode>
       <Shell />

@@ -10,6 +10,7 @@ import { Tooltip } from "../base/ui/tooltip.tsx";
 import { SketchTools } from "../sketch/tools.tsx";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { useContents } from "./contents.ts";
+import { CopyLink } from "./copy-link.tsx";
 import { Notices } from "./notices.tsx";
 import { SearchField } from "./search-field.tsx";
 import styles from "./top-bar.module.css";
@@ -68,6 +69,7 @@ export function TopBar() {
       <Notices />
       <div className={styles["tools"]}>
         <SearchField />
+        <CopyLink />
         {isSketch ? <SketchTools /> : <SessionTools />}
         <WindowMenu />
       </div>

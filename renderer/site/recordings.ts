@@ -66,7 +66,7 @@ export class Recordings {
 
   readonly handlers = {
     "session.list": () => ({
-      sessions: [...this.#kept.values()].flatMap(({ info }) => (info.events > 0 ? info : [])).reverse(),
+      sessions: [...this.#kept.values()].flatMap(({ info }) => (info.events > 0 ? info : [])).toReversed(),
     }),
     "session.open": ({ session }) => this.get(session).info,
     "session.source": ({ session }) => ({ source: this.get(session).source }),

@@ -62,7 +62,11 @@ export async function playLesson(lesson: string, slide = 0): Promise<void> {
   // A link may name another lesson while the one before is still being simulated.
   if (last?.status === "running" && last.world === "simulated") await run("scenario.cancel", {});
   const isWanted = () => useSlides.getState().lesson === lesson;
-  if (!isWanted() || (await startRun(lesson, "simulated", 1)) || !isWanted()) return;
+  const isStarted = isWanted() && (await startRun(lesson, "simulated", 1));
+  if (!isWanted()) return;
+  // The person may have left while the site was loading its simulator.
+  if (labStore.getState().slides === "off") useStudio.setState({ awaited: null });
+  if (isStarted) return;
   useSlides.setState({ lesson: null, path: null });
   openPlace("lessons");
 }

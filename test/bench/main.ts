@@ -18,6 +18,7 @@ import { million, millionAsStory, tenMillion } from "./recording.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
+import { firstLesson, siteSize } from "./site.ts";
 import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
 import { eventToScreen, frames, framesSlow, pageMemory, startToCluster } from "./window.ts";
 import { causes } from "./causes.ts";
@@ -56,6 +57,8 @@ const benches: Record<string, () => Promise<void>> = {
   "start-to-cluster": startToCluster,
   "live-5000": liveMinute,
   "html-page": htmlPage,
+  "site-size": siteSize,
+  "site-first-lesson": firstLesson,
   "check-kv-sound": checkKvSound,
   "check-kv-unsound": checkKvUnsound,
   "check-register": checkRegister,

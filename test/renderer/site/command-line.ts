@@ -1,0 +1,21 @@
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { cliEntry } from "../../entries.ts";
+
+export const scenarioFolder = join(import.meta.dirname, "..", "..", "..", "assets", "scenarios");
+
+/** The hash that `lightcone simulate` gives the trace of a scenario that comes with Lightcone. */
+export async function hashOnCommandLine(id: string): Promise<string> {
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-site-run-"));
+  try {
+    const words = ["simulate", join(scenarioFolder, `${id}.yaml`), "--out", join(folder, "run")];
+    await promisify(execFile)(process.execPath, [cliEntry, ...words]);
+    const run = readFileSync(join(folder, "run", "run.json"), "utf8");
+    return (JSON.parse(run) as { traceSha256: string }).traceSha256;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,187 @@
+/** The built site in a real browser: on a host, on the disk, in a frame and on a phone. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Frame, Page } from "playwright-core";
+import { expect, it, onTestFinished } from "vitest";
+import { packSketch } from "../../../renderer/site/sketch-link.ts";
+import { bytesOf, serve, siteBytesMax, slideText } from "./built-site.ts";
+import { hashOnCommandLine, scenarioFolder } from "./command-line.ts";
+import { choose, copiedLink, follow, fragmentOf, play, told, Visits } from "./visit.ts";
+
+const visits = new Visits();
+const lesson = "12-quorum-not-linearizable";
+const oldPages = join(import.meta.dirname, "..", "..", "main", "transfer", "old");
+
+const place = (page: Page, name: string) =>
+  page.getByRole("navigation", { name: "Places" }).getByRole("button", { name });
+const shownPlace = (page: Page) => page.locator('[aria-label="Places"] [aria-current]').textContent();
+const shownSlide = (page: Page | Frame) => page.getByRole("navigation", { name: "Clicker" }).textContent();
+const editor = (page: Page) => page.getByRole("textbox", { name: "Text of the sketch" });
+const sketchIn = async (page: Page) => (await editor(page).locator(".cm-line").allTextContents()).join("\n");
+
+it("is small, and has its licences and no source maps", () => {
+  const { site } = visits;
+  expect(bytesOf(site)).toBeLessThanOrEqual(siteBytesMax);
+  const others = [...site.sizes.keys()].filter((name) => !/\.(js|css)$/.test(name));
+  expect(others.toSorted()).toEqual(["LICENSE.txt", "THIRD-PARTY-LICENSES.txt", "index.html"]);
+  const licences = readFileSync(join(site.folder, "THIRD-PARTY-LICENSES.txt"), "utf8");
+  for (const name of ["react-dom", "yaml", "@fontsource-variable/inter"]) expect(licences).toContain(name);
+});
+
+it("opens on the lessons below any path, gives the traces of the command line, and reaches no other host", async () => {
+  const { hosted } = visits.site;
+  const { page, requests, problems } = await visits.open(hosted);
+  await expect.poll(() => shownPlace(page)).toBe("Lessons");
+  expect(await place(page, "Hunts").count()).toBe(0);
+  // A storm takes rare paths, and a lesson does not.
+  for (const id of [lesson, "storm-ids"]) {
+    const [run, hash] = await Promise.all([play(page, id), hashOnCommandLine(id)]);
+    expect(run).toMatchObject({ status: "over", traceSha256: hash });
+  }
+  expect(requests.filter((url) => !url.startsWith(hosted) && !/^(blob|data):/.test(url))).toEqual([]);
+  expect(problems).toEqual([]);
+
+  const reached: string[] = [];
+  const other = await serve((request, response) => response.end(reached.push(request.url!).toString()));
+  onTestFinished(() => other.close());
+  const blocked = await page.evaluate(async (src) => {
+    const directives: string[] = [];
+    const all = Promise.withResolvers<string[]>();
+    document.addEventListener("securitypolicyviolation", ({ effectiveDirective }) => {
+      if (directives.push(effectiveDirective) === 4) all.resolve(directives.toSorted());
+    });
+    for (const tag of ["img", "script", "iframe"])
+      document.body.append(Object.assign(document.createElement(tag), { src }));
+    await fetch(src).catch(() => null);
+    return all.promise;
+  }, other.origin);
+  expect(blocked).toEqual(["connect-src", "frame-src", "img-src", "script-src-elem"]);
+  expect(reached).toEqual([]);
+  await page.close();
+  problems.length = 0;
+});
+
+it("from the disk, the address follows lesson and slide, and Back and a reload return to them", async () => {
+  const { page } = await visits.open(visits.site.onDisk);
+  await expect.poll(() => fragmentOf(page)).toBe("#lessons");
+  await follow(page, "#lesson=12&slide=2");
+  await page.locator(slideText).first().waitFor();
+  expect(await shownSlide(page)).toMatch(/\b2 of \d/);
+  await page.keyboard.press("ArrowRight");
+  const third = `#lesson=${lesson}&slide=3`;
+  await expect.poll(() => fragmentOf(page)).toBe(third);
+  expect(await copiedLink(page)).toBe(`${visits.site.onDisk}${third}`);
+
+  await page.getByRole("button", { name: "Lessons" }).click();
+  await place(page, "Recordings").click();
+  await expect.poll(() => fragmentOf(page)).toBe("#recordings");
+  await page.goBack();
+  await expect.poll(() => shownPlace(page)).toBe("Lessons");
+  await page.goBack();
+  await expect.poll(() => shownSlide(page)).toMatch(/\b3 of \d/);
+  await page.reload();
+  await expect.poll(() => shownSlide(page)).toMatch(/\b3 of \d/);
+  await page.goBack();
+  await expect.poll(() => shownPlace(page)).toBe("Lessons");
+
+  await follow(page, "#lesson=12-quorum-not-lin");
+  await told(page, "Perhaps it was cut short");
+});
+
+it("plays in a sandboxed frame of another origin, which has neither storage nor clipboard", async () => {
+  const address = `${visits.site.hosted}#lesson=${lesson}`;
+  const course = await serve((_request, response) => {
+    response.setHeader("content-type", "text/html");
+    response.end(`<iframe sandbox="allow-scripts" width="1000" height="700" src="${address}"></iframe>`);
+  });
+  onTestFinished(() => course.close());
+  const { page, problems } = await visits.open(course.origin);
+  const frame = page.frames()[1]!;
+  await frame.locator(slideText).first().waitFor();
+  await expect(frame.evaluate(() => localStorage.length)).rejects.toThrow("sandboxed");
+  expect(
+    await frame.evaluate("document.fonts.load('1em \"Inter Variable\"').then((all) => all.length)"),
+  ).toBe(1);
+  await frame.getByRole("button", { name: "Next" }).click();
+  expect(await copiedLink(page, frame)).toBe(`${address}&slide=2`);
+  expect(problems.splice(0)).toEqual([expect.stringContaining("Clipboard API has been blocked")]);
+});
+
+it("a link holds a sketch, and neither a link that was cut short nor Back loses what was typed", async () => {
+  const { hosted } = visits.site;
+  const text = "P: a\nP -> Q: <b>m1</b>\nQ: größer";
+  const { page } = await visits.open(`${hosted}#sketch=${await packSketch(text)}`);
+  await expect.poll(() => sketchIn(page)).toBe(text);
+  await place(page, "Lessons").click();
+  await expect.poll(() => fragmentOf(page)).toBe("#lessons");
+  await place(page, "Sketch").click();
+  await editor(page).click();
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.type(" still");
+  const typed = `${text} still`;
+  const link = await copiedLink(page);
+  await expect.poll(() => page.url()).toBe(link);
+
+  await page.goBack();
+  await expect.poll(() => shownPlace(page)).toBe("Lessons");
+  await page.goBack();
+  await expect.poll(() => page.url()).toBe(link);
+  await follow(page, new URL(link).hash.slice(0, -12));
+  await told(page, /cut short.* line 3.* Your own sketch is unchanged/);
+  expect(await sketchIn(page)).toBe(typed);
+
+  const other = await visits.open(link);
+  await expect.poll(() => sketchIn(other.page)).toBe(typed);
+});
+
+it("opens a page of format 1 without running it, and a scenario from Windows, and says what it cannot open", async () => {
+  const { page } = await visits.open(visits.site.onDisk);
+  await choose(page, "nodes.log", "node-1 started");
+  await told(page, "nodes.log is not an exported page, a scenario or a sketch.");
+  await choose(page, "mine.yaml", "name: Mine\ncluster:\n  nodes: many\n");
+  await told(page, "mine.yaml:3:");
+
+  const old = readFileSync(join(oldPages, "page-1.txt"), "utf8");
+  await choose(page, "old.html", `${old}<script>document.title = "run"</script>`);
+  const events = JSON.parse(readFileSync(join(oldPages, "page-1.events.txt"), "utf8")) as unknown;
+  await expect.poll(() => page.evaluate("window.__lightcone.events()")).toEqual(events);
+  expect(await page.title()).not.toBe("run");
+
+  await page.keyboard.press("ControlOrMeta+E");
+  const dialog = page.getByRole("dialog");
+  expect(await dialog.getByRole("option", { name: "Session file" }).count()).toBe(0);
+  await dialog.getByLabel("Format").selectOption("jsonl");
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    dialog.getByRole("button", { name: "Export", exact: true }).click(),
+  ]);
+  const lines = readFileSync(await download.path(), "utf8")
+    .trim()
+    .split("\n");
+  expect(lines).toHaveLength((events as unknown[]).length);
+
+  const scenario = readFileSync(join(scenarioFolder, `${lesson}.yaml`), "utf8").replaceAll("\n", "\r\n");
+  await choose(page, "mine.yaml", Buffer.from(`\uFEFF${scenario}`, "utf16le"));
+  await page.locator(slideText).first().waitFor();
+  await page.getByRole("button", { name: "Copy link" }).click();
+  await told(page, "Only this tab has this recording");
+});
+
+it("fits a phone, and is played by touch", async () => {
+  const phone = { viewport: { width: 375, height: 667 }, isMobile: true, hasTouch: true };
+  const { page } = await visits.open(`${visits.site.hosted}#lesson=${lesson}`, phone);
+  const outside = () =>
+    page.locator("header button:visible, nav button:visible").evaluateAll((buttons) =>
+      buttons
+        .filter((button) => button.closest("[inert]") === null)
+        .filter((button) => button.getBoundingClientRect().right > 375)
+        .map((button) => button.outerHTML),
+    );
+  await page.locator(slideText).first().waitFor();
+  await page.getByRole("button", { name: "Next" }).tap();
+  await expect.poll(() => fragmentOf(page)).toContain("slide=2");
+  expect(await outside()).toEqual([]);
+  await page.getByRole("button", { name: "Lessons" }).tap();
+  await expect.poll(() => shownPlace(page)).toBe("Lessons");
+  expect(await outside()).toEqual([]);
+});

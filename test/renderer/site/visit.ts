@@ -1,0 +1,75 @@
+/** Visits of the built site in a real browser. A visit fails when the page throws, or when its policy blocks something. */
+import type { Browser, BrowserContextOptions, Frame, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
+import type { ScenarioRunState } from "../../../shared/contract/studio.ts";
+import { launchBrowser } from "../../browser.ts";
+import { buildSite, type BuiltSite } from "./built-site.ts";
+
+export class Visits {
+  site!: BuiltSite;
+  browser!: Browser;
+
+  /** Must be called at the top of a test file. */
+  constructor() {
+    beforeAll(async () => {
+      [this.browser, this.site] = await Promise.all([launchBrowser(), buildSite()]);
+    });
+    afterAll(async () => {
+      await this.browser.close();
+      this.site.close();
+    });
+  }
+
+  /** `problems` must be empty at the end of the test. */
+  async open(address: string, options: BrowserContextOptions = {}) {
+    const page = await this.browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
+    page.setDefaultTimeout(60_000);
+    const [problems, requests]: [string[], string[]] = [[], []];
+    page.on("pageerror", (error) => problems.push(error.message));
+    page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+    page.on("request", (request) => requests.push(request.url()));
+    onTestFinished(async () => {
+      await page.close();
+      expect(problems).toEqual([]);
+    });
+    await page.goto(address);
+    return { page, problems, requests };
+  }
+}
+
+export const fragmentOf = (page: Page | Frame): Promise<string> => page.evaluate(() => location.hash);
+
+/** Waits for a message. Screen readers get a second copy of it. */
+export const told = (page: Page | Frame, text: string | RegExp): Promise<void> =>
+  page.getByText(text).first().waitFor();
+
+/** Changes the address, as pasting a link into the tab does. */
+export const follow = (page: Page, fragment: string): Promise<void> =>
+  page.evaluate((hash) => void (location.hash = hash), fragment);
+
+/** Plays a scenario by its link, and returns its run when it has ended. */
+export async function play(page: Page, id: string): Promise<ScenarioRunState> {
+  const run = () => page.evaluate<ScenarioRunState | null>("window.__lightcone?.lab()?.studio.run");
+  await follow(page, `#lesson=${id}`);
+  await expect.poll(run).toMatchObject({ scenario: id, status: expect.not.stringMatching("running") });
+  return (await run())!;
+}
+
+export async function choose(page: Page, name: string, content: string | Buffer): Promise<void> {
+  await page.getByRole("button", { name: "Export", exact: true }).click();
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    page.getByRole("menuitem", { name: "Import…" }).click(),
+  ]);
+  await chooser.setFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(content) });
+}
+
+/** Clicks Copy link, and returns what pasting gives afterwards. */
+export async function copiedLink(page: Page, within: Page | Frame = page): Promise<string> {
+  await within.getByRole("button", { name: "Copy link" }).click();
+  await told(within, "The link was copied.");
+  const field = await page.evaluateHandle(() => document.body.appendChild(document.createElement("input")));
+  await field.focus();
+  await page.keyboard.press("ControlOrMeta+V");
+  return field.evaluate((input) => (input.remove(), input.value));
+}
