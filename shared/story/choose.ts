@@ -11,7 +11,7 @@ import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../trace/history.ts";
 import { beginsStrong, requestOf } from "../trace/raft/flow.ts";
 import { goneDuring } from "../trace/sides.ts";
-import { isSketched, opensSketch } from "../trace/sketched.ts";
+import { isSketched, opensSketch, sketchedLanes } from "../trace/sketched.ts";
 import { eventsOfKey, eventsOfRequest } from "../trace/subjects.ts";
 import { listOf } from "./event-list.ts";
 import { isForeign } from "./steps.ts";
@@ -139,7 +139,10 @@ export function choose(history: History, subject: Subject): Chosen {
   const asked = also.slice(0, askedMax).flatMap((id) => withOtherEnds(history, history.event(id)));
   const from = Math.max(bounds.from, beginningOf(history, [...told, ...asked]));
   const shown = all.filter((band) => band.from <= bounds.to && (band.to ?? Number.POSITIVE_INFINITY) >= from);
-  const starts = shown.flatMap((band) => (band.kind === "restart" ? (history.event(band.event) ?? []) : []));
+  // A sketch records no first starts, so its restarts have no bands.
+  const starts = isSketched(history)
+    ? history.all.filter(({ name }) => name === "start")
+    : shown.flatMap((band) => (band.kind === "restart" ? (history.event(band.event) ?? []) : []));
   const ofRaft = told.filter(beginsStrong).flatMap((event) => eventsOfRequest(history, requestOf(event)!));
   const events = [...new Set([...told, ...ofRaft, ...context, ...starts, ...joinsOf(history), ...asked])]
     .filter(({ at, node, type }) => at >= from && at <= bounds.to && node !== labLane && type !== "lost")
@@ -151,12 +154,8 @@ export function choose(history: History, subject: Subject): Chosen {
 
 /** The first starts of the nodes that were added to a running cluster. */
 function joinsOf(history: History): readonly RecordedEvent[] {
-  // A lane of a sketch may begin with a restart, which has no band because no earlier life is recorded.
-  const founders = isSketched(history)
-    ? []
-    : history.lab[0]?.name === "cluster"
-      ? texts(history.lab[0].detail?.["nodes"])
-      : history.lanes;
+  const founders =
+    history.lab[0]?.name === "cluster" ? texts(history.lab[0].detail?.["nodes"]) : history.lanes;
   const firsts = history.lanes
     .filter((node) => !founders.includes(node))
     .flatMap((node) => history.lane(node)[0] ?? []);
@@ -180,6 +179,7 @@ function beginningOf(history: History, events: readonly RecordedEvent[]): TimeMs
 
 /** The nodes that were a part of the cluster at some time of the story. */
 export function nodesOf(history: History, { from, to }: Chosen): readonly NodeId[] {
+  if (isSketched(history)) return sketchedLanes(history);
   const absent = new Set<string>(goneDuring(bands(history), from, Math.min(to, history.last)));
   for (const { name, at, detail } of history.lab.slice(lowerBound(history.lab, (event) => event.at <= to)))
     if (name === "node-added" && (history.lane(detail?.["node"] as NodeId)[0]?.at ?? at) > to)

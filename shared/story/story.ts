@@ -8,7 +8,7 @@
 import type { NodeId } from "../ids.ts";
 import type { History } from "../trace/history.ts";
 import { orderLanes } from "../trace/sides.ts";
-import { isSketched, laneName, sketchedLanes } from "../trace/sketched.ts";
+import { laneName } from "../trace/sketched.ts";
 import { arrange } from "./arrange.ts";
 import { placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
@@ -36,7 +36,7 @@ export function storyOf(
     return event === undefined || chosen.hides?.(event) !== true;
   });
   const nodes = nodesOf(history, chosen);
-  const order = isSketched(history) ? sketchedLanes(history) : bySides(nodes, timed);
+  const order = bySides(nodes, timed);
   const { byStep, edges, columns } = arrange(history, {
     steps,
     faults: timed,

@@ -116,7 +116,7 @@ export interface Column {
 export interface Story {
   /** The key whose values the lanes show. */
   readonly key: Key | null;
-  /** The nodes in natural order, without those that were removed before the story begins. */
+  /** The nodes in natural order or that of their sketch, without those that were removed before the story begins. */
   readonly nodes: readonly NodeId[];
   /** The same from top to bottom, sorted by the sides of the latest partition. */
   readonly order: readonly NodeId[];

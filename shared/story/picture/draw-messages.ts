@@ -204,7 +204,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
       );
       sheet.taken.push(around(end, radius + 1));
     }
-    const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodeWords(receivers)}`;
+    const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodeWords(receivers.map((node) => story.nameOf(node)))}`;
     const text = stub.isNamed === true ? stub.label : `${goal}: ${isOpen ? "under way" : "lost"}`;
     // On a slide, a cross at a cut needs no words.
     if (

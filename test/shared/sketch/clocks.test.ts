@@ -50,6 +50,7 @@ describe("the events of a sketch", () => {
           stampsOf(sketch),
           pastsOf(sketch),
         ];
+        expect([story.nodes, story.order]).toEqual([1, 2].map(() => sketch.lanes.map(({ id }) => id)));
         expect(story.marks).toHaveLength(stamps.size);
         expect(story.faults).toHaveLength(sketch.items.length - stamps.size);
         for (const [item, past] of pasts) {
@@ -65,6 +66,7 @@ describe("the events of a sketch", () => {
           expect(new Set([item, ...before])).toEqual(past);
         }
       }),
+      { examples: [[sketchOf("lanes: Q, P\nP: a\nP crashes\nQ crashes\nP restarts\nQ restarts")]] },
     );
   });
 
