@@ -59,6 +59,7 @@ expect:
 picture: { logs: { keys: [stock] } }
 proof:
   look: [snapshot, read]
+  until: read
   picture:
     logs:
       say:

@@ -59,6 +59,7 @@ picture:
     say: { changed: acknowledged, vote: { text: vote, on: message } }
 proof:
   look: [answered]
+  until: answered
   picture:
     diagram:
       say:

@@ -66,6 +66,7 @@ expect:
 picture: { logs: {} }
 proof:
   look: [power cut, C is answered]
+  until: Bob is told
   picture:
     logs:
       say:

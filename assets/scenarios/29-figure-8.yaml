@@ -81,6 +81,7 @@ expect:
 picture: { logs: { indexes: [3, 4, 5] } }
 proof:
   look: [overwritten, elected]
+  until: read
   picture:
     logs:
       indexes: [4]

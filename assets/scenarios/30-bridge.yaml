@@ -53,6 +53,7 @@ picture:
     places: { A: [0, 1], B: [6, 1], C: [10, 0], D: [10, 4], E: [2, 4] }
 proof:
   look: [steps down]
+  until: answered
   picture:
     links:
       votes: true

@@ -38,6 +38,7 @@ steps:
 label:
   the cut: { action: partition }
   first write: { node: C, name: reply, op: put }
+  last write: { node: C, name: reply, op: put, nth: 6 }
   heartbeat: { node: B, type: receive, name: HEARTBEAT, peer: A, after: the cut }
   timeout: { node: D, name: raft-role, detail: { role: pre-candidate } }
   question: { node: B, type: receive, name: PRE_VOTE, peer: D }
@@ -52,6 +53,7 @@ picture:
     places: { A: [0, 0], B: [5, 0], C: [3, 3], D: [10, 2], E: [0, 3] }
 proof:
   look: [refusal]
+  until: last write
   picture:
     links:
       say:

@@ -54,6 +54,7 @@ picture:
     places: { A: [0, 0], B: [2, 0], C: [2, 2], D: [0, 2], hub: [1, 1] }
 proof:
   look: [elected]
+  until: answered
   picture:
     links:
       say:

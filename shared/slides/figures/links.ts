@@ -7,7 +7,7 @@ import { drawGraph, type Graph } from "./raft/draw-graph.ts";
 import { type Link, linksIn, placesIn } from "./raft/network.ts";
 import { Pen } from "./raft/pen.ts";
 import { chipRowHeight, type ChipRow, clientsOf, drawChips, leadersOf } from "./raft/progress.ts";
-import { type Remark, remarksOf, remarkWords } from "./raft/remarks.ts";
+import { type Remark, remarksOf, remarkWords, spoken } from "./raft/remarks.ts";
 
 export function linksOf(options: LinksOptions, shot: Shot): Figure {
   const cast = castOf(shot);
@@ -24,7 +24,7 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
   ];
   return {
     isWide: false,
-    words: sentences.filter(Boolean).join(". "),
+    words: spoken(sentences),
     draw(canvas, selected) {
       if (cast.length === 0) return { layers: [], missing: [noGroup] };
       const graph = { cast, links, roles, remarks };

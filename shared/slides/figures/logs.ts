@@ -8,7 +8,7 @@ import { drawTable, footHeight, type Grid, headHeight } from "./raft/draw-cells.
 import { drawMessage, drawNotes, hasRoomAlong, listOf, type Stage } from "./raft/draw-notes.ts";
 import { cellWords, type LogTable, logTableOf } from "./raft/log-table.ts";
 import { heightOfLines, Pen } from "./raft/pen.ts";
-import { type Remark, remarksOf, remarkWords, withOutcome } from "./raft/remarks.ts";
+import { type Remark, remarksOf, remarkWords, spoken, withOutcome } from "./raft/remarks.ts";
 
 interface Logs {
   readonly cast: readonly Actor[];
@@ -32,50 +32,48 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
   const sentences = [cast.length === 0 ? noGroup : "The Raft logs", ...rows, ...remarks.map(remarkWords)];
   return {
     isWide: false,
-    words: sentences.filter(Boolean).join(". "),
+    words: spoken(sentences),
     draw: (canvas, selected) => draw({ cast, roles, table, remarks }, canvas, selected),
   };
 }
 
 function draw(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
-  const { cast, roles, table, remarks } = logs;
-  const pen = new Pen(canvas, selected);
+  const { cast, table, remarks } = logs;
   if (cast.length === 0) return { layers: [], missing: [noGroup] };
-  // The list below the table takes height from the rows, and then fewer words fit between them.
-  const listed = (stage: Stage) =>
-    remarks.filter((remark) => !hasRoomAlong(pen, stage, remark) && (pen.isNarrow || remark.node === null));
-  let [stage, list] = [stageOf(pen, logs, 0), listOf(pen, [])];
-  for (let round = 0; round <= remarks.length; round++) {
-    list = listOf(pen, listed(stage));
-    stage = stageOf(pen, logs, heightOfLines(list.flatMap(({ lines }) => lines)));
-  }
+  const pen = new Pen(canvas, selected);
+  const { stage, listed } = arranged(pen, logs, []);
+  const loud = remarks.flatMap(({ isLoud, event }) => (isLoud ? event.id : []));
+  const beside = remarks.filter((remark) => !hasRoomAlong(pen, stage, remark) && !listed.includes(remark));
+  drawNodes(pen, logs, stage);
+  drawTable(pen, table, stage.grid, new Set(loud));
+  for (const remark of remarks) drawMessage(pen, stage, remark);
+  drawNotes(pen, stage, beside, listOf(pen, listed));
+  return pen.drawn;
+}
+
+/** The list below the table takes height from the rows. Then fewer words fit between them, and the list may grow. */
+function arranged(
+  pen: Pen,
+  logs: Logs,
+  listed: readonly Remark[],
+): { stage: Stage; listed: readonly Remark[] } {
+  const stage = stageOf(pen, logs, heightOfLines(listOf(pen, listed).flatMap(({ lines }) => lines)));
+  const without = logs.remarks.filter(
+    (remark) => !hasRoomAlong(pen, stage, remark) && (pen.isNarrow || remark.node === null),
+  );
+  return without.length > listed.length ? arranged(pen, logs, without) : { stage, listed };
+}
+
+function drawNodes(pen: Pen, { cast, roles }: Logs, { discs, grid }: Stage): void {
   for (const [row, actor] of cast.entries()) {
-    const disc = stage.discs[row]!;
-    pen.node(actor, disc);
-    const lines = roles[row]!.map((text, index) => ({
+    const lines = roles[row]!.slice(0, grid.cellHeight < 44 ? 1 : 2).map((text, index) => ({
       text,
       fill: roleColour(actor),
       font: pen.font(23, actor.isLeader && index === 0 ? 700 : 500),
     }));
-    pen.write(
-      lines.slice(0, stage.grid.cellHeight < 44 ? 1 : 2),
-      [disc.right + 16, stage.grid.rows[row]!],
-      0,
-      actor.event,
-    );
+    pen.node(actor, discs[row]!);
+    pen.write(lines, [discs[row]!.right + 16, grid.rows[row]!], 0, actor.event);
   }
-  drawTable(
-    pen,
-    table,
-    stage.grid,
-    new Set(remarks.flatMap(({ isLoud, event }) => (isLoud ? [event.id] : []))),
-  );
-  for (const remark of remarks) drawMessage(pen, stage, remark);
-  const rest = remarks.filter(
-    (remark) => !hasRoomAlong(pen, stage, remark) && !listed(stage).includes(remark),
-  );
-  drawNotes(pen, stage, rest, list);
-  return pen.drawn;
 }
 
 /** A folded column is narrower than the others, unless a whole snapshot stands in it. */

@@ -184,7 +184,7 @@ describe("scenarios in the window", () => {
 
   it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
     await real.goTo("Lessons");
-    await scenario(/Figure 8/).click();
+    await scenario(/A stale leader reads, cured/).click();
     await button("Simulate").click();
     await opening().waitFor();
     await page.keyboard.press("PageDown");

@@ -9,7 +9,7 @@ import { roleSpans } from "../../../trace/raft/role-spans.ts";
 import type { Shot } from "../../shot.ts";
 import { middleOf, type Pen, targetOf } from "./pen.ts";
 
-export interface Chip {
+interface Chip {
   /** Its words, and ever shorter ones. An empty one leaves the chip out. */
   readonly forms: readonly [string, ...string[]];
   readonly tone: string;

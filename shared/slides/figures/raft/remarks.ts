@@ -6,7 +6,7 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { filledIn } from "../../diagram/fill-in.ts";
 import type { Shot } from "../../shot.ts";
 
-export interface Message {
+interface Message {
   readonly from: string;
   readonly to: string;
   readonly isLost: boolean;
@@ -71,3 +71,7 @@ export function remarkWords({ node, message, text: words, note }: Remark): strin
   const said = [words, note].filter(Boolean).join(", ");
   return said === "" || place === null || said.split(" ").includes(place) ? said : `${place}: ${said}`;
 }
+
+/** Joins sentences for a screen reader, without the empty ones. */
+export const spoken = (sentences: readonly string[]): string =>
+  sentences.filter(Boolean).join(". ").replaceAll("?. ", "? ");
