@@ -121,12 +121,13 @@ export function commandItem(id: string, state: LabStore, icon?: LucideIcon, labe
   };
 }
 
+const rank = ({ place }: WindowCommand) => (place === undefined ? 1 : 0);
+
 /** The window's one key handler. */
 export function handleKey(event: KeyboardEvent): void {
   if (event.defaultPrevented || event.isComposing) return;
   // For a key in a shadow root, the event's target is only the element around it.
   const owner = strokeOwner(event.composedPath()[0] ?? null);
-  const rank = ({ place }: WindowCommand) => (place === undefined ? 1 : 0);
   for (const command of allCommands().toSorted((a, b) => rank(a) - rank(b))) {
     if (!mayFire(owner, event.key, command.everywhere === true)) continue;
     if (command.keys?.some((keys) => matchesKey(event, keys, isMac)) !== true) continue;

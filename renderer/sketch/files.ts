@@ -28,9 +28,10 @@ export async function openSketch(): Promise<void> {
   for (const file of await pickFiles(endings.join())) await openFile(file);
 }
 
+const isSketch = ({ name }: File) => endings.some((ending) => name.toLowerCase().endsWith(ending));
+
 /** Files that are not sketches are imported, as in every other place. */
 export async function openDropped(files: readonly File[]): Promise<void> {
-  const isSketch = ({ name }: File) => endings.some((ending) => name.toLowerCase().endsWith(ending));
   for (const file of files.filter(isSketch)) await openFile(file);
   await importFiles(files.filter((file) => !isSketch(file)));
 }

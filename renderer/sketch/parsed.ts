@@ -34,7 +34,9 @@ useSketch.subscribe(({ text, opened }, before) => {
 
 /** A second click on the only selected item lets go of it. */
 export function select(item: Item, isSecond: boolean): void {
-  useParsed.setState(({ selected: [first, second] }) => {
+  useParsed.setState(({ run, selected: [first, second] }) => {
+    // The picture of a long sketch may still be that of the text before.
+    if (!run.ofItem.has(item)) return {};
     if (first === item) return { selected: second === undefined ? [] : [item] };
     return { selected: isSecond && first !== undefined ? [first, item] : [item] };
   });

@@ -5,7 +5,7 @@ import { linesOf } from "../../shared/sketch/read.ts";
 import { parseSketch } from "../../shared/sketch/parse.ts";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { usedPointer } from "../base/pointer-focus.ts";
-import { labStore } from "../base/store.ts";
+import { labStore, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
@@ -15,6 +15,7 @@ import { Notation } from "./notation.tsx";
 import { useParsed } from "./parsed.ts";
 import styles from "./place.module.css";
 import { type KeptSketch, setSketchText, useSketch } from "./store.ts";
+import { useSettled } from "./use-settled.ts";
 
 function labelOf({ text, file }: KeptSketch, index: number): string {
   const lines = linesOf(text.trim());
@@ -46,11 +47,7 @@ const pauseMs = 900;
 function useProblems(): string {
   const problems = useParsed((state) => state.problems);
   const line = useCursor((state) => state.line);
-  const [settled, setSettled] = useState(problems);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(problems), pauseMs);
-    return () => clearTimeout(timer);
-  }, [problems]);
+  const settled = useSettled(problems, pauseMs);
   useEffect(() => {
     // A sentence that stands there already stays while its line is corrected.
     const isKnown = (message: string) => settled.some((old) => old.line === line && old.message === message);
@@ -64,12 +61,13 @@ function Editor() {
   const selected = useParsed((state) => state.selected);
   const isCurrent = useParsed(({ shows }) => shows !== "last good");
   const problem = useProblems();
-  useLayoutEffect(() => {
-    room.current!.append(editor.host);
+  const isCovered = useLab((state) => state.slides === "shown");
+  useLayoutEffect(() => room.current!.append(editor.host), []);
+  useEffect(() => {
     // On a touch screen, the focus would bring up a keyboard that covers the picture.
-    if (!usedPointer() || matchMedia("(hover: hover)").matches || useSketch.getState().text === "")
-      editor.focus();
-  }, []);
+    const hasKeys = !usedPointer() || !matchMedia("(pointer: coarse)").matches;
+    if (!isCovered && hasKeys) editor.focus();
+  }, [isCovered]);
   useEffect(() => editor.showLines(isCurrent ? selected.map(({ line }) => line) : []), [selected, isCurrent]);
   return (
     <>

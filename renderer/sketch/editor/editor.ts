@@ -69,6 +69,8 @@ const extensions = [
   ]),
   EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
   EditorView.lineWrapping,
+  // Room for the sentence of a problem below the line that is typed.
+  EditorView.scrollMargins.of(() => ({ bottom: 70 })),
   EditorView.contentAttributes.of({ "aria-label": "Text of the sketch", tabindex: "0" }),
   EditorView.updateListener.of(report),
   EditorView.domEventHandlers({

@@ -23,7 +23,7 @@ export const theme = EditorView.theme({
     scrollbarWidth: "thin",
     scrollbarColor: "var(--lc-line-strong) transparent",
   },
-  ".cm-content": { padding: "0.3em 0 1em", caretColor: "var(--lc-text)" },
+  ".cm-content": { padding: "0.3em 0 4.5em", caretColor: "var(--lc-text)" },
   ".cm-line": { padding: "0 0.7em" },
   ".cm-gutters": { border: "none", background: "none", color: "var(--lc-text-3)" },
   ".cm-lineNumbers .cm-gutterElement": {

@@ -2,7 +2,7 @@
 import { Check, X } from "lucide-react";
 import { useMemo } from "react";
 import { sketchDiagram, type SketchRun } from "../../../shared/slides/sketch/diagram.ts";
-import type { Shape } from "../../../shared/story/picture/shapes.ts";
+import type { Point, Shape } from "../../../shared/story/picture/shapes.ts";
 import { eventLabel } from "../picture/event-buttons.tsx";
 import type { Layout } from "../picture/layout.ts";
 import { Drawing, Stage } from "../picture/stage.tsx";
@@ -24,18 +24,28 @@ function Fields(props: {
 }) {
   const { run, layout, blanks, placeholder } = props;
   const { drawn, canvas, points, type } = layout;
-  const layers = useMemo(() => drawn.layers.map((layer) => layer.filter((shape) => !isRoom(shape))), [drawn]);
   const rooms = drawn.layers.flat().filter(isRoom);
   const width = canvas.measure(rooms[0]!.text, rooms[0]!.font);
+  const places = blanks.map(({ item }): Point => {
+    const room = rooms.find(({ target }) => target?.kind === "event" && run.itemOf.get(target.id) === item);
+    const [x, y] = points.get(item)!;
+    return room?.at ?? [x - width / 2, y + type * 1.3];
+  });
+  // Where events are close together, only a line shows which field is whose.
+  const ties = places.map(([left, y], index): Shape => ({
+    kind: "path",
+    points: [points.get(blanks[index]!.item)!, [left + width / 2, y]],
+    stroke: "accent",
+    width: 1.5,
+  }));
   return (
     <>
-      <Drawing layout={layout} layers={layers} />
+      <Drawing
+        layout={layout}
+        layers={[ties, ...drawn.layers.map((layer) => layer.filter((shape) => !isRoom(shape)))]}
+      />
       {blanks.map(({ item, written, checked }, index) => {
-        const room = rooms.find(
-          ({ target }) => target?.kind === "event" && run.itemOf.get(target.id) === item,
-        );
-        const [x, y] = points.get(item)!;
-        const [left, top] = room?.at ?? [x - width / 2, y + type * 1.3];
+        const [left, top] = places[index]!;
         const hasHint = checked !== null && "hint" in checked;
         const Mark = hasHint ? X : checked?.verdict === "right" ? Check : null;
         return (

@@ -34,7 +34,7 @@ export function eventLabel(item: Item): string {
 
 export function EventButtons({ sketch, layout }: { readonly sketch: Sketch; readonly layout: Layout }) {
   const stamps = useMemo(() => stampsOf(sketch), [sketch]);
-  const events = [...stamps.keys()];
+  const events = useMemo(() => [...stamps.keys()], [stamps]);
   const selected = useParsed((state) => state.selected);
   const cursor = useCursor((state) => state.line);
   // The lines of the last good picture may have moved.
@@ -42,9 +42,9 @@ export function EventButtons({ sketch, layout }: { readonly sketch: Sketch; read
   const [focused, setFocused] = useState(0);
   const group = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
-    const marked = group.current!.querySelectorAll("[data-cursor]");
-    for (const button of marked) button.scrollIntoView({ block: "nearest", inline: "nearest" });
-  }, [line, sketch]);
+    const marked = group.current!.children[events.findLastIndex((item) => item.line === line)];
+    marked?.scrollIntoView({ block: "nearest", inline: "nearest" });
+  }, [line, events]);
   const onKeyDown = (event: KeyboardEvent, item: Item) => {
     const next = neighbourOf(event.key, item, events, layout);
     if (next !== undefined) (group.current!.children[events.indexOf(next)] as HTMLElement).focus();

@@ -34,12 +34,15 @@ export function layoutOf(run: SketchRun, diagram: Diagram, room: Canvas, types: 
   });
   const smallest = types.at(-1)!;
   const last = canvasFor(smallest);
-  const tries = [
-    ...types
-      .map((type) => ({ type, canvas: canvasFor(type) }))
-      .filter(({ canvas }) => canvas.width <= last.width && canvas.height <= last.height),
-    ...widenings.map((by) => ({ type: smallest, canvas: { ...last, width: Math.ceil(last.width * by) } })),
-  ];
+  const fitting = types
+    .map((type) => ({ type, canvas: canvasFor(type) }))
+    .filter(({ canvas }) => canvas.width <= last.width && canvas.height <= last.height);
+  const wider = widenings.map((by) => ({
+    type: smallest,
+    canvas: { ...last, width: Math.ceil(last.width * by) },
+  }));
+  // A sketch that must be scrolled far gains nothing from being tight, and each try takes long.
+  const tries = last.width > room.width * 2 ? wider.slice(-2) : [...fitting, ...wider];
   let best: Omit<Layout, "points"> | undefined;
   for (const { canvas, type } of tries) {
     const drawn = diagram.draw(canvas, null, type);

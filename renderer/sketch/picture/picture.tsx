@@ -1,6 +1,6 @@
 /** The right side of the place: the sketch's title, its clocks, its diagram, and a sentence about the selection. */
 import { Plus } from "lucide-react";
-import { useDeferredValue, useMemo } from "react";
+import { useMemo } from "react";
 import { isError } from "../../../shared/sketch/parse.ts";
 import { clockKinds } from "../../../shared/sketch/types.ts";
 import { sketchDiagram, type SketchRun } from "../../../shared/slides/sketch/diagram.ts";
@@ -8,6 +8,7 @@ import { runCommand } from "../../base/commands.ts";
 import { Button } from "../../base/ui/button.tsx";
 import { editor } from "../editor/editor.ts";
 import { useParsed } from "../parsed.ts";
+import { useSettled } from "../use-settled.ts";
 import { Welcome } from "../welcome.tsx";
 import { ClockChoice } from "./clock-choice.tsx";
 import { EventButtons } from "./event-buttons.tsx";
@@ -60,10 +61,13 @@ function Status() {
   );
 }
 
+/** With more items, a picture takes longer than a key. It then waits for a pause in typing. */
+const long = { items: 50, pauseMs: 250 };
+
 export function Picture() {
   const newest = useParsed((state) => state.run);
-  // Typing does not wait for the picture of a long sketch.
-  const run = useDeferredValue(newest);
+  const settled = useSettled(newest, long.pauseMs);
+  const run = [newest, settled].every(({ sketch }) => sketch.items.length > long.items) ? settled : newest;
   const diagram = useMemo(() => sketchDiagram(run), [run]);
   const { title, lanes, clocks } = run.sketch;
   if (lanes.length === 0) return <Welcome title={title} />;

@@ -15,14 +15,15 @@ export function selectedDiagram(run: SketchRun, selected: readonly Item[]): Diag
 
 const namesMax = 4;
 
+const named = (items: readonly Item[] = []) =>
+  items.length > namesMax ? `${items.length} events` : listed(items.map(nameOf));
+
 function coneWords(sketch: Sketch, item: Item): string {
   const stamps = stampsOf(sketch);
   const others = [...stamps.keys()].filter((other) => other !== item);
   const groups = Object.groupBy(others, (other) =>
     compare(stamps.get(other)!.vector, stamps.get(item)!.vector),
   );
-  const named = (items: readonly Item[] = []) =>
-    items.length > namesMax ? `${items.length} events` : listed(items.map(nameOf)) || "nothing";
   const { before, after, concurrent } = groups;
   return `Before ${nameOf(item)}: ${named(before)}. After it: ${named(after)}. Concurrent: ${named(concurrent)}.`;
 }

@@ -1,5 +1,5 @@
 /** The scrolled room of a diagram. Sketch and exercise lay their controls over it. */
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import type { Diagram } from "../../../shared/slides/diagram/diagram.ts";
 import type { SketchRun } from "../../../shared/slides/sketch/diagram.ts";
 import type { Shape } from "../../../shared/story/picture/shapes.ts";
@@ -28,6 +28,7 @@ export function Stage(props: {
   const { run, diagram, smallest } = props;
   const [element, size] = useSize<HTMLDivElement>();
   const measure = useMeasure();
+  const [isScrolled, setScrolled] = useState(false);
   const layout = useMemo(() => {
     if (size === null || measure === null) return null;
     const room = { width: size.width - barPx, height: size.height - barPx, measure };
@@ -39,7 +40,8 @@ export function Stage(props: {
         <div
           className={styles["scrolled"]}
           style={{ scrollPaddingLeft: layout.drawn.plot.left }}
-          data-scrolled
+          data-scrolled={isScrolled}
+          onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollLeft > 0)}
         >
           <div
             className={styles["sheet"]}
@@ -65,12 +67,8 @@ function LaneNames({ layout }: { readonly layout: Layout }) {
     () => [layout.drawn.layers.flat().filter((shape) => isLaneName(layout, shape))],
     [layout],
   );
-  const plates = layout.drawn.rows.map(({ y, name }) => (
-    <rect key={name} y={y - layout.type} width="100%" height={layout.type * 2} fill="var(--lc-surface)" />
-  ));
   return (
     <svg className={styles["names"]} width={layout.drawn.plot.left} height="100%" aria-hidden>
-      {plates}
       <Shapes layers={layers} />
     </svg>
   );
@@ -84,7 +82,7 @@ export function Drawing(props: { readonly layout: Layout; readonly layers: reado
     [layout, layers],
   );
   return (
-    <svg className={styles["drawing"]} aria-hidden data-drawing>
+    <svg className={styles["drawing"]} aria-hidden>
       <Shapes layers={shown} />
     </svg>
   );

@@ -1,7 +1,7 @@
 /** The place Sketch in a real window, as the tests beside this file use it. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Download, Locator } from "playwright-core";
+import type { Locator } from "playwright-core";
 import type { RealWindow } from "../shell/real-window.ts";
 
 export const crossing = readFileSync(
@@ -74,9 +74,7 @@ export class SketchPlace {
   }
 
   async saved(by: () => Promise<unknown>): Promise<{ name: string; bytes: Buffer }> {
-    const waiting: Promise<Download> = this.#real.page.waitForEvent("download");
-    await by();
-    const download = await waiting;
+    const [download] = await Promise.all([this.#real.page.waitForEvent("download"), by()]);
     return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
   }
 }

@@ -15,8 +15,12 @@ const press = (key: string) => real.page.keyboard.press(key);
 const type = (text: string) => real.page.keyboard.type(text);
 const fromMenu = async (menu: string, ...items: string[]) => {
   await button(menu).click();
-  for (const name of items) await real.page.getByRole("menuitem", { name }).click();
+  for (const name of items) await real.page.getByRole("menuitem", { name }).press("Enter");
 };
+
+const isPlace = (name: string) => /\/place-[\w-]+\.js$/.test(name);
+const sentence = () => diagram().getByRole("status").textContent();
+const written = async () => (await lines()).filter((line) => line !== "");
 
 beforeAll(async () => {
   await real.start();
@@ -31,7 +35,6 @@ describe("from an empty editor to a PDF", () => {
   it("loads the editor only now, and takes fewer keys than a slow typist presses in two minutes", async () => {
     const loaded = () =>
       real.page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
-    const isPlace = (name: string) => /\/place-[\w-]+\.js$/.test(name);
     expect((await loaded()).some(isPlace)).toBe(false);
     await place.enter();
     expect((await loaded()).some(isPlace)).toBe(true);
@@ -71,7 +74,7 @@ describe("the editor", () => {
     await real.page.getByRole("option", { name: "Alice" }).waitFor();
     await press("Tab");
     await type(" -> B");
-    await real.page.getByRole("option", { name: "Bob lane" }).waitFor();
+    await real.page.getByRole("option", { name: "Bob" }).waitFor();
     await type("\n... ");
     await real.page.getByRole("option", { name: "hello" }).waitFor();
     await press("Tab");
@@ -113,7 +116,6 @@ describe("the editor", () => {
 
 describe("the picture", () => {
   beforeAll(() => place.enter());
-  const sentence = () => diagram().getByRole("status").textContent();
 
   it("shows cones and relations by pointer and by keys, and ties events to their lines", async () => {
     await place.paste(crossing);
@@ -126,6 +128,9 @@ describe("the picture", () => {
     await event("e at R").click({ modifiers: ["Shift"] });
     expect(await sentence()).toContain("receive(m1) and e are concurrent");
     await press("Escape");
+    expect(await sentence()).toBe("");
+    await type("l");
+    expect(await lines()).toContain("R: el");
     await event("a at P").press("Enter");
     for (const key of ["ArrowDown", "End", "Shift+Enter"]) await press(key);
     expect(await sentence()).toContain("a happened before send(m4), by way of m1 and m3.");
@@ -141,7 +146,6 @@ describe("the picture", () => {
     await place.drag(await place.onLane("P", 0.85), await place.onLane("R", 0.95));
     const [from, to] = [await place.onLane("R", 0.95), await place.onLane("Q", 0.97)];
     await place.drag(from, [to[0], (from[1] + to[1]) / 2]);
-    const written = async () => (await lines()).filter((line) => line !== "");
     expect(await written()).toEqual(["lanes: P, Q, R", "Q: a", "P -> R: m1", "R -x Q: m2"]);
     await press("ControlOrMeta+Z");
     expect(await written()).toEqual(["lanes: P, Q, R", "Q: a", "P -> R: m1"]);
@@ -167,7 +171,8 @@ describe("the picture", () => {
     await press("ArrowRight");
     await real.page.getByRole("button", { name: "e and a are concurrent" }).waitFor();
     while ((await real.page.locator("[data-slide]").count()) > 0) await press("Escape");
-    expect(await lines()).toEqual(crossing.split("\n"));
+    await type("# back");
+    expect(await lines()).toEqual(`${crossing}# back`.split("\n"));
 
     const count = async () => (await real.running.call("session.list", {})).sessions.length;
     const before = await count();
@@ -191,7 +196,9 @@ describe("an exercise", () => {
 
     const fields = diagram().getByRole("textbox");
     await fields.first().focus();
-    await type(`9,9,9\t${clocks[1]!.slice(1, -1)}\n`);
+    await type("9,9,9");
+    await press("Tab");
+    await type(`${clocks[1]!.slice(1, -1)}\n`);
     await real.page.getByText(`1 of ${clocks.length} clocks is right.`).waitFor();
     expect(await fields.first().getAttribute("aria-invalid")).toBe("true");
     expect(await real.page.getByRole("list", { name: "Hints" }).getByRole("listitem").count()).toBe(1);

@@ -1,0 +1,38 @@
+import { Component, type ReactNode } from "react";
+import { sentenceOf } from "../../base/store.ts";
+import { EmptyState } from "../../base/ui/empty-state.tsx";
+
+interface Props {
+  readonly text: string;
+  readonly children: ReactNode;
+}
+
+interface State {
+  readonly text: string;
+  readonly failure: string | null;
+}
+
+/**
+ * Keeps the editor on the screen when the picture throws. The text survives a reload, so otherwise nobody could change
+ * it again. Each new text gets a new try.
+ */
+export class Guard extends Component<Props, State> {
+  override state: State = { text: this.props.text, failure: null };
+
+  static getDerivedStateFromProps({ text }: Props, state: State): State {
+    return text === state.text ? state : { text, failure: null };
+  }
+
+  static getDerivedStateFromError(error: unknown): Partial<State> {
+    return { failure: sentenceOf(error) };
+  }
+
+  override render(): ReactNode {
+    if (this.state.failure === null) return this.props.children;
+    return (
+      <EmptyState title="Lightcone failed to draw this sketch">
+        Your text is safe. Undo the last change to go on. The error was: {this.state.failure}
+      </EmptyState>
+    );
+  }
+}
