@@ -70,16 +70,9 @@ function Hints({ blanks }: { readonly blanks: readonly Blank[] }) {
           checked !== null &&
           "hint" in checked && (
             <li key={index}>
-              <a
-                href={`#${fieldId(index)}`}
-                onClick={(event) => {
-                  // The part of the address behind the # belongs to the window.
-                  event.preventDefault();
-                  document.getElementById(fieldId(index))?.focus();
-                }}
-              >
+              <button type="button" onClick={() => document.getElementById(fieldId(index))?.focus()}>
                 {eventLabel(item)}
-              </a>
+              </button>
               <p id={hintId(index)}>{checked.hint}</p>
             </li>
           ),

@@ -42,7 +42,7 @@ export function layoutOf(run: SketchRun, diagram: Diagram, room: Canvas, types: 
     canvas: { ...last, width: Math.ceil(last.width * by) },
   }));
   // A sketch that must be scrolled far gains nothing from being tight, and each try takes long.
-  const tries = last.width > room.width * 2 ? wider.slice(-2) : [...fitting, ...wider];
+  const tries = last.width > room.width * 2 ? wider.slice(1) : [...fitting, ...wider];
   let best: Omit<Layout, "points"> | undefined;
   for (const { canvas, type } of tries) {
     const drawn = diagram.draw(canvas, null, type);
