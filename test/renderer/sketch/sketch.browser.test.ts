@@ -169,7 +169,7 @@ describe("the picture", () => {
     await press("ControlOrMeta+Enter");
     await real.page.locator('[data-kind="scene"]').waitFor();
     await press("ArrowRight");
-    await real.page.getByRole("button", { name: "e and a are concurrent" }).waitFor();
+    await real.page.getByRole("button", { name: "e before a" }).waitFor();
     while ((await real.page.locator("[data-slide]").count()) > 0) await press("Escape");
     await type("# back");
     expect(await lines()).toEqual(`${crossing}# back`.split("\n"));
