@@ -23,6 +23,13 @@ function subjectOf(link: Link): string {
   return link.kind === "place" ? link.place : "sketch";
 }
 
+/** Tabs, bookmarks and the list behind Back show it. It has no lesson's name, because that may give the answer away. */
+function titleOf(link: Link): string {
+  if (link.kind === "sketch") return "Sketch · Lightcone";
+  const number = link.kind === "lesson" ? scenarios.find(({ id }) => id === link.lesson)?.lesson : null;
+  return number == null ? "Lightcone" : `Lesson ${number} · Lightcone`;
+}
+
 class Address {
   readonly #recordings: Recordings;
   #origin = originIn(history.state) ?? "";
@@ -85,6 +92,7 @@ class Address {
     if (this.#isReading || visit !== this.#visit) return;
     const [subject, fragment] = [subjectOf(link), fragmentOf(link, scenarios)];
     history[subject === this.#subject ? "replaceState" : "pushState"]({ origin: this.#origin }, "", fragment);
+    document.title = titleOf(link);
     this.#subject = subject;
     this.#writtenAt = performance.now();
   }

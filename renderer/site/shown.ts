@@ -5,6 +5,7 @@ import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { openSession } from "../session/sessions.ts";
 import { setSketchText, sketchText } from "../sketch/store.ts";
+import { backToSlides } from "../slides/moves.ts";
 import { closeDeck, playLessons } from "../slides/open.ts";
 import { showSlide, useSlides } from "../slides/store.ts";
 import { home, type Link } from "./link.ts";
@@ -13,11 +14,12 @@ import { packSketch, unpackSketch } from "./sketch-link.ts";
 
 /** The lesson in sight, on its slides or in the lab, if a link can bring back the same run. */
 function shownLesson(): Link | null {
-  const { place, mode, slides } = labStore.getState();
+  const { place, mode, slides, lab } = labStore.getState();
   const { lesson, slide, path, own, recorded } = useSlides.getState();
   if (lesson === null || own !== null || !scenarios.some(({ id }) => id === lesson)) return null;
   if (slides !== "shown" && (place !== "lab" || mode.kind === "live")) return null;
-  if (recorded !== null && recorded.source.seed !== usualSeed) return null;
+  const seed = recorded?.source.seed ?? (slides === "shown" ? usualSeed : lab?.studio.run?.seed);
+  if (seed !== usualSeed) return null;
   // The last slide of a lesson that is being opened has no number yet.
   return { kind: "lesson", lesson, slide: slide < Number.MAX_SAFE_INTEGER ? slide : 0, path };
 }
@@ -45,6 +47,7 @@ async function showLesson({ lesson, slide, path }: Link & { kind: "lesson" }): P
     return playLessons(path?.lessons ?? [lesson], { lesson, slide, title: path?.title ?? undefined });
   useSlides.setState({ path });
   showSlide(slide);
+  if (useSlides.getState().recorded !== null) backToSlides();
 }
 
 async function showSketch(packed: string): Promise<void> {

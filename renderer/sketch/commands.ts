@@ -1,6 +1,6 @@
 /** The commands of the place Sketch, for its buttons, keys and the palette. */
 import example from "../../assets/sketches/crossing-messages.sketch?raw";
-import { formats } from "../../shared/export/formats.ts";
+import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
 import { slideFormatNames } from "../../shared/handouts/formats.ts";
 import { withClocks, withLane } from "../../shared/sketch/edit.ts";
 import { clockKinds } from "../../shared/sketch/types.ts";
@@ -116,14 +116,13 @@ const handingOut: readonly Declared[] = [
     id: `export.${format}`,
     title: `Export the sketch: ${formats[format].title}`,
     words: formats[format].extension,
-    needsInstall: true,
+    needsInstall: isInstalledFormat(format),
     run: () => withReady((ready) => exportAs(ready, format)),
   })),
   {
     id: "record",
     title: "Keep the sketch as a recording",
     words: "import session lab timeline",
-    needsInstall: true,
     run: () => withReady(keepAsRecording),
   },
 ];

@@ -1,7 +1,7 @@
 /** Present and Export in the top bar, while the place is Sketch. The place registers their commands when it is loaded. */
 import { FileImage, FileText, Globe, Image, Microscope, Shapes } from "lucide-react";
 import { exportFormatNames } from "../../shared/contract/transfer.ts";
-import { formats } from "../../shared/export/formats.ts";
+import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -25,12 +25,12 @@ function exportEntries(): readonly MenuEntry[] {
       entries: ["pdf", "svg", "png"].map((format) => item(`picture.${format}`, format.toUpperCase())),
     },
   ];
-  if (state.isSite) return pictures;
-  const others = sessionFormats.filter((name) => name !== "html");
+  const offered = sessionFormats.filter((name) => !state.isSite || !isInstalledFormat(name));
+  const others = offered.filter((name) => name !== "html");
   return [
     ...pictures,
     "separator",
-    item("export.html", "Web page", Globe),
+    ...(offered.includes("html") ? [item("export.html", "Web page", Globe)] : []),
     {
       label: "Other formats",
       icon: Shapes,

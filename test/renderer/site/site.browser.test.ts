@@ -70,6 +70,7 @@ it("from the disk, the address follows lesson and slide, and Back and a reload r
   await page.keyboard.press("ArrowRight");
   const third = `#lesson=${lesson}&slide=3`;
   await expect.poll(() => fragmentOf(page)).toBe(third);
+  expect(await page.title()).toBe("Lesson 12 · Lightcone");
   expect(await copiedLink(page)).toBe(`${visits.site.onDisk}${third}`);
 
   await page.getByRole("button", { name: "Lessons" }).click();
@@ -130,8 +131,15 @@ it("a link holds a sketch, and neither a link that was cut short nor Back loses 
   await told(page, /cut short.* line 3.* Your own sketch is unchanged/);
   expect(await sketchIn(page)).toBe(typed);
 
-  const other = await visits.open(link);
+  // On the disk too, the editor and the writer of PDF are loaded when they are needed.
+  const other = await visits.open(link.replace(hosted, visits.site.onDisk));
   await expect.poll(() => sketchIn(other.page)).toBe(typed);
+  await editor(other.page).click();
+  const [download] = await Promise.all([
+    other.page.waitForEvent("download"),
+    other.page.keyboard.press("ControlOrMeta+E"),
+  ]);
+  expect(readFileSync(await download.path(), "latin1")).toMatch(/^%PDF-.*%%EOF\s*$/s);
 });
 
 it("opens a page of format 1 without running it, and a scenario from Windows, and says what it cannot open", async () => {
