@@ -136,8 +136,8 @@ const builds: Record<string, UserConfig> = {
       rolldownOptions: {
         input: { site: at("renderer", "entry.site.tsx") },
         output: { format: "cjs", strict: true },
-        // Only Vite's helper for preloading names it, and the site preloads nothing.
-        transform: { define: { "import.meta": "{}" } },
+        // A classic script has no `import.meta`. PDFKit refuses to start without its address.
+        transform: { define: { "import.meta.url": "document.baseURI", "import.meta": "{}" } },
       },
     },
   },
