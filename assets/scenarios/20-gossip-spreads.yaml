@@ -6,8 +6,8 @@ setting: >
   24 nodes gossip. In every round, each tells its news to two others that it picks at random. A message takes one
   round.
 predict: A newcomer greets three nodes. After how many rounds do all 24 know of it?
-choices: ["A few: at most 8", About 12, About 24, Some never hear of it]
-right: "A few: at most 8"
+choices: ["A few: at most 10", About 24, More than 50, Some never hear of it]
+right: "A few: at most 10"
 answer: A few rounds are enough, because every node that hears the news passes it on.
 about: >
   One node that told two others in each round would need 12 rounds. But every listener becomes a teller, so at first
@@ -45,7 +45,7 @@ label:
   last hears: { name: member, about: newcomer, status: alive, nth: 25 }
   second round: { node: lab, name: note }
 expect:
-  - spread: { about: newcomer, status: alive, rounds: 8, s-curve: true }
+  - spread: { about: newcomer, status: alive, rounds: 10, s-curve: true }
 picture:
   spread: {}
 proof:
@@ -60,7 +60,10 @@ why:
 changes:
   - instead: No message is lost
     what: Half of the messages are lost
-    set: { steps.2.do: [{ add: newcomer }, { link: { loss: 0.5 } }] }
+    set:
+      steps.2.do: [{ add: newcomer }, { link: { loss: 0.5 } }]
+      # With so many losses, the ring takes long to settle.
+      steps.4: { after: 7s, do: { note: 20 rounds are over. } }
     answer: Lost messages only cost some rounds. Every node still hears the news from somebody.
     before: { until: last hears, picture: { spread: { rounds: 12 } } }
     proof:

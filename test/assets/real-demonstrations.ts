@@ -7,7 +7,7 @@ import { complaints, demonstrations, sourceOf } from "./scenarios.ts";
 import { workerEntry } from "../entries.ts";
 
 /**
- * The slow ones (34 nodes, 10,000 synced writes, hints that are given time to arrive), and those whose processes do
+ * The slow ones (25 nodes, 1,000 synced writes, hints that are given time to arrive), and those whose processes do
  * nothing that others do not do as well.
  */
 const slow: readonly string[] = [

@@ -14,8 +14,6 @@ import { mutants, type Mutant } from "./mutants.ts";
 import { complaints, demonstrations, files, oldFiles, sourceOf, storms, textOf } from "./scenarios.ts";
 
 const seeds = [1, 2, 3];
-/** Of many nodes or many keys: one seed shows that they play. */
-const large = ["20-gossip-spreads.yaml"];
 const limits = { states: 1_000_000, isTimeUp: () => false };
 
 const play = (scenario: Scenario, seed: number) =>
@@ -43,7 +41,7 @@ describe("every file", () => {
 });
 
 describe("simulated", () => {
-  it.each(files.flatMap((file) => (large.includes(file) ? [1] : seeds).map((seed) => [file, seed] as const)))(
+  it.each(files.flatMap((file) => seeds.map((seed) => [file, seed] as const)))(
     "%s holds under seed %i",
     (file, seed) => {
       const { record, verdict } = play(parseScenario(textOf(file), file), seed);

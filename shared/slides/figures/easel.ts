@@ -1,4 +1,4 @@
-/** Collects the shapes of a figure in layers, with the words, arrows and rings that several figures need. */
+/** Collects the shapes of a figure in layers, with the words and arrows that all figures need. */
 import { between, type Font, type Point, type Shape, type Target } from "../../story/picture/shapes.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { Canvas, Drawn } from "../types.ts";
@@ -17,18 +17,22 @@ export interface Words {
   readonly text: string;
   readonly font: Font;
   readonly fill: string;
+  readonly halo?: string;
 }
 
+/** The event that a click selects. */
+type Aim = Pick<RecordedEvent, "id">;
+
 interface Placing {
-  /** The part of the words that is at the given place. */
-  readonly align?: "left" | "centre" | "right";
-  readonly event?: RecordedEvent | undefined;
+  /** The part of the words that is at the given place. As a number, from 0 at the left to 1. */
+  readonly align?: "left" | "centre" | "right" | number;
+  readonly event?: Aim | undefined;
 }
 
 const shares = { left: 0, centre: 0.5, right: 1 };
 
 /** Makes a shape clickable. */
-export const aimedAt = (event: RecordedEvent | undefined): { readonly target?: Target } =>
+export const aimedAt = (event: Aim | undefined): { readonly target?: Target } =>
   event === undefined ? {} : { target: { kind: "event", id: event.id } };
 
 export const withCommas = (count: number): string => count.toLocaleString("en-US");
@@ -44,7 +48,7 @@ export class Easel {
   readonly lines: Shape[] = [];
   readonly marks: Shape[] = [];
   readonly missing: string[] = [];
-  readonly #texts: Shape[] = [];
+  readonly texts: Shape[] = [];
   readonly #measure: Canvas["measure"];
 
   constructor({ width, height, measure }: Canvas) {
@@ -59,8 +63,8 @@ export class Easel {
 
   /** One line, with its middle at the height of the point. */
   write(words: Words, [x, y]: Point, { align = "left", event }: Placing = {}): void {
-    const left = x - this.widthOf(words) * shares[align];
-    this.#texts.push({ kind: "text", at: [left, y], ...words, ...aimedAt(event) });
+    const left = x - this.widthOf(words) * (typeof align === "number" ? align : shares[align]);
+    this.texts.push({ kind: "text", at: [left, y], ...words, ...aimedAt(event) });
   }
 
   /** Breaks the words into lines of this width. */
@@ -72,9 +76,9 @@ export class Easel {
 
   /** Lines below each other. `share` tells which part of them is at the point: 0 is their top, 1 their bottom. */
   writeAll(lines: readonly Words[], [x, y]: Point, share: number, placing: Placing = {}): void {
-    let top = y - heightOfAll(lines) * share;
+    let top = y - heightOfLines(lines) * share;
     for (const line of lines) {
-      const height = heightOfAll([line]);
+      const height = heightOfLines([line]);
       this.write(line, [x, top + height / 2], placing);
       top += height;
     }
@@ -87,7 +91,7 @@ export class Easel {
   }
 
   /** A line through the points, with a head at the last one. */
-  arrow(points: readonly Point[], colour: string, width: number, event?: RecordedEvent): void {
+  arrow(points: readonly Point[], colour: string, width: number, event?: Aim): void {
     const [from, tip] = [points.at(-2)!, points.at(-1)!];
     const size = 7 + width * 2.2;
     const neck = between(tip, from, size / Math.hypot(tip[0] - from[0], tip[1] - from[1]));
@@ -95,20 +99,20 @@ export class Easel {
     const corners: Point[] = [tip, [neck[0] + dx, neck[1] + dy], [neck[0] - dx, neck[1] - dy]];
     this.lines.push(
       { kind: "path", points: [...points.slice(0, -1), neck], stroke: colour, width, ...aimedAt(event) },
-      { kind: "path", points: corners, isClosed: true, fill: colour },
+      { kind: "path", points: corners, isClosed: true, fill: colour, ...aimedAt(event) },
     );
   }
 
-  /** The marks of the selected event get a ring. */
+  /** What belongs to the selected event gets a glow behind it. */
   finish(selected: number | null): Drawn {
-    const rings = this.marks.flatMap((mark): Shape[] =>
-      mark.kind === "circle" && mark.target?.kind === "event" && mark.target.id === selected
-        ? [{ kind: "circle", centre: mark.centre, radius: mark.radius + 5, stroke: "accent", width: 3 }]
+    const glow = [...this.lines, ...this.marks].flatMap(({ target, ...shape }): Shape[] =>
+      target?.kind === "event" && target.id === selected
+        ? [{ ...shape, stroke: "accent", width: 22, opacity: 0.35, dash: [] }]
         : [],
     );
-    return { layers: [this.back, this.lines, [...this.marks, ...rings], this.#texts], missing: this.missing };
+    return { layers: [this.back, glow, this.lines, this.marks, this.texts], missing: this.missing };
   }
 }
 
-export const heightOfAll = (lines: readonly Words[]): number =>
+export const heightOfLines = (lines: readonly Words[]): number =>
   lines.reduce((sum, { text, font }) => sum + heightOf([text], font), 0);

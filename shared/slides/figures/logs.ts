@@ -7,7 +7,8 @@ import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
 import { drawTable, footHeight, type Grid, headHeight } from "./raft/draw-cells.ts";
 import { drawMessage, drawNotes, hasRoomAlong, listOf, type Stage } from "./raft/draw-notes.ts";
 import { cellWords, type LogTable, logTableOf } from "./raft/log-table.ts";
-import { heightOfLines, Pen } from "./raft/pen.ts";
+import { heightOfLines } from "./easel.ts";
+import { Pen } from "./raft/pen.ts";
 import { type Remark, remarksOf, remarkWords, spoken, withOutcome } from "./raft/remarks.ts";
 
 interface Logs {

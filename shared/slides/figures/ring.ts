@@ -3,7 +3,7 @@ import type { RingOptions } from "../../scenario/schema/pictures/ring.ts";
 import { listed } from "../../text/listed.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
-import { Easel, fonts, heightOfAll } from "./easel.ts";
+import { Easel, fonts, heightOfLines } from "./easel.ts";
 import { barsHeight, drawMoved, drawShares } from "./ring/draw-bars.ts";
 import { drawModulo, moduloWords } from "./ring/draw-modulo.ts";
 import { drawRing } from "./ring/draw-ring.ts";
@@ -48,7 +48,7 @@ function drawAbove(easel: Easel, join: Join, bars: Bars): void {
   const { width, height, margin } = easel;
   const lines =
     height > 640 ? easel.wrapped([{ text: rule, font: fonts.loud, fill: "text" }], width - 2 * margin) : [];
-  const [top, bottom] = [heightOfAll(lines) + 8, height - barsHeight[bars]];
+  const [top, bottom] = [heightOfLines(lines) + 8, height - barsHeight[bars]];
   const radius = Math.min(width / 2 - (width < 600 ? 64 : 130), (bottom - top) / 2 - 36);
   easel.writeAll(lines, [margin, 8], 0);
   drawRing(easel, join, [width / 2, (top + bottom) / 2], radius);

@@ -6,7 +6,7 @@ import { counted } from "../../scenario/expectations/ranges.ts";
 import type { SpreadOptions } from "../../scenario/schema/pictures/spread.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
-import { Easel, fonts, heightOfAll } from "./easel.ts";
+import { Easel, fonts, heightOfLines } from "./easel.ts";
 import { drawNodes, drawRounds, tones } from "./spread/draw-rounds.ts";
 import { type Rumour, rumourOf } from "./spread/rounds.ts";
 
@@ -80,5 +80,5 @@ function drawWords(easel: Easel, { hearers, listeners, counts }: Rumour, remark:
   );
   easel.writeAll(lines, [margin, 14], 0);
   easel.write(result, [width - margin, 34], { align: "right", event });
-  return Math.max(62, heightOfAll(lines) - 6);
+  return Math.max(62, heightOfLines(lines) - 6);
 }

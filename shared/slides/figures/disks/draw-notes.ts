@@ -1,7 +1,7 @@
 /** Draws notes side by side in a strip above or below the rows, each with a line to its moment. */
 import type { Point } from "../../../story/picture/shapes.ts";
 import { spread } from "../../../story/picture/spread.ts";
-import { type Easel, fonts, heightOfAll, type Words } from "../easel.ts";
+import { type Easel, fonts, heightOfLines, type Words } from "../easel.ts";
 import type { Note } from "./notes.ts";
 
 export interface Strip {
@@ -31,7 +31,7 @@ export function stripOf(easel: Easel, notes: readonly Note[]): Strip {
     );
   }
   return {
-    height: Math.max(0, ...blocks.map(heightOfAll)) + leader + 8,
+    height: Math.max(0, ...blocks.map(heightOfLines)) + leader + 8,
     draw(edge, direction, pointOf) {
       const points = notes.map(pointOf);
       const from = easel.margin - gap / 2;

@@ -3,7 +3,8 @@ import type { Line } from "../../../story/picture/labels.ts";
 import type { Box } from "../../../story/picture/shapes.ts";
 import { sizeMin } from "../../types.ts";
 import type { Cell, Column, LogTable } from "./log-table.ts";
-import { heightOfLines, middleOf, type Pen, targetOf } from "./pen.ts";
+import { heightOfLines } from "../easel.ts";
+import { middleOf, type Pen, targetOf } from "./pen.ts";
 
 /** Where the rows and columns are. */
 export interface Grid {

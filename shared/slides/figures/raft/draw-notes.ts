@@ -6,7 +6,8 @@ import type { Line } from "../../../story/picture/labels.ts";
 import type { Box, Point } from "../../../story/picture/shapes.ts";
 import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
 import type { LogTable } from "./log-table.ts";
-import { heightOfLines, middleOf, type Pen } from "./pen.ts";
+import { heightOfLines } from "../easel.ts";
+import { middleOf, type Pen } from "./pen.ts";
 import { type Remark, remarkWords } from "./remarks.ts";
 
 export interface Stage {

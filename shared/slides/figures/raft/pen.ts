@@ -11,7 +11,8 @@ import {
   type Target,
 } from "../../../story/picture/shapes.ts";
 import { type Canvas, type Drawn, sizeMin } from "../../types.ts";
-import { heightOf, wrapHeadline } from "../../wrap.ts";
+import { wrapHeadline } from "../../wrap.ts";
+import { Easel } from "../easel.ts";
 import type { Actor } from "./cast.ts";
 import type { Remark } from "./remarks.ts";
 
@@ -20,8 +21,6 @@ export const middleOf = ({ left, top, right, bottom }: Box): Point => [
   (left + right) / 2,
   (top + bottom) / 2,
 ];
-export const heightOfLines = (lines: readonly Line[]): number =>
-  lines.reduce((sum, { text, font }) => sum + heightOf([text], font), 0);
 
 export class Pen {
   readonly width: number;
@@ -30,17 +29,16 @@ export class Pen {
   /** True for less than a whole slide's width. */
   readonly isNarrow: boolean;
   readonly margin: number;
-  readonly layers = {
-    back: [] as Shape[],
-    arrows: [] as Shape[],
-    parts: [] as Shape[],
-    words: [] as Shape[],
-  };
-  readonly missing: string[] = [];
+  readonly layers: Readonly<Record<"back" | "arrows" | "parts" | "words", Shape[]>>;
+  readonly missing: string[];
+  readonly #easel: Easel;
   readonly #selected: number | null;
 
   constructor({ width, height, measure }: Canvas, selected: number | null) {
     [this.width, this.height, this.measure, this.#selected] = [width, height, measure, selected];
+    this.#easel = new Easel({ width, height, measure });
+    const { back, lines: arrows, marks: parts, texts: words, missing } = this.#easel;
+    [this.layers, this.missing] = [{ back, arrows, parts, words }, missing];
     this.isNarrow = width < 900;
     this.margin = width < 700 ? 20 : 40;
   }
@@ -67,15 +65,11 @@ export class Pen {
 
   /** `y` is the middle of the lines. `anchor`: 0 when `x` is their left edge, 0.5 their middle, 1 their right edge. */
   write(lines: readonly Line[], [x, y]: Point, anchor: number, event?: number, halo?: string): void {
-    let top = y - heightOfLines(lines) / 2;
-    for (const line of lines) {
-      const { text, font, fill } = line;
-      const height = heightOfLines([line]);
-      const at: Point = [x - anchor * this.measure(text, font), top + height / 2];
-      const target = event !== undefined && { target: targetOf(event) };
-      this.layers.words.push({ kind: "text", at, text, font, fill, ...target, ...(halo && { halo }) });
-      top += height;
-    }
+    const words = lines.map(({ text, font, fill }) => ({ text, font, fill, ...(halo && { halo }) }));
+    this.#easel.writeAll(words, [x, y], 0.5, {
+      align: anchor,
+      event: event === undefined ? undefined : { id: event },
+    });
   }
 
   rule(left: number, right: number, y: number, stroke = "line", width = 2): void {
@@ -109,25 +103,11 @@ export class Pen {
       this.layers.arrows.push({ kind: "path", points, ...look }, ...cross(points.at(-1)!, 12, look));
       return;
     }
-    const size = isLoud ? 22 : 16;
-    const base = between(tip, before, size / Math.hypot(tip[0] - before[0], tip[1] - before[1]));
-    const [dx, dy] = [(tip[1] - base[1]) / 2, (base[0] - tip[0]) / 2];
-    const head: Point[] = [tip, [base[0] + dx, base[1] + dy], [base[0] - dx, base[1] - dy]];
-    this.layers.arrows.push(
-      { kind: "path", points: [...way.slice(0, -1), base], ...look },
-      { kind: "path", points: head, isClosed: true, fill: colour, target: look.target },
-    );
+    this.#easel.arrow(way, colour, look.width, { id: event });
   }
 
-  /** What belongs to the selected event gets a glow behind it. */
   get drawn(): Drawn {
-    const { back, arrows, parts, words } = this.layers;
-    const glow = [...arrows, ...parts].flatMap(({ target, ...shape }): Shape[] =>
-      target?.kind === "event" && target.id === this.#selected
-        ? [{ ...shape, stroke: "accent", width: 22, opacity: 0.35, dash: [] }]
-        : [],
-    );
-    return { layers: [back, glow, arrows, parts, words], missing: this.missing };
+    return this.#easel.finish(this.#selected);
   }
 }
 

@@ -38,9 +38,9 @@ describe("the figure of the ring", () => {
     expect(figureOn(deck, "change", 0, 1).words).toContain("move from A, B, C and D to E");
   });
 
-  it("rings the dots of the selected event", () => {
-    const rings = shapesOf(figureOn(deck, "answer"), handover.id).filter(({ stroke }) => stroke === "accent");
-    expect(rings).toHaveLength(5);
+  it("marks the dots of the selected event", () => {
+    const glows = shapesOf(figureOn(deck, "answer"), handover.id).filter(({ stroke }) => stroke === "accent");
+    expect(glows).toHaveLength(5);
   });
 
   it("fits every canvas, also with nodes that lie close together", () => {
