@@ -34,7 +34,6 @@ steps:
     caption: B flushes its copy to the disk, and only then acknowledges it. C is next.
     look: [flushed]
     until: flushed
-    picture: { disks: { say: { flushed: { text: flushed, tone: good } } } }
   - when: { idle: true }
     do: { note: The client has its answer. }
 label:

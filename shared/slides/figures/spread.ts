@@ -45,7 +45,7 @@ function remarkOn({ lost, sent, fanout, repeats, hearers }: Rumour, hasRepeats: 
     const { round } = most[0]!;
     const all = most.length + hearers.filter((hearer) => hearer.round === round).length;
     return {
-      text: `In round ${round}, ${most.length} of ${all} messages bring nothing new`,
+      text: `In round ${round}, ${most.length} of ${all} messages are old news`,
       fill: "warning",
     };
   }
