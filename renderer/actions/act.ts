@@ -12,7 +12,7 @@ export const noLab: Lab = { nodes: [], links: [] };
 export function labOf({ lab, history }: Pick<LabStore, "lab" | "history">): Lab {
   if (lab === null) return noLab;
   const disks = standingFaults(history, null).flatMap((fault) => (fault.kind === "disk" ? [fault.node] : []));
-  return { nodes: lab.nodes, links: lab.links, brokenDisks: [...new Set(disks)] };
+  return { ...lab, brokenDisks: [...new Set(disks)] };
 }
 
 /** The action with this id as it is now. */

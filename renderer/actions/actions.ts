@@ -60,7 +60,7 @@ export interface Action {
 }
 
 /** The part of the lab's state that decides which actions are possible. */
-export interface Lab extends Pick<LabState, "nodes" | "links"> {
+export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated"> {
   /** The nodes whose disks have a fault. */
   readonly brokenDisks?: readonly string[];
 }
@@ -101,7 +101,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
     {
       id: "node.kill",
       title: `Kill ${node}`,
-      label: "Kill (SIGKILL)",
+      label: lab.isSimulated ? "Kill" : "Kill (SIGKILL)",
       group: "run",
       keys: "K",
       words: "sigkill crash",

@@ -74,7 +74,7 @@ export function diskActions(node: string): readonly DiskAction[] {
     group,
     run: () => breakDisk(node, each),
   });
-  return [
+  const faults: DiskAction[] = [
     ...diskGestures.map((each) => gesture(each)),
     {
       id: "disk.other",
@@ -87,6 +87,13 @@ export function diskActions(node: string): readonly DiskAction[] {
     },
     gesture(healDisk),
     gesture(powerCut, "power"),
+  ];
+  return labStore.getState().isSite ? faults : [...faults, ...fileActions(node)];
+}
+
+/** The nodes of the site have no files. */
+function fileActions(node: string): readonly DiskAction[] {
+  return [
     {
       id: "disk.copy",
       label: "Keep a copy of its directory",

@@ -49,7 +49,7 @@ export const healDisk: DiskGesture = {
 
 export const powerQuestion = (node: string) => ({
   title: `Cut the power of ${node}?`,
-  text: `Its process ends at once, and what it has written but not flushed is gone for good. What it has acknowledged stays, unless it was told not to flush.`,
+  text: `It ends at once, and what it has written but not flushed is gone for good. What it has acknowledged stays, unless it was told not to flush.`,
   confirm: "Cut the power",
 });
 

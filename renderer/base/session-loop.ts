@@ -1,6 +1,7 @@
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import type { LabState } from "../../shared/contract/state.ts";
 import { Feed, type FeedSink, type FeedSource, type PageMemory, type SessionFeed } from "./feed.ts";
+import { labClock } from "./lab-clock.ts";
 import { createMeter } from "./meter.ts";
 import { beforeNextFrame } from "./next-frame.ts";
 import { Reading } from "./reading.ts";
@@ -185,7 +186,7 @@ export function startSessionLoop(
   }
 
   const measuring = setInterval(
-    () => labStore.setState({ rates: meter.read(performance.now()) }),
+    () => labStore.setState({ rates: meter.read(labClock.now()) }),
     measureEveryMs,
   );
   const stops = [
@@ -194,7 +195,7 @@ export function startSessionLoop(
     connection.on("state", takeState),
     connection.on("events", ({ session, events }) => {
       if (session === live?.session) {
-        meter.count(events, performance.now());
+        meter.count(events, labClock.now());
         live.feed.pushed(events);
       } else if (session === shown?.session) shown.feed.pushed(events);
     }),

@@ -12,6 +12,7 @@ import type { TimeMs } from "../../shared/ids.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { carriesData } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
+import { isSimulatedLab } from "../../shared/trace/simulated.ts";
 import type { Place, ViewId } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
 import { showToast } from "./toasts.ts";
@@ -180,6 +181,10 @@ export const emptyHistory = (opening: Opening | null = null) => {
 
 /** True while the open session is being recorded, so that new events appear. */
 export const isGoingOn = ({ mode }: LabStore): boolean => mode.kind === "live" || mode.session.recording;
+
+/** True when the cluster that is shown is the simulated one of the site, live or recorded. */
+export const isSimulated = ({ isSite, mode, history }: LabStore): boolean =>
+  (isSite && mode.kind === "live") || isSimulatedLab(history);
 
 /** The window's state. Components read it with {@link useLab}. */
 export const labStore = createStore<LabStore>()((set, get) => ({

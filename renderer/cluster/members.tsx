@@ -12,7 +12,7 @@ import type { MemberStatus } from "../../shared/trace/names.ts";
 import type { Belief, SessionModel } from "../../shared/trace/model.ts";
 import { isDown } from "../../shared/trace/processes.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { useLab } from "../base/store.ts";
+import { isSimulated, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
@@ -36,6 +36,7 @@ export function Members() {
   const nodes = shownNodes(model);
   const diskFaults = useDiskFaults(model);
   const news = useNews(model);
+  const areProcesses = !useLab(isSimulated);
   if (nodes.length === 0 || model.beliefs.size === 0)
     return (
       <EmptyState icon={Eye} title="What each node believes of the others appears here">
@@ -67,8 +68,12 @@ export function Members() {
               <td key={node.node}>
                 <b>{node.status}</b>
                 <span className={styles["more"]}>
-                  {node.pid === null ? "no process" : `process ${node.pid}`}
-                  {node.clockLost && ", clock lost"}
+                  {[
+                    areProcesses && (node.pid === null ? "no process" : `process ${node.pid}`),
+                    node.clockLost && "clock lost",
+                  ]
+                    .filter(Boolean)
+                    .join(", ")}
                 </span>
                 {diskFaults.get(node.node)?.map((words) => (
                   <span key={words} className={styles["verdict"]}>

@@ -52,9 +52,10 @@ export function ClusterMenu() {
 const item = (id: string, label?: string) => commandItem(id, labStore.getState(), undefined, label);
 
 function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
+  const isInstalled = !labStore.getState().isSite;
   return [
     item("cluster.new"),
-    item("cluster.resume"),
+    ...(isInstalled ? [item("cluster.resume")] : []),
     "separator",
     item("node.add"),
     { label: "Stop a node gracefully", entries: actionOnEachNode("node.stop") },
@@ -69,9 +70,7 @@ function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
       entries: forEachNode(({ id, status }) => ({ entries: [...diskEntries(id, status), wipeItem(id)] })),
     },
     ...raftMenu(),
-    "separator",
-    item("snapshots"),
-    item("speed"),
+    ...(isInstalled ? ["separator" as const, item("snapshots"), item("speed")] : []),
     "separator",
     item("undo"),
   ];

@@ -5,7 +5,7 @@ import { actionOf, perform } from "../actions/act.ts";
 import type { Action } from "../actions/actions.ts";
 import { openForm } from "../actions/disk-commands.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
-import { useLab } from "../base/store.ts";
+import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
@@ -44,7 +44,14 @@ const labels = { "node.kill": "Kill", "node.pause": "Pause", "node.restart": "Re
 const otherRestarts = (): MenuEntry[] => [
   "separator",
   { label: "Without its clock", entries: actionOnEachNode("node.restart-without-clock") },
-  { label: "In a recovery mode", entries: forEachNode(({ id }) => ({ run: () => openForm(id, "restart") })) },
+  ...(labStore.getState().isSite
+    ? []
+    : [
+        {
+          label: "In a recovery mode",
+          entries: forEachNode(({ id }) => ({ run: () => openForm(id, "restart") })),
+        },
+      ]),
 ];
 
 export function NodeButton({ id }: { readonly id: keyof typeof labels }) {

@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { useFaults } from "../actions/use-faults.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
-import { useLab } from "../base/store.ts";
+import { isSimulated, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
@@ -16,7 +16,7 @@ import { useClusterWords } from "./cluster-words.ts";
 import { HealButton, NodeButton } from "./fault-buttons.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";
-import { paceTexts, paceTitles } from "./speeds.ts";
+import { paceTexts, paceTitles, simulatedPaceTexts } from "./speeds.ts";
 
 export function LabBar() {
   const isLive = useLab((state) => state.mode.kind === "live");
@@ -29,6 +29,7 @@ function LiveBar() {
   useEffect(() => closeRequest, []);
   return (
     <section className={styles["bar"]} aria-label="Lab controls">
+      <SimulatedSign />
       <ClusterMenu />
       <div className={styles["buttons"]}>
         <RequestButton form="put" label="Write" />
@@ -46,6 +47,15 @@ function LiveBar() {
         <SlowMotion />
       </div>
     </section>
+  );
+}
+
+function SimulatedSign() {
+  if (!useLab(isSimulated)) return null;
+  return (
+    <Tooltip text="The nodes run Lightcone’s own code inside this page. Their network, disks and time are simulated.">
+      <strong className={styles["simulated"]}>Simulated</strong>
+    </Tooltip>
   );
 }
 
@@ -81,8 +91,9 @@ function RequestButton({ form, label }: { readonly form: FormName; readonly labe
 
 function SlowMotion() {
   const pace = useLab((state) => state.lab?.pace ?? null);
+  const texts = useLab(isSimulated) ? simulatedPaceTexts : paceTexts;
   return (
-    <Tooltip text={paceTexts[pace ?? "slow"]}>
+    <Tooltip text={texts[pace ?? "slow"]}>
       <span className={styles["pace"]}>
         <Toggle
           label={paceTitles.slow}

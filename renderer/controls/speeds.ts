@@ -10,3 +10,8 @@ export const paceTexts: Readonly<Record<Pace, string>> = {
   slow: "Every message between nodes takes a third of a second or more, so that one can follow it. The nodes and what they say are real.",
   real: "Messages take as long as they do on this machine: some microseconds. Arrows are vertical unless one zooms in.",
 };
+
+export const simulatedPaceTexts: Readonly<Record<Pace, string>> = {
+  slow: "Every message between nodes takes a third of a second or more, so that one can follow it.",
+  real: "Messages take a millisecond, as in a data centre. Arrows are vertical unless one zooms in.",
+};

@@ -7,7 +7,7 @@ import { actionOf, perform } from "../actions/act.ts";
 import { showStorage } from "../actions/disk-commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import { useFaults } from "../actions/use-faults.ts";
-import { labStore, showsMembership, useLab } from "../base/store.ts";
+import { isSimulated, labStore, showsMembership, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { Fact, Section } from "../base/ui/event-parts.tsx";
@@ -29,6 +29,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
     mode.kind === "live" ? lab?.nodes.find(({ id }) => id === node) : undefined,
   );
   const hasGossip = useLab(showsMembership);
+  const hasFiles = !useLab(isSimulated);
   const known = model.nodes.get(node);
   const opinions = opinionsOf(node, model);
   const doubts = opinions.filter(({ status }) => status !== "alive");
@@ -54,7 +55,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
           <Opinions opinions={opinions} now={model.at} />
         </Fold>
       )}
-      {known !== undefined && model.cluster !== null && (
+      {known !== undefined && model.cluster !== null && hasFiles && (
         <Fold title="Storage">
           <dl className={styles["facts"]}>
             <Fact name="Clock store">{known.clockStore ?? "not told yet"}</Fact>
@@ -151,10 +152,11 @@ function Opinions({ opinions, now }: { readonly opinions: readonly Opinion[]; re
 }
 
 function Details({ node, address, pid }: ModelNode) {
+  const isProcess = !useLab(isSimulated);
   return (
     <dl className={styles["facts"]}>
-      <Fact name="Address">{address === "" ? "not told yet" : address}</Fact>
-      <Fact name="Process">{pid ?? "none"}</Fact>
+      {isProcess && <Fact name="Address">{address === "" ? "not told yet" : address}</Fact>}
+      {isProcess && <Fact name="Process">{pid ?? "none"}</Fact>}
       <Fact name="Events">{groupedCount(labStore.getState().history.lane(node).length)}</Fact>
     </dl>
   );

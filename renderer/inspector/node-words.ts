@@ -7,10 +7,10 @@ import type { ModelNode, ModelNodeStatus } from "../../shared/trace/model.ts";
 const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   starting: "It is starting.",
   running: "It is running.",
-  paused: "It is paused: its process is frozen and answers nothing.",
+  paused: "It is paused: it is frozen and answers nothing.",
   stopped: "It was stopped. Its data is still on its disk.",
   killed: "It was killed. What it had flushed is still on its disk.",
-  failed: "Its process failed.",
+  failed: "It failed.",
   removed: "It was removed from the cluster.",
 };
 

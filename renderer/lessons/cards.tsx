@@ -1,7 +1,7 @@
-/** The first minute: an invitation, and three short cards that run on the real cluster. */
+/** The first minute: an invitation, and three short cards that run on the live cluster. */
 import { ArrowRight, CircleAlert, X } from "lucide-react";
 import { latestKey } from "../../shared/story/requests.ts";
-import { useLab } from "../base/store.ts";
+import { isSimulated, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -17,14 +17,16 @@ const howToSelect =
 function Invitation() {
   const count = useLab(({ lab }) => lab?.nodes.length ?? 0);
   const hasMarks = useLab(({ history }) => latestKey(history, null) !== null);
+  const [kind, nodes] = useLab(isSimulated)
+    ? ["simulated", "Its nodes run inside this page, with a simulated network and simulated disks."]
+    : ["real", "Each node is a process on this machine."];
   const [first] = lessons as [Lesson];
   return (
     <section className={parts["inspector"]}>
       <header>
-        <h2>{count === 0 ? "The lab is starting" : `A real cluster of ${plural(count, "node")}`}</h2>
+        <h2>{count === 0 ? "The lab is starting" : `A ${kind} cluster of ${plural(count, "node")}`}</h2>
         <p>
-          Each node is a process on this machine.{" "}
-          {hasMarks ? howToSelect : "Write to the cluster, break it, and see what caused what."}
+          {nodes} {hasMarks ? howToSelect : "Write to the cluster, break it, and see what caused what."}
         </p>
       </header>
       <div className={parts["actions"]}>
@@ -103,10 +105,14 @@ function Running({ lesson }: { readonly lesson: Lesson }) {
 
 export function Cards() {
   const isLive = useLab((state) => state.mode.kind === "live");
-
+  const isSite = useLab((state) => state.isSite);
   const { lesson, wasOpened } = useProgress();
   if (!isLive) {
-    return (
+    return isSite ? (
+      <EmptyState title="These need the simulated cluster.">
+        They write, cut and kill. Go to it to try them.
+      </EmptyState>
+    ) : (
       <EmptyState title="These need the live cluster.">
         They write, cut and kill for real. Go back to live to try them.
       </EmptyState>

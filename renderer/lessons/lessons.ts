@@ -210,7 +210,7 @@ const clock: Lesson = {
       },
       {
         action: "Kill it",
-        text: "SIGKILL: no goodbye, no flush. What was on disk is all that is left.",
+        text: "A crash: no goodbye, no flush. What was on disk is all that is left.",
         async perform(guide) {
           await guide.call("node.kill", { node });
           await guide.until(`${node} to be gone`, (state) =>

@@ -2,6 +2,9 @@ import type { WindowCommand } from "../base/commands.ts";
 import { useReplay } from "./replay.ts";
 import { exportSession } from "./sessions.ts";
 
+export const backTitle = ({ isSite }: { readonly isSite: boolean }): string =>
+  isSite ? "Go to the simulated cluster" : "Back to live";
+
 export const sessionCommands: readonly WindowCommand[] = [
   {
     id: "session.save",
@@ -37,7 +40,7 @@ export const sessionCommands: readonly WindowCommand[] = [
   },
   {
     id: "session.back-to-live",
-    title: "Back to live",
+    title: backTitle,
     group: "Session",
     needsLab: true,
     recorded: true,

@@ -1,6 +1,6 @@
 import { Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
 import type { ReactNode } from "react";
-import { isGoingOn, labStore, useLab } from "../base/store.ts";
+import { isGoingOn, isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
 import { elapsed } from "../base/words.ts";
@@ -78,9 +78,10 @@ function Moment() {
     const { cursor, history } = state;
     return cursor === null && isGoingOn(state) ? null : elapsed((cursor ?? history.last) - history.first, 1);
   });
+  const present = useLab(isSimulated) ? "simulated" : "live";
   return (
     <output className={styles["time"]} aria-live="off" data-live={words === null}>
-      {words ?? "live"}
+      {words ?? present}
     </output>
   );
 }

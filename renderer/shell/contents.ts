@@ -2,13 +2,15 @@
 import { useEffect, useState } from "react";
 import { shallow } from "zustand/shallow";
 import { modelAt } from "../../shared/trace/model.ts";
-import { labStore, type LabStore } from "../base/store.ts";
+import { isSimulated, labStore, type LabStore } from "../base/store.ts";
 
 export interface Contents {
   /** An installed lab answers questions about the session. An exported page and the site have none. */
   readonly lab: boolean;
   /** Nodes of the store, with their links and disks. Logs of other programs have none. */
   readonly cluster: boolean;
+  /** Its nodes have files. */
+  readonly files: boolean;
   /** Keys are placed on a ring and repaired by Merkle trees, unless all of them are strong. */
   readonly ring: boolean;
   readonly raft: boolean;
@@ -16,7 +18,8 @@ export interface Contents {
 }
 
 /** Of the whole session, so that views do not come and go with the cursor. */
-export function contentsOf({ history, mode, isPage, isSite }: LabStore): Contents {
+export function contentsOf(state: LabStore): Contents {
+  const { history, mode, isPage, isSite } = state;
   const model = modelAt(history, null);
   const cluster = mode.kind === "live" || model.cluster !== null;
   const rules = model.cluster?.consistency ?? {};
@@ -24,6 +27,7 @@ export function contentsOf({ history, mode, isPage, isSite }: LabStore): Content
   return {
     lab: !isPage && !isSite,
     cluster,
+    files: cluster && !isSimulated(state),
     ring: cluster && !isAllStrong,
     raft: model.raft.members.length > 0,
     keys: cluster || model.keys.size > 0,

@@ -41,7 +41,9 @@ function progressText(lab: LabState | null, before: string | undefined, count: n
 
 /** The dialog that ends the present cluster and starts a new one. */
 export function NewCluster() {
-  const lab = useLab((state) => state.lab);
+  // The site has no cluster until its lab is opened.
+  const lab = useLab(({ lab }) => (lab?.nodes.length === 0 ? null : lab));
+  const isSite = useLab((state) => state.isSite);
   const [nodes, setNodes] = useState(String(lab?.nodes.length ?? 5));
   const [preset, setPreset] = useState<Preset>(lab?.cluster.preset ?? "lab");
   const [quorum, setQuorum] = useState({
@@ -63,11 +65,12 @@ export function NewCluster() {
       ...numbers,
       preset,
       replication: settingsFrom(replication),
-      ...storageParams(storage),
+      ...(!isSite && storageParams(storage)),
     });
     if (answer === undefined) return setBusy(false);
     close();
-    if (lab !== null) offerBack("A new cluster runs.", lab.cluster.name);
+    if (isSite) labStore.getState().openPlace("lab");
+    else if (lab !== null) offerBack("A new cluster runs.", lab.cluster.name);
   };
   return (
     <Dialog title="New cluster" onClose={close}>
@@ -79,8 +82,9 @@ export function NewCluster() {
         }}
       >
         <p>
-          This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed
-          under Sessions.
+          {isSite
+            ? "A fresh simulated cluster replaces this one. The newest recordings stay under Recordings, unless they are very long."
+            : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Sessions."}
         </p>
         <div className={styles["row"]}>
           <Field label="Nodes">
@@ -139,7 +143,7 @@ export function NewCluster() {
           )}
         </Field>
         <ReplicationFields fields={replication} onChange={setReplication} />
-        <StorageFields form={storage} onChange={setStorage} />
+        {!isSite && <StorageFields form={storage} onChange={setStorage} />}
         <div className={styles["actions"]}>
           <Button onClick={close}>Cancel</Button>
           <Button variant="primary" type="submit" disabled={busy || problem !== null}>

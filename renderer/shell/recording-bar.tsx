@@ -1,7 +1,7 @@
 /** Stands in the place of the lab's controls while a recording is shown, and leads back to them. */
 import { History } from "lucide-react";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import { useLab } from "../base/store.ts";
+import { isSimulated, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { dateText, plural } from "../base/words.ts";
@@ -9,6 +9,7 @@ import { openComparison, useComparing } from "../compare/comparing.ts";
 import { LabBar } from "../controls/lab-bar.tsx";
 import { backToSlides } from "../slides/moves.ts";
 import { isExplorable, useSlides } from "../slides/store.ts";
+import { backTitle } from "../session/session-commands.ts";
 import styles from "./recording-bar.module.css";
 
 /** The lab names its recordings by their date, and people often do. */
@@ -18,6 +19,8 @@ const hasDate = ({ name, createdAt }: SessionInfo) =>
 export function RecordingBar() {
   const session = useLab(({ mode }) => (mode.kind === "recorded" ? mode.session : null));
   const isPage = useLab((state) => state.isPage);
+  const isSite = useLab((state) => state.isSite);
+  const recorded = useLab(isSimulated) ? "Recorded simulation" : "Recorded session";
   const backToLive = useLab((state) => state.backToLive);
   const isCompared = useComparing(({ shown }) => shown !== null);
   const hasSlides = useSlides(isExplorable);
@@ -30,7 +33,7 @@ export function RecordingBar() {
       <output className={styles["words"]}>
         <span className={styles["sign"]}>
           <History aria-hidden />
-          {session.recording ? "A scenario on real processes" : "Recorded session"}
+          {session.recording ? "A scenario on real processes" : recorded}
         </span>{" "}
         <b>{session.name}</b> {!session.recording && <span>{facts.join(" · ")}</span>}{" "}
         {session.note !== undefined && <b>{session.note}</b>}
@@ -45,8 +48,8 @@ export function RecordingBar() {
       )}
       {isCompared && <Button onClick={openComparison}>Back to the comparison</Button>}
       {!isPage && (
-        <Button title="Your cluster has kept running" onClick={backToLive}>
-          Back to live
+        <Button title={isSite ? undefined : "Your cluster has kept running"} onClick={backToLive}>
+          {backTitle({ isSite })}
         </Button>
       )}
     </div>

@@ -127,7 +127,7 @@ export const views: readonly View[] = [
     title: "Storage",
     named: "the storage",
     words: "disk log records snapshots",
-    needs: "cluster",
+    needs: "files",
     Content: StoragePanel,
   },
   events,

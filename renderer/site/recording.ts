@@ -30,7 +30,11 @@ export class Recording {
   readonly #facts: Pick<SessionInfo, "name" | "createdAt" | "note">;
   readonly #events: RecordedEvent[];
   readonly #index = new SessionIndex();
+  /** Ids of the last event in the index, and of the last one that was forgotten. */
   #indexed = 0;
+  #forgotten = 0;
+  /** The time of the first event, once it has been forgotten. */
+  #beganAt: TimeMs | undefined;
 
   /** The ids of the events count from 1 without gaps, here and in `append`. */
   constructor(id: string, facts: RecordingFacts, events: readonly RecordedEvent[]) {
@@ -42,19 +46,52 @@ export class Recording {
     this.#events = [...events];
   }
 
+  /** False when its oldest events have been forgotten. */
+  get isWhole(): boolean {
+    return this.#forgotten === 0;
+  }
+
+  /** The number of events in memory. */
+  get held(): number {
+    return this.#events.length;
+  }
+
+  /** All events. Throws LabError when some have been forgotten. */
   get events(): readonly RecordedEvent[] {
+    this.mustHold(0);
     return this.#events;
+  }
+
+  /** Throws LabError unless all events after this id are in memory. */
+  mustHold(after: number): void {
+    if (after >= this.#forgotten) return;
+    throw new LabError(
+      "refused",
+      "The beginning of this long recording is gone: the page keeps only its newest events. A new cluster begins a whole one.",
+    );
+  }
+
+  /** Undefined for one that has been forgotten. */
+  event(id: number): RecordedEvent | undefined {
+    return this.#events[id - 1 - this.#forgotten];
+  }
+
+  /** Forgets older events, up to a keyframe, so that a window can begin to read there. */
+  keepNewest(count: number): void {
+    this.#beganAt ??= this.#events[0]?.at;
+    const first = this.index.forgetBefore(this.last - count + 1);
+    this.#forgotten += this.#events.splice(0, first - 1 - this.#forgotten).length;
   }
 
   get info(): SessionInfo {
     const { id, isRecording: recording } = this;
-    return { id, ...this.#facts, path: "this page", events: this.#events.length, bytes: 0, recording };
+    return { id, ...this.#facts, path: "this page", events: this.last, bytes: 0, recording };
   }
 
   /** Catches up when somebody needs it. Most recordings are read whole, and never need it. */
   get index(): SessionIndex {
-    this.#index.take(this.#events.slice(this.#indexed));
-    this.#indexed = this.#events.length;
+    this.#index.take(this.page(this.#indexed, Infinity));
+    this.#indexed = this.last;
     return this.#index;
   }
 
@@ -64,11 +101,13 @@ export class Recording {
 
   /** The highest id. */
   get last(): number {
-    return this.#events.length;
+    return this.#forgotten + this.#events.length;
   }
 
+  /** Empty when it would begin with an event that has been forgotten. */
   page(after: number, limit: number): RecordedEvent[] {
-    return this.#events.slice(after, after + limit);
+    const start = after - this.#forgotten;
+    return start < 0 ? [] : this.#events.slice(start, start + limit);
   }
 
   /** The newest events, or those before the event `before`, from one keyframe to the next. */
@@ -88,7 +127,7 @@ export class Recording {
     const events = this.#events;
     const terms = query === true ? termsOf(text) : plainTermsOf(text);
     if (terms.length === 0) return { found: null };
-    const history = { first: events[0]?.at ?? 0, event: (id: number) => events[id - 1] };
+    const history = { first: this.#beganAt ?? events[0]?.at ?? 0, event: (id: number) => this.event(id) };
     const { isMatch, problem } = queryOf(terms, { history });
     if (problem !== null) throw new LabError("bad_input", problem);
     const event =

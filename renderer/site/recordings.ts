@@ -35,7 +35,7 @@ export class Recordings {
   /** Ends the live recording, and begins that of a new cluster. */
   beginLive(facts: RecordingFacts): Recording {
     this.#live.isRecording = false;
-    if (this.#live.events.length === 0) this.#kept.delete(this.#live.id);
+    if (this.#live.last === 0) this.#kept.delete(this.#live.id);
     this.#live = this.add(facts, []);
     this.#live.isRecording = true;
     return this.#live;
@@ -58,7 +58,7 @@ export class Recordings {
     throw new LabError("unknown_session", "This recording is gone: the page keeps it only until a reload.");
   }
 
-  #delete(id: string): void {
+  delete(id: string): void {
     if (this.get(id) === this.#live)
       throw new LabError("wrong_state", "This session is being recorded: start a new cluster first.");
     this.#kept.delete(id);
@@ -75,7 +75,7 @@ export class Recordings {
       return this.add({ name, annotations }, events).info;
     },
     "session.delete": ({ session }) => {
-      this.#delete(session);
+      this.delete(session);
       return {};
     },
     // The data of a simulated cluster ends with it.
@@ -88,13 +88,14 @@ export class Recordings {
     },
     "events.page": ({ session, after, limit }) => {
       const recording = this.get(session);
+      recording.mustHold(after);
       return { events: recording.page(after, limit), last: recording.last };
     },
     "events.piece": ({ session, before, at }) =>
       at === undefined ? this.get(session).piece(before) : this.get(session).around(at),
     "events.ofKey": ({ session, key, before }) => {
-      const { index, events } = this.get(session);
-      return { events: index.ofKey(asKey(key), before).map((id) => events[id - 1]!) };
+      const recording = this.get(session);
+      return { events: recording.index.ofKey(asKey(key), before).flatMap((id) => recording.event(id) ?? []) };
     },
     "events.find": (search) => this.get(search.session).find(search),
     "events.density": ({ session }) => ({ density: this.get(session).index.density }),

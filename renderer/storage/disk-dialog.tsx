@@ -1,6 +1,6 @@
 import { useState } from "react";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
@@ -20,6 +20,7 @@ const operations: readonly { readonly name: FaultForm["operation"]; readonly lab
 /** The form for a fault of the selected node's disk, with all its settings. */
 export function DiskDialog() {
   const node = useLab(selectedNode);
+  const hasFiles = !useLab(isSimulated);
   const [form, setForm] = useState(firstFault);
   const set = (part: Partial<FaultForm>) => setForm({ ...form, ...part });
   const problem = faultProblem(form);
@@ -29,7 +30,8 @@ export function DiskDialog() {
         <p>
           {node === null
             ? "Select a node first: click it on the cluster map or its name on the timeline."
-            : `${node.id} is ${node.status}: only the disk of a running node can fail. Its files can be broken at any time, in the storage view.`}
+            : `${node.id} is ${node.status}: only the disk of a running node can fail.`}
+          {node !== null && hasFiles && " Its files can be broken at any time, in the storage view."}
         </p>
       </Dialog>
     );
@@ -60,7 +62,7 @@ export function DiskDialog() {
         </div>
         {form.kind === "fail" && <FailFields form={form} set={set} />}
         {form.kind === "slow" && (
-          <Field label="Longer by, ms" hint="Each write and each flush.">
+          <Field label="Longer by, ms" hint={hasFiles ? "Each write and each flush." : "Each flush."}>
             {(control) => (
               <Input
                 {...control}
@@ -88,7 +90,7 @@ export function DiskDialog() {
 function sentence(fault: LiveDiskFault): string {
   const words = faultWords(fault);
   const isOnce = fault.kind === "fail" && fault.lasts === "once";
-  const end = isOnce ? "; those after it succeed." : " until it is healed or the process ends.";
+  const end = isOnce ? "; those after it succeed." : " until it is healed or the node ends.";
   return words.slice(0, 1).toUpperCase() + words.slice(1) + end;
 }
 
@@ -99,6 +101,8 @@ function FailFields({
   readonly form: FaultForm;
   readonly set: (part: Partial<FaultForm>) => void;
 }) {
+  const canRename = !useLab(isSimulated);
+  const offered = operations.filter(({ name }) => canRename || name !== "rename");
   return (
     <div className={styles["kinds"]}>
       <Field label="Operation">
@@ -109,7 +113,7 @@ function FailFields({
             value={form.operation}
             onChange={(event) => set({ operation: event.target.value as FaultForm["operation"] })}
           >
-            {operations.map(({ name, label }) => (
+            {offered.map(({ name, label }) => (
               <option key={name} value={name}>
                 {label}
               </option>

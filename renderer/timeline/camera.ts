@@ -8,6 +8,7 @@ import { shallow } from "zustand/shallow";
 import type { TimeMs } from "../../shared/ids.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { isToldInSteps, type Scale } from "../../shared/trace/waits.ts";
+import { labClock } from "../base/lab-clock.ts";
 import type { EngineInput } from "./engine.ts";
 import { viewAround } from "./navigate.ts";
 import type { Tracks } from "./tracks.ts";
@@ -166,8 +167,8 @@ export class Camera {
   get now(): TimeMs {
     const { history, live } = this.#stage.input;
     if (!live || history.size === 0) return history.last;
-    this.#clockOffset = Math.max(this.#clockOffset, history.last - performance.now());
-    return performance.now() + this.#clockOffset;
+    this.#clockOffset = Math.max(this.#clockOffset, history.last - labClock.now());
+    return labClock.now() + this.#clockOffset;
   }
 
   get limits(): Limits {

@@ -167,5 +167,7 @@ const labStateSchema = z.object({
 export type LabState = z.infer<typeof labStateSchema> & {
   /** Scenarios and hunts that run beside the cluster. */
   readonly studio: StudioState;
+  /** Present when the nodes are not processes. They have no ports and no files, and `pid` only says whether they run. */
+  readonly isSimulated?: true;
 };
 export { nodeIdSchema };

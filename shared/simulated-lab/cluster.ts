@@ -145,6 +145,7 @@ export class SimulatedCluster implements LabCluster {
     const { name, quorum, virtualNodes, world } = this.settings;
     const { supervisor, tempo } = this;
     return {
+      isSimulated: true,
       pace: tempo.pace,
       cluster: { name, preset: world.preset, ...quorum, virtualNodes },
       nodes: supervisor.all().map(({ state }) => state),

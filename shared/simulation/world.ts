@@ -118,6 +118,7 @@ export class World {
       virtualNodes,
       nodes,
       ...(replication && { replication }),
+      ...(this.#options.lab && { clockStore: "sqlite", simulated: true }),
     });
     for (const node of nodes) {
       this.machines.add(node);

@@ -145,6 +145,14 @@ export class Keyframes {
     return { start: startOf(kept), next };
   }
 
+  /** Forgets the keyframes that are not needed to read from this id on. Returns the id at which the oldest one begins. */
+  forgetBefore(id: number): number {
+    const oldest = this.#kept.findLastIndex(({ from }) => from <= id);
+    if (oldest === -1) return 1;
+    this.#kept = this.#kept.slice(oldest);
+    return this.#kept[0]!.from;
+  }
+
   /** Every kept keyframe with its opening, oldest first. */
   *all(): Generator<ReturnType<typeof startOf>> {
     for (const kept of this.#kept) yield startOf(kept);

@@ -6,14 +6,15 @@ import { diskSentence } from "./disk-words.ts";
 import type { Detail, RecordedEvent } from "./event.ts";
 import { clockWords, linkWords } from "./faults.ts";
 
-export function labSentence(event: RecordedEvent): string {
+/** `isSimulated`: the nodes are not processes. */
+export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
   const { detail } = event;
   const node = text(detail?.["node"]) ?? "a node";
   switch (event.name) {
     case "cluster":
       return `The lab started a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
     case "kill":
-      return `The lab killed ${node} (SIGKILL).`;
+      return `The lab killed ${node}${isSimulated ? "" : " (SIGKILL)"}.`;
     case "pause":
       return `The lab paused ${node}.`;
     case "resume":
@@ -23,13 +24,14 @@ export function labSentence(event: RecordedEvent): string {
     case "restart":
       return `The lab restarted ${node}${detail?.["clock"] === "lose" ? " without its clock" : ""}.`;
     case "exited":
+      if (isSimulated) return `${node} ${detail?.["expected"] === false ? "failed" : "ended"}.`;
       return `The process of ${node} ended${text(detail?.["signal"]) === null ? ` with code ${number(detail?.["code"]) ?? "unknown"}` : ` by ${text(detail?.["signal"])}`}${detail?.["expected"] === false ? ", which nobody had asked for" : ""}.`;
     case "node-added":
       return `The lab added ${node}.`;
     case "node-removed":
       return `The lab removed ${node}.`;
     case "node-started":
-      return `The process of ${node} runs.`;
+      return isSimulated ? `${node} runs.` : `The process of ${node} runs.`;
     case "partition":
       return `The lab cut the network: ${sidesOf(event)}.`;
     case "heal":

@@ -226,8 +226,10 @@ export interface LabEventDetails {
     nodes: string[];
     /** Settings of replication that differ from the usual ones. */
     replication?: Record<string, unknown>;
-    /** Present on real nodes since version 0.2.0, whose requests have `load` and `options`. */
+    /** Present in labs since version 0.2.0, whose requests have `load` and `options`. */
     clockStore?: string;
+    /** Present when the lab's nodes are simulated. */
+    simulated?: true;
     /** Settings of storage that were chosen. */
     storage?: Record<string, string>;
   };

@@ -23,7 +23,7 @@ export class SessionIndex {
   readonly #sent = new Map<MessageId, number>();
   readonly #arrived = new Map<NodeId, readonly number[]>();
   /** Ids of the events that change everything a node holds. */
-  readonly #holdings: number[] = [];
+  #holdings: number[] = [];
 
   constructor(keyframes = new Keyframes()) {
     this.keyframes = keyframes;
@@ -45,6 +45,15 @@ export class SessionIndex {
       for (const each of new Set(texts(detail["keys"])))
         if (each !== key) for (const id of [...message, event.id]) this.#add(each, id);
     }
+  }
+
+  /** Forgets the events before the newest keyframe from which `id` can be read. Returns the first id that is left. */
+  forgetBefore(id: number): number {
+    const first = this.keyframes.forgetBefore(id);
+    const isLeft = (each: number) => each >= first;
+    for (const [key, ids] of this.#keys) this.#keys.set(key, ids.filter(isLeft));
+    this.#holdings = this.#holdings.filter(isLeft);
+    return first;
   }
 
   get density(): Density | null {
