@@ -149,7 +149,7 @@ export function SessionsPanel() {
       {sessions !== null && kept.length === 0 && (
         <EmptyState title="Recordings you keep appear here.">
           Keep the one that runs now, or import a file. Opened, it can be played, stepped and searched like
-          the live cluster, as often as you like.
+          the running cluster, as often as you like.
         </EmptyState>
       )}
     </div>

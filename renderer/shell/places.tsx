@@ -21,7 +21,7 @@ const pages: Readonly<
     content: <LessonsPlace />,
   },
   recordings: {
-    about: "The running cluster is always recorded. A recording opens in the lab, like the live cluster.",
+    about: "The running cluster is always recorded. A recording opens in the lab, like the running one.",
     content: (
       <div className={styles["scrolled"]}>
         <SessionsPanel />

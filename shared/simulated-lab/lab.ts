@@ -33,14 +33,15 @@ export interface SimulatedLabOptions {
 }
 
 export class SimulatedLab {
-  readonly handlers: Partial<Handlers> = {
-    ...clusterHandlers(() => this.#settledCluster()),
+  readonly handlers: Partial<Handlers> = this.#afterStart({
+    ...clusterHandlers(() => this.#running()),
     "cluster.new": (params) => this.#newCluster(params),
-  };
+  });
   readonly #options: SimulatedLabOptions;
   #cluster: SimulatedCluster | null = null;
   #clusters = 0;
-  #isStarting = false;
+  /** Settles when the cluster that is forming is ready. */
+  #starting: Promise<void> | null = null;
 
   constructor(options: SimulatedLabOptions) {
     this.#options = options;
@@ -48,7 +49,7 @@ export class SimulatedLab {
 
   /** True while a cluster forms. Nobody wants to wait for that, so a host may advance as fast as it can. */
   get isStarting(): boolean {
-    return this.#isStarting;
+    return this.#starting !== null;
   }
 
   /** Null before the first cluster. */
@@ -69,7 +70,7 @@ export class SimulatedLab {
   /** If the settings are refused, the old cluster goes on. */
   async #newCluster(params: CommandParams<"cluster.new">): Promise<Record<string, never>> {
     const { seed, now, pace, onCluster, onChange, onNotice } = this.#options;
-    const old = this.#cluster === null ? null : this.#settledCluster();
+    const old = this.#cluster;
     const settings = settingsOf(`simulated-${this.#clusters + 1}`, params);
     this.#clusters += 1;
     old?.close();
@@ -82,14 +83,26 @@ export class SimulatedLab {
       onChange,
       onNotice,
     });
-    this.#isStarting = true;
+    this.#starting = this.#cluster.start().finally(() => (this.#starting = null));
     onCluster();
-    await this.#cluster.start().finally(() => (this.#isStarting = false));
+    await this.#starting;
     return {};
   }
 
-  #settledCluster(): SimulatedCluster {
-    if (this.#cluster !== null && !this.#isStarting) return this.#cluster;
-    throw new LabError("wrong_state", "A new cluster is being started: wait until it runs.");
+  #running(): SimulatedCluster {
+    if (this.#cluster === null) throw new LabError("wrong_state", "No cluster runs: start one first.");
+    return this.#cluster;
+  }
+
+  /** Commands wait while a cluster forms, because the window shows its nodes already. */
+  #afterStart(handlers: Partial<Handlers>): Partial<Handlers> {
+    const waiting = Object.entries(handlers).map(([name, handler]) => [
+      name,
+      async (params: never) => {
+        while (this.#starting !== null) await this.#starting;
+        return handler(params);
+      },
+    ]);
+    return Object.fromEntries(waiting) as Partial<Handlers>;
   }
 }

@@ -102,6 +102,12 @@ describe("a new cluster", () => {
     expect((await lab.call("data.put", { node: "node-4", key: "a", value: "1" })).raft).toBeDefined();
   });
 
+  it("answers a write that comes while it forms", async () => {
+    const lab = new DrivenLab();
+    void lab.send("cluster.new", { nodes: 3, preset: "lab" });
+    expect((await write(lab)).successful).toHaveLength(3);
+  });
+
   it.each<[Partial<CommandParams<"cluster.new">>, string]>([
     [{ storage: { log: "sqlite" } }, "A simulated node has no files"],
     [{ replication: { conflicts: { "": "custom:union" } } }, "cannot run custom:union"],
