@@ -21,6 +21,9 @@ export interface RecordingFacts {
 
 type Piece = CommandResults["events.piece"];
 
+/** The index keeps at most one keyframe for each step. */
+const indexStep = 1_000;
+
 export class Recording {
   readonly id: string;
   readonly source: Source | null;
@@ -90,13 +93,19 @@ export class Recording {
 
   /** Catches up when somebody needs it. Most recordings are read whole, and never need it. */
   get index(): SessionIndex {
-    this.#index.take(this.page(this.#indexed, Infinity));
-    this.#indexed = this.last;
+    this.#catchUp();
     return this.#index;
+  }
+
+  #catchUp(): void {
+    for (; this.#indexed < this.last; this.#indexed = Math.min(this.last, this.#indexed + indexStep))
+      this.#index.take(this.page(this.#indexed, indexStep));
   }
 
   append(events: readonly RecordedEvent[]): void {
     for (const event of events) this.#events.push(event);
+    // A live recording will need its index, and making it in one go would stop the window.
+    this.#catchUp();
   }
 
   /** The highest id. */

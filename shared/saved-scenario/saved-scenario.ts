@@ -109,7 +109,7 @@ function nothingToSave(notes: readonly string[]): LabError {
 }
 
 function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
-  const { name, clockStore, storage, ...settings } = event?.detail ?? {};
+  const { name, clockStore, storage, simulated: isByHand, ...settings } = event?.detail ?? {};
   const chosen = Object.entries(isRecord(storage) ? storage : {});
   const stores = withoutAbsent({
     ...Object.fromEntries(chosen.filter(([kind, value]) => value !== (storageDefaults as Detail)[kind])),
@@ -125,7 +125,7 @@ function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
       "This session is an imported log, which does not say what was done to a cluster: break a cluster in the lab, and save that.",
     );
   const isSimulated = kept.some(({ detail }) => detail?.["address"] === simulatedAddress(cluster.nodes[0]!));
-  if (isSimulated || name === "scenario")
+  if ((isSimulated && isByHand !== true) || name === "scenario")
     throw refusal(
       "This session is a run of a scenario, so nothing in it was done by hand: pass on that scenario's file.",
     );

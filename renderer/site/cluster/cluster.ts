@@ -10,20 +10,25 @@ import type { SiteLab, SitePart } from "../lab.ts";
 import type { Recording } from "../recording.ts";
 import { Follower } from "./follower.ts";
 
-/** Most events of the running cluster, and most events of all earlier clusters together. */
-const eventsMax = 200_000;
-/** More than the window keeps of a long session, because it reads the state before those from here. */
-const eventsLeft = 150_000;
+interface Memory {
+  /** Most events of the running cluster, and most events of all earlier clusters together. */
+  readonly eventsMax: number;
+  /** More than the window keeps of a long session, because it reads the state before those from here. */
+  readonly eventsLeft: number;
+}
+
+const usualMemory: Memory = { eventsMax: 200_000, eventsLeft: 150_000 };
 
 export class SiteCluster implements SitePart {
   readonly handlers: Partial<Handlers>;
   readonly #site: SiteLab;
   readonly #lab: SimulatedLab;
+  readonly #memory: Memory;
   /** The recordings of its clusters, newest first. */
   #recordings: readonly Recording[] = [];
 
-  /** Adds itself to the site's lab. The cluster rests while it is not shown. */
-  constructor(site: SiteLab, isShown: () => boolean) {
+  /** The cluster rests while it is not shown. */
+  constructor(site: SiteLab, isShown: () => boolean, memory: Memory = usualMemory) {
     const lab = new SimulatedLab({
       seed: Math.floor(Math.random() * 2 ** 32),
       now: Date.now(),
@@ -46,10 +51,10 @@ export class SiteCluster implements SitePart {
     });
     this.#site = site;
     this.#lab = lab;
+    this.#memory = memory;
     this.handlers = lab.handlers;
     labStore.subscribe(() => follower.wake());
     document.addEventListener("visibilitychange", () => follower.wake());
-    site.add(this);
   }
 
   state(): Partial<LabState> {
@@ -60,7 +65,7 @@ export class SiteCluster implements SitePart {
     const { recordings } = this.#site;
     const earlier = this.#recordings.filter(({ id }) => recordings.has(id));
     this.#recordings = [recordings.beginLive({ name: `Simulated cluster of ${dateText(Date.now())}` })];
-    let room = eventsMax;
+    let room = this.#memory.eventsMax;
     for (const recording of earlier) {
       if (recording.isWhole && recording.last <= room) {
         room -= recording.last;
@@ -73,12 +78,13 @@ export class SiteCluster implements SitePart {
   #record(events: readonly RecordedEvent[]): void {
     const { recordings } = this.#site;
     const { live } = recordings;
+    const { eventsMax, eventsLeft } = this.#memory;
     recordings.record(events);
     if (live.held <= eventsMax) return;
-    if (live.isWhole) {
-      const text = `The page keeps only the newest ${groupedCount(eventsLeft)} events from now on. The cluster goes on.`;
-      this.#site.notice({ level: "info", text });
-    }
+    const wasWhole = live.isWhole;
     live.keepNewest(eventsLeft);
+    if (live.isWhole === wasWhole) return;
+    const text = `The page keeps only the newest ${groupedCount(eventsLeft)} events from now on. The cluster goes on.`;
+    this.#site.notice({ level: "info", text });
   }
 }

@@ -19,7 +19,8 @@ export function addClusterOnDemand(lab: SiteLab): void {
         "The simulated cluster could not be loaded: check your connection, and reload the page.",
       );
     });
-    return (cluster ??= new SiteCluster(lab, isShown));
+    if (cluster === undefined) lab.add((cluster = new SiteCluster(lab, isShown)));
+    return cluster;
   }
 
   async function startFirst(): Promise<void> {

@@ -1,7 +1,11 @@
-/** What only a simulated lab does. The rest is in ../lab/contract.test.ts. */
+/** What only a simulated lab does. The rest is in test/main/lab/contract.test.ts. */
 import { describe, expect, it } from "vitest";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { Pace } from "../../../shared/contract/state.ts";
+import { HandEvents } from "../../../shared/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../../shared/saved-scenario/saved-scenario.ts";
+import { History } from "../../../shared/trace/history.ts";
+import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { DrivenLab } from "./driven-lab.ts";
 
 async function started(pace?: Pace, seed?: number): Promise<DrivenLab> {
@@ -128,4 +132,17 @@ it("refuses what a simulated disk does not have", async () => {
     "has no files",
   );
   expect(lab.state().undo).toBeNull();
+});
+
+it("leaves a session that speaks of no process, and can be saved as a scenario", async () => {
+  const lab = await started("slow");
+  await write(lab);
+  await lab.call("node.restart", { node: "node-2" });
+  const history = new History();
+  history.append(lab.recorded());
+  const sentences = history.lab.map((event) => sentenceOf(event, history)).join(" ");
+  expect(sentences).toContain("The lab killed node-2. node-2 ended. The lab restarted node-2. node-2 runs.");
+  expect(sentences).not.toMatch(/process|SIGKILL/);
+  const { text } = savedScenario(new HandEvents().add(lab.recorded()), { name: "By hand" });
+  expect(text).toMatch(/put:.*cart.*tea.*w: 3[^]*restart:.*node-2/);
 });
