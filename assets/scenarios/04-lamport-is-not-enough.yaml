@@ -40,7 +40,8 @@ proof:
     diagram:
       concurrent: [a, b]
       say:
-        b: { note: "larger L, but no message from A" }
+        a: { note: smaller Lamport clock }
+        b: { note: "larger, but no message from A" }
 why:
   - caption: Vector clocks can tell. Neither of these two is below the other.
     look: [a, b]

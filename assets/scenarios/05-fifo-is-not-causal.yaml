@@ -56,9 +56,9 @@ picture:
       B reads the first: ""
       B reads the second: ""
       comment: comments
-      C shows the comment: { text: comment, note: shown first, tone: bad }
+      C shows the comment: { text: comment, note: "first: other sender", tone: bad }
       C shows the first: post 1
-      C shows the second: { text: post 2, note: in FIFO order }
+      C shows the second: { text: post 2, note: FIFO per sender }
 proof:
   look: [C shows the comment]
   picture: { diagram: { say: { comment: { text: comments, note: on post 2 } } } }

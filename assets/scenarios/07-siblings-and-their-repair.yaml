@@ -54,7 +54,14 @@ picture:
 proof:
   look: [milk, bread, read]
   until: read
-  picture: { diagram: { concurrent: [milk, bread], say: { read: { note: both are kept as siblings } } } }
+  picture:
+    {
+      diagram:
+        {
+          concurrent: [milk, bread],
+          say: { milk: cart = milk, bread: cart = bread, read: { note: both are kept as siblings } },
+        },
+    }
 why:
   - caption: The reader merges the two. Its write has seen both, so it replaces both.
     look: [merged, merged at B]

@@ -45,8 +45,10 @@ proof:
   picture:
     diagram:
       say:
-        bread: { text: Bob writes without reading, note: "{dot} is higher: it replaces milk" }
-        read: { note: milk is lost, tone: bad }
+        milk: { text: Ann writes milk, note: one counter per server }
+        bread:
+          { text: Bob writes without reading, note: "A's counter is higher now, so bread replaces milk" }
+        read: { note: milk is lost unseen, tone: bad }
 why:
   - caption: One counter for the server cannot say that two of its clients were concurrent.
     look: [milk, bread]

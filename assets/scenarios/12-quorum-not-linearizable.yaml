@@ -69,6 +69,11 @@ picture:
 proof:
   look: [first answered, second answered]
   until: second answered
+  picture:
+    diagram:
+      say:
+        first answered: { text: "2 of 3: A and B", note: B does not store v1 }
+        second answered: { text: "2 of 3: B and C", tone: bad }
 why:
   - caption: Client 3 asked a majority too. But B and C have not heard of v1.
     look: [second answered, slow copy]

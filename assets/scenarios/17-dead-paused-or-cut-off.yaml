@@ -62,13 +62,13 @@ picture:
   diagram:
     only: [back]
     say:
-      back: ""
+      back: restarts
       ping: { text: ping, on: message }
       second ping: { text: ping, on: message }
       third ping: { text: ping, on: message }
-      dead: { text: “B is dead”, note: no answer }
-      dead again: { text: “B is dead”, note: no answer, tone: bad }
-      dead for the third time: { text: “B is dead”, note: no answer, tone: bad }
+      dead: { text: “B is dead”, note: "timeout: right" }
+      dead again: { text: “B is dead”, note: "timeout: wrong", tone: bad }
+      dead for the third time: { text: “B is dead”, note: "timeout: wrong", tone: bad }
 proof:
   look: [dead, dead again, dead for the third time]
   until: dead for the third time

@@ -51,8 +51,9 @@ picture:
     say:
       first try: "tea: timeout"
       change: "coffee: ok"
+      timed out: timeout
       lost: { text: ack lost, on: message }
-      retry: { text: retry tea, note: undoes coffee, tone: bad }
+      retry: { text: retry tea, note: "no request id: applied again", tone: bad }
 proof:
   look: [lost, retry]
   until: retry answered

@@ -64,9 +64,9 @@ proof:
   picture:
     logs:
       say:
-        acknowledged: { text: acknowledged it, note: and then died }
+        acknowledged: { text: old leader, note: "acknowledged it, then died" }
         C is answered: { text: "no vote for C: its log lacks the write", tone: bad }
-        elected: { text: elected instead, note: the write survives, tone: good }
+        elected: { text: wins the vote of C, note: the write survives, tone: good }
         C asks: { text: asked first, note: and lost the election, on: mark }
 why:
   - caption: A write needs a majority, and so does a leader. Any two majorities share a node.

@@ -63,8 +63,8 @@ proof:
   picture:
     logs:
       say:
-        A is back: A missed 12 writes
-        snapshot: { text: B sends a snapshot, note: its log no longer has what A missed }
+        A is back: { text: A was down, note: for 12 writes }
+        snapshot: { text: B sends a fresh snapshot, note: it has compacted what A missed }
         read: { tone: good }
 why:
   - caption: A and B are a majority. Only B can win, because its log is newer.

@@ -72,9 +72,9 @@ proof:
       say:
         first vote: "vote in term {term}"
         Ann is told: Ann gets the seat
-        power cut: { text: power cut, note: "B forgets its vote: it was not flushed", tone: bad }
+        power cut: { text: power cut, note: "vote and entry were not flushed", tone: bad }
         C is answered: { text: "second vote in term {term}", tone: bad }
-        Bob is told: Bob gets it too
+        Bob is told: { text: Bob gets it too, note: C is cut off from A }
 why:
   - caption: Two majorities share a node. A term has one leader only if that node votes once.
     look: [first vote, C is answered]

@@ -86,8 +86,8 @@ proof:
     logs:
       indexes: [4]
       say:
-        overwritten: { text: S5 overwrites it, note: despite a majority, tone: bad }
-        elected: { text: S5 is elected, note: its entry has the later term }
+        timed out: { text: led term 3, note: old terms do not commit by count, tone: bad }
+        elected: { text: led term 2, note: "wins: later term" }
 why:
   - caption: Voters compare the terms of the last entries. So for S3, the log of S5 is the newer one.
     look: [S3 answers]

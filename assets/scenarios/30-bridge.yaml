@@ -59,6 +59,7 @@ proof:
       votes: true
       say:
         steps down: { text: old leader steps down, note: no majority answers it, tone: bad }
+        answered: { text: the write waits, note: for a new leader }
 why:
   - caption: This rule is check-quorum. A leader that no majority answers gives up, and falls silent.
     look: [steps down]

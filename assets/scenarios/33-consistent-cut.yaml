@@ -60,7 +60,7 @@ proof:
   picture:
     diagram:
       cut: [A cuts, B cuts, C cuts]
-      say: { C cuts: { text: saves first, note: when it sees the mark }, C is paid: then takes it }
+      say: { C cuts: { text: "saves first, then takes it", note: the snapshot has neither end } }
 why:
   - caption: If C saved after the payment, the snapshot would hold money that nobody has sent.
     look: [C is paid]

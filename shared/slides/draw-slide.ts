@@ -223,6 +223,7 @@ function drawPanels(
   return { layers: drawn.flatMap(({ layers }) => layers), missing: drawn.flatMap(({ missing }) => missing) };
 }
 
-function withoutTarget({ target: _, ...shape }: Shape): Shape {
-  return shape;
+function withoutTarget(shape: Shape): Shape {
+  const { target: _, ...rest } = shape;
+  return rest;
 }

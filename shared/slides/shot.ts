@@ -45,8 +45,20 @@ export class Run {
     return this.step(Math.max(0, first)) ?? this.#inTime[0]!;
   }
 
+  /** The last event before the lab stopped the processes of a real run. A simulated run has no such end. */
+  get #end(): RecordedEvent | undefined {
+    const { lab } = this.history;
+    const isAsked = ({ detail }: RecordedEvent) =>
+      lab.findLast((act) => act.name !== "exited" && act.detail?.["node"] === detail?.["node"])?.name ===
+      "stop";
+    const exit = lab
+      .slice(lab.findLastIndex(({ name }) => name === "step"))
+      .find((event) => event.name === "exited" && event.detail?.["code"] === 0 && !isAsked(event));
+    return exit && this.#inTime[this.#inTime.indexOf(exit) - 1];
+  }
+
   /** The run up to this event and the rest of its node's step. Without an event, the whole run. */
-  until(event: RecordedEvent | undefined): History {
+  until(event: RecordedEvent | undefined = this.#end): History {
     if (event === undefined) return this.history;
     const last = event.node === labLane ? event : stepOf(this.history, event).at(-1)!;
     if (!this.#parts.has(last.id)) {

@@ -52,7 +52,7 @@ export interface Slide {
   /** A question that cannot be answered without its picture has the choices below it. */
   readonly keepsPicture?: boolean;
   /** Computed at the first call. */
-  panels(): readonly Panel[];
+  readonly panels: () => readonly Panel[];
 }
 
 export interface Deck {

@@ -1,6 +1,9 @@
 /** Breaks text into lines that fit a width. */
 import type { Font, Measure, Shape } from "../story/picture/shapes.ts";
 
+/** A letter with its accents, or signs that are joined into one. */
+const letters = /\P{M}\p{M}*(?:\u200d\P{M}\p{M}*)*|\p{M}+/gu;
+
 /** A word that is wider than a line is broken between its letters, as are scripts without spaces. */
 export function wrap(text: string, font: Font, width: number, measure: Measure): string[] {
   const fits = (line: string) => measure(line, font) <= width;
@@ -11,7 +14,7 @@ export function wrap(text: string, font: Font, width: number, measure: Measure):
     else if (fits(word)) lines.push(word);
     else {
       lines.push("");
-      for (const { segment } of new Intl.Segmenter().segment(word)) {
+      for (const segment of word.match(letters) ?? []) {
         if (lines.at(-1) !== "" && !fits(lines.at(-1) + segment)) lines.push("");
         lines[lines.length - 1] += segment;
       }

@@ -1,6 +1,7 @@
 /** Gives each step of a story its place and its clock, and each fault its edges between them. */
 import { merge, tick } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
+import type { RecordedEvent } from "../trace/event.ts";
 import { type History, timeOrder } from "../trace/history.ts";
 import { isSketched } from "../trace/sketched.ts";
 import { Axis } from "./axis.ts";
@@ -26,7 +27,15 @@ interface Arranged {
 }
 
 /** Room on the axis behind a fault's edge, a start, a step whose message is lost, and the clock of a sketch's event. */
-const behind = { edge: 1.2, start: 1, loss: 2, clock: 0.8 };
+const behind = { cut: -0.55, edge: 1.2, start: 1, loss: 2, clock: 0.8 };
+
+/** A node cuts for a snapshot when a message tells it of one, and then handles that message. The two stand together. */
+const isCutFor = (cut: RecordedEvent, receive: RecordedEvent): boolean =>
+  cut.name === "snapshot-cut" &&
+  receive.node === cut.node &&
+  receive.seq === cut.seq + 1 &&
+  receive.type === "receive" &&
+  receive.peer === cut.detail?.["from"];
 
 export function arrange(history: History, parts: Parts): Arranged {
   const axis = new Axis();
@@ -52,9 +61,15 @@ export function arrange(history: History, parts: Parts): Arranged {
       sender === undefined || !isSketched(history)
         ? []
         : passedBy(byStep.values(), sender, first.node, parts.order);
+    const teller =
+      first.name === "snapshot-cut"
+        ? parts.steps.find(({ events }) => isCutFor(first, events[0]!))?.sender
+        : undefined;
     const x = axis.add(first, {
-      lane: before && before.x + (isSketched(history) ? behind.clock : 0),
-      sender: sender?.x,
+      lane:
+        before &&
+        before.x + (isSketched(history) ? behind.clock : isCutFor(before.events[0]!, first) ? behind.cut : 0),
+      sender: (sender ?? (teller && byStep.get(teller)))?.x,
       avoided:
         sender && inLineWith([...(receivers.get(sender) ?? []), ...passed], sender, first.node, parts.order),
       label:

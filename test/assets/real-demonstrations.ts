@@ -3,7 +3,10 @@ import { expect } from "vitest";
 import { runScenario } from "../../main/scenario/real-run.ts";
 import { strongSettingsOf } from "../../shared/replication/strong-settings.ts";
 import { type Scenario, scenarioSchema } from "../../shared/scenario/schema.ts";
-import { complaints, demonstrations, sourceOf } from "./scenarios.ts";
+import { deckOf } from "../../shared/slides/deck.ts";
+import { History } from "../../shared/trace/history.ts";
+import { wordsOn } from "../shared/slides/decks.ts";
+import { complaints, demonstrations, sourceOf, textOf } from "./scenarios.ts";
 import { workerEntry } from "../entries.ts";
 
 /**
@@ -80,8 +83,19 @@ function slowerRaft(scenario: Scenario): Scenario {
   return scenario;
 }
 
-export async function expectToHold(scenario: Scenario): Promise<void> {
-  const { verdict } = await runScenario({ scenario, seed: 1, workerEntry, version: "test" });
+/** With `file`, the slides of that lesson must find their events in the run. */
+export async function expectToHold(scenario: Scenario, file?: string): Promise<void> {
+  const { verdict, record } = await runScenario({ scenario, seed: 1, workerEntry, version: "test" });
   expect(complaints(verdict)).toEqual([]);
   expect(verdict.verdict).toBe("holds");
+  if (file === undefined) return;
+  const history = new History();
+  history.append(record.events);
+  const deck = deckOf(
+    { format: 1, kind: "scenario", file, text: textOf(file), seed: 1, holds: true },
+    history,
+  );
+  if (deck === null) return;
+  expect(deck.problems).toEqual([]);
+  expect(deck.slides.flatMap((_, index) => wordsOn(deck, index))).not.toContain("stopped");
 }

@@ -4,10 +4,11 @@ import { labelsOfSlides } from "../slide-labels.ts";
 import type { Problem } from "./problem.ts";
 import { undefinedName } from "./sense-names.ts";
 
+const when = (isWrong: boolean, path: Problem["path"], message: string) =>
+  isWrong ? [{ path, message }] : [];
+
 export function slideProblems(scenario: Scenario): Problem[] {
   const { label, changes = [], choices, right, predict, proof, answer, steps } = scenario;
-  const when = (isWrong: boolean, path: Problem["path"], message: string) =>
-    isWrong ? [{ path, message }] : [];
   return [
     ...labelsOfSlides(scenario).flatMap(({ name, path, change }) => {
       const defined = { ...label, ...(change !== null && changes[change]!.label) };

@@ -16,6 +16,8 @@ export function tell(history: History, script: Script): Story {
   return storyOf(history, chosenBy(history, script), (meaning, step) => reworded(meaning, step, script));
 }
 
+const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
+
 function chosenBy(history: History, script: Script): Chosen {
   const { keys = [], from, look = [], also = [], said = new Map(), only, hidden = [], lanes } = script;
   const usual = choose(history, { keys });
@@ -26,7 +28,6 @@ function chosenBy(history: History, script: Script): Chosen {
       : [history.send(event.message) ?? [], history.receives(event.message)].flat();
   const past = (events: readonly RecordedEvent[]) =>
     events.filter(({ id }) => history.event(id) !== undefined);
-  const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
   const asked = [...past(named), ...past(also), ...past(only ?? [])].flatMap(ends);
   // A step is kept with the message that began it.
   const causes = asked

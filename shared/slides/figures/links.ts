@@ -92,14 +92,13 @@ const rowWords = ({ name, chips }: ChipRow): string =>
 const about = ({ node, event }: Actor, { history }: Shot) =>
   ({ event: history.event(event)!, node, message: null, note: null, isLoud: false }) as const;
 
-/** Only the first vote has its word, because the arrows are alike. */
 const votesOf = (cast: readonly Actor[], shot: Shot): Remark[] =>
   cast
     .filter(({ vote }) => vote !== null)
-    .map((actor, place) => ({
+    .map((actor) => ({
       ...about(actor, shot),
       message: { from: actor.node, to: actor.vote!, isLost: false },
-      text: place === 0 ? "vote" : null,
+      text: "vote",
       colour: "consensus",
     }));
 

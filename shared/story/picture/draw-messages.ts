@@ -74,7 +74,9 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   for (const arrow of story.arrows) {
     const pen = penOf(arrow);
     const isSaid = pen.isLoud || arrow.isNamed === true || arrow.to.events[0]!.name !== "READ_REPLY";
-    drawArrow(sheet, arrow, pen, isSaid ? arrow.label : null);
+    const asks =
+      arrow.to.events[0]!.name === "READ" && arrow.isNamed !== true ? `read asks ${arrow.to.node}` : null;
+    drawArrow(sheet, arrow, pen, isSaid ? (arrow.label ?? asks) : null, asks !== null);
   }
   for (const stub of story.stubs) drawStub(sheet, stub, penOf(stub));
 }
@@ -98,7 +100,13 @@ function drawWay(sheet: Sheet): readonly Arrow[] {
   return arrows;
 }
 
-function drawArrow(sheet: Sheet, { from, to }: Arrow, pen: Pen, label: string | null): void {
+function drawArrow(
+  sheet: Sheet,
+  { from, to }: Arrow,
+  pen: Pen,
+  label: string | null,
+  isOptional = false,
+): void {
   const [start, end] = [sheet.pointOf(from), sheet.pointOf(to)];
   if (start === null || end === null || start[1] === end[1]) return;
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
@@ -116,7 +124,8 @@ function drawArrow(sheet: Sheet, { from, to }: Arrow, pen: Pen, label: string | 
         font: sheet.font(sheet.frame.slide !== undefined && pen.isLoud ? 1.15 : 1, pen.isLoud ? 650 : 450),
       },
     ],
-    importance: pen.isLoud ? 55 : 15,
+    importance: pen.isLoud ? 55 : isOptional ? 14 : 15,
+    isOptional,
     places:
       sheet.frame.slide === undefined
         ? either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4))

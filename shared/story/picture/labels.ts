@@ -87,7 +87,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
         const cost = rank + crossingCost * room.lines.filter((line) => crosses(line, box)).length;
         if (best === null || cost < best.cost) best = { box, cost };
       }
-      if (best === null) {
+      if (best === null || (label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)) {
         room.onLeftOut?.(label);
         return [];
       }

@@ -37,11 +37,13 @@ describe("the slides of lesson 12", () => {
   });
 
   it("keep each mark where it was on the slide before", () => {
-    const corners = (index: number) =>
+    const [before, after] = [answer - 1, answer].map((index) =>
       shapesOn(deck, index).find(
         (shape) => shape.kind === "path" && shape.fill === "value-1" && shape.isClosed,
-      );
-    expect(corners(answer - 1)).toEqual(corners(answer));
+      ),
+    );
+    expect(before).toBeDefined();
+    expect(before).toEqual(after);
   });
 
   it("draw the cone of an event that is clicked", () => {
@@ -88,9 +90,9 @@ it("a scenario without slides has no deck", () => {
   expect(lessonOf(textOf("old/11-read-repair.yaml")).deck).toBeNull();
 });
 
-describe("a mistake gets a sentence with its line", () => {
-  const lineOf = (text: string, part: string) => text.slice(0, text.indexOf(part)).split("\n").length;
+const lineOf = (text: string, part: string) => text.slice(0, text.indexOf(part)).split("\n").length;
 
+describe("a mistake gets a sentence with its line", () => {
   it.each([
     ["look: [write]", "look: [wirte]", 'is "wirte", and no label has this name'],
     ["right: v0 or v1", "right: v2", '"right" is "v2", which is not one of the "choices"'],
