@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Frame } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { presenterWindowName } from "../../../shared/contract/bridge.ts";
 import { eventually } from "../../eventually.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { launchBrowser } from "../../browser.ts";
@@ -234,6 +235,15 @@ describe("a hostile page in the desktop window", () => {
     expect(await put()).toEqual(putAnswered);
   });
 
+  it("can open the presenter's window, but only an empty one", () => {
+    const { webContents } = electron.currentWindow();
+    expect(webContents.askOpen("about:blank", presenterWindowName)).toMatchObject({ action: "allow" });
+    expect(webContents.askOpen("about:blank")).toEqual({ action: "deny" });
+    expect(webContents.askOpen("lightcone://app/desktop.html", presenterWindowName)).toEqual({
+      action: "deny",
+    });
+  });
+
   it("cannot have other programs started through their schemes", () => {
     const { webContents } = electron.currentWindow();
     for (const url of [
@@ -270,7 +280,7 @@ describe("a hostile page in the desktop window", () => {
     expect(blocked).toMatch(/frame-src|default-src/);
   });
 
-  it("is granted no permission but to copy text", async () => {
+  it("is granted no permission but to copy text and to present", async () => {
     expect(await desktop.page.evaluate(() => Notification.requestPermission())).toBe("denied");
     const { request, check, device } = electron.session.defaultSession;
     const own = "lightcone://app/";
@@ -279,7 +289,9 @@ describe("a hostile page in the desktop window", () => {
       "geolocation",
       "clipboard-read",
       "openExternal",
-      "fullscreen",
+      "automatic-fullscreen",
+      "system-wake-lock",
+      "display-capture",
       "hid",
       "usb",
     ] as const;
@@ -293,10 +305,17 @@ describe("a hostile page in the desktop window", () => {
       [own, true],
       ["https://evil.example/", false],
     ] as const) {
-      const answer = vi.fn();
-      request?.({} as never, "clipboard-sanitized-write", answer, { requestingUrl: url } as never);
-      expect(answer, url).toHaveBeenCalledExactlyOnceWith(isGranted);
-      expect(check?.(null, "clipboard-sanitized-write", url, {} as never), url).toBe(isGranted);
+      for (const name of [
+        "clipboard-sanitized-write",
+        "fullscreen",
+        "screen-wake-lock",
+        "window-management",
+      ] as const) {
+        const answer = vi.fn();
+        request?.({} as never, name, answer, { requestingUrl: url } as never);
+        expect(answer, `${name} ${url}`).toHaveBeenCalledExactlyOnceWith(isGranted);
+        expect(check?.(null, name, url, {} as never), `${name} ${url}`).toBe(isGranted);
+      }
     }
     expect(device?.({} as never)).toBe(false);
   });

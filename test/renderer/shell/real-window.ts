@@ -92,8 +92,8 @@ export class RealWindow {
 }
 
 /** One lab for all tests of a file, a fresh page for each of them. */
-export function useRealWindow(): RealWindow {
-  const real = new RealWindow();
+export function useRealWindow(nodes?: number): RealWindow {
+  const real = new RealWindow(nodes);
   beforeAll(() => real.start());
   afterAll(() => real.end());
   beforeEach(async () => {

@@ -194,7 +194,7 @@ type WindowNames =
   | "focus"
   | "show"
   | "getNormalBounds";
-type ContentsNames = "setWindowOpenHandler" | "reload" | "send";
+type ContentsNames = "setWindowOpenHandler" | "getURL" | "reload" | "send";
 
 app satisfies Part<
   Electron.App,

@@ -36,6 +36,7 @@ export class WebContentsDouble extends EventEmitter {
   #openHandler: OpenHandler | undefined;
   /** Main-frame navigations the main process itself asked for. */
   #asked = 0;
+  #url = "";
 
   constructor(world: World, options: Electron.BrowserWindowConstructorOptions) {
     super();
@@ -109,8 +110,12 @@ export class WebContentsDouble extends EventEmitter {
     else await route.fulfill({ body: "a new window" });
   }
 
-  askOpen(url: string): Electron.WindowOpenHandlerResponse | undefined {
-    return this.#openHandler?.({ url } as Electron.HandlerDetails);
+  askOpen(url: string, frameName = ""): Electron.WindowOpenHandlerResponse | undefined {
+    return this.#openHandler?.({ url, frameName } as Electron.HandlerDetails);
+  }
+
+  getURL(): string {
+    return this.#url;
   }
 
   setWindowOpenHandler(handler: OpenHandler): void {
@@ -120,6 +125,7 @@ export class WebContentsDouble extends EventEmitter {
   async goTo(url: string): Promise<void> {
     const page = await this.#page;
     this.#asked++;
+    this.#url = url;
     await page.goto(toOutside(url));
   }
 

@@ -1,0 +1,94 @@
+/** The words of a deck as the browser has laid them out, and what is wrong with them. */
+import type { Page } from "playwright-core";
+import { sizeMin } from "../../../shared/slides/types.ts";
+import { type Box, overlaps } from "../../../shared/story/picture/shapes.ts";
+
+/** In pixels of the screen. The box reaches from the top of the letters to their bottom. */
+interface Label {
+  readonly text: string;
+  readonly size: number;
+  readonly box: Box;
+}
+
+export interface LaidOut {
+  readonly kind: string;
+  readonly box: Box;
+  readonly labels: readonly Label[];
+  /** Where the headline ends. */
+  readonly top: number;
+  readonly missing: readonly string[];
+  readonly buttons: readonly Box[];
+}
+
+/** Goes from the first slide to the end with the clicker. It runs inside the page, which saves most of the time. */
+export const layOutDeck = (page: Page): Promise<LaidOut[]> =>
+  page.evaluate(async () => {
+    const stage = document.querySelector('[data-part="stage"]')!;
+    const pen = document.createElement("canvas").getContext("2d")!;
+    const boxOf = (element: Element) => element.getBoundingClientRect().toJSON() as Box;
+    const labelOf = (element: SVGTextElement): Label => {
+      const { fontWeight, fontSize, fontFamily } = getComputedStyle(element);
+      const [text, toScreen] = [element.textContent, element.getScreenCTM()!];
+      pen.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+      const { actualBoundingBoxAscent: up, actualBoundingBoxDescent: down } = pen.measureText(text);
+      const [{ x, width }, baseline] = [element.getBBox(), element.y.baseVal.getItem(0).value];
+      const from = new DOMPoint(x, baseline - up).matrixTransform(toScreen);
+      const to = new DOMPoint(x + width, baseline + down).matrixTransform(toScreen);
+      const box = { left: from.x, top: from.y, right: to.x, bottom: to.y };
+      return { text, size: Number.parseFloat(fontSize) * toScreen.a, box };
+    };
+    const slides: LaidOut[] = [];
+    while (stage.querySelector('[aria-label="The end"]') === null) {
+      const slide = stage.querySelector<HTMLElement>(`[data-slide="${slides.length}"]`);
+      if (slide !== null && stage.ariaBusy === "false") {
+        slides.push({
+          kind: slide.dataset["kind"]!,
+          box: boxOf(slide),
+          labels: [...slide.querySelectorAll("text")]
+            .filter((text) => text.textContent.trim() !== "")
+            .map(labelOf),
+          top: Number(slide.dataset["top"]),
+          missing: JSON.parse(slide.dataset["missing"]!) as string[],
+          buttons: [...slide.querySelectorAll("button")].map(boxOf),
+        });
+        document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+      }
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    return slides;
+  });
+
+/** The test of a picture asks for about twenty. */
+const answerLabelsMax = 24;
+
+const isInside = (inner: Box, outer: Box) =>
+  inner.left >= outer.left &&
+  inner.right <= outer.right &&
+  inner.top >= outer.top &&
+  inner.bottom <= outer.bottom;
+
+const letters = (text: string) => text.replaceAll(/\s/g, "");
+
+/** `wanted`: the texts that must be on the slide in full. */
+export function faultsOf(slide: LaidOut, wanted: readonly string[]): string[] {
+  const { kind, labels, missing, buttons } = slide;
+  const written = letters(labels.map(({ text }) => text).join(""));
+  const inPicture = labels.filter(({ box }) => box.top > slide.top).length;
+  const isCut = (box: Box) =>
+    !isInside(box, slide.box) || buttons.some((button) => overlaps(box, button) && !isInside(box, button));
+  return [
+    ...wanted
+      .filter((text) => !written.includes(letters(text)))
+      .map((text) => `"${text}" is not there in full`),
+    ...missing.map((text) => `no room for "${text}"`),
+    ...labels.flatMap(({ text, size, box }, index) => [
+      ...(size < sizeMin - 0.01 ? [`"${text}" has ${size.toFixed(1)} px`] : []),
+      ...(isCut(box) ? [`"${text}" is cut off`] : []),
+      ...labels
+        .slice(0, index)
+        .filter((other) => overlaps(box, other.box))
+        .map((other) => `"${text}" overlaps "${other.text}"`),
+    ]),
+    ...(kind === "answer" && inPicture > answerLabelsMax ? [`the picture has ${inPicture} labels`] : []),
+  ];
+}

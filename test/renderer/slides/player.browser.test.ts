@@ -1,0 +1,216 @@
+/** The player in the real window, over a real lab. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { beforeAll, beforeEach, expect, it } from "vitest";
+import { Axe } from "../shell/axe.ts";
+import { useRealWindow } from "../shell/real-window.ts";
+import { goOnTo, playLesson, slideIn } from "./ways.ts";
+
+const lessonOf = (number: number, name: string, sent: string) => `
+name: ${name}
+lesson: ${number}
+setting: Two nodes, and one <b>message</b>.
+predict: What happened before the arrival?
+choices: [Nothing, The send, Everything]
+right: The send
+answer: The send happened before the arrival.
+about: Messages carry causality.
+cluster: { nodes: [A, B] }
+steps:
+  - do: { local: { node: B, text: early } }
+    caption: B begins.
+  - after: 50ms
+    do: { tell: { node: A, to: B, text: m1 } }
+    caption: A sends m1.
+    look: [sent]
+  - when: { event: { node: B, type: receive, name: TELL } }
+    do: { note: It has arrived. }
+label:
+  sent: { node: A, type: send, name: TELL }
+  arrived: { node: B, type: receive, name: TELL }
+  shown: { node: A, type: send, name: TELL, text: ${sent} }
+expect:
+  - before: [sent, arrived]
+proof: { look: [shown, arrived] }
+changes:
+  - instead: B says early
+    what: B says late
+    set: { steps.1.do: { local: { node: B, text: late } } }
+    answer: The word does not matter.
+    proof: { look: [arrived] }
+    expect: [{ before: [sent, arrived] }]
+`;
+const [first, second] = [
+  { lesson: 91, name: "One message" },
+  { lesson: 92, name: "A wrong label" },
+];
+
+const real = useRealWindow(2);
+const { button } = real;
+let page: Page;
+beforeAll(() => {
+  const folder = join(real.running.dataDir, "scenarios");
+  mkdirSync(folder);
+  writeFileSync(join(folder, "one.yaml"), lessonOf(first.lesson, first.name, "m1"));
+  writeFileSync(join(folder, "wrong.yaml"), lessonOf(second.lesson, second.name, "m2"));
+});
+beforeEach(async () => {
+  ({ page } = real);
+  await playLesson(page, first);
+});
+
+const press = (key: string) => page.keyboard.press(key);
+const written = (text: string) => slideIn(page).getByText(text, { exact: true });
+const links = () => page.getByRole("list", { name: "Events of this slide" }).getByRole("button");
+
+it("asks first, gives nothing away, and says whether the prediction was right", async () => {
+  const axe = new Axe(real);
+  await written("Two nodes, and one <b>message</b>.").waitFor();
+  await press("Space");
+  await button("Everything").click();
+  await page.getByRole("button", { name: "Everything", pressed: true }).waitFor();
+  await axe.look("the question", "body");
+  await press("i");
+  expect(await page.locator("body").textContent()).not.toMatch(/causality|send happened|Explanation|right/);
+  await goOnTo(page, "answer");
+  await written("Not what you predicted").waitFor();
+  await real.panel("spoken").getByText("You predicted “Everything”. The answer is “The send”.").waitFor();
+
+  await press("Home");
+  await press("ArrowRight");
+  await press("2");
+  await goOnTo(page, "answer");
+  await written("You were right").waitFor();
+  await button("Explanation").click();
+  const explanation = page.getByRole("complementary", { name: "Explanation" });
+  await explanation.getByText("Messages carry causality.").waitFor();
+  await explanation.getByText("The one expectation holds.").waitFor();
+  await axe.look("the answer", "body");
+
+  await press("End");
+  await written("late").waitFor();
+  await press("PageDown");
+  await page.getByText("End of the lesson").waitFor();
+  await page.getByRole("button", { name: /^Next lesson/ }).click();
+  await page
+    .getByRole("alert")
+    .getByText(/^wrong\.yaml:\d+: no event of this run matches the label "shown"/)
+    .waitFor();
+  expect(axe.found.join("\n")).toBe("");
+  expect(real.complaints).toEqual([]);
+});
+
+it("shows the cone of an event, and the same moment in the lab, and comes back", async () => {
+  await goOnTo(page, "answer");
+  const cone = written("future");
+  await slideIn(page).locator("path[data-target]").first().click();
+  await cone.waitFor();
+  await press("Escape");
+  await cone.waitFor({ state: "detached" });
+  await press("]");
+  await links().and(page.locator('[aria-pressed="true"]')).getByText(/early/).waitFor();
+  await links()
+    .getByText(/^B received/)
+    .click();
+  await button("Explore in the lab").click();
+  await real
+    .panel("inspector")
+    .getByText(/B received/)
+    .first()
+    .waitFor();
+  expect(await page.getByRole("region", { name: "Question" }).count()).toBe(0);
+  await button("Back to the slide").click();
+  await slideIn(page, "answer").waitFor();
+
+  // An earlier slide shows the lab only up to its moment.
+  await press("Home");
+  await goOnTo(page, "step");
+  await press("x");
+  await real.panel("timeline").getByText("early").first().waitFor();
+  expect(await real.panel("timeline").locator("svg").getByText("m1").count()).toBe(0);
+  expect(await page.getByText("Messages carry causality.").count()).toBe(0);
+});
+
+it("opens as its deck from the recordings, and runs on real processes from there", async () => {
+  await goOnTo(page, "step");
+  await real.command("Go to Recordings");
+  await real
+    .panel("recordings")
+    .getByRole("listitem")
+    .filter({ hasText: first.name })
+    .getByRole("button")
+    .first()
+    .click();
+  await slideIn(page, 0).waitFor();
+  await button("More").click();
+  await page.getByRole("menuitem", { name: "Run on real processes" }).click();
+  await page.getByRole("progressbar", { name: "Steps carried out" }).waitFor();
+  await slideIn(page, 0).waitFor();
+  await goOnTo(page, "answer");
+  await press("i");
+  await page.getByText("This run: on real processes").waitFor();
+});
+
+it("presents on the full screen with the display awake, and blanks", async () => {
+  // A test cannot see whether a display sleeps, so it counts the page's requests for the lock.
+  await page.evaluate(() => {
+    const note = (what: string) =>
+      (document.body.dataset["lock"] = `${document.body.dataset["lock"] ?? ""}${what}`);
+    navigator.wakeLock.request = async () =>
+      (note("+"), { release: async () => void note("-") }) as WakeLockSentinel;
+  });
+  const locks = () => page.locator("body").getAttribute("data-lock");
+  await button("Present").click();
+  await page.waitForFunction(() => document.fullscreenElement !== null);
+  expect(await real.panel("slides-bar").count()).toBe(0);
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  await expect.poll(locks).toBe("++");
+  await press("b");
+  await button("Show the slide again").waitFor();
+  await press("PageDown");
+  await button("Show the slide again").waitFor({ state: "detached" });
+  await slideIn(page, 0).waitFor();
+  // This is all that a page learns of the Escape that leaves the full screen.
+  await page.evaluate(() => document.exitFullscreen());
+  await real.panel("slides-bar").waitFor();
+  await expect.poll(locks).toBe("++--");
+});
+
+it("keeps the notes in a window of their own, where the clicker works too", async () => {
+  const [notes] = await Promise.all([page.waitForEvent("popup"), press("n")]);
+  await notes.getByRole("region", { name: "Notes" }).getByText("Messages carry causality.").waitFor();
+  await notes.getByRole("region", { name: "Next" }).locator('[data-kind="question"]').waitFor();
+  await notes.getByRole("timer").waitFor();
+  await notes.keyboard.press("PageDown");
+  await slideIn(page, "question").waitFor();
+  expect(await page.locator("body").textContent()).not.toContain("causality");
+  await press("PageDown");
+  await notes.getByRole("heading", { name: "Slide 3 of 6" }).waitFor();
+  await press("f");
+  await page.waitForFunction(() => document.fullscreenElement !== null);
+  await Promise.all([notes.waitForEvent("close"), press("l")]);
+  await real.panel("slides-bar").waitFor();
+  expect(real.complaints).toEqual([]);
+});
+
+it("fits an upright phone, where a swipe turns the slide", async () => {
+  await page.setViewportSize({ width: 360, height: 700 });
+  await expect.poll(async () => (await slideIn(page).boundingBox())!.width).toBeCloseTo(360, 0);
+  expect((await slideIn(page).boundingBox())!.height).toBeGreaterThan(500);
+  for (const control of await page.getByRole("button").all()) {
+    const { x, width } = (await control.boundingBox())!;
+    expect(x + width).toBeLessThanOrEqual(360);
+  }
+  const device = await page.context().newCDPSession(page);
+  await device.send("Emulation.setTouchEmulationEnabled", { enabled: true });
+  const swipe = async (from: number, to: number) => {
+    await device.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x: from, y: 500 }] });
+    await device.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [{ x: to, y: 510 }] });
+    await device.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  };
+  await swipe(300, 100);
+  await slideIn(page, 1).waitFor();
+  await swipe(100, 300);
+  await slideIn(page, 0).waitFor();
+});
