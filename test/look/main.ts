@@ -1,6 +1,6 @@
 /**
- * `npm run -s look -- <folder>`: plays every card and every scenario in a real browser and leaves a picture of each
- * last step, so that anybody can look at them one by one.
+ * `npm run -s look -- <folder>`: plays every card, lesson and scenario in a real browser and leaves a picture of each
+ * answer or last step, so that anybody can look at them one by one.
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -9,8 +9,10 @@ import type { Page } from "playwright-core";
 import { WebSocket } from "ws";
 import { connectToLab } from "../../main/web/connect.ts";
 import { lessons } from "../../renderer/lessons/lessons.ts";
+import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { launchBrowser } from "../browser.ts";
-import { command, goTo, liveSign } from "../renderer/shell/ways.ts";
+import { command, liveSign } from "../renderer/shell/ways.ts";
+import { nextSlide, playLesson, slideIn } from "../renderer/slides/ways.ts";
 import { writeOnBothSides } from "../renderer/timeline/story/by-hand.ts";
 import setup from "../setup.ts";
 import { withShownLab } from "../shown-lab.ts";
@@ -19,9 +21,10 @@ const themes = ["light", "dark", "projector"];
 const sizes = ["1024x768", "1920x1080"];
 const usage = `npm run -s look -- <folder> [--theme ${themes.join(",")}] [--size ${sizes.join(",")}] [--only <words>] [--every-step] [--lecture] [--readme]
 
-Plays each card and each scenario and writes a picture of its last step into the folder. Without options: the light
-theme at ${sizes[0]}. --readme takes only the README's picture, assets/window.png, anew.
---only takes a part of a title; --every-step leaves a picture of each step; --lecture shows them in lecture mode.
+Plays each card, lesson and scenario, and writes a picture of its answer or last step into the folder. Without
+options: the light theme at ${sizes[0]}. --readme takes only the README's picture, assets/window.png, anew.
+--only takes a part of a title or file name; --every-step leaves a picture of each slide and step.
+--lecture shows cards and scenarios without slides in lecture mode. Slides are always presented.
 `;
 
 const { values, positionals } = parseArgs({
@@ -123,33 +126,51 @@ async function turnLecture(page: Page): Promise<void> {
   if (values.lecture) await page.keyboard.press("l");
 }
 
-async function playScenarios(looks: Looks): Promise<void> {
+/** Presented, so that a picture has nothing but the slide. */
+async function playSlides(looks: Looks, lesson: ScenarioInfo): Promise<void> {
   const { page } = looks;
-  await goTo(page, "Lessons");
-  const list = page.getByRole("list", { name: "Scenarios" }).getByRole("button");
-  await list.first().waitFor();
-  const titles = await list.allInnerTexts();
-  for (const text of titles) {
-    const title = text.replaceAll(/\s+/g, " ").trim();
-    if (!isWanted(title)) continue;
-    await goTo(page, "Lessons");
-    await list.nth(titles.indexOf(text)).click();
-    await page.getByRole("button", { name: "Simulate" }).click();
-    await page.getByText("Recorded session").waitFor();
-    // A storm has no steps.
-    const next = page.getByRole("button", { name: "Next step", exact: true });
-    // While a long recording is read, it stands at its end.
-    await page.evaluate("window.__lightcone.idle()");
-    await turnLecture(page);
-    for (let step = 0; ; step++) {
-      if (values["every-step"]) await keep(looks, `scenario-${nameOf(title)}-${step}`);
-      if ((await next.count()) === 0 || (await next.isDisabled())) break;
-      await next.click();
-    }
-    if (!values["every-step"]) await keep(looks, `scenario-${nameOf(title)}`);
-    await turnLecture(page);
-    await page.getByRole("button", { name: "Back to live" }).click();
-    await liveSign(page).waitFor();
+  await playLesson(page, lesson);
+  await page.keyboard.press("l");
+  for (let number = 1, isThere = true; isThere; number++) {
+    const kind = await slideIn(page).getAttribute("data-kind");
+    if (values["every-step"])
+      await keep(looks, `lesson-${lesson.id}-${String(number).padStart(2, "0")}-${kind}`);
+    else if (kind === "answer") await keep(looks, `lesson-${lesson.id}`);
+    isThere = await nextSlide(page);
+  }
+  await page.keyboard.press("l");
+  await command(page, "Go to Lab");
+}
+
+async function playSteps(looks: Looks, { id, name }: ScenarioInfo): Promise<void> {
+  const { page } = looks;
+  await command(page, "Run a scenario");
+  const title = page.getByText(name, { exact: true });
+  await page.getByRole("list", { name: "Scenarios" }).getByRole("button").filter({ has: title }).click();
+  await page.getByRole("button", { name: "Simulate" }).click();
+  await page.getByText("Recorded session").waitFor();
+  // A storm has no steps.
+  const next = page.getByRole("button", { name: "Next step", exact: true });
+  // While a long recording is read, it stands at its end.
+  await page.evaluate("window.__lightcone.idle()");
+  await turnLecture(page);
+  for (let step = 0; ; step++) {
+    if (values["every-step"]) await keep(looks, `scenario-${id}-${step}`);
+    if ((await next.count()) === 0 || (await next.isDisabled())) break;
+    await next.click();
+  }
+  if (!values["every-step"]) await keep(looks, `scenario-${id}`);
+  await turnLecture(page);
+}
+
+async function playScenarios(looks: Looks, url: string): Promise<void> {
+  const lab = await connectToLab(url, (...given) => new WebSocket(...given));
+  const { scenarios } = await lab.call("scenario.list", {});
+  lab.close();
+  for (const scenario of scenarios.filter(({ id, name }) => isWanted(`${id} ${name}`))) {
+    await (scenario.hasSlides ? playSlides : playSteps)(looks, scenario);
+    await looks.page.getByRole("button", { name: "Back to live" }).click();
+    await liveSign(looks.page).waitFor();
   }
 }
 
@@ -163,7 +184,7 @@ async function lookAt(url: string, size: string): Promise<void> {
     await liveSign(page).waitFor();
     const looks = { page, size };
     await playCards(looks);
-    await playScenarios(looks);
+    await playScenarios(looks, url);
   } finally {
     await browser.close();
   }

@@ -1,5 +1,5 @@
-/** Scenarios and hunts in the window, over a real lab: started, played, revealed, and opened at their proof. */
-import { mkdirSync, writeFileSync } from "node:fs";
+/** Scenarios without slides and hunts in the window, over a real lab: started, played, revealed, and opened at their proof. */
+import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
@@ -19,11 +19,20 @@ expect:
 `;
 const patient = `
 name: Patience
+lesson: 91
 cluster: { nodes: [A, B] }
 steps:
   - do: { note: Wait. }
   - after: 5m
     do: { note: Over. }
+expect: []
+`;
+const logs = `
+name: Logs beside the timeline
+cluster: { nodes: [A, B, C], replication: { consistency: strong } }
+steps:
+  - do: { put: { node: A, key: k, value: v } }
+    show: raft
 expect: []
 `;
 const misspelt = "name: Misspelt\nstep: []\n";
@@ -36,7 +45,9 @@ describe("scenarios in the window", () => {
   beforeAll(() => {
     const folder = join(real.running.dataDir, "scenarios");
     mkdirSync(folder);
+    copyFileSync(join(import.meta.dirname, "without-slides.yaml"), join(folder, "without-slides.yaml"));
     writeFileSync(join(folder, "twice.yaml"), twice);
+    writeFileSync(join(folder, "logs.yaml"), logs);
     writeFileSync(join(folder, "patient.yaml"), patient);
     writeFileSync(join(folder, "misspelt.yaml"), misspelt);
   });
@@ -44,6 +55,7 @@ describe("scenarios in the window", () => {
     ({ page, running } = real);
   });
 
+  const toScenarios = () => real.command("Run a scenario");
   const scenario = (name: RegExp) =>
     page.getByRole("list", { name: "Scenarios" }).getByRole("button", { name });
   const isFocused = (name: RegExp) =>
@@ -56,11 +68,11 @@ describe("scenarios in the window", () => {
   const expectations = () => outcome().getByRole("list", { name: "Expectations" }).getByRole("button");
   const selectedEvent = (name: string) => panel("inspector").getByRole("heading", { name });
 
-  it("plays a lesson: simulated, step by step, the answer hidden until it is asked for, then its proof", async () => {
+  it("plays a scenario: simulated, step by step, the answer hidden until it is asked for, then its proof", async () => {
     // The inspector then calls events by their recorded names.
     await real.showDetail("messages");
-    await real.goTo("Lessons");
-    await scenario(/Happened-before/).click();
+    await toScenarios();
+    await scenario(/Without slides/).click();
     // The explanation comes after the answer.
     expect(await panel("lessons").getByText("Follow the arrows").count()).toBe(0);
     await page.getByLabel("Seed", { exact: true }).fill("4");
@@ -92,7 +104,7 @@ describe("scenarios in the window", () => {
     await asked().getByText("Did e happen before that?").waitFor();
     await button("Show the answer").click();
     await asked().getByText("both pairs are concurrent.").waitFor();
-    await asked().getByRole("button", { name: "Next lesson: The reply before the question" }).waitFor();
+    await asked().getByRole("button", { name: "Next lesson: Patience" }).waitFor();
     await outcome().getByText("Follow the arrows").waitFor();
     await outcome().getByText("All 4 expectations hold.").click();
     const concurrent = expectations().filter({ hasText: "d ∥ e" });
@@ -122,8 +134,8 @@ describe("scenarios in the window", () => {
   });
 
   it("shows the answer when the end of the recording is reached, and runs again with another seed", async () => {
-    await real.goTo("Lessons");
-    await scenario(/Happened-before/).click();
+    await toScenarios();
+    await scenario(/Without slides/).click();
     await page.getByLabel("Seed", { exact: true }).fill("4");
     await page.getByLabel("Seed", { exact: true }).press("Enter");
     await strip().waitFor();
@@ -137,19 +149,23 @@ describe("scenarios in the window", () => {
     await expect.poll(() => button("Next step").isDisabled()).toBe(true);
     await page.keyboard.press("Home");
     await expect.poll(() => page.getByLabel("Moment shown").getAttribute("aria-valuetext")).toBe("0.000 s");
-    await real.goTo("Lessons");
+    await toScenarios();
     await button("Simulate").click();
     await opening().waitFor();
     expect(await expectations().count()).toBe(0);
     await button("Run again with another seed").click();
     await outcome().getByText("simulated, seed 5").waitFor();
     await opening().waitFor();
+    await button("Back to live").click();
+    await toScenarios();
+    await button("Open the recording").click();
+    await opening().waitFor();
   });
 
   const newestSeen = () => page.evaluate(() => window.__lightcone.events().at(-1)?.id ?? 0);
 
   it("runs a scenario on real processes beside the cluster, and cancels it when told", async () => {
-    await real.goTo("Lessons");
+    await toScenarios();
     await scenario(/Patience/).click();
     await button("Run on real processes").click();
     await outcome().getByRole("progressbar", { name: "Steps carried out" }).waitFor();
@@ -164,27 +180,12 @@ describe("scenarios in the window", () => {
     await outcome().getByText("Cancelled in step 1 of 2.").waitFor();
     await real.goTo("Lab");
     await real.live().waitFor();
-    await real.goTo("Lessons");
     await expect.poll(async () => (await running.state()).studio.run?.status).toBe("cancelled");
-    await scenario(/Happened-before/).click();
-    await button("Run on real processes").click();
-    await outcome().getByText("on real processes, seed 1").waitFor();
-    await page.getByText("Recorded session").waitFor();
-    await opening().waitFor();
-    await page.keyboard.press("PageDown");
-    await button("Show the answer").click();
-    await outcome().getByText("All 4 expectations hold.").waitFor();
-    await button("Back to live").click();
-    await real.live().waitFor();
-    await real.goTo("Lessons");
-    await outcome().getByText("both pairs are concurrent.").waitFor();
-    await button("Open the recording").click();
-    await strip().waitFor();
   });
 
   it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
-    await real.goTo("Lessons");
-    await scenario(/A stale leader reads, cured/).click();
+    await toScenarios();
+    await scenario(/Logs beside/).click();
     await button("Simulate").click();
     await opening().waitFor();
     await page.keyboard.press("PageDown");
@@ -197,7 +198,7 @@ describe("scenarios in the window", () => {
   });
 
   it("says what is wrong in a file, and where one's own go", async () => {
-    await real.goTo("Lessons");
+    await toScenarios();
     await scenario(/misspelt/).click();
     await panel("lessons")
       .getByText(/^misspelt\.yaml:2: /)
@@ -206,7 +207,7 @@ describe("scenarios in the window", () => {
     await panel("lessons")
       .getByText(join(running.dataDir, "scenarios", "misspelt.yaml"))
       .waitFor();
-    await scenario(/Happened-before/).click();
+    await scenario(/Without slides/).click();
     await page.getByLabel("Seed", { exact: true }).fill("many");
     await page.getByText(/^A seed is a whole number/).waitFor();
     await expect.poll(() => button("Simulate").isDisabled()).toBe(true);

@@ -62,7 +62,11 @@ describe("the window for everybody", () => {
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();
     await axe.look("a lecture", "body");
     await page.keyboard.press("l");
-    await real.goTo("Lessons");
+    await real.command("Run a scenario");
+    await page
+      .getByRole("list", { name: "Scenarios" })
+      .getByRole("button", { name: "A quorum made linearizable" })
+      .click();
     await button("Simulate").click();
     await page.getByText("Recorded session").waitFor();
     await button("Next step").click();
