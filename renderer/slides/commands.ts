@@ -1,5 +1,5 @@
 /** The player by key and from the palette. Clickers send arrows or Page Up and Page Down. */
-import type { WindowCommand } from "../base/commands.ts";
+import { runCommand, type WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import {
   backToSlides,
@@ -100,6 +100,14 @@ export const slideCommands: readonly WindowCommand[] = [
     keys: ["N"],
     words: "presenter speaker second display projector",
     run: presentWithNotes,
+  }),
+  // Many clickers send this key for their blank button.
+  onSlides({
+    id: "slide.blank",
+    title: "Blank the screen with a clicker",
+    keys: ["."],
+    keyOnly: true,
+    run: () => void runCommand("lecture.blank"),
   }),
   onSlides({
     id: "slide.full",

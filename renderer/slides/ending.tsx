@@ -15,7 +15,8 @@ export function Ending({ deck }: { readonly deck: Deck }) {
   const isPage = useLab((state) => state.isPage);
   const scenarios = useStudio((state) => state.scenarios);
   useEffect(() => (lesson === null ? undefined : watchScenarios()), [lesson]);
-  const next = lesson === null || path !== null ? null : lessonAfter(scenarios ?? [], lesson);
+  const decks = (scenarios ?? []).filter(({ hasSlides }) => hasSlides);
+  const next = lesson === null || path !== null ? null : lessonAfter(decks, lesson);
   const again = () => (path === null ? useSlides.setState(atStart) : void playLesson(path.lessons[0]!));
   const toLessons = () => labStore.getState().openPlace("lessons");
   return (
@@ -25,7 +26,8 @@ export function Ending({ deck }: { readonly deck: Deck }) {
       <div>
         {next !== null && (
           <Button variant="primary" icon={ArrowRight} onClick={() => void playLessons([next.id])}>
-            Next lesson: {next.name}
+            {/* A name may give the answer away. */}
+            Next lesson: {next.summary ?? next.name}
           </Button>
         )}
         <Button icon={RotateCcw} onClick={again}>

@@ -8,7 +8,7 @@ import { playLessons } from "./open.ts";
 
 const commandOf = ({ id, lesson, name }: ScenarioInfo): WindowCommand => ({
   id: `play.${id}`,
-  title: `Lesson ${lesson}: ${name}`,
+  title: `Lesson${lesson === null ? "" : ` ${lesson}`}: ${name}`,
   group: "Lessons",
   slides: "too",
   run: () => playLessons([id]),
@@ -21,7 +21,7 @@ export function useLessonCommands(): number {
     let remove: (() => void) | null = () => undefined;
     const add = ({ scenarios }: { readonly scenarios: readonly ScenarioInfo[] }) => {
       if (remove === null) return;
-      const lessons = inOrder(scenarios).filter(({ lesson, error }) => lesson !== null && error === null);
+      const lessons = inOrder(scenarios).filter(({ hasSlides }) => hasSlides);
       remove = registerCommands(lessons.map(commandOf));
       setCount(lessons.length);
     };

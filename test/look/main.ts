@@ -11,7 +11,7 @@ import { connectToLab } from "../../main/web/connect.ts";
 import { lessons } from "../../renderer/lessons/lessons.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { launchBrowser } from "../browser.ts";
-import { command, liveSign } from "../renderer/shell/ways.ts";
+import { command, listScenarios, liveSign } from "../renderer/shell/ways.ts";
 import { nextSlide, playLesson, slideIn } from "../renderer/slides/ways.ts";
 import { writeOnBothSides } from "../renderer/timeline/story/by-hand.ts";
 import setup from "../setup.ts";
@@ -144,7 +144,7 @@ async function playSlides(looks: Looks, lesson: ScenarioInfo): Promise<void> {
 
 async function playSteps(looks: Looks, { id, name }: ScenarioInfo): Promise<void> {
   const { page } = looks;
-  await command(page, "Run a scenario");
+  await listScenarios(page);
   const title = page.getByText(name, { exact: true });
   await page.getByRole("list", { name: "Scenarios" }).getByRole("button").filter({ has: title }).click();
   await page.getByRole("button", { name: "Simulate" }).click();

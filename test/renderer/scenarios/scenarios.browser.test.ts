@@ -55,7 +55,6 @@ describe("scenarios in the window", () => {
     ({ page, running } = real);
   });
 
-  const toScenarios = () => real.command("Run a scenario");
   const scenario = (name: RegExp) =>
     page.getByRole("list", { name: "Scenarios" }).getByRole("button", { name });
   const isFocused = (name: RegExp) =>
@@ -71,7 +70,7 @@ describe("scenarios in the window", () => {
   it("plays a scenario: simulated, step by step, the answer hidden until it is asked for, then its proof", async () => {
     // The inspector then calls events by their recorded names.
     await real.showDetail("messages");
-    await toScenarios();
+    await real.listScenarios();
     await scenario(/Without slides/).click();
     // The explanation comes after the answer.
     expect(await panel("lessons").getByText("Follow the arrows").count()).toBe(0);
@@ -134,7 +133,7 @@ describe("scenarios in the window", () => {
   });
 
   it("shows the answer when the end of the recording is reached, and runs again with another seed", async () => {
-    await toScenarios();
+    await real.listScenarios();
     await scenario(/Without slides/).click();
     await page.getByLabel("Seed", { exact: true }).fill("4");
     await page.getByLabel("Seed", { exact: true }).press("Enter");
@@ -149,7 +148,7 @@ describe("scenarios in the window", () => {
     await expect.poll(() => button("Next step").isDisabled()).toBe(true);
     await page.keyboard.press("Home");
     await expect.poll(() => page.getByLabel("Moment shown").getAttribute("aria-valuetext")).toBe("0.000 s");
-    await toScenarios();
+    await real.listScenarios();
     await button("Simulate").click();
     await opening().waitFor();
     expect(await expectations().count()).toBe(0);
@@ -157,7 +156,7 @@ describe("scenarios in the window", () => {
     await outcome().getByText("simulated, seed 5").waitFor();
     await opening().waitFor();
     await button("Back to live").click();
-    await toScenarios();
+    await real.listScenarios();
     await button("Open the recording").click();
     await opening().waitFor();
   });
@@ -165,7 +164,7 @@ describe("scenarios in the window", () => {
   const newestSeen = () => page.evaluate(() => window.__lightcone.events().at(-1)?.id ?? 0);
 
   it("runs a scenario on real processes beside the cluster, and cancels it when told", async () => {
-    await toScenarios();
+    await real.listScenarios();
     await scenario(/Patience/).click();
     await button("Run on real processes").click();
     await outcome().getByRole("progressbar", { name: "Steps carried out" }).waitFor();
@@ -184,7 +183,7 @@ describe("scenarios in the window", () => {
   });
 
   it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
-    await toScenarios();
+    await real.listScenarios();
     await scenario(/Logs beside/).click();
     await button("Simulate").click();
     await opening().waitFor();
@@ -198,7 +197,7 @@ describe("scenarios in the window", () => {
   });
 
   it("says what is wrong in a file, and where one's own go", async () => {
-    await toScenarios();
+    await real.listScenarios();
     await scenario(/misspelt/).click();
     await panel("lessons")
       .getByText(/^misspelt\.yaml:2: /)

@@ -62,7 +62,7 @@ describe("the window for everybody", () => {
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();
     await axe.look("a lecture", "body");
     await page.keyboard.press("l");
-    await real.command("Run a scenario");
+    await real.listScenarios();
     await page
       .getByRole("list", { name: "Scenarios" })
       .getByRole("button", { name: "A quorum made linearizable" })

@@ -137,10 +137,9 @@ it("opens as its deck from the recordings, and runs on real processes from there
   await real.command("Go to Recordings");
   await real
     .panel("recordings")
-    .getByRole("listitem")
+    .getByRole("row")
     .filter({ hasText: first.name })
-    .getByRole("button")
-    .first()
+    .getByRole("button", { name: "Open", exact: true })
     .click();
   await slideIn(page, 0).waitFor();
   await button("More").click();
