@@ -4,7 +4,8 @@ import type { LabStore } from "../base/store.ts";
 import { stepsOf } from "./steps.ts";
 import { beginIn, goToNeighbour } from "./studio.ts";
 
-const hasSteps = ({ history }: LabStore) => stepsOf(history.lab).length > 0;
+/** Only in the lab, so that a clicker does not lead there from another place. */
+const hasSteps = ({ history, place }: LabStore) => place === "lab" && stepsOf(history.lab).length > 0;
 
 export const scenarioCommands: readonly WindowCommand[] = [
   {

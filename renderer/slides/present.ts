@@ -22,8 +22,10 @@ type Managed = Window & {
 export const usePresenting = create<{
   /** The presenter's window. */
   readonly notes: Window | null;
+  /** The display for the slides, while the notes have another one. */
+  readonly audience: Display | null;
   readonly isFullScreen: boolean;
-}>()(() => ({ notes: null, isFullScreen: false }));
+}>()(() => ({ notes: null, audience: null, isFullScreen: false }));
 
 export const isPresenting = ({ slides, lecture }: LabStore): boolean =>
   slides === "shown" && lecture !== "off";
@@ -31,9 +33,10 @@ export const isPresenting = ({ slides, lecture }: LabStore): boolean =>
 const stop = () => labStore.setState({ lecture: "off" });
 
 /** A frame or a phone may refuse. The slide then fills the page instead. */
-export async function fillScreen(screen?: Display): Promise<void> {
+export async function fillScreen(): Promise<void> {
   if (!document.fullscreenEnabled) return;
-  const options = { navigationUI: "hide", ...(screen !== undefined && { screen }) } as const;
+  const screen = usePresenting.getState().audience;
+  const options = { navigationUI: "hide", ...(screen !== null && { screen }) } as const;
   await document.documentElement.requestFullscreen(options).catch(() => undefined);
 }
 
@@ -73,7 +76,8 @@ export async function presentWithNotes(): Promise<void> {
   const opened = usePresenting.getState().notes;
   if (opened !== null) return opened.focus();
   const displays = await twoDisplays();
-  if (displays !== null) await fillScreen(displays.audience);
+  usePresenting.setState({ audience: displays?.audience ?? null });
+  if (displays !== null) await fillScreen();
   const place = displays === null ? "width=1100,height=700" : placeOn(displays.presenter);
   const notes = window.open("about:blank", presenterWindowName, `popup,${place}`);
   if (notes === null) {
@@ -112,7 +116,7 @@ function present(signal: AbortSignal): void {
   addEventListener("pagehide", closeNotes, { signal });
   signal.addEventListener("abort", () => {
     closeNotes();
-    usePresenting.setState({ notes: null, isFullScreen: false });
+    usePresenting.setState({ notes: null, audience: null, isFullScreen: false });
     if (document.fullscreenElement !== null) void document.exitFullscreen();
   });
   keepAwake(signal);
