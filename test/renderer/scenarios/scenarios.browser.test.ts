@@ -27,14 +27,6 @@ steps:
     do: { note: Over. }
 expect: []
 `;
-const logs = `
-name: Logs beside the timeline
-cluster: { nodes: [A, B, C], replication: { consistency: strong } }
-steps:
-  - do: { put: { node: A, key: k, value: v } }
-    show: raft
-expect: []
-`;
 const misspelt = "name: Misspelt\nstep: []\n";
 
 describe("scenarios in the window", () => {
@@ -47,7 +39,6 @@ describe("scenarios in the window", () => {
     mkdirSync(folder);
     copyFileSync(join(import.meta.dirname, "without-slides.yaml"), join(folder, "without-slides.yaml"));
     writeFileSync(join(folder, "twice.yaml"), twice);
-    writeFileSync(join(folder, "logs.yaml"), logs);
     writeFileSync(join(folder, "patient.yaml"), patient);
     writeFileSync(join(folder, "misspelt.yaml"), misspelt);
   });
@@ -184,7 +175,7 @@ describe("scenarios in the window", () => {
 
   it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
     await real.listScenarios();
-    await scenario(/Logs beside/).click();
+    await scenario(/A stale leader reads, cured/).click();
     await button("Simulate").click();
     await opening().waitFor();
     await page.keyboard.press("PageDown");

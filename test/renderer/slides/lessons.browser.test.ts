@@ -1,6 +1,5 @@
 /** Every slide of every lesson, presented at 1024 × 768: the last row can read it, and nothing is in the way. */
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { demonstrations, sourceOf } from "../../assets/scenarios.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { faultsOf, type LaidOut, layOutDeck } from "./laid-out.ts";
@@ -24,7 +23,7 @@ const textsOf = ({
   answer,
   why = [],
   changes = [],
-}: Scenario) => [
+}: ReturnType<typeof sourceOf>) => [
   [setting],
   [predict!, ...choices],
   ...steps.flatMap(({ caption }) => (caption === undefined ? [] : [[caption]])),
