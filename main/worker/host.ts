@@ -201,8 +201,8 @@ export class Host {
     const request = this.#nextRequest();
     if (this.#stopped) return answer({ ok: false, error: notDurable }, request);
     this.#calls.add(request, answer);
-    const { isTraceKept, now } = this.#options;
-    const ordered = isTraceKept ? this.#asked.noteStrong(request, asked, token, now()) : null;
+    const { isTraceKept } = this.#options;
+    const ordered = isTraceKept ? this.#asked.noteStrong(request, asked, token, this.#options.now()) : null;
     if (ordered !== null) this.emit(ordered);
     this.input({ kind: "strong", request, asked, token });
   }

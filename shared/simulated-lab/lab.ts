@@ -40,6 +40,8 @@ export class SimulatedLab {
   readonly #options: SimulatedLabOptions;
   #cluster: SimulatedCluster | null = null;
   #clusters = 0;
+  /** Why the cluster cannot go on. */
+  #failure: string | null = null;
   /** Settles when the cluster that is forming is ready. */
   #starting: Promise<void> | null = null;
 
@@ -57,8 +59,17 @@ export class SimulatedLab {
     return this.#cluster?.state() ?? null;
   }
 
+  /** An error in the core leaves the world half way through a step. So the cluster ends, and a new one can be started. */
   advance(virtualMs: number): void {
-    this.#cluster?.advance(virtualMs);
+    if (this.#failure !== null) return;
+    try {
+      this.#cluster?.advance(virtualMs);
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      this.#failure = `The simulated cluster has stopped because of an error in Lightcone (${why}): start a new cluster.`;
+      this.#cluster?.close();
+      this.#options.onNotice({ level: "error", text: this.#failure });
+    }
   }
 
   /** Passes on the events that have happened since the last call. */
@@ -73,6 +84,7 @@ export class SimulatedLab {
     const old = this.#cluster;
     const settings = settingsOf(`simulated-${this.#clusters + 1}`, params);
     this.#clusters += 1;
+    this.#failure = null;
     old?.close();
     this.flush();
     this.#cluster = new SimulatedCluster({
@@ -90,6 +102,7 @@ export class SimulatedLab {
   }
 
   #running(): SimulatedCluster {
+    if (this.#failure !== null) throw new LabError("internal", this.#failure);
     if (this.#cluster === null) throw new LabError("wrong_state", "No cluster runs: start one first.");
     return this.#cluster;
   }

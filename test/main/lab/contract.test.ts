@@ -24,6 +24,12 @@ const subjects: Record<string, () => Promise<Subject>> = {
   },
 };
 
+const refusal = (answer: Promise<unknown>) =>
+  answer.then(
+    () => "not refused",
+    ({ code, message }) => `${code}: ${message}`,
+  );
+
 describe.each(Object.keys(subjects))("a %s lab", (kind) => {
   let lab: Subject;
   beforeAll(async () => void (lab = await subjects[kind]!()));
@@ -32,11 +38,8 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
   const statuses = async () => (await lab.state()).nodes.map(({ status }) => status);
   const valuesAt = async (node: string, key: string, r: number) =>
     (await lab.call("data.get", { node, key, r })).values.map(({ value }) => value).sort();
-  const refusal = (answer: Promise<unknown>) =>
-    answer.then(
-      () => "not refused",
-      ({ code, message }) => `${code}: ${message}`,
-    );
+  const put = (more: object) =>
+    refusal(lab.call("data.put", { node: "node-1", key: "a", value: "1", ...more }));
   const untilReady = () =>
     lab.until(async () => {
       const readiness = new Readiness(true);
@@ -97,8 +100,6 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
   });
 
   it("refuses requests that make no sense", async () => {
-    const put = (more: object) =>
-      refusal(lab.call("data.put", { node: "node-1", key: "a", value: "1", ...more }));
     expect(await put({ node: "node-9" })).toBe(
       'unknown_node: There is no node "node-9" here: the nodes are node-1, node-2, node-3.',
     );

@@ -1,7 +1,8 @@
 /** What only a simulated lab does. The rest is in test/main/lab/contract.test.ts. */
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { Pace } from "../../../shared/contract/state.ts";
+import { Replica } from "../../../shared/replica/replica.ts";
 import { HandEvents } from "../../../shared/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../../shared/saved-scenario/saved-scenario.ts";
 import { History } from "../../../shared/trace/history.ts";
@@ -17,14 +18,15 @@ async function started(pace?: Pace, seed?: number): Promise<DrivenLab> {
 const write = (lab: DrivenLab, node = "node-1") =>
   lab.call("data.put", { node, key: "cart", value: "tea", w: 3 });
 
+const run = async (seed: number) => {
+  const lab = await started("real", seed);
+  await lab.call("load.set", { running: true, opsPerSecond: 50 });
+  await lab.call("node.restart", { node: "node-2" });
+  await lab.pass(1_000);
+  return JSON.stringify(lab.recorded());
+};
+
 it("gives the same events for the same seed and commands, and others for another seed", async () => {
-  const run = async (seed: number) => {
-    const lab = await started("real", seed);
-    await lab.call("load.set", { running: true, opsPerSecond: 50 });
-    await lab.call("node.restart", { node: "node-2" });
-    await lab.pass(1_000);
-    return JSON.stringify(lab.recorded());
-  };
   const first = await run(1);
   expect([first === (await run(1)), first === (await run(2))]).toEqual([true, false]);
 });
@@ -109,6 +111,19 @@ describe("a new cluster", () => {
   it("answers a write that comes while it forms", async () => {
     const lab = new DrivenLab();
     void lab.send("cluster.new", { nodes: 3, preset: "lab" });
+    expect((await write(lab)).successful).toHaveLength(3);
+  });
+
+  it("can be started after an error in the core has stopped the old one", async () => {
+    const lab = await started();
+    const step = vi.spyOn(Replica.prototype, "step").mockImplementationOnce(() => {
+      throw new Error("a bug");
+    });
+    await lab.pass(500);
+    step.mockRestore();
+    expect(lab.notices).toEqual([expect.stringContaining("(a bug): start a new cluster.")]);
+    await expect(write(lab)).rejects.toThrow("start a new cluster");
+    await lab.call("cluster.new", { nodes: 3, preset: "lab" });
     expect((await write(lab)).successful).toHaveLength(3);
   });
 

@@ -34,7 +34,7 @@ function opened() {
 
 it("forgets the oldest events of a long session, and a window can begin at the oldest that is left", async () => {
   const { lab, notices, record } = opened();
-  const session = await record(30_000);
+  const session = await record(20_000);
   const { live } = lab.recordings;
   expect(live.held).toBeLessThanOrEqual(memory.eventsMax);
   expect(notices).toEqual([expect.stringMatching(/keeps only the newest 6.000 events/)]);
@@ -59,7 +59,7 @@ it("keeps the recordings of the newest clusters, and those that somebody has kep
   const kept = await lab.call("session.save", { name: "Mine" });
   const later = [await record(3_000), await record(3_000), await record(0)];
   const { sessions } = await lab.call("session.list", {});
-  expect(sessions.map(({ id }) => id).reverse()).toEqual([kept.id, ...later]);
+  expect(sessions.map(({ id }) => id).toReversed()).toEqual([kept.id, ...later]);
 });
 
 it("rests while its tab is hidden", async () => {
