@@ -2,7 +2,7 @@ import { X } from "lucide-react";
 import { createElement, useEffect } from "react";
 import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { usePointed } from "../base/pointed.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { viewShown } from "../scenarios/look.ts";
 import { shownAlone } from "./views.ts";
@@ -41,12 +41,13 @@ export function Lecture() {
   const pointed = show === null ? null : createElement(shownAlone(viewShown(show)), { isLarge: true });
   const isInCard = useProgress(({ lesson }) => lesson !== null) && !isRecorded;
   const about = useShownStory((shown) => shown.about);
+  const world = useLab(isSimulated) ? "Simulated cluster" : null;
   useLargeType();
   return (
     <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
         <Asked />
-        {!isRecorded && <span className={styles["about"]}>{about}</span>}
+        {!isRecorded && <span className={styles["about"]}>{[world, about].filter(Boolean).join(" · ")}</span>}
         <span className={styles["leave"]}>
           <IconButton
             icon={X}

@@ -32,6 +32,13 @@ it("starts with the lab, and is cut, written on both sides, killed, healed and r
   await labelOf(page, "restarted").waitFor();
   await page.getByRole("button", { name: "1 conflict" }).waitFor();
 
+  await page.getByRole("button", { name: "Present", exact: true }).click();
+  await page
+    .getByRole("main", { name: "Lecture mode" })
+    .getByText(/^Simulated cluster/)
+    .waitFor();
+  await page.getByRole("button", { name: "Leave lecture mode" }).click();
+
   await controls(page)
     .getByRole("button", { name: /^Store/ })
     .click();
