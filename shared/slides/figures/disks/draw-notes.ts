@@ -14,7 +14,7 @@ const gap = 22;
 const leader = 22;
 const widthMax = 700;
 
-export const colourOf = ({ tone, isLoud }: Note): string =>
+const colourOf = ({ tone, isLoud }: Note): string =>
   !isLoud ? "text-3" : tone === "bad" ? "danger" : tone === "good" ? "ok" : "text";
 
 /** If the notes do not fit, quiet ones are left out. */
