@@ -15,17 +15,19 @@ export class Library {
   /** Files in later folders hide earlier ones of the same name. */
   readonly #folders: readonly string[];
   readonly #opened = new Map<string, LoadedScenario>();
+  readonly #known = new Map<string, { readonly stamp: string; readonly info: ScenarioInfo }>();
 
   constructor(folders: readonly string[]) {
     this.#folders = folders;
   }
 
-  /** All scenario files, sorted by name. One that cannot be used has the reason. They are read again each time. */
+  /** All scenario files, sorted by name. One that cannot be used has the reason. Changed files are read again. */
   list(): ScenarioInfo[] {
-    const opened = [...this.#opened.values()].map(({ id, path }) => [id, path] as const);
-    return [...this.#paths(), ...opened].map(([id, path]) => {
+    const ofWindows = [...this.#opened.values()].map(({ id, path }) => [id, path] as const);
+    return [...this.#paths(), ...ofWindows].map(([id, path]) => {
       try {
-        return scenarioInfoOf(this.#opened.get(id) ?? { id, path, ...readScenario(path, basename(path)) });
+        const opened = this.#opened.get(id);
+        return opened === undefined ? this.#infoOf(id, path) : scenarioInfoOf(opened);
       } catch (error) {
         const why = error instanceof Error ? error.message : String(error);
         return {
@@ -60,6 +62,18 @@ export class Library {
     const id = openedId(name);
     this.#opened.set(id, { id, path: name, ...read });
     return id;
+  }
+
+  /** Parsing all lessons would hold up the lab each time that the palette opens. */
+  #infoOf(id: string, path: string): ScenarioInfo {
+    const { ctimeMs, size, ino } = statSync(path, { throwIfNoEntry: false }) ?? {};
+    const stamp = [ctimeMs, size, ino].join();
+    if (this.#known.get(path)?.stamp !== stamp)
+      this.#known.set(path, {
+        stamp,
+        info: scenarioInfoOf({ id, path, ...readScenario(path, basename(path)) }),
+      });
+    return this.#known.get(path)!.info;
   }
 
   #paths(): Map<string, string> {

@@ -23,13 +23,15 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
   const { follow, setCursor } = labStore.getState();
   return (
     <section className={styles["transport"]} aria-label="Time">
-      <IconButton
-        icon={playing ? Pause : Play}
-        label={playing ? "Pause the replay" : isAtEnd ? "Replay from the start" : "Play from here"}
-        keys={isLive ? undefined : "Space"}
-        disabled={empty}
-        onClick={toggle}
-      />
+      {!isPresent && (
+        <IconButton
+          icon={playing ? Pause : Play}
+          label={playing ? "Pause the replay" : isAtEnd ? "Replay from the start" : "Play from here"}
+          keys={isLive ? undefined : "Space"}
+          disabled={empty}
+          onClick={toggle}
+        />
+      )}
       <Moment />
       <div className={styles["strip"]} data-plain={!hasOverview}>
         {overview}

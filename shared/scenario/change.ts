@@ -1,5 +1,5 @@
 /** Changes one thing in a lesson: the scenario of one of its `changes`. */
-import { parseText } from "./parse/document.ts";
+import type { ParsedText } from "./parse/document.ts";
 import { type Problem, ScenarioError } from "./parse/problem.ts";
 import { runProblems } from "./parse/sense.ts";
 import { shaped } from "./parse/shape.ts";
@@ -9,8 +9,7 @@ type Container = Record<string, unknown>;
 const isContainer = (value: unknown): value is Container => typeof value === "object" && value !== null;
 
 /** Throws ScenarioError with the line of the change, when it does not fit the file or makes it wrong. */
-export function changed(text: string, file: string, index: number): Scenario {
-  const parsed = parseText(text, file);
+export function changed(parsed: ParsedText, file: string, index: number): Scenario {
   // Each change gets its own copy, also of the parts that the file repeats by an alias.
   const { changes, why: _, ...source } = JSON.parse(JSON.stringify(parsed.source)) as Container;
   const { set, label, expect, proof } = (changes as Container[])[index]!;

@@ -1,6 +1,6 @@
 /** Reads a scenario file. */
 import { changed } from "./change.ts";
-import { parseText } from "./parse/document.ts";
+import { type ParsedText, parseText } from "./parse/document.ts";
 import { type Problem, ScenarioError } from "./parse/problem.ts";
 import { sensible } from "./parse/sense.ts";
 import { shaped } from "./parse/shape.ts";
@@ -13,7 +13,17 @@ export { ScenarioError } from "./parse/problem.ts";
  * and the line. The problem may be invalid YAML, a wrong shape, or a contradiction (an unknown node, a time that goes
  * backwards, an undefined name).
  */
-export function parseScenario(text: string, fileName: string): Scenario {
+export const parseScenario = (text: string, fileName: string): Scenario =>
+  parseLesson(text, fileName).scenario;
+
+export interface ParsedLesson extends Pick<ParsedText, "lineOf"> {
+  readonly scenario: Scenario;
+  /** The scenarios of its `changes`. */
+  readonly twins: readonly Scenario[];
+}
+
+/** Like `parseScenario`, with what the slides need besides. */
+export function parseLesson(text: string, fileName: string): ParsedLesson {
   const parsed = parseText(text, fileName);
   const refuse = (problems: readonly Problem[]): void => {
     const [first] = problems
@@ -27,6 +37,6 @@ export function parseScenario(text: string, fileName: string): Scenario {
     throw new Error("A scenario was refused without a reason.");
   }
   refuse(sensible(shape.value));
-  for (const index of (shape.value.changes ?? []).keys()) changed(text, fileName, index);
-  return shape.value;
+  const twins = (shape.value.changes ?? []).map((_, index) => changed(parsed, fileName, index));
+  return { scenario: shape.value, twins, lineOf: (path) => parsed.lineOf(path) };
 }

@@ -1,8 +1,7 @@
 /** Simulates the runs of a lesson in which one thing is changed. A window loads this file only when it needs them. */
 import { finish, type Work } from "../causes/work.ts";
 import type { Source } from "../contract/source.ts";
-import { changed } from "../scenario/change.ts";
-import { parseScenario } from "../scenario/parse.ts";
+import { parseLesson } from "../scenario/parse.ts";
 import { virtualMsMax } from "../simulation/simulate.ts";
 import { Simulation } from "../simulation/simulation.ts";
 import { History } from "../trace/history.ts";
@@ -12,10 +11,9 @@ import type { ChangedRun } from "./lesson-deck.ts";
 const happeningsAtOnce = 20;
 
 export function* playingChanges({ kind, text, file, seed }: Source): Work<ChangedRun[]> {
-  const changes = kind === "scenario" ? (parseScenario(text, file).changes ?? []) : [];
+  const changes = kind === "scenario" ? parseLesson(text, file).twins : [];
   const runs: ChangedRun[] = [];
-  for (const index of changes.keys()) {
-    const scenario = changed(text, file, index);
+  for (const [index, scenario] of changes.entries()) {
     const simulation = new Simulation({ scenario, seed, version: "", buggify: false, hasher: null });
     do yield index / changes.length;
     while (simulation.virtualMs < virtualMsMax && simulation.advance(virtualMsMax, happeningsAtOnce));

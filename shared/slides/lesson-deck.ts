@@ -3,9 +3,7 @@
  * runs in which one thing is changed.
  */
 import type { Source } from "../contract/source.ts";
-import { changed } from "../scenario/change.ts";
-import { parseScenario, ScenarioError } from "../scenario/parse.ts";
-import { parseText } from "../scenario/parse/document.ts";
+import { type ParsedLesson, parseLesson, ScenarioError } from "../scenario/parse.ts";
 import { hasSlides } from "../scenario/has-slides.ts";
 import type { ShotOptions } from "../scenario/schema/slides.ts";
 import { labelsOfSlides } from "../scenario/slide-labels.ts";
@@ -32,11 +30,12 @@ export function lessonDeck(
   history: History,
   changes: readonly ChangedRun[] = [],
 ): Deck | null {
-  const scenario = parseScenario(source.text, source.file);
+  const parsed = parseLesson(source.text, source.file);
+  const { scenario } = parsed;
   if (!hasSlides(scenario)) return null;
   const { name, setting, predict, answer, proof = {}, choices = [], right } = scenario;
   const run = new Run(scenario, history);
-  const twins = changes.map((twin, index) => new Run(changed(source.text, source.file, index), twin.history));
+  const twins = changes.map((twin, index) => new Run(parsed.twins[index]!, twin.history));
   const text = setting?.trim() ?? null;
   const scene = { ...slideOf(run, {}, run.start), text };
   const slides: Slide[] = [
@@ -73,7 +72,7 @@ export function lessonDeck(
     choices,
     right: source.holds && right !== undefined ? choices.indexOf(right) : null,
     slides,
-    problems: source.holds ? problemsOf(source, run, twins) : [],
+    problems: source.holds ? problemsOf(source.file, parsed, run, twins) : [],
   };
 }
 
@@ -102,13 +101,11 @@ function slideOf(run: Run, options: ShotOptions, usual?: RecordedEvent): Omit<Sl
   };
 }
 
-function problemsOf({ text, file }: Source, run: Run, twins: readonly Run[]): string[] {
+function problemsOf(file: string, parsed: ParsedLesson, run: Run, twins: readonly Run[]): string[] {
   const absent = labelsOfSlides(run.scenario).filter(({ name, change }) => {
     const its = change === null ? run : twins[change];
     return its !== undefined && its.labelled(name) === undefined;
   });
-  if (absent.length === 0) return [];
-  const parsed = parseText(text, file);
   return absent.map(
     ({ name, path }) =>
       new ScenarioError(

@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { changed } from "../../shared/scenario/change.ts";
 import { judge } from "../../shared/scenario/expectations/judge.ts";
+import { parseLesson } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { Diagram } from "../../shared/slides/diagram/diagram.ts";
 import { labLane } from "../../shared/trace/event.ts";
@@ -45,7 +45,7 @@ it.each(lessons)("%s shows what its run proves", (file) => {
   }
 
   for (const [index, { what }] of scenario.changes!.entries()) {
-    const twin = changed(textOf(file), file, index);
+    const twin = parseLesson(textOf(file), file).twins[index]!;
     const run = simulate({ scenario: twin, seed: 1, version: "test", buggify: false, hasher: null });
     expect(complaints(run.verdict), what).toEqual([]);
     expect(unproven(twin, run.record, run.verdict), what).toEqual([]);

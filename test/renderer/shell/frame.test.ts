@@ -1,7 +1,6 @@
 /** The frame of the window: its first screen, its views and places, and its search field. */
 import type { Locator, Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
-import { places } from "../../../renderer/base/places.ts";
 import { useRealWindow } from "./real-window.ts";
 
 const isFocused = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);
@@ -37,7 +36,7 @@ describe("the frame", () => {
   const heightOf = async (name: string) => (await boxOf(name)).height;
   const theme = () => page.evaluate(() => document.documentElement.dataset["theme"]);
 
-  it("shows timeline, cluster, ring, Merkle diff and the faults without a click, with the places and at most 26 other controls", async () => {
+  it("shows timeline, cluster, ring, Merkle diff and the faults without a click, with at most 30 controls", async () => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await idle();
     for (const name of ["timeline", "cluster", "ring", "merkle", "inspector"]) {
@@ -50,7 +49,7 @@ describe("the frame", () => {
     for (const name of ["Kill", "Partition", "Restart"])
       expect(await button(name).isVisible(), name).toBe(true);
     const controls = await page.evaluate(controlsInSight);
-    expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(places.length + 26);
+    expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(30);
     expect(complaints).toEqual([]);
   });
 
