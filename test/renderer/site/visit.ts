@@ -3,6 +3,7 @@ import type { Browser, BrowserContextOptions, Frame, Page } from "playwright-cor
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import type { ScenarioRunState } from "../../../shared/contract/studio.ts";
 import { launchBrowser } from "../../browser.ts";
+import { eventually } from "../../eventually.ts";
 import { buildSite, type BuiltSite } from "./built-site.ts";
 
 export class Visits {
@@ -51,7 +52,8 @@ export const follow = (page: Page, fragment: string): Promise<void> =>
 export async function play(page: Page, id: string): Promise<ScenarioRunState> {
   const run = () => page.evaluate<ScenarioRunState | null>("window.__lightcone?.lab()?.studio.run");
   await follow(page, `#lesson=${id}`);
-  await expect.poll(run).toMatchObject({ scenario: id, status: expect.not.stringMatching("running") });
+  const ended = { scenario: id, status: expect.not.stringMatching("running") };
+  await eventually(async () => expect(await run()).toMatchObject(ended));
   return (await run())!;
 }
 
