@@ -45,10 +45,13 @@ proof:
   picture:
     diagram:
       say:
-        milk: { text: Ann writes milk, note: one counter per server }
+        milk: { text: Ann writes milk, note: "vector: one counter per server" }
         bread:
-          { text: Bob writes without reading, note: "A's counter is higher now, so bread replaces milk" }
-        read: { note: milk is lost unseen, tone: bad }
+          {
+            text: "Bob writes bread: concurrent, he has not read",
+            note: "A's counter is higher now, so bread replaces milk",
+          }
+        read: { note: should be siblings, tone: bad }
 why:
   - caption: One counter for the server cannot say that two of its clients were concurrent.
     look: [milk, bread]

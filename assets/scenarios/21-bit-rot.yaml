@@ -48,7 +48,7 @@ picture:
     memory: false
     say:
       rots: { tone: bad }
-      discards: { text: wrong checksum, note: C discards its copy, tone: bad }
+      discards: { text: wrong checksum, note: found at its restart, tone: bad }
       answered: { tone: good }
 proof:
   look: [discards, refilled, answered]

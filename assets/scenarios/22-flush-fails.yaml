@@ -56,8 +56,9 @@ proof:
       say:
         stops:
           text: "flush fails: C stops without acknowledging"
-          note: a second flush could succeed although the data is lost
+          note: "the kernel drops the data, so a retry falsely succeeds"
           tone: bad
+        answered: { text: acknowledged, note: 2 of 3 are enough }
 why:
   - caption: The system may drop the data when a flush fails. A second flush then succeeds, and writes nothing.
     look: [stops]

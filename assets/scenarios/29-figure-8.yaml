@@ -70,6 +70,7 @@ label:
   S3 answers: { node: S3, type: send, name: VOTE_REPLY, peer: S5, after: S5 asks }
   elected: { node: S5, name: raft-role, detail: { role: leader, term: 4 } }
   overwritten: { node: S2, name: raft-append, detail: { index: 4 }, after: elected }
+  last overwritten: { name: raft-append, detail: { index: 4 }, after: elected, nth: 4 }
   read: { node: S1, name: reply, op: get }
 expect:
   - event: { node: S3, type: receive, name: APPEND, peer: S1, key: x, count: 2 }
@@ -81,13 +82,13 @@ expect:
 picture: { logs: { indexes: [3, 4, 5] } }
 proof:
   look: [overwritten, elected]
-  until: read
+  until: last overwritten
   picture:
     logs:
       indexes: [4]
       say:
         timed out: { text: led term 3, note: old terms do not commit by count, tone: bad }
-        elected: { text: led term 2, note: "wins: later term" }
+        elected: { text: its entry is newer, note: so it gets the votes }
 why:
   - caption: Voters compare the terms of the last entries. So for S3, the log of S5 is the newer one.
     look: [S3 answers]

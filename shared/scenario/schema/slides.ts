@@ -39,7 +39,6 @@ const changeSchema = z.strictObject({
   proof: proofSchema,
   expect: z.array(expectationSchema).min(1),
 });
-export type Change = z.infer<typeof changeSchema>;
 
 export const slideFields = {
   summary: z

@@ -5,7 +5,7 @@ import type { Lane } from "../../story/picture/rows.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 
-export type Clocks = "none" | "lamport" | "vector";
+type Clocks = "none" | "lamport" | "vector";
 
 /** Events that lie after the diagram's moment are ignored. */
 export interface Script {
