@@ -10,6 +10,8 @@ import { closeDeck, playLesson, playLessons } from "./open.ts";
 import styles from "./player.module.css";
 import { atStart, useSlides } from "./store.ts";
 
+const toLessons = () => labStore.getState().openPlace("lessons");
+
 export function Ending({ deck }: { readonly deck: Deck }) {
   const { lesson, path, own } = useSlides();
   const isPage = useLab((state) => state.isPage);
@@ -18,7 +20,6 @@ export function Ending({ deck }: { readonly deck: Deck }) {
   const decks = (scenarios ?? []).filter(({ hasSlides }) => hasSlides);
   const next = lesson === null || path !== null ? null : lessonAfter(decks, lesson);
   const again = () => (path === null ? useSlides.setState(atStart) : void playLesson(path.lessons[0]!));
-  const toLessons = () => labStore.getState().openPlace("lessons");
   return (
     <section className={styles["ending"]} aria-label="The end">
       <p>{path !== null ? "End of the path" : lesson !== null ? "End of the lesson" : "End of the slides"}</p>

@@ -60,7 +60,7 @@ export function Player({ tools }: { readonly tools: ReactNode }) {
   const isPresenting = lecture !== "off";
   useReveal();
   // The control that had the focus is gone or covered, and a text field would keep the keys of the clicker.
-  useEffect(() => element.current!.focus(), [isPresenting]);
+  useEffect(() => element.current!.focus(), []);
   return (
     <main ref={element} tabIndex={-1} className={styles["player"]} aria-label="Slides">
       {!isPresenting && <Bar tools={tools} />}

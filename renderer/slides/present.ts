@@ -27,8 +27,7 @@ export const usePresenting = create<{
   readonly isFullScreen: boolean;
 }>()(() => ({ notes: null, audience: null, isFullScreen: false }));
 
-export const isPresenting = ({ slides, lecture }: LabStore): boolean =>
-  slides === "shown" && lecture !== "off";
+const isPresenting = ({ slides, lecture }: LabStore): boolean => slides === "shown" && lecture !== "off";
 
 const stop = () => labStore.setState({ lecture: "off" });
 

@@ -25,6 +25,7 @@ export const layOutDeck = (page: Page): Promise<LaidOut[]> =>
   page.evaluate(async () => {
     const stage = document.querySelector('[data-part="stage"]')!;
     const pen = document.createElement("canvas").getContext("2d")!;
+    // oxlint-disable-next-line unicorn/consistent-function-scoping -- The page knows nothing outside of this function.
     const boxOf = (element: Element) => element.getBoundingClientRect().toJSON() as Box;
     const labelOf = (element: SVGTextElement): Label => {
       const { fontWeight, fontSize, fontFamily } = getComputedStyle(element);

@@ -19,7 +19,7 @@ const textsOf = ({
   setting = "",
   predict,
   choices = [],
-  steps,
+  steps = [],
   answer,
   why = [],
   changes = [],
@@ -49,12 +49,13 @@ it.each(demonstrations.filter((file) => sourceOf(file).proof !== undefined))("%s
   expect(real.complaints.splice(0)).toEqual([]);
 });
 
+const label = (text: string, left: number, size = 20) => ({
+  text,
+  size,
+  box: { left, top: 300, right: left + 30, bottom: 320 },
+});
+
 it("finds each kind of fault", () => {
-  const label = (text: string, left: number, size = 20) => ({
-    text,
-    size,
-    box: { left, top: 300, right: left + 30, bottom: 320 },
-  });
   const crowd = Array.from({ length: 21 }, (_, index) => label("x", 200 + 35 * index));
   const labels = [label("a", 0), label("b", 20), label("c", 100, 19), label("d", 1000), ...crowd];
   const slide: LaidOut = { kind: "answer", box: screen, labels, top: 150, missing: ["e"], buttons: [] };

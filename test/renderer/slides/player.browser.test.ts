@@ -154,8 +154,8 @@ it("opens as its deck from the recordings, and runs on real processes from there
 it("presents on the full screen with the display awake, and blanks", async () => {
   // A test cannot see whether a display sleeps, so it counts the page's requests for the lock.
   await page.evaluate(() => {
-    const note = (what: string) =>
-      (document.body.dataset["lock"] = `${document.body.dataset["lock"] ?? ""}${what}`);
+    const { dataset } = document.body;
+    const note = (what: string) => (dataset["lock"] = `${dataset["lock"] ?? ""}${what}`);
     navigator.wakeLock.request = async () =>
       (note("+"), { release: async () => void note("-") }) as WakeLockSentinel;
   });
