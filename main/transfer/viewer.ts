@@ -7,7 +7,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
-import { blockTypes } from "../../shared/page/blocks.ts";
+import { blocksAtOnce, blockTypes } from "../../shared/page/blocks.ts";
 import { readText } from "../files/text.ts";
 
 /** The built window lies beside the built programs. */
@@ -29,7 +29,10 @@ export interface Viewer {
 }
 
 export const loader = `const lightconeAddresses = new Map();
-function lightconeUnpack({ text }) {
+const lightconeEarly = new Map();
+function lightconeUnpack(block) {
+  const [early, { text }] = [lightconeEarly.get(block), block];
+  if (lightconeEarly.delete(block)) return early;
   const bytes = Uint8Array.fromBase64?.(text) ?? Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
   return new Response(new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"))).text();
 }
@@ -49,7 +52,11 @@ const lightconeImport = async (name) => import(await lightconeAddress(name));
   const [style, entry] = document.querySelectorAll('[type="${blockTypes.viewer}"]');
   const [textContent] = await Promise.all([lightconeUnpack(style), lightconeAddress(entry.id)]);
   document.head.append(Object.assign(document.createElement("style"), { textContent }));
-  await lightconeImport(entry.id);
+  const started = import(await lightconeAddress(entry.id));
+  // The browser compiles the modules in other threads. Meanwhile this one unpacks the first events.
+  for (const block of [...document.querySelectorAll('[type="${blockTypes.events}"]')].slice(0, ${blocksAtOnce}))
+    lightconeEarly.set(block, (async () => lightconeUnpack(block))().catch(() => ""));
+  await started;
 })().catch((error) => {
   document.body.textContent = "This page is damaged, or the browser is too old for it. " + error;
 });`;

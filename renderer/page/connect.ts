@@ -10,9 +10,8 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
-import { blockEvents, blockTypes, type PageAbout } from "../../shared/page/blocks.ts";
+import { blockEvents, blocksAtOnce, blockTypes, type PageAbout } from "../../shared/page/blocks.ts";
 import { type Columns, fromColumns } from "../../shared/page/columns.ts";
-import { fromBase64 } from "../base/bytes.ts";
 import { pageStorage } from "../base/page-storage.ts";
 import { showToast } from "../base/toasts.ts";
 
@@ -22,16 +21,15 @@ type Answers = {
   ) => CommandResults[Name] | Promise<CommandResults[Name]>;
 };
 
-/** More events than the window asks for, because it draws after each answer, and drawing takes longer than unpacking. */
-const blocksAtOnce = 10;
+/** The text of a block. The loader of the page defines this (main/transfer/viewer.ts). */
+declare function lightconeUnpack(block: HTMLScriptElement): Promise<string>;
 
 const blocksOf = (type: string) => [...document.querySelectorAll<HTMLScriptElement>(`[type="${type}"]`)];
 const never = () => () => undefined;
 
 async function unpack<Value>(block: HTMLScriptElement | undefined): Promise<Value> {
   try {
-    const stream = new Response(fromBase64(block!.text)).body!.pipeThrough(new DecompressionStream("gzip"));
-    return (await new Response(stream).json()) as Value;
+    return JSON.parse(await lightconeUnpack(block!)) as Value;
   } catch {
     throw new LabError("bad_session_file", "A part of this page is damaged: export the session again.");
   }

@@ -8,6 +8,8 @@ import { pageViewSchema } from "../contract/transfer.ts";
 
 export const pageVersion = 1;
 export const blockEvents = 10_000;
+/** More events than the window asks for, because it draws after each answer, and drawing takes longer than unpacking. */
+export const blocksAtOnce = 10;
 /** A page holds all of its events in memory. */
 export const pageEventsMax = 1_000_000;
 
