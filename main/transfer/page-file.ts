@@ -22,16 +22,18 @@ import { loader, viewerIn } from "./viewer.ts";
 const block = (type: string, text: string, attributes = "") =>
   `<script type="${type}"${attributes}>${gzipSync(text).toString("base64")}</script>\n`;
 
-/** Only a lesson in which one thing is changed needs the simulator. */
+/** Only a session with a source needs the code of decks, and only a lesson with changes needs the simulator. */
 function lazyModulesFor(source: Source | null): string[] {
-  if (source?.kind !== "scenario") return [];
+  if (source === null) return [];
+  return ["slides/decks.ts", ...(hasChanges(source) ? ["../shared/slides/changes.ts"] : [])];
+}
+
+function hasChanges({ kind, text, file }: Source): boolean {
   try {
-    return parseScenario(source.text, source.file).changes === undefined
-      ? []
-      : ["../shared/slides/changes.ts"];
+    return kind === "scenario" && parseScenario(text, file).changes !== undefined;
   } catch (error) {
     // The page will show this mistake.
-    if (error instanceof ScenarioError) return [];
+    if (error instanceof ScenarioError) return false;
     throw error;
   }
 }

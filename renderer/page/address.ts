@@ -18,8 +18,10 @@ const isOnSlides = () => labStore.getState().slides === "shown";
  */
 function chooseOpening(source: Source | null): void {
   const linked = slideIn(location.hash);
-  if (linked === null && (source?.holds !== true || viewIn(location.hash) !== null))
-    labStore.setState({ slides: "off" });
+  const isWanted =
+    linked === null ? source?.holds === true && viewIn(location.hash) === null : source !== null;
+  // The player gives way to the lab if the source turns out to have no slides.
+  labStore.setState({ slides: isWanted ? "shown" : "off" });
   const stop = useSlides.subscribe(({ recorded }) => {
     if (recorded === null) return;
     stop();

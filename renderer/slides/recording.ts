@@ -1,8 +1,5 @@
 /** Gives each recording that has slides its deck, wherever it was opened. */
 import type { Source } from "../../shared/contract/source.ts";
-import { parseScenario } from "../../shared/scenario/parse.ts";
-import { deckOf } from "../../shared/slides/deck.ts";
-import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import type { ChangedRun } from "../../shared/slides/lesson-deck.ts";
 import type { Deck } from "../../shared/slides/types.ts";
 import { drawn } from "../base/idle.ts";
@@ -24,7 +21,10 @@ const whenRead = (): Promise<void> =>
     check();
   });
 
-function makeDeck(source: Source, changes: readonly ChangedRun[]): Deck {
+type Decks = typeof import("./decks.ts");
+const loadDecks = (): Promise<Decks> => import("./decks.ts");
+
+function makeDeck({ deckOf }: Decks, source: Source, changes: readonly ChangedRun[]): Deck {
   const { history } = labStore.getState();
   const deck = deckOf(source, history, changes)!;
   useSlides.setState(({ own, slide }) => ({
@@ -35,18 +35,18 @@ function makeDeck(source: Source, changes: readonly ChangedRun[]): Deck {
 }
 
 /** The simulator is loaded behind the first slide, and works in slices, so that the clicker goes on. */
-async function addChanges(source: Source, signal: AbortSignal): Promise<void> {
+async function addChanges(decks: Decks, source: Source, signal: AbortSignal): Promise<void> {
   await drawn();
   const { playingChanges } = await import("../../shared/slides/changes.ts");
   const changes = await inSlices(playingChanges(source), signal, () => undefined);
-  if (changes !== null) makeDeck(source, changes);
+  if (changes !== null) makeDeck(decks, source, changes);
 }
 
 /** Null unless the open recording has slides. */
 async function sourceOf({ mode, connection }: LabStore): Promise<Source | null> {
   if (mode.kind === "live" || mode.session.recording) return null;
   const { source } = await connection!.call("session.source", { session: mode.session.id });
-  return source?.kind === "scenario" && !hasSlides(parseScenario(source.text, source.file)) ? null : source;
+  return source !== null && (await loadDecks()).hasDeck(source) ? source : null;
 }
 
 /** `signal` ends it when another recording is opened. */
@@ -56,9 +56,10 @@ async function openSlides(signal: AbortSignal): Promise<void> {
   if (source === null) return showLab();
   // The lab would show the whole run, and with it the answer, while the events are read.
   if (labStore.getState().slides === "wanted") labStore.setState({ slides: "shown" });
-  await whenRead();
+  const [decks] = await Promise.all([loadDecks(), whenRead()]);
   if (signal.aborted) return;
-  if (makeDeck(source, []).slides.some(({ kind }) => kind === "change")) await addChanges(source, signal);
+  if (makeDeck(decks, source, []).slides.some(({ kind }) => kind === "change"))
+    await addChanges(decks, source, signal);
 }
 
 function showLab(): void {
@@ -93,6 +94,8 @@ function follow({ mode, lab }: LabStore): void {
 
 /** Returns the function that stops this. */
 export function watchRecordings(): () => void {
+  // Ahead of time, so that the lab is not seen before the slides. A failure is reported when a deck is needed.
+  if (!labStore.getState().isPage) loadDecks().catch(() => undefined);
   if (labStore.getState().mode.kind === "recorded") follow(labStore.getState());
   return labStore.subscribe((now, before) => {
     const { own } = useSlides.getState();

@@ -1,7 +1,6 @@
 /** Saves the slides of a deck as files. It needs no lab. */
 import type { HandoutWish } from "../../shared/handouts/handout.ts";
 import type { SlideFormatName } from "../../shared/handouts/formats.ts";
-import { deckOf } from "../../shared/slides/deck.ts";
 import type { Deck } from "../../shared/slides/types.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { sentenceOf } from "../base/store.ts";
@@ -39,6 +38,7 @@ export const hasRecordedSlides = (): boolean => useSlides.getState().recorded !=
 export function saveRecordedSlides(format: SlideFormatName, options: SlideOptions): Promise<boolean> {
   const { deck, source, history } = useSlides.getState().recorded!;
   const withChanges = async () => {
+    const { deckOf } = await import("../slides/decks.ts");
     const { playChanges } = await import("../../shared/slides/changes.ts");
     return deckOf(source, history!, playChanges(source))!;
   };
