@@ -41,12 +41,16 @@ export async function htmlPage(): Promise<void> {
       target: 5,
       better: "lower",
     });
-    const times: number[] = [];
+    const [times, mainThreadMs]: [number[], number[]] = [[], []];
     for (let round = 0; round < 3; round++) {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, offline: true });
+      const devtools = await page.context().newCDPSession(page);
+      await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
       await page.goto(pathToFileURL(path).href);
       await page.waitForFunction(() => "__lightcone" in window);
       times.push(await page.evaluate("window.__lightcone.idle().then(() => Math.round(performance.now()))"));
+      const { metrics } = await devtools.send("Performance.getMetrics");
+      mainThreadMs.push(Math.round(metrics.find(({ name }) => name === "ThreadTime")!.value * 1e3));
       await page.close();
     }
     report({
@@ -55,7 +59,7 @@ export async function htmlPage(): Promise<void> {
       unit: "ms",
       target: 1_000,
       better: "lower",
-      detail: { times },
+      detail: { times, mainThreadMs },
     });
   } finally {
     await browser.close();
