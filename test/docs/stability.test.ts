@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { logFormat } from "../../main/storage/log/segment-head.ts";
 import { nodeFormatVersion } from "../../main/storage/node-database.ts";
 import { snapshotFormatVersion } from "../../main/storage/snapshots/frames.ts";
+import { sourceSchema } from "../../shared/contract/source.ts";
 import { pageVersion } from "../../shared/page/blocks.ts";
 import { protocolVersion } from "../../shared/replica/types.ts";
 import { traceVersion } from "../../shared/trace/event.ts";
@@ -14,6 +15,7 @@ it("docs/stability.md has the present number of each format", () => {
     "log segments": logFormat,
     snapshots: snapshotFormatVersion,
     "events of a [session](sessions.md)": traceVersion,
+    "source of a session": sourceSchema.shape.format.value,
     "[exported page](export-import.md)": pageVersion,
     "protocol between nodes": protocolVersion,
   });
