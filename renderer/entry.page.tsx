@@ -5,5 +5,5 @@ import { startWindow } from "./shell/start.tsx";
 
 const { connection, session, view, source } = await connectPage();
 labStore.setState({ isPage: true, mode: { kind: "recorded", session } });
-followAddress(view, source);
+void followAddress(view, source);
 startWindow(connection, null);

@@ -29,39 +29,47 @@ function chooseOpening(source: Source | null): void {
   });
 }
 
+/** Resolves when the events are read, and it is known whether slides or the lab are shown. */
+const opened = (): Promise<void> =>
+  new Promise((resolve) => {
+    const check = () => {
+      const { loading, history: events } = labStore.getState();
+      if (loading !== null || events.size === 0) return;
+      if (isOnSlides() && useSlides.getState().recorded === null) return;
+      for (const stop of stops) stop();
+      resolve();
+    };
+    const stops = [labStore.subscribe(check), useSlides.subscribe(check)];
+  });
+
 /** `saved` is the view at the time of the export. A fragment replaces its selection and its times. */
-export function followAddress(saved: PageView, source: Source | null): void {
+export async function followAddress(saved: PageView, source: Source | null): Promise<void> {
   const { marked, axis, membership, detail, why } = saved;
-  const linkedView = () => ({ marked, axis, membership, detail, why, ...(viewIn(location.hash) ?? saved) });
-  const follow = () => {
-    const slide = useSlides.getState().recorded === null ? null : slideIn(location.hash);
-    const [wasOnSlides, view] = [isOnSlides(), linkedView()];
-    labStore.setState({ slides: slide === null ? "off" : "shown" });
-    if (slide !== null) showSlide(slide);
-    else if (wasOnSlides) void drawn().then(() => showView(view));
-    else showView(view);
+  let [written, following] = ["", 0];
+  const showLinked = async () => {
+    const view = { marked, axis, membership, detail, why, ...(viewIn(location.hash) ?? saved) };
+    following += 1;
+    // The timeline can go to a place only after it has laid out the events.
+    await drawn();
+    showView(view);
+    following -= 1;
   };
-  let written = "";
-  const write = () => {
+  chooseOpening(source);
+  await opened();
+  addEventListener("hashchange", ({ newURL }) => {
+    // The timer may have written over the new address before this event arrived.
+    history.replaceState(null, "", newURL);
+    const slide = useSlides.getState().recorded === null ? null : slideIn(location.hash);
+    labStore.setState({ slides: slide === null ? "off" : "shown" });
+    if (slide === null) void showLinked();
+    else showSlide(slide);
+  });
+  if (!isOnSlides()) await showLinked();
+  setInterval(() => {
+    if (following > 0) return;
     const now = isOnSlides()
       ? slideFragment(useSlides.getState().slide)
       : fragmentOf(shownView(labStore.getState()));
     if (written !== now) history.replaceState(null, "", (written = now));
-  };
-  const begin = () => {
-    if (!isOnSlides()) showView(linkedView());
-    addEventListener("hashchange", ({ newURL }) => {
-      // The timer may have written over the new address before this event arrived.
-      history.replaceState(null, "", newURL);
-      follow();
-    });
-    setInterval(write, writeEveryMs);
-  };
-  chooseOpening(source);
-  const stop = labStore.subscribe(({ loading, history: events }) => {
-    if (loading !== null || events.size === 0) return;
-    stop();
-    // The timeline can go to a place only after it has laid out the events.
-    void drawn().then(begin);
-  });
+  }, writeEveryMs);
 }

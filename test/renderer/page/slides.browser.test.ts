@@ -25,6 +25,8 @@ beforeAll(async () => {
   lightcone("tiny.yaml", tinyLesson, "export", "--output", "lesson.html");
   lightcone("two.sketch", "P: a\nQ: b\nP -> Q: m1\n", "export", "--output", "sketch.html");
   lightcone("violated.yaml", violatedLesson, "simulate", "--out", "run");
+  const plain = "name: plain\ncluster: { nodes: 1 }\nsteps: [{ do: { note: look } }]\n";
+  lightcone("plain.yaml", plain, "export", "--output", "plain.html");
   browser = await launchBrowser();
 });
 afterAll(async () => {
@@ -102,9 +104,15 @@ it("a sketch plays too, and only a lesson with changes carries the simulator", a
   for (const name of ["press", "place"]) expect(modulesOf("lesson.html")).not.toContain(name);
 });
 
+it("the page of a scenario without slides opens in the lab", async () => {
+  const page = await open("plain.html");
+  await page.waitForURL(/#from=/);
+  await page.locator('[data-part="timeline"]').waitFor();
+});
+
 it("the page of a violated lesson opens at the proof, and not with its slides", async () => {
   const page = await open("run/violation.html");
-  await page.waitForURL(/#(event|from)=/);
+  await page.waitForURL(/#event=/);
   await page
     .getByText(/Violated: /)
     .first()
