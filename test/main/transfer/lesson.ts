@@ -35,4 +35,4 @@ export const tinyCaptions = [
 ];
 
 /** The same lesson, with an expectation that is violated. */
-export const violatedLesson = tinyLesson.replace("value: v1, count: 1", "value: v2, count: 1");
+export const violatedLesson = tinyLesson.replace("value: v1, count: 1", "value: v1, count: 0");

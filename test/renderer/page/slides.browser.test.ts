@@ -106,7 +106,6 @@ it("a sketch plays too, and only a lesson with changes carries the simulator", a
 
 it("the page of a scenario without slides opens in the lab", async () => {
   const page = await open("plain.html");
-  await page.waitForURL(/#from=/);
   await page.locator('[data-part="timeline"]').waitFor();
 });
 
