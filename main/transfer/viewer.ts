@@ -14,7 +14,7 @@ import { readText } from "../files/text.ts";
 export const builtRenderer = join(import.meta.dirname, "..", "renderer");
 
 /** A module or the style. Its name is the id of its block. */
-export interface ViewerPart {
+interface ViewerPart {
   readonly name: string;
   readonly text: string;
   /** The names of the modules that must be there before it runs. */

@@ -3,6 +3,7 @@ import { zipSync } from "fflate";
 import { handoutOf, type HandoutWish } from "../../shared/handouts/handout.ts";
 import type { Press } from "../../shared/handouts/press.ts";
 import type { Deck } from "../../shared/slides/types.ts";
+import { fileNameOf } from "../../shared/text/escape.ts";
 import style from "../base/tokens.css?raw";
 
 const types = { pdf: "application/pdf", svg: "image/svg+xml", png: "image/png" };
@@ -42,6 +43,10 @@ export async function printSlides(
   const [name, bytes, type] =
     named.length === 1
       ? [...named[0]!, types[wish.format]]
-      : [`${wish.name}.zip`, bytesOf(zipSync(Object.fromEntries(named))), "application/zip"];
+      : [
+          `${fileNameOf(wish.name, "slides")}.zip`,
+          bytesOf(zipSync(Object.fromEntries(named))),
+          "application/zip",
+        ];
   return { file: new File([bytes], name, { type }), notes };
 }

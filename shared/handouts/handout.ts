@@ -21,7 +21,7 @@ export interface HandoutWish {
   readonly isWide?: boolean | undefined;
 }
 
-export interface HandoutFile {
+interface HandoutFile {
   readonly name: string;
   readonly content: string | Uint8Array;
 }

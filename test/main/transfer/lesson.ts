@@ -12,6 +12,7 @@ steps:
     caption: A writes v1.
   - do: { get: { node: B, key: k, as: read } }
 label:
+  asked: { node: A, name: request, op: put }
   answered: { node: B, name: reply, op: get }
 expect:
   - operations: { as: read, value: v1, count: 1 }
@@ -35,4 +36,4 @@ export const tinyCaptions = [
 ];
 
 /** The same lesson, with an expectation that is violated. */
-export const violatedLesson = tinyLesson.replace("value: v1, count: 1", "value: v1, count: 0");
+export const violatedLesson = tinyLesson.replace("expect:\n", "expect:\n  - order: [answered, asked]\n");
