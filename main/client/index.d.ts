@@ -706,6 +706,9 @@ export interface ScenarioInfo {
   readonly path: string;
   readonly name: string;
   readonly lesson: number | null;
+  readonly hasSlides: boolean;
+  /** One line that does not give the answer away. */
+  readonly summary: string | null;
   readonly about: string | null;
   /** The cluster and the planned actions in words, shown before the first step. */
   readonly setting: string | null;
@@ -821,7 +824,7 @@ export type LabState = {
     isUnreadable?: boolean | undefined;
   };
   undo: string | null;
-} & { readonly studio: StudioState };
+} & { readonly studio: StudioState; readonly isSimulated?: true };
 
 /** The part of the lab's state about scenarios and hunts. */
 export interface StudioState {
