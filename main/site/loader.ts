@@ -23,8 +23,8 @@ export function scriptOf(file: string, code: string): string {
 }
 
 /**
- * The script in the page itself. `needs` has, for each file, all files that
- * must be there before it runs. `lesson` is the file that a link to a lesson needs next.
+ * The script in the page itself. `needs` has, for each file, all files that must be there before it runs. `lesson`
+ * is the file that a link to a lesson needs next.
  */
 export const loaderOf = (
   entry: string,

@@ -3,6 +3,7 @@ import { scenarios } from "virtual:site";
 import { usualSeed } from "../../shared/contract/runs.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
+import { closeComparison } from "../compare/comparing.ts";
 import { openSession } from "../session/sessions.ts";
 import { setSketchText, sketchText } from "../sketch/store.ts";
 import { backToSlides } from "../slides/moves.ts";
@@ -60,6 +61,8 @@ async function showSketch(packed: string): Promise<void> {
 
 export async function show(link: Link, recordings: Recordings): Promise<void> {
   const { mode, openPlace, backToLive } = labStore.getState();
+  // A comparison covers every place.
+  closeComparison();
   if (link.kind === "lesson") return showLesson(link);
   if (labStore.getState().slides === "shown") closeDeck();
   labStore.setState({ lecture: "off" });
