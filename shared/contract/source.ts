@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 
-const sourceSchema = z.object({
+export const sourceSchema = z.object({
   format: z.literal(1),
   kind: z.enum(["scenario", "sketch"]),
   /** The name of the file, for sentences about its lines. */
