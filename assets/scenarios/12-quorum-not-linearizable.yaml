@@ -32,6 +32,7 @@ steps:
     caption: Client 1 writes v1. Only A has it so far.
     look: [write]
   - when: { event: { node: A, name: stored, key: k, nth: 1 } }
+    after: 1600ms
     do: { get: { node: B, key: k, client: client 2, as: first } }
     caption: Client 2 asks B and A, and gets the newer value.
     look: [first answered]

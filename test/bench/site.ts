@@ -1,5 +1,6 @@
 /** The site: its size on the disk, and the time from following a link to a lesson until its first slide is drawn. */
 import type { Browser } from "playwright-core";
+import { chapters } from "../../renderer/catalogue/course.ts";
 import { launchBrowser } from "../browser.ts";
 import { buildSite, bytesOf, siteBytesMax, slideText } from "../renderer/site/built-site.ts";
 import { median, report } from "./report.ts";
@@ -33,15 +34,17 @@ async function visit(browser: Browser, address: string): Promise<number> {
   }
 }
 
+const lessons = chapters.flatMap(({ numbers }) => numbers);
+
 export async function firstLesson(): Promise<void> {
   const site = await buildSite();
   const browser = await launchBrowser();
   try {
     for (const [from, address] of Object.entries({ host: site.hosted, disk: site.onDisk })) {
       const times: number[] = [];
-      for (const lesson of [1, 6, 12, 15, 27])
-        times.push(await visit(browser, `${address}#lesson=${lesson}`));
-      const detail = { from, times };
+      for (const lesson of lessons) times.push(await visit(browser, `${address}#lesson=${lesson}`));
+      const worst = Math.max(...times);
+      const detail = { from, worst, worstLesson: lessons[times.indexOf(worst)] };
       report({
         bench: "site-first-lesson",
         value: median(times),
