@@ -14,6 +14,7 @@ import {
   pageVersion,
 } from "../../shared/page/blocks.ts";
 import { toColumns } from "../../shared/page/columns.ts";
+import type { Scenario } from "../../shared/scenario/schema.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { markupOf } from "../../shared/text/escape.ts";
 import type { Recording } from "./recording.ts";
@@ -23,17 +24,17 @@ const block = (type: string, text: string, attributes = "") =>
   `<script type="${type}"${attributes}>${gzipSync(text).toString("base64")}</script>\n`;
 
 /** Only a session with a source needs the code of decks, and only a lesson with changes needs the simulator. */
-function lazyModulesFor(source: Source | null): string[] {
+function lazyModulesFor(source: Source | null, scenario: Scenario | null): string[] {
   if (source === null) return [];
-  return ["slides/decks.ts", ...(hasChanges(source) ? ["../shared/slides/changes.ts"] : [])];
+  return ["slides/decks.ts", ...(scenario?.changes === undefined ? [] : ["../shared/slides/changes.ts"])];
 }
 
-function hasChanges({ kind, text, file }: Source): boolean {
+function scenarioOf(source: Source | null): Scenario | null {
   try {
-    return kind === "scenario" && parseScenario(text, file).changes !== undefined;
+    return source?.kind === "scenario" ? parseScenario(source.text, source.file) : null;
   } catch (error) {
     // The page will show this mistake.
-    if (error instanceof ScenarioError) return false;
+    if (error instanceof ScenarioError) return null;
     throw error;
   }
 }
@@ -48,7 +49,10 @@ export function* pageOf(
       "bad_input",
       `A page holds up to ${pageEventsMax} events, and these are ${events.length}: choose a part.`,
     );
-  const { licences, parts } = viewerIn(rendererDir, lazyModulesFor(source));
+  const scenario = scenarioOf(source);
+  // The name of a lesson may give its answer away.
+  const title = scenario?.summary ?? meta.name;
+  const { licences, parts } = viewerIn(rendererDir, lazyModulesFor(source, scenario));
   const hash = createHash("sha256").update(loader).digest("base64");
   const policy = `default-src 'none'; script-src 'sha256-${hash}' blob:; style-src 'unsafe-inline'; font-src data:; img-src data: blob:; base-uri 'none'; form-action 'none'`;
   const about: PageAbout = {
@@ -65,7 +69,7 @@ export function* pageOf(
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${markupOf(meta.name)} · Lightcone</title>
+<title>${markupOf(title)} · Lightcone</title>
 <div id="lab"><p style="padding: 40vh 2em 0; text-align: center; font-family: sans-serif">Opening the session. If this text stays, JavaScript is blocked or the file is cut short.</p></div>
 `;
   yield block(blockTypes.about, JSON.stringify(about));
