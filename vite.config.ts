@@ -2,6 +2,7 @@ import react from "@vitejs/plugin-react";
 import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build, defineConfig, type Plugin, type Rolldown, type UserConfig } from "vite";
+import { packedFiles } from "./main/transfer/packed-plugin.ts";
 import { sitePlugins } from "./main/site/plugins.ts";
 
 /** Paths are absolute: a build gives the same files wherever it is started. */
@@ -84,6 +85,8 @@ const bundledFontkit = {
     { find: /^fontkit$/, replacement: fontkitFile("index") },
     { find: /^fontkit\/(.+)/, replacement: fontkitFile("$1") },
     { find: "#binary-trie", replacement: at("node_modules", "unicode-properties", "binaryTrie.browser.js") },
+    // The same dictionary in a tenth of the size.
+    { find: "#dictionary-data", replacement: at("node_modules", "brotli", "dec", "dictionary-browser.js") },
   ],
 };
 
@@ -143,7 +146,7 @@ const builds: Record<string, UserConfig> = {
   },
   main: {
     root: at(),
-    plugins: [sqlite, workerBundle, licences],
+    plugins: [sqlite, workerBundle, packedFiles, licences],
     resolve: bundledFontkit,
     ssr: { noExternal: true, external: ["better-sqlite3", "electron"] },
     build: {
@@ -167,6 +170,7 @@ const builds: Record<string, UserConfig> = {
         // All beside each other, so that import.meta.dirname is dist/main whichever file a module ends up in.
         output: {
           chunkFileNames: "[name]-[hash].js",
+          comments: false,
           paths: sqlitePaths,
         },
       },

@@ -1,10 +1,12 @@
 import { defineConfig } from "vitest/config";
+import { packedFiles } from "./main/transfer/packed-plugin.ts";
 
 /** The product's pure part has no state that one test file could leave to the next. */
 const pure = "test/shared/**/*.test.ts";
 const long = "test/**/*.long.test.ts";
 
 export default defineConfig({
+  plugins: [packedFiles],
   test: {
     globalSetup: ["test/setup.ts"],
     setupFiles: ["test/fixed-seed.ts"],

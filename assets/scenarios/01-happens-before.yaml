@@ -10,7 +10,7 @@ right: Neither happened before the other
 answer: No chain of messages leads from e to the send, so the two are concurrent.
 about: >
   Follow the lanes and arrows forwards: an event may have influenced whatever you can reach from it. It cannot have
-  influenced anything else, whatever the wall clocks say (Lamport, 1978). A vector clock is the shortest stamp that
+  influenced anything else, whatever the wall clocks say. A vector clock is the shortest stamp that
   tells the two cases apart.
 cluster:
   nodes: [A, B, C]

@@ -67,7 +67,7 @@ proof:
 why:
   - caption: The writes are concurrent. No stamp can say which one was meant to replace the other.
     look: [first, later]
-    picture: { diagram: { concurrent: [first, later] } }
+    picture: { diagram: { concurrent: [first, later], say: { they meet: "" } } }
 changes:
   - instead: Last write wins
     what: Concurrent writes are kept as siblings

@@ -11,7 +11,7 @@ answer: The read returns both, because neither write has seen the other.
 about: >
   Neither write can have known of the other, so their clocks cannot be compared, and the store keeps both as siblings.
   The reader merges them, and writes the result with the context that it was given. That write has seen both, so it
-  replaces both (DeCandia and others, Dynamo, 2007).
+  replaces both.
 cluster:
   nodes: [A, B]
   n: 2

@@ -12,7 +12,7 @@ answer: Bob's write replaces Ann's, although he has never seen it.
 about: >
   The server's counter grows with each write. So every vector is above the one before, and each write replaces the
   last, as if its client had read it. A dotted version vector keeps two things apart: the dot of the write itself, and
-  the context that its client had read. Then blind writes are concurrent, and all are kept (Preguiça and others, 2010).
+  the context that its client had read. Then blind writes are concurrent, and all are kept.
 cluster:
   nodes: [A]
   n: 1

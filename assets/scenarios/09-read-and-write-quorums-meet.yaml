@@ -11,7 +11,7 @@ answer: The read finds v1, because B is in both quorums.
 about: >
   Any two of three replicas and any other two have at least one in common. So every read meets a replica that has each
   acknowledged write. That holds although one of the two holders is dead, and the node that is asked has never heard
-  of the write (Gifford, 1979).
+  of the write.
 cluster:
   nodes: [A, B, C]
   n: 3

@@ -64,7 +64,7 @@ proof:
     logs:
       say:
         A is back: { text: A was down, note: for 12 writes }
-        snapshot: { text: B makes and sends a new snapshot, note: it has compacted what A missed }
+        snapshot: { text: B sends a new snapshot, note: it has compacted what A missed }
         read: { tone: good }
 why:
   - caption: A and B are a majority. Only B can win, because its log is newer.

@@ -12,8 +12,7 @@ answer: Both get the room, because each side answers without the other.
 about: >
   Every request is answered at once, on both sides. That is availability, and it has two prices. C answers with what
   it has, so Ann does not see her own booking there. And the hotel must settle the conflict later. Causal consistency
-  removes the first price, and strong consistency both. Each pays with requests that C refuses (Gilbert and Lynch,
-  2002).
+  removes the first price, and strong consistency both. Each pays with requests that C refuses.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -62,7 +61,7 @@ picture:
       ]
     say:
       Ann is answered: "Ann books the room: ok"
-      Bob is answered: { text: "Bob books it too: ok", tone: bad }
+      Bob is answered: { text: "Bob books: ok", tone: bad }
 proof:
   look: [Ann is answered, Bob is answered]
   until: Bob is answered

@@ -1,5 +1,5 @@
-/** The build turns the file into a data: address. */
-declare module "*.wasm?url&inline" {
-  const address: string;
-  export default address;
+/** See packed-plugin.ts. */
+declare module "*?brotli" {
+  const base64: string;
+  export default base64;
 }

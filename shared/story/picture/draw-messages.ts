@@ -124,8 +124,9 @@ function drawArrow(
         font: sheet.font(sheet.frame.slide !== undefined && pen.isLoud ? 1.15 : 1, pen.isLoud ? 650 : 450),
       },
     ],
-    importance: pen.isLoud ? 55 : isOptional ? 14 : 15,
+    importance: isOptional ? 5 : pen.isLoud ? 55 : 15,
     isOptional,
+    ...(sheet.frame.slide && { along: start }),
     places:
       sheet.frame.slide === undefined
         ? either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4))
@@ -202,7 +203,10 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
       !isOpen &&
       story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
     const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isBeside || isBesideOpen ? 0.15 : 0.95;
-    const end: Point = [start[0] + Math.min(em * 3.6, frame.unit * lean), y];
+    const end: Point = [
+      start[0] + Math.min(em * (frame.slide === undefined ? 3.6 : 2.6), frame.unit * lean),
+      y,
+    ];
     const target = { kind: "event", id: stub.events[0]!.id } as const;
     drawLine(sheet, start, end, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     if (isOpen) drawHead(sheet, start, end, pen);

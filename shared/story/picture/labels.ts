@@ -31,6 +31,8 @@ export interface Label {
   readonly target?: Target;
   /** The point that it speaks of. It never stands nearer to such a point of another label. */
   readonly about?: Point;
+  /** The start of the arrow that it names. It keeps away from other arrows, so that it is not taken for theirs. */
+  readonly along?: Point;
   /** Null draws no halo. When absent, the halo has the colour of the ground. */
   readonly halo?: string | null;
   /** True when the picture is complete without it. */
@@ -84,7 +86,10 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
           subjects.some((other) => distance(other, middle) < distance(about, middle))
         )
           continue;
-        const cost = rank + crossingCost * room.lines.filter((line) => crosses(line, box)).length;
+        const cost =
+          rank +
+          crossingCost *
+            (room.lines.filter((line) => crosses(line, box)).length + rivalsOf(label, box, room) / 3);
         if (best === null || cost < best.cost) best = { box, cost };
       }
       if (best === null || (label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)) {
@@ -118,6 +123,14 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
           : [words];
       });
     });
+}
+
+/** The number of other arrows near a label. Lanes are level, and nobody takes a label for theirs. */
+function rivalsOf({ along }: Label, { left, top, right, bottom }: Box, { lines }: Room): number {
+  if (along === undefined) return 0;
+  const reach = (bottom - top) * 0.6;
+  const near = { left: left - reach, top: top - reach, right: right + reach, bottom: bottom + reach };
+  return lines.filter((line) => line[0] !== along && line[0][1] !== line[1][1] && crosses(line, near)).length;
 }
 
 /** Whether a line passes through a box (Liang and Barsky's clipping). */

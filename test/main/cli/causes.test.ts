@@ -23,12 +23,12 @@ const ends = (status: number, output: RegExp) => [status, expect.stringMatching(
 it("the examples on causes do what the page says, and mistakes get one sentence", () => {
   expect(shellLines(textOfFile("docs/causes.md")).map(run)).toEqual([
     ends(0, /verdict: holds/),
-    ends(0, /^( +\d+ +[\d.]+ s {2}stale read .*\n){3}Add the number/),
-    ends(0, /no replica in common[^]*too late[^]*Faults in force: rule: delay/),
-    ends(0, /Why does this hold: .*stale read.*\n.*\n.*A client asked C to get slow/),
+    ends(0, /^ +\d+ +[\d.]+ s {2}stale read .*\nAdd the number/),
+    ends(0, /no replica in common[^]*too late[^]*Faults in force: rule: hold/),
+    ends(0, /Why does this hold: .*stale read.*\n.*\n.*A client asked C to get k/),
     ends(0, /The shortest path takes 1 message with data: A → C/),
-    ends(0, /^(C answered the client: there is no slow\. Event \d+, at .* It follows .*\n){2}$/),
-    ends(0, /^node \| replies\nA \| 3\nC \| 5\n$/),
+    ends(0, /^(C answered the client: k is “v[01]”\. Event \d+, at .* It follows .*\n){2}$/),
+    ends(0, /^node \| replies\nA \| 2\nC \| 2\n$/),
   ]);
   expect(run("lightcone why run 99999")).toEqual(ends(2, /^None of the \d+ events matches/));
   expect(run("lightcone events run --filter after:noon")).toEqual(ends(2, /^“after:” takes a time/));

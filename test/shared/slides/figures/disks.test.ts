@@ -18,7 +18,9 @@ describe("the figure of disks", () => {
   });
 
   it.each([1, 2, 3])("does not claim to know what a failed flush has left, under seed %i", (seed) => {
-    const { words } = figureOn(lessonOf(textOf("22-flush-fails.yaml"), seed).deck, "answer");
+    // Without the lesson's own words at the reply, the figure says who has acknowledged.
+    const text = textOf("22-flush-fails.yaml").replace(/ +answered: \{ text: .*\n/, "");
+    const { words } = figureOn(lessonOf(text, seed).deck, "answer");
     expect(words).toContain("acknowledged by A and B.");
     expect(words).toContain("B: memory milk, disk milk. C: memory not running, disk unknown.");
   });
