@@ -69,7 +69,7 @@ why:
     picture: { diagram: { clocks: vector } }
 changes:
   - instead: C tells nobody of e
-    what: C sends B a message after e
+    what: "C sends B a message after e: now e happened before the send"
     set:
       steps.1.do: [{ local: { node: C, text: e } }, { tell: { node: C, to: B, text: m0 } }]
     answer: One message is enough. Now e happened before the send.

@@ -47,8 +47,8 @@ why:
     look: [a, b]
     picture: { diagram: { clocks: vector, concurrent: [a, b] } }
 changes:
-  - instead: The nodes never speak
-    what: A sends a message to B
+  - instead: "The nodes never speak: L(a) < L(b), but no order"
+    what: "A sends a message to B: L(a) < L(b), and a happened before b"
     set:
       steps.1.do: [{ local: { node: A, text: a } }, { tell: { node: A, to: B, text: m } }]
     answer: L(a) < L(b) in both runs. Only in the second did a happen before b.

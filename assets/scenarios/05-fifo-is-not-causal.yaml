@@ -66,8 +66,8 @@ why:
   - caption: FIFO keeps its promise. It says nothing about two different senders.
     look: [C shows the first, C shows the second]
 changes:
-  - instead: FIFO delivery
-    what: Causal delivery
+  - instead: "FIFO delivery: keeps the order of each sender only"
+    what: "Causal delivery: waits for all that the sender had seen"
     set:
       steps.1.do.2.broadcast.order: causal
       steps.1.do.3.broadcast.order: causal

@@ -69,8 +69,8 @@ why:
     look: [first, later]
     picture: { diagram: { concurrent: [first, later], say: { they meet: "" } } }
 changes:
-  - instead: Last write wins
-    what: Concurrent writes are kept as siblings
+  - instead: "Last write wins: the fast clock gives “first” the higher stamp"
+    what: "Concurrent writes are kept as siblings: clocks do not count"
     set: { cluster.replication.conflicts: null }
     answer: With siblings nothing is lost, whatever the clocks say.
     before:

@@ -56,8 +56,8 @@ why:
   - caption: One counter for the server cannot say that two of its clients were concurrent.
     look: [milk, bread]
 changes:
-  - instead: One counter for each server
-    what: Dotted version vectors
+  - instead: "One counter for each server: the higher version replaces the lower"
+    what: "Dotted version vectors: a write replaces only what its client had read"
     set: { cluster.replication.conflicts: null }
     answer: A version also says what its client had read. Bob had read nothing, so both stay.
     before:

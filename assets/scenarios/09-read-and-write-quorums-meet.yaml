@@ -53,8 +53,8 @@ why:
   - caption: 2 + 2 > 3. So every read quorum overlaps every write quorum.
     look: [write, read]
 changes:
-  - instead: R = 2
-    what: R = 1
+  - instead: "R = 2: a read asks two replicas, and meets the two of the write"
+    what: "R = 1: a read asks one replica"
     set: { cluster.r: 1 }
     answer: With R + W = N, the quorums need not meet.
     before:

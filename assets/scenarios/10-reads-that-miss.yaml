@@ -57,8 +57,8 @@ why:
     look: [copy at C, second read]
     until: second read
 changes:
-  - instead: R = 1
-    what: R = 3
+  - instead: "R = 1: a read asks one replica"
+    what: "R = 3: a read asks all three, and takes the newest"
     set: { cluster.r: 3 }
     answer: With R + W > N, the read must meet the write.
     before:

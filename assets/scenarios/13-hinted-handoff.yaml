@@ -26,11 +26,11 @@ steps:
     caption: A client writes v1. A and B are a quorum.
     look: [write]
     until: write
-  - after: 200ms
+  - when: { event: { node: D, name: hint-kept, key: k } }
     do: { restart: C }
-  - when: { settled: true }
+  - when: { event: { node: D, name: hints-delivered } }
+    within: 30s
     do: { note: C is back. }
-end: 3s
 label:
   killed: { action: kill, node: C }
   write: { node: A, name: request, op: put, key: k }
@@ -56,7 +56,8 @@ why:
 changes:
   - instead: Hinted handoff
     what: No hints
-    set: { cluster.replication.hints: false }
+    # Without hints, there is none to wait for.
+    set: { cluster.replication.hints: false, steps.3.when: null, steps.4.when: { settled: true }, end: 10s }
     answer: Without a hint, C comes back without the write.
     before:
       look: [handed over]

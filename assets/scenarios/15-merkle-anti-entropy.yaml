@@ -65,15 +65,15 @@ why:
   - caption: At the bottom only a few keys are left. Of all 1,000 values, just one is sent.
     look: [ended]
 changes:
-  - instead: B misses one write
-    what: B misses no write
+  - instead: "B misses one write: only unequal hashes are opened"
+    what: "B misses no write: nothing is opened"
     set: { steps.2.do.1.rule.do: duplicate }
     answer: When nothing differs, one hash is enough to know it.
     proof: { look: [ended], until: ended }
     expect:
       - exchange: { node: A, with: B, outcome: equal, keys: { count: 0 }, hashes: { count: 1 } }
-  - instead: B misses one write
-    what: B misses three writes
+  - instead: "B misses one write: only unequal hashes are opened"
+    what: "B misses three writes: three paths are opened"
     set:
       steps.2.do:
         - rule: { do: drop, message: REPLICATE, to: B, name: not to B }

@@ -55,8 +55,8 @@ why:
   - caption: With hash modulo n, a new n changes the remainder of most hashes.
     picture: { ring: { placing: modulo } }
 changes:
-  - instead: One token for each node
-    what: 32 tokens for each node
+  - instead: "One token for each node: E cuts into one arc"
+    what: "32 tokens for each node: E cuts into many small arcs"
     set: { cluster.virtualNodes: 32 }
     answer: With many tokens, E takes keys from all four nodes, and the shares are more even.
     before: { picture: { ring: { bars: shares } } }

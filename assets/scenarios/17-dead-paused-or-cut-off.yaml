@@ -76,8 +76,8 @@ why:
   - caption: Two times out of three, A is wrong. A timeout is a guess.
     look: [dead again, dead for the third time]
 changes:
-  - instead: A long pause
-    what: A pause that ends before the timeout
+  - instead: "A long pause: no answer before the timeout"
+    what: "A pause that ends before the timeout: B answers in time"
     set: { steps.4.when.event.status: suspect }
     answer: B answers in time. A longer timeout is wrong less often, but notices a death later.
     label:

@@ -76,8 +76,8 @@ changes:
       - order: [acknowledged, dark, answered]
       - operations: { as: read, outcome: ok, values: [milk], count: 1 }
       - lost-writes: { count: 0 }
-  - instead: The power fails
-    what: Only the processes are killed
+  - instead: "The power fails: what was not flushed is lost"
+    what: "Only the processes are killed: the kernel still writes its cache to disk"
     set: { steps.2.do: { note: The power stays on. } }
     answer: The operating system outlives a killed process, and still writes the data to the disk.
     before: *lost

@@ -82,8 +82,8 @@ why:
     until: read
     picture: { logs: { say: { caught up: copy, read: { tone: good } } } }
 changes:
-  - instead: The write reaches B
-    what: The write reaches nobody
+  - instead: "The write reaches B: B refuses C, whose log lacked it"
+    what: "The write reaches nobody: the logs are equal, so B votes for C"
     set: { steps.2.do.rule.to: null, steps.6: null }
     answer: Now C is elected, and the write is lost. But A never acknowledged it.
     label:

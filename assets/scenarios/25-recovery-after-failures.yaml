@@ -76,8 +76,8 @@ why:
     until: snapshot
     picture: { logs: { say: { snapshot: "everything up to index {index}" } } }
 changes:
-  - instead: The logs keep 4 entries
-    what: The logs keep 2,000 entries
+  - instead: "The logs keep 4 entries: what A missed is compacted away"
+    what: "The logs keep 2,000 entries: B still has what A missed"
     set: { cluster.replication.raft.keptEntries: 2000 }
     answer: B still has every entry that A missed, so it needs no snapshot.
     label:

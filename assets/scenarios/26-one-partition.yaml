@@ -72,8 +72,8 @@ why:
     look: [afterwards]
     until: afterwards
 changes:
-  - instead: Eventual
-    what: Causal
+  - instead: "Eventual: one copy is enough for an answer"
+    what: "Causal: a client is never shown less than it wrote"
     set: { steps.3.do.put.consistency: causal, steps.4.do.get.consistency: causal }
     answer: C refuses Ann, because it lacks her booking. Bob is still accepted.
     before: &before
@@ -84,8 +84,8 @@ changes:
     expect:
       - operations: { as: Ann checks, outcome: fail, count: 1 }
       - operations: { as: Bob books, outcome: ok, count: 1 }
-  - instead: Eventual
-    what: Strong
+  - instead: "Eventual: one copy is enough for an answer"
+    what: "Strong: an answer needs a majority, and C is alone"
     set: { cluster.replication.consistency: strong }
     answer: C has no majority, so it refuses both. The room is Ann's alone.
     before: *before

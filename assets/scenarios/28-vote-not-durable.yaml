@@ -89,8 +89,8 @@ why:
         say:
           power cut: { text: never flushed, note: "the term, the vote and Ann's entry", tone: bad }
 changes:
-  - instead: Nodes do not flush
-    what: Nodes flush before they answer
+  - instead: "Nodes do not flush: a power cut makes B forget its vote"
+    what: "Nodes flush before they answer: B remembers it after the power cut"
     set: { cluster.storage.sync: commit }
     answer: B remembers its vote and refuses C. The seat is sold once.
     before:

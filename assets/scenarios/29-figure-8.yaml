@@ -106,8 +106,8 @@ why:
     look: [timed out, read]
     picture: { logs: { indexes: [3, 4] } }
 changes:
-  - instead: S3 gets only x = new
-    what: S3 gets the entry of term 3 too
+  - instead: "S3 gets only x = new: its last term is 1, older than that of S5"
+    what: "S3 gets the entry of term 3 too: its last term is newer than that of S5"
     set:
       steps.6.do.2: null
       steps.9:

@@ -70,8 +70,8 @@ why:
     until: elected
     picture: { links: { votes: true } }
 changes:
-  - instead: With check-quorum
-    what: Without check-quorum
+  - instead: "With check-quorum: a leader without a majority steps down"
+    what: "Without check-quorum: B still hears A, so it votes for nobody"
     set: { cluster.replication.raft.checkQuorum: false }
     answer: A stays the leader and keeps B loyal. Nothing is committed while the cut lasts.
     before:

@@ -69,8 +69,8 @@ why:
     look: [heartbeat]
     picture: { links: { say: { heartbeat: heartbeats, refusal: "no" } } }
 changes:
-  - instead: With pre-vote
-    what: Without pre-vote
+  - instead: "With pre-vote: D asks first, and B still hears the leader"
+    what: "Without pre-vote: D times out and raises its term"
     set: { cluster.replication.raft.preVote: false }
     answer: Every leader is out of reach of one leaf, whose higher term deposes it.
     label:

@@ -69,8 +69,8 @@ why:
     until: elected
     picture: { links: { votes: true } }
 changes:
-  - instead: With check-quorum
-    what: Without check-quorum
+  - instead: "With check-quorum: a leader without a majority steps down"
+    what: "Without check-quorum: the hub hears A, so it calls no election"
     set: { cluster.replication.raft.checkQuorum: false }
     answer: A stays the leader and commits nothing. Its heartbeats keep the hub from taking over.
     before:

@@ -70,8 +70,8 @@ why:
           { cut: [A cuts, B cuts, C is paid], say: { C cuts: "", B pays: { text: payment, on: message } } },
       }
 changes:
-  - instead: B pays after it has saved
-    what: B pays before the snapshot
+  - instead: "B pays after it has saved: the payment makes C save first, so neither end is inside"
+    what: "B pays before the snapshot: both ends are inside"
     set:
       steps.3.do: [{ tell: { node: B, to: C, text: payment } }, { cluster-snapshot: { node: B } }]
       steps.4.do: { note: C hears of the snapshot by gossip. }

@@ -1,6 +1,7 @@
 /** Draws one slide: the title of its deck, a dot for each slide, the headline, and below it the figures or choices. */
-import { type Box, type Measure, moved, type Shape } from "../story/picture/shapes.ts";
-import { type Canvas, type Deck, type Drawn, type Panel, sizeMin } from "./types.ts";
+import { type Box, type Measure, type Shape } from "../story/picture/shapes.ts";
+import { drawPanels } from "./draw-panels.ts";
+import { type Canvas, type Deck, type Drawn, margin, sizeMin } from "./types.ts";
 import { heightOf, paragraph, wrap, wrapHeadline } from "./wrap.ts";
 
 /** What the person has done. */
@@ -27,8 +28,6 @@ export function sizeFor(width: number, height: number): Pick<Canvas, "width" | "
   return { width: Math.round(Math.min(1400, Math.max(1024, 768 * ratio))), height: 768 };
 }
 
-const margin = 40;
-
 export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doing = {}): DrawnSlide {
   const { width, height, measure } = canvas;
   const slide = deck.slides[index]!;
@@ -44,7 +43,7 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
     text.length > 0 ? top + heightOf(text, textFont) + 24 : Math.max(top, slide.kind === "change" ? 0 : 157);
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
   if (slide.kind !== "question" || deck.choices.length === 0) {
-    const drawn = drawPanels(slide.panels(), body, measure, doing);
+    const drawn = drawPanels(slide.panels(), body, measure, doing.selected ?? null);
     return { layers: [...drawn.layers, words], missing: drawn.missing, choices: [], top };
   }
   const keepsPicture = slide.keepsPicture === true;
@@ -53,7 +52,7 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
     keepsPicture ? slide.panels() : [],
     { ...body, top, bottom: choices[0]!.top - 8 },
     measure,
-    {},
+    null,
   );
   const layers = [...picture.layers, ...drawChoices(deck, choices, measure, doing).layers, words];
   return { layers, missing: picture.missing, choices, top };
@@ -170,60 +169,4 @@ function drawChoices({ choices }: Deck, boxes: readonly Box[], measure: Measure,
     ];
   });
   return { layers: [0, 1, 2].map((layer) => parts.flatMap((part) => part[layer]!)), missing: [] };
-}
-
-const headingHeight = 36;
-
-function drawPanels(
-  panels: readonly Panel[],
-  body: Box,
-  measure: Measure,
-  { selected = null }: Doing,
-): Drawn {
-  const [width, height] = [body.right - body.left, body.bottom - body.top];
-  const isStacked = panels.some(({ figure }) => figure.isWide) || height > width;
-  const drawn = panels.map(({ heading, figure, isChanged }, index): Drawn => {
-    const size = isStacked
-      ? { width, height: height / panels.length }
-      : { width: width / panels.length, height };
-    const [left, top] = isStacked ? [0, body.top + index * size.height] : [index * size.width, body.top];
-    const used = heading === null ? 0 : headingHeight;
-    const { layers, missing } = figure.draw(
-      { ...size, height: size.height - used, measure },
-      isChanged ? null : selected,
-    );
-    const placed = layers.map((layer) =>
-      layer.map((shape) => moved(isChanged ? withoutTarget(shape) : shape, [left, top + used])),
-    );
-    if (heading === null) return { layers: placed, missing };
-    const inset = isStacked || index === 0 ? margin : margin / 4;
-    const box = {
-      left: left + inset,
-      right: left + size.width - (isStacked || index > 0 ? margin : margin / 4),
-      top: top + 2,
-      bottom: top + headingHeight,
-    };
-    const font = { size: 22, weight: 700 };
-    const text: Shape = {
-      kind: "text",
-      at: [box.left + 12, (box.top + box.bottom) / 2],
-      text: heading,
-      font,
-      fill: isChanged ? "accent" : "text-2",
-    };
-    return {
-      layers: [
-        ...placed,
-        [{ kind: "box", box, radius: 6, fill: isChanged ? "accent-soft" : "surface-2" }],
-        [text],
-      ],
-      missing: measure(heading, font) > box.right - box.left - 20 ? [...missing, heading] : missing,
-    };
-  });
-  return { layers: drawn.flatMap(({ layers }) => layers), missing: drawn.flatMap(({ missing }) => missing) };
-}
-
-function withoutTarget(shape: Shape): Shape {
-  const { target: _, ...rest } = shape;
-  return rest;
 }

@@ -8,6 +8,9 @@ import type { Measure, Shape } from "../story/picture/shapes.ts";
 /** No text on a slide is smaller than this, in pixels of a slide of 1024 × 768. */
 export const sizeMin = 20;
 
+/** The distance of a slide's text from its sides. */
+export const margin = 40;
+
 /** The room for a drawing. Its top left corner is at 0, 0. */
 export interface Canvas {
   readonly width: number;
@@ -33,6 +36,7 @@ export interface Figure {
 
 /** A part of a slide's picture. */
 export interface Panel {
+  /** What follows its first colon is drawn in lighter type. */
   readonly heading: string | null;
   readonly figure: Figure;
   /** True when it shows the run with one thing changed. The session does not have its events. */

@@ -26,8 +26,8 @@ export const stepSlideFields = {
 const proofSchema = shotSchema.extend({ look: z.array(label).min(1) });
 
 const changeSchema = z.strictObject({
-  what: z.string().min(1).max(60).describe("The one thing that differs, as the heading of the second run."),
-  instead: z.string().min(1).max(60).describe("The heading of the first run."),
+  what: z.string().min(1).max(100).describe("The one thing that differs, as the heading of the second run."),
+  instead: z.string().min(1).max(100).describe("The heading of the first run."),
   set: z
     .record(z.string().min(1), z.json())
     .describe(

@@ -10,7 +10,7 @@ import type { Script } from "./script.ts";
 import { tell } from "./tell.ts";
 
 /** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
-const ems = [28, 25, 22, 20] as const;
+const ems = [28, 25, 22] as const;
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
 const room = { before: 3, behind: 3.2, unit: 6 };
 
@@ -60,9 +60,11 @@ export class Diagram implements Figure {
     if (type !== undefined) return this.#drawIn(canvas, selected, type, (sizeMin * type) / 22);
     const rows = this.#lanes.length + this.#clients.length * 0.6;
     const tried = ems
-      .filter((em) => em <= 22 || canvas.height / (rows + 0.8) >= em * 5.6)
+      .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6)
       .map((em) => this.#drawIn(canvas, selected, em, sizeMin));
-    return tried.reduce((best, drawn) => (flawsOf(drawn) < flawsOf(best) ? drawn : best));
+    const best = tried.reduce((one, other) => (flawsOf(other) < flawsOf(one) ? other : one));
+    const smallest = best.missing.length === 0 ? best : this.#drawIn(canvas, selected, sizeMin, sizeMin);
+    return smallest.missing.length < best.missing.length ? smallest : best;
   }
 
   #drawIn(canvas: Canvas, selected: number | null, em: number, least: number): DrawnDiagram {

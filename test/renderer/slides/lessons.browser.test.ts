@@ -29,7 +29,7 @@ const textsOf = ({
   ...steps.flatMap(({ caption }) => (caption === undefined ? [] : [[caption]])),
   [answer!],
   ...why.map(({ caption }) => [caption]),
-  ...changes.map((change) => [change.answer, change.instead, change.what]),
+  ...changes.map((change) => [change.answer, ...change.instead.split(": "), ...change.what.split(": ")]),
 ];
 
 it.each(demonstrations.filter((file) => sourceOf(file).proof !== undefined))("%s", async (file) => {
