@@ -47,7 +47,7 @@ why:
     look: [a, b]
     picture: { diagram: { clocks: vector, concurrent: [a, b] } }
 changes:
-  - instead: "The nodes never speak: L(a) < L(b), but no order"
+  - instead: "The nodes never speak: Lamport clocks give L(a) < L(b), but no order"
     what: "A sends a message to B: L(a) < L(b), and a happened before b"
     set:
       steps.1.do: [{ local: { node: A, text: a } }, { tell: { node: A, to: B, text: m } }]

@@ -54,7 +54,7 @@ picture:
       A cuts: saves
       B cuts: saves
       C cuts: saves
-      B pays: { text: "payment, marked “after the snapshot”", on: message }
+      B pays: { text: pays, note: marked “after the snapshot” }
 proof:
   look: [C cuts, C is paid]
   picture:

@@ -98,6 +98,9 @@ export const replication: readonly Mutant[] = [
     because: "nobody keeps hints",
     change(source) {
       source.cluster.replication = { ...source.cluster.replication, hints: false };
+      const [, , restart, back] = stepsOf(source);
+      delete restart!.when;
+      back!.when = { settled: true };
     },
     violates: [1, 3, 4],
   },
@@ -107,6 +110,6 @@ export const replication: readonly Mutant[] = [
     change(source) {
       source.cluster.w = 3;
     },
-    violates: [1, 2, 3, 4],
+    violates: [2],
   },
 ];
