@@ -60,7 +60,7 @@ proof:
   picture:
     diagram:
       cut: [A cuts, B cuts, C cuts]
-      say: { C cuts: { text: "saves first, then takes it", note: the snapshot has neither end } }
+      say: { C cuts: { text: sees the mark and saves first, note: "else money is received but never sent" } }
 why:
   - caption: If C saved after the payment, the snapshot would hold money that nobody has sent.
     look: [C is paid]
