@@ -17,16 +17,22 @@ export function* edn({ name, history, isWanted }: Source): Generator<string> {
   }
   const operations = session.finish(false);
   const start = requestTimes.get(placeOf(operations[0]!.events![0]!))!;
+  // Jepsen numbers its processes, and the completion of a write repeats the value. Knossos relies on both.
+  const asked = new Map<string, { number: number; value: Json }>();
   for (const line of historyToJsonLines(operations).split("\n")) {
     if (line === "") continue;
     const { process, type, f, key, value, time, index } = JSON.parse(line) as Record<string, Json>;
-    const pair: Json = key === undefined ? value! : [key, value!];
+    const who = JSON.stringify(process);
+    if (type === "invoke") asked.set(who, { number: asked.get(who)?.number ?? asked.size, value: value! });
+    const { number, value: argument } = asked.get(who)!;
+    const shown = value ?? argument;
+    const pair: Json = key === undefined ? shown : [key, shown];
     const faults =
       typeof time === "number" ? faultsAt(history, { at: start + time / 1e6, id: Infinity }) : [];
     const fields = [
       `:index ${index as number}`,
       `:type :${type as string}`,
-      `:process ${termOf(process!)}`,
+      `:process ${number}`,
       `:f :${f as string}`,
       `:value ${termOf(pair)}`,
       ...(time === undefined ? [] : [`:time ${time as number}`]),
