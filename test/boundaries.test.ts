@@ -120,7 +120,14 @@ const allowed: Record<string, readonly string[]> = {
     "shared/clock",
     "shared/trace",
   ],
-  "shared/export": ["shared/text", "shared/trace", "shared/checks", "shared/contract", "shared/ids.ts"],
+  "shared/export": [
+    "shared/text",
+    "shared/trace",
+    "shared/story/steps.ts",
+    "shared/checks",
+    "shared/contract",
+    "shared/ids.ts",
+  ],
   "shared/import": [
     "shared/ids.ts",
     "shared/text",

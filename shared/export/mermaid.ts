@@ -11,8 +11,8 @@ const syntax: SequenceSyntax = {
   participant: (alias, name) => `participant ${alias} as ${name}`,
   note: (over, text) => `Note over ${over}: ${text}`,
   message: (from, to, text) => `${from}->>${to}: ${text}`,
+  arrival: (from, to, text) => `${from}-->>${to}: ${text}`,
   lost: (from, to, text) => `${from}-x${to}: ${text}`,
-  comment: (text) => `%% ${text}`,
 };
 
 export function* mermaid(source: Source): Generator<string> {

@@ -13,8 +13,8 @@ const syntax: SequenceSyntax = {
   participant: (alias, name) => `participant "${name}" as ${alias}`,
   note: (over, text) => `note over ${over} : ${text}`,
   message: (from, to, text) => `${from} -> ${to} : ${text}`,
+  arrival: (from, to, text) => `${from} --> ${to} : ${text}`,
   lost: (from, to, text) => `${from} ->x ${to} : ${text}`,
-  comment: (text) => `' ${text}`,
 };
 
 export function* plantuml(source: Source): Generator<string> {

@@ -1,7 +1,8 @@
-/** The steps of a sequence diagram, for Mermaid and PlantUML. A message is drawn where it arrives, or where it is lost. */
+/** The steps of a sequence diagram, for Mermaid and PlantUML. A message is drawn where it arrives. A lost one is drawn where it was sent. */
 import type { RecordedEvent } from "../trace/event.ts";
 import { laneName } from "../trace/sketched.ts";
-import { drawnOf, lanesOf, type Source } from "./source.ts";
+import { sendsOf } from "./sends.ts";
+import { drawnOf, lanesOf, sendOf, type Source } from "./source.ts";
 import { faultsText, leftOutText, messageText, noteText } from "./words.ts";
 
 /** How a language writes each kind of line. Nodes are given by their aliases, and texts are escaped already. */
@@ -12,8 +13,9 @@ export interface SequenceSyntax {
   participant(alias: string, name: string): string;
   note(over: string, text: string): string;
   message(from: string, to: string, text: string): string;
+  /** A message whose send is marked further up. */
+  arrival(from: string, to: string, text: string): string;
   lost(from: string, to: string, text: string): string;
-  comment(text: string): string;
 }
 
 /** Room for the first and the last lines. */
@@ -26,12 +28,27 @@ export function* sequence(source: Source, syntax: SequenceSyntax): Generator<str
   const aliases = new Map<string | undefined, string>(nodes.map((node, index) => [node, `n${index}`]));
   const everyone = nodes.length > 1 ? `n0,n${nodes.length - 1}` : "n0";
 
+  const { ends, numbers } = sendsOf(source, events);
+
   function stepOf(event: RecordedEvent): string | null {
     const [own, other] = [aliases.get(event.node)!, aliases.get(event.peer)];
     const words = syntax.escape(messageText(source.history, event));
-    if (event.type === "send" && isDrawnLater(source, event)) return null;
-    if (event.type === "receive" && other !== undefined) return syntax.message(other, own, words);
-    if (event.type === "lost" && other !== undefined) return syntax.lost(own, other, `${words} (lost)`);
+    const send = event.type === "send" ? event : sendOf(source, event);
+    const [number, fates = []] = send === undefined ? [] : [numbers.get(send), ends.get(send)];
+    const isLost = fates.length > 0 && fates.every(({ type }) => type === "lost");
+    if (event.type === "send" && number !== undefined) {
+      const to = syntax.escape(laneName(source.history, fates.find(({ type }) => type === "receive")!.node));
+      return syntax.note(own, `(${number}) sends ${words} to ${to}`);
+    }
+    // In an imported log, a send may have other words than its receive. Then it is drawn too.
+    const isInArrow = !isLost && fates.some(({ name }) => name === event.name);
+    if (event.type === "send" ? isInArrow : isLost) return null;
+    if (event.type === "receive" && other !== undefined)
+      return number === undefined
+        ? syntax.message(other, own, words)
+        : syntax.arrival(other, own, `(${number}) ${words}`);
+    if ((event.type === "lost" || isLost) && other !== undefined)
+      return syntax.lost(own, other, `${words} (lost)`);
     return syntax.note(own, syntax.escape(noteText(source.history, event)));
   }
 
@@ -54,17 +71,9 @@ export function* sequence(source: Source, syntax: SequenceSyntax): Generator<str
     if (characters > syntax.charactersMax || steps > syntax.stepsMax) {
       const sentence = leftOutText(events.length - index);
       source.warn(sentence);
-      yield `  ${syntax.comment(sentence)}\n`;
+      yield `  ${syntax.note(everyone, sentence)}\n`;
       return;
     }
     yield lines;
   }
-}
-
-/** In an imported log, a send may have other words than its receive. Then it is drawn too. */
-function isDrawnLater({ history, isWanted }: Source, { message, name }: RecordedEvent): boolean {
-  if (message === undefined) return false;
-  return [...history.receives(message), history.lost(message)].some(
-    (end) => end?.name === name && isWanted(end),
-  );
 }

@@ -63,6 +63,17 @@ it("writes a Jepsen history with the operations that the clients saw", () => {
   expect(factsOf(reader.end())).toEqual(factsOf(operations));
 });
 
+it("follows Jepsen's conventions: processes are numbers, and the completion of a write repeats its value", () => {
+  const pattern =
+    /:type :(?<type>\w+), :process (?<process>[^,]+), :f :put, :value (?<value>\[.*?\]), :time/g;
+  const lines = [...exported("edn").matchAll(pattern)].map(({ groups }) => groups!);
+  expect(lines.filter(({ type }) => type === "ok").length).toBeGreaterThan(3);
+  for (const { process, value } of lines) {
+    expect(process).toMatch(/^\d+$/);
+    expect(value).toBe(lines.find((line) => line["process"] === process)!["value"]);
+  }
+});
+
 describe("Chrome's trace format", () => {
   interface Entry {
     ph: string;
@@ -131,7 +142,7 @@ it("stops a Mermaid diagram before it is too long, and says how much is missing"
   long.append(builder.events);
   const diagram = exported("mermaid", () => true, { history: long, causality: new Causality(long) });
   expect(diagram.length).toBeLessThanOrEqual(50_000);
-  expect(diagram).toMatch(/%% \d+ more events do not fit: choose fewer\.\n$/);
+  expect(diagram).toMatch(/Note over n0: \d+ more events do not fit: choose fewer\.\n$/);
 });
 
 describe("the faults in force", () => {
