@@ -21,7 +21,9 @@ export function exportPlace(path: string, ownDir: string, force: boolean): strin
   const found = lstatSync(target, { throwIfNoEntry: false });
   if (found?.isDirectory()) throw new LabError("bad_input", `${path} is a folder: choose another name.`);
   const log = companions.map((companion) => target + companion).find((name) => exists(name));
-  const strange = found !== undefined && !isExported(target) ? target : log;
+  // Programs reserve a name with an empty file, as mktemp makes it. Replacing that loses nothing.
+  const isFree = found === undefined || (found.isFile() && found.size === 0);
+  const strange = !isFree && !isExported(target) ? target : log;
   if (strange !== undefined && !force) {
     throw new LabError(
       "wrong_state",

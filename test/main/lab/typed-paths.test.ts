@@ -1,5 +1,5 @@
 /** Commands of the lab that name a file take `~` for the home folder, whoever sends them. */
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -45,6 +45,18 @@ it("writes a session into the home folder, and takes it from there", async () =>
   expect(await running.call("session.import", { path: "~/kept.lightcone" })).toMatchObject({
     name: session!.name,
   });
+});
+
+it("writes a session onto an empty file, but not onto one with other content", async () => {
+  const [session] = (await running.call("session.list", {})).sessions;
+  const path = join(home, "reserved.lightcone");
+  writeFileSync(path, "x");
+  await expect(running.call("session.export", { session: session!.id, path })).rejects.toMatchObject({
+    code: "wrong_state",
+  });
+  writeFileSync(path, "");
+  await running.call("session.export", { session: session!.id, path });
+  expect(await running.call("session.import", { path })).toMatchObject({ name: session!.name });
 });
 
 it("refuses somebody else's", async () => {
