@@ -1,5 +1,4 @@
 /** Finds the session that `lightcone export` reads. A scenario is simulated for it, and a sketch is imported. */
-import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { isSketch } from "../../shared/import/sketch.ts";
@@ -12,6 +11,7 @@ import { readScenario } from "../scenario/read-scenario.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { openRunFolder, simulatedRun } from "../scenario/run-folder.ts";
 import { asSessionFiles, readImport } from "../transfer/import.ts";
+import { scenarioPath } from "./scenario-path.ts";
 import { sessionPath } from "./session-path.ts";
 import type { Work } from "./work.ts";
 
@@ -22,15 +22,11 @@ export interface InputWish {
   readonly work: Work;
 }
 
-const lessons = join(import.meta.dirname, "..", "..", "assets", "scenarios");
 /** How far a simulation goes between two reports. */
 const [strideMs, strideHappenings] = [60_000, 5_000];
 
-/** The file that an argument names. The name of a lesson counts only if no file has that name. */
-export function inputPath(typed: string): string {
-  const lesson = join(lessons, `${typed}.yaml`);
-  return !existsSync(typed) && basename(typed) === typed && existsSync(lesson) ? lesson : sessionPath(typed);
-}
+/** The file that an argument names. */
+export const inputPath = (typed: string): string => sessionPath(scenarioPath(typed));
 
 /** Calls `use` with the session of a file. One that had to be made is deleted afterwards. */
 export async function withSessionOf(

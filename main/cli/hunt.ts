@@ -13,6 +13,7 @@ import { readScenario } from "../scenario/read-scenario.ts";
 import { exitCodes } from "../scenario/verdict-lines.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, StatusLine, tell } from "../terminal/print.ts";
+import { scenarioArgument, scenarioPath } from "./scenario-path.ts";
 import { parsed, timeLimit } from "./typed-values.ts";
 
 interface HuntFlags {
@@ -40,7 +41,7 @@ const wholeFrom = (low: number) => (text: string) =>
 export function huntCommand(version: string): Command {
   return new Command("hunt")
     .description("Simulate a scenario under many seeds, and minimise the failures")
-    .argument("<scenario>", "a scenario file (YAML)")
+    .argument("<scenario>", scenarioArgument)
     .addOption(
       new Option("--seeds <range>", "seeds to try, first and last")
         .argParser(parsed(parseSeeds, "a range like 1..10000"))
@@ -84,7 +85,7 @@ export function huntCommand(version: string): Command {
     )
     .action(async (file: string, flags: HuntFlags) => {
       try {
-        process.exitCode = await runHunt(file, flags, version);
+        process.exitCode = await runHunt(scenarioPath(file), flags, version);
       } catch (error) {
         if (!(error instanceof Error)) throw error;
         tell(error.message);

@@ -10,6 +10,7 @@ import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { refuse } from "./refuse.ts";
+import { scenarioArgument, scenarioPath } from "./scenario-path.ts";
 import { parseSeed } from "./seed.ts";
 
 interface RunFlags {
@@ -22,7 +23,7 @@ interface RunFlags {
 export function runCommand(version: string): Command {
   return new Command("run")
     .description("Run a scenario on real processes and judge it")
-    .argument("<file>", "a scenario file (YAML)")
+    .argument("<file>", scenarioArgument)
     .option(
       "--seed <number>",
       "the seed of storm and load; processes and networks stay unpredictable",
@@ -38,7 +39,7 @@ export function runCommand(version: string): Command {
     )
     .action(async (file: string, flags: RunFlags) => {
       try {
-        process.exitCode = await run(file, flags, version);
+        process.exitCode = await run(scenarioPath(file), flags, version);
       } catch (error) {
         process.exitCode = refuse(error, flags.json);
       }

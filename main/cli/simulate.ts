@@ -18,6 +18,7 @@ import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { refuse } from "./refuse.ts";
+import { scenarioArgument, scenarioPath } from "./scenario-path.ts";
 import { parseSeed } from "./seed.ts";
 
 interface SimulateFlags {
@@ -43,7 +44,7 @@ const progressMs = 2_000;
 export function simulateCommand(version: string): Command {
   return new Command("simulate")
     .description("Run a scenario on virtual time: the same seed, the same run")
-    .argument("<file>", "a scenario file (YAML)")
+    .argument("<file>", scenarioArgument)
     .option("--seed <number>", "the seed of everything random", parseSeed, 1)
     .option("--out <folder>", "where the run is left (default: run-<scenario>-<seed>)")
     .option("--force", "use the folder even if it holds something else, which is set aside")
@@ -58,7 +59,7 @@ export function simulateCommand(version: string): Command {
     )
     .action(async (file: string, flags: SimulateFlags) => {
       try {
-        process.exitCode = await runSimulation(file, flags, version);
+        process.exitCode = await runSimulation(scenarioPath(file), flags, version);
       } catch (error) {
         process.exitCode = refuse(error, flags.json);
       }

@@ -51,6 +51,13 @@ function refused(...args: string[]): string {
 }
 
 describe("lightcone simulate", () => {
+  it("finds a shipped scenario by its name, unless a file has that name", () => {
+    expect(simulate("04-lamport-is-not-enough").stdout).toContain("verdict: holds");
+    expect(simulate("03-clocks-lie.yaml").stdout).toContain("verdict: holds");
+    scenario("03-clocks-lie.yaml", "name: mine\n");
+    expect(refused("03-clocks-lie.yaml")).toContain('"cluster" is missing');
+  });
+
   it("ends with verdict, seed, version and the hash of the trace, the same each time", () => {
     const first = simulate(demonstration, "--seed", "7", "--out", "first");
     expect(first.stderr).toBe("");
