@@ -4,7 +4,7 @@ import { type Detail, details } from "../base/prefs.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
-import { Choice } from "../base/ui/toggle.tsx";
+import { Choice, WordChoice } from "../base/ui/toggle.tsx";
 import { Asked } from "../scenarios/asked.tsx";
 import { Opening } from "../scenarios/opening.tsx";
 import { StepStrip } from "../scenarios/step-strip.tsx";
@@ -60,15 +60,12 @@ function Tools() {
         </Button>
       )}
       {detail !== "story" && <AxisChoice />}
-      <span className={styles["detail"]}>
-        <span aria-hidden>Detail:</span>
-        <Choice
-          label="Detail"
-          options={details.map((name) => ({ name, label: name, about: abouts[name] }))}
-          value={detail}
-          onChange={setDetail}
-        />
-      </span>
+      <WordChoice
+        label="Detail"
+        options={details.map((name) => ({ name, label: name, about: abouts[name] }))}
+        value={detail}
+        onChange={setDetail}
+      />
       <TimelineMenu />
     </>
   );

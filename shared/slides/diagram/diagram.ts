@@ -59,10 +59,15 @@ export class Diagram implements Figure {
   draw(canvas: Canvas, selected: number | null, type?: number): DrawnDiagram {
     if (type !== undefined) return this.#drawIn(canvas, selected, type, (sizeMin * type) / 22);
     const rows = this.#lanes.length + this.#clients.length * 0.6;
-    const tried = ems
-      .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6)
-      .map((em) => this.#drawIn(canvas, selected, em, sizeMin));
-    const best = tried.reduce((one, other) => (flawsOf(other) < flawsOf(one) ? other : one));
+    const [first, ...smaller] = ems.filter(
+      (em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6,
+    );
+    let best = this.#drawIn(canvas, selected, first!, sizeMin);
+    for (const em of smaller) {
+      if (flawsOf(best) === 0) break;
+      const drawn = this.#drawIn(canvas, selected, em, sizeMin);
+      if (flawsOf(drawn) < flawsOf(best)) best = drawn;
+    }
     const smallest = best.missing.length === 0 ? best : this.#drawIn(canvas, selected, sizeMin, sizeMin);
     return smallest.missing.length < best.missing.length ? smallest : best;
   }

@@ -74,8 +74,11 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   for (const arrow of story.arrows) {
     const pen = penOf(arrow);
     const isSaid = pen.isLoud || arrow.isNamed === true || arrow.to.events[0]!.name !== "READ_REPLY";
+    // Where clients have bars, these say that it is a read.
     const asks =
-      arrow.to.events[0]!.name === "READ" && arrow.isNamed !== true ? `read asks ${arrow.to.node}` : null;
+      arrow.to.events[0]!.name === "READ" && arrow.isNamed !== true && story.bars.length === 0
+        ? `read asks ${arrow.to.node}`
+        : null;
     drawArrow(sheet, arrow, pen, isSaid ? (arrow.label ?? asks) : null, asks !== null);
   }
   for (const stub of story.stubs) drawStub(sheet, stub, penOf(stub));

@@ -89,3 +89,14 @@ it("a node does not send below the note that it was killed", () => {
     /\(1\) sends m1 to B\n[^]*A killed\n {2}n1-->>n2: \(1\) m1\n$/,
   );
 });
+
+it("a lost message is drawn once, where it was sent", () => {
+  const trace = new TraceBuilder();
+  trace.send("A", "B", "m1", { name: "m1" });
+  trace.local("A", "e1");
+  trace.lost("m1", "loss");
+  trace.local("B", "e2");
+  expect(exported("mermaid", trace.events)).toMatch(
+    /as B\n {2}n0-xn1: m1 \(lost\)\n {2}Note over n0: e1\n {2}Note over n1: e2\n$/,
+  );
+});

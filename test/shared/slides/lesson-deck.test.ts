@@ -17,7 +17,7 @@ describe("the slides of lesson 12", () => {
       [
         ["client 1", "write v1: under way", "client 2", "read: v1", "then", "client 3", "read: v0"],
         ["A", "v0", "v1", "slow copies", "B", "v0", "C", "v0", "v1", "v0"],
-        ["read asks A", "2 of 3: A and B", "B does not store v1", "read asks B", "2 of 3: B and C"],
+        ["2 of 3: A and B", "B does not store v1", "2 of 3: B and C"],
       ]
         .flat()
         .toSorted(),
@@ -61,6 +61,14 @@ describe("the slides of lesson 12", () => {
     const below = shapesOn(deck, change).filter((shape) => shape.kind === "circle" && shape.centre[1] > 450);
     expect(below.length).toBeGreaterThan(0);
     expect(below.filter(({ target }) => target !== undefined)).toEqual([]);
+  });
+
+  it("give no answer to a change whose run did not go as expected", () => {
+    const other = lessonOf(quorum.replace("readRepair: blocking", "hints: true")).deck;
+    expect(other.slides.at(-1)).toMatchObject({
+      kind: "change",
+      caption: expect.stringContaining("did not go as"),
+    });
   });
 
   it("give no answer when the run did not go as expected", () => {
