@@ -16,8 +16,8 @@ import {
   syncPolicies,
 } from "../../shared/contract/storage.ts";
 import { bytesOf } from "../../shared/contract/tidy.ts";
-import { type Preset, presets } from "../../shared/membership/types.ts";
-import { parseMergeFile } from "../../shared/replication/settings.ts";
+import { type Preset, presets } from "../../shared/store/membership/types.ts";
+import { parseMergeFile } from "../../shared/store/replication/settings.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { clusterFlags, terminalFlag } from "../electron/flag-names.ts";
 import {
@@ -42,7 +42,10 @@ import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../web
 import { serveLab, usualPort } from "../web/serve.ts";
 import { sessionFileOf } from "./session-path.ts";
 import { typedPath } from "./typed-words.ts";
-import { type ClusterConsistency, clusterConsistencies } from "../../shared/replication/strong-settings.ts";
+import {
+  type ClusterConsistency,
+  clusterConsistencies,
+} from "../../shared/store/replication/strong-settings.ts";
 
 interface LabOptions extends StorageSettings {
   nodes: number;

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
 import { plural } from "../../shared/checks/words.ts";
-import { builtInModules } from "../../shared/runtime/modules.ts";
-import { Schema } from "../../shared/runtime/schema.ts";
+import { builtInModules } from "../../shared/store/tables/modules.ts";
+import { Schema } from "../../shared/node/tables/schema.ts";
 import { isDirectoryInUse } from "../storage/directory-lock.ts";
 import { recover } from "../storage/recovery/recover.ts";
 import type { SnapshotInfo } from "../storage/snapshots/snapshot-store.ts";

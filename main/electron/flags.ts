@@ -11,9 +11,12 @@ import {
 } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import { startLoadSchema } from "../../shared/lab/load.ts";
-import { type Preset, presets } from "../../shared/membership/types.ts";
-import { parseMergeFile } from "../../shared/replication/settings.ts";
-import { type ClusterConsistency, clusterConsistencies } from "../../shared/replication/strong-settings.ts";
+import { type Preset, presets } from "../../shared/store/membership/types.ts";
+import { parseMergeFile } from "../../shared/store/replication/settings.ts";
+import {
+  type ClusterConsistency,
+  clusterConsistencies,
+} from "../../shared/store/replication/strong-settings.ts";
 import { userPath } from "../files/path.ts";
 import { clusterFlags, terminalFlag } from "./flag-names.ts";
 

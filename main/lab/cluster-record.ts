@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { z } from "zod";
 import { clockStoreKinds, nodeIdSchema } from "../../shared/contract/state.ts";
 import { storageSettingsSchema } from "../../shared/contract/storage.ts";
-import { presets } from "../../shared/membership/types.ts";
-import { settingsSchema } from "../../shared/replication/settings.ts";
+import { presets } from "../../shared/store/membership/types.ts";
+import { settingsSchema } from "../../shared/store/replication/settings.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { readWhole, replaceWhole } from "../storage/disk/whole-file.ts";
 

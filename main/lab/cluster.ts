@@ -16,7 +16,7 @@ import { Stamps } from "../../shared/lab/stamps.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import type { LabCluster } from "../../shared/lab/types.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
-import { membershipWith } from "../../shared/membership/settings.ts";
+import { membershipWith } from "../../shared/store/membership/settings.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { readTraceAfter } from "../storage/trace-blobs.ts";
 import type { Roster } from "./cluster-record.ts";

@@ -28,8 +28,8 @@ import {
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import { quorumFor } from "../../shared/lab/new-cluster.ts";
-import type { Preset } from "../../shared/membership/types.ts";
-import type { Quorum } from "../../shared/replication/types.ts";
+import type { Preset } from "../../shared/store/membership/types.ts";
+import type { Quorum } from "../../shared/store/replication/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
@@ -40,7 +40,7 @@ import { Sessions } from "./sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "./sql/queries.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
-import type { ClusterConsistency } from "../../shared/replication/strong-settings.ts";
+import type { ClusterConsistency } from "../../shared/store/replication/strong-settings.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 
 export interface LabOptions {

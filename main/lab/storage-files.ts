@@ -11,7 +11,7 @@ import Database from "better-sqlite3";
 import type { ClockStoreKind } from "../../shared/contract/state.ts";
 import type { StorageSettings, StorageView } from "../../shared/contract/storage.ts";
 import { asNodeId } from "../../shared/ids.ts";
-import type { Position } from "../../shared/runtime/types.ts";
+import type { Position } from "../../shared/node/tables/types.ts";
 import { clockFile, readClockFile } from "../storage/clocks/clock-file.ts";
 import { decodeStoredClock, type StoredClock } from "../storage/clocks/stored-clock.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";

@@ -19,9 +19,9 @@ import {
 import { storageDefaults, type StorageSettings } from "../../shared/contract/storage.ts";
 import { asNodeId } from "../../shared/ids.ts";
 import { nodeIn } from "../../shared/lab/node-checks.ts";
-import type { MembershipConfig, Preset } from "../../shared/membership/types.ts";
-import type { ReplicationSettings } from "../../shared/replication/settings.ts";
-import type { Quorum } from "../../shared/replication/types.ts";
+import type { MembershipConfig, Preset } from "../../shared/store/membership/types.ts";
+import type { ReplicationSettings } from "../../shared/store/replication/settings.ts";
+import type { Quorum } from "../../shared/store/replication/types.ts";
 import { sharedTime } from "../time.ts";
 import type { LabToNode, NodeToLab } from "../worker/control.ts";
 import type { Roster } from "./cluster-record.ts";

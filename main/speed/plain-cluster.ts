@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
-import { ackLevels } from "../../shared/replication/quorum.ts";
+import { ackLevels } from "../../shared/store/replication/quorum.ts";
 import { assertInstalled } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { Guard } from "../lab/guard.ts";

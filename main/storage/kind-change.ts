@@ -17,8 +17,8 @@
  */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { Tables } from "../../shared/runtime/tables.ts";
-import type { SchemaVersions } from "../../shared/runtime/types.ts";
+import type { Tables } from "../../shared/node/tables/tables.ts";
+import type { SchemaVersions } from "../../shared/node/tables/types.ts";
 import type { TransactionLog } from "./log/transaction-log.ts";
 import { type StartKinds, type StorePlace, type Stores, storesOf } from "./node-kinds.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";

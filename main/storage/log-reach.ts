@@ -4,7 +4,7 @@
  * this before the log: a running node appends first and notes afterwards.
  */
 import Database from "better-sqlite3";
-import type { Position } from "../../shared/runtime/types.ts";
+import type { Position } from "../../shared/node/tables/types.ts";
 import { readReached } from "./log-witness.ts";
 import { readKinds, type StartKinds } from "./node-kinds.ts";
 import { NodeMeta } from "./node-meta.ts";

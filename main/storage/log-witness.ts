@@ -10,7 +10,7 @@
  * A log inside node.db needs a witness outside of it (./reached-file), since here the log and the note would be one
  * file.
  */
-import type { Position } from "../../shared/runtime/types.ts";
+import type { Position } from "../../shared/node/tables/types.ts";
 import type { TransactionLog } from "./log/transaction-log.ts";
 import type { NodeMeta } from "./node-meta.ts";
 

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { LogKind, SnapshotKind } from "../../shared/contract/storage.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { Position } from "../../shared/runtime/types.ts";
+import type { Position } from "../../shared/node/tables/types.ts";
 import type { Disk } from "./disk/disk.ts";
 import { FileLogSource } from "./log/file-log-source.ts";
 import { logFolder, segmentNumbers } from "./log/segment-files.ts";

@@ -4,10 +4,10 @@
  */
 import type { LogKind, RecoveryMode, SnapshotKind, SyncPolicy } from "../../shared/contract/storage.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
-import type { Schema } from "../../shared/runtime/schema.ts";
-import type { Tables } from "../../shared/runtime/tables.ts";
+import type { Schema } from "../../shared/node/tables/schema.ts";
+import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { Claim } from "../../shared/membership/types.ts";
+import type { Claim } from "../../shared/store/membership/types.ts";
 import { assertWhole } from "./database-damage.ts";
 import type { FaultyDisk } from "./disk/faulty-disk.ts";
 import type { LogSource, TransactionLog } from "./log/transaction-log.ts";

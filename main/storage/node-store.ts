@@ -18,11 +18,11 @@
  */
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import { restoredFrom } from "../../shared/replica/durable.ts";
-import type { Restored } from "../../shared/replica/types.ts";
-import type { OperationLogItem } from "../../shared/replication/types.ts";
-import type { Tables } from "../../shared/runtime/tables.ts";
-import type { Committed, Mutation, Position, Transaction } from "../../shared/runtime/types.ts";
+import { restoredFrom } from "../../shared/store/replica/durable.ts";
+import type { Restored } from "../../shared/store/replica/types.ts";
+import type { OperationLogItem } from "../../shared/store/replication/types.ts";
+import type { Tables } from "../../shared/node/tables/tables.ts";
+import type { Committed, Mutation, Position, Transaction } from "../../shared/node/tables/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import { ClockNote } from "./clock-note.ts";
 import { type MeasuredClockStore, measured } from "./clocks/measured.ts";

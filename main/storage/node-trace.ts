@@ -7,7 +7,7 @@
 import type Database from "better-sqlite3";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
-import type { OperationLogItem } from "../../shared/replication/types.ts";
+import type { OperationLogItem } from "../../shared/store/replication/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import {
   packEvents,

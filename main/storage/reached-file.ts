@@ -17,7 +17,7 @@
  */
 import { dirname, join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { Position } from "../../shared/runtime/types.ts";
+import type { Position } from "../../shared/node/tables/types.ts";
 import type { DiskFile } from "./disk/disk.ts";
 import { RealDisk } from "./disk/real-disk.ts";
 

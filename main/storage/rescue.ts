@@ -8,7 +8,7 @@
  *   that pass their checksums.
  * - `rebuild` keeps what the node knows of itself and has the others refill it, like a node that lost its disk. It
  *   finds records about itself in the ring that are newer than its own, coordinates no write and answers no read until
- *   it is refilled, and learns from its peers how far it had counted (shared/replication/moves).
+ *   it is refilled, and learns from its peers how far it had counted (shared/store/replication/moves).
  *
  * When all rows can still be read, because only the trace or something similar is damaged, every mode but `strict`
  * keeps them all. A log in files stays where it is.
@@ -18,8 +18,8 @@
  * skip numbers in the same way when nobody knows how far they went.
  */
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { Tables } from "../../shared/runtime/tables.ts";
-import type { Position } from "../../shared/runtime/types.ts";
+import type { Tables } from "../../shared/node/tables/tables.ts";
+import type { Position } from "../../shared/node/tables/types.ts";
 import { raised, skippedNumbers } from "./clocks/raised.ts";
 import { SqliteClockStore } from "./clocks/sqlite-clock-store.ts";
 import { DamagedDatabase } from "./damaged-database.ts";

@@ -1,7 +1,7 @@
 /** `POST /api/v1/act`: requests to the broadcast application. The body is the act; the answer carries its stamp. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
-import { type Act, type ActAnswer, broadcastOrders } from "../../shared/broadcast/types.ts";
+import { type Act, type ActAnswer, broadcastOrders } from "../../shared/store/broadcast/types.ts";
 import { isNodeId, type NodeId, type RequestId } from "../../shared/ids.ts";
 import { readJson } from "./body.ts";
 import { HttpError, errorBody, sendJson, statusOf } from "./http.ts";

@@ -1,7 +1,7 @@
 /**
  * Turns a refused call or query into an HTTP error: the status says who has to act, and the code is the module's own.
  */
-import type { CallError } from "../../shared/runtime/runtime.ts";
+import type { CallError } from "../../shared/store/tables/runtime.ts";
 import { type ErrorCode, HttpError } from "./http.ts";
 
 /** The answer when a call cannot be made durable: after a restart its effect may be there or not. */

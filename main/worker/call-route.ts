@@ -4,8 +4,8 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { RequestId } from "../../shared/ids.ts";
-import type { TableCall } from "../../shared/replica/types.ts";
-import type { CallOutcome } from "../../shared/runtime/runtime.ts";
+import type { TableCall } from "../../shared/store/replica/types.ts";
+import type { CallOutcome } from "../../shared/store/tables/runtime.ts";
 import { callError } from "./call-errors.ts";
 import { readJson } from "./body.ts";
 import { tokenOf } from "./data-request.ts";

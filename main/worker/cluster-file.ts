@@ -20,14 +20,14 @@ import { z } from "zod";
 import { clockStoreKinds } from "../../shared/contract/state.ts";
 import { logKinds, recoveryModes, snapshotKinds, syncPolicies } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { ackLevels } from "../../shared/replication/quorum.ts";
+import { ackLevels } from "../../shared/store/replication/quorum.ts";
 import {
   problemOfSettings,
   replicationDefaults,
   settingsSchema,
   strategySchema,
-} from "../../shared/replication/settings.ts";
-import { consistencyByPrefix } from "../../shared/replication/strong-settings.ts";
+} from "../../shared/store/replication/settings.ts";
+import { consistencyByPrefix } from "../../shared/store/replication/strong-settings.ts";
 import { parseText } from "../../shared/scenario/parse/document.ts";
 import { ScenarioError } from "../../shared/scenario/parse/problem.ts";
 import { shaped } from "../../shared/scenario/parse/shape.ts";

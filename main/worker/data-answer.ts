@@ -6,10 +6,10 @@
  */
 import { formatDot, liveVersions } from "../../shared/clock/dotted.ts";
 import type { Key, RequestId } from "../../shared/ids.ts";
-import type { DataRequest } from "../../shared/replica/asked-detail.ts";
-import { isCut } from "../../shared/replication/session.ts";
-import type { OperationError, OperationResult } from "../../shared/replication/types.ts";
-import { writtenDot } from "../../shared/replication/written.ts";
+import type { DataRequest } from "../../shared/store/replica/asked-detail.ts";
+import { isCut } from "../../shared/store/replication/session.ts";
+import type { OperationError, OperationResult } from "../../shared/store/replication/types.ts";
+import { writtenDot } from "../../shared/store/replication/written.ts";
 import { errorBody, type Responder, sendJson, statusOf } from "./http.ts";
 import type { Tokens } from "./tokens.ts";
 

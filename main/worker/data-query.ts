@@ -1,7 +1,7 @@
 /** Parses the query of a data request: `?n=3&r=one&w=all&ack=async&sloppy=true&consistency=causal&wait=500`. */
-import { ackLevels } from "../../shared/replication/quorum.ts";
-import { consistencies } from "../../shared/replication/session.ts";
-import type { ClientRequest, Quorum } from "../../shared/replication/types.ts";
+import { ackLevels } from "../../shared/store/replication/quorum.ts";
+import { consistencies } from "../../shared/store/replication/session.ts";
+import type { ClientRequest, Quorum } from "../../shared/store/replication/types.ts";
 import { HttpError } from "./http.ts";
 
 export type Asked = Pick<ClientRequest, "quorum" | "sloppy" | "consistency" | "waitFor" | "forward">;

@@ -11,14 +11,14 @@ import { isContext } from "../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asKey, type Key, valueBytesMax } from "../../shared/ids.ts";
 import type { Mutable } from "../../shared/mutable.ts";
-import type { DataRequest } from "../../shared/replica/asked-detail.ts";
+import type { DataRequest } from "../../shared/store/replica/asked-detail.ts";
 import {
   keyProblem,
   optionsProblem,
   type RequestProblem,
   valueProblem,
-} from "../../shared/replication/request-problems.ts";
-import type { DataOperation, Expected } from "../../shared/replication/types.ts";
+} from "../../shared/store/replication/request-problems.ts";
+import type { DataOperation, Expected } from "../../shared/store/replication/types.ts";
 import { readJson } from "./body.ts";
 import { parseQuery } from "./data-query.ts";
 import { HttpError, notAllowed, type RequestHead, shortened, type Target } from "./http.ts";

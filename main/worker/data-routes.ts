@@ -7,9 +7,9 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { RequestId } from "../../shared/ids.ts";
-import type { DataRequest } from "../../shared/replica/asked-detail.ts";
-import { valuesShown } from "../../shared/replication/shown.ts";
-import type { OperationOutcome, OperationResult } from "../../shared/replication/types.ts";
+import type { DataRequest } from "../../shared/store/replica/asked-detail.ts";
+import { valuesShown } from "../../shared/store/replication/shown.ts";
+import type { OperationOutcome, OperationResult } from "../../shared/store/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
 import { readDataRequest, type RequestDefaults } from "./data-request.ts";
 import { type Responder, sendError, type Target } from "./http.ts";

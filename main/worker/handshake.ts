@@ -17,8 +17,8 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { z } from "zod";
 import { isNodeId, type NodeId } from "../../shared/ids.ts";
-import { protocolVersion } from "../../shared/replica/types.ts";
-import { type Agreement, agreement, disagreement } from "../../shared/replication/agreement.ts";
+import { protocolVersion } from "../../shared/store/replica/types.ts";
+import { type Agreement, agreement, disagreement } from "../../shared/store/replication/agreement.ts";
 import { forms } from "./compact/forms.ts";
 
 /** The token of the HTTP upgrade that opens a peer connection. */

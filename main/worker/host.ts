@@ -22,11 +22,11 @@
  * is behind would use them twice. When the commit or the clock's store fails, the host stops for good, and nothing of
  * the turn leaves.
  */
-import type { Act, ActAnswer } from "../../shared/broadcast/types.ts";
+import type { Act, ActAnswer } from "../../shared/store/broadcast/types.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
-import type { Replica } from "../../shared/replica/replica.ts";
-import { claimsRecords, mutationsOf } from "../../shared/replica/durable.ts";
+import type { Replica } from "../../shared/store/replica/replica.ts";
+import { claimsRecords, mutationsOf } from "../../shared/store/replica/durable.ts";
 import type {
   Emitted,
   Input,
@@ -35,13 +35,13 @@ import type {
   Reply,
   StrongAsk,
   TableCall,
-} from "../../shared/replica/types.ts";
-import type { MemoryLevel } from "../../shared/replication/memory.ts";
-import type { OperationLogItem, OperationOutcome } from "../../shared/replication/types.ts";
-import type { CallOutcome } from "../../shared/runtime/runtime.ts";
-import type { Transaction } from "../../shared/runtime/types.ts";
+} from "../../shared/store/replica/types.ts";
+import type { MemoryLevel } from "../../shared/store/replication/memory.ts";
+import type { OperationLogItem, OperationOutcome } from "../../shared/store/replication/types.ts";
+import type { CallOutcome } from "../../shared/store/tables/runtime.ts";
+import type { Transaction } from "../../shared/node/tables/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import { AskedDetails, type DataRequest, withoutMark } from "../../shared/replica/asked-detail.ts";
+import { AskedDetails, type DataRequest, withoutMark } from "../../shared/store/replica/asked-detail.ts";
 import { notDurable } from "./call-errors.ts";
 import type { DataLimit } from "./limits/data-limit.ts";
 import { NamesakeError } from "./namesake.ts";

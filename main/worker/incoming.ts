@@ -7,7 +7,7 @@
  */
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import type { Envelope } from "../../shared/replica/types.ts";
+import type { Envelope } from "../../shared/store/replica/types.ts";
 import { isVectorClock } from "../../shared/clock/vector-clock.ts";
 import { readEnvelopes } from "./compact/envelopes.ts";
 import { ItemReader } from "./compact/items.ts";

@@ -3,7 +3,7 @@
  * now.
  */
 import { isNodeId, type NodeId } from "../../shared/ids.ts";
-import { depthMax, fanout, leafMax } from "../../shared/merkle/tree.ts";
+import { depthMax, fanout, leafMax } from "../../shared/store/merkle/tree.ts";
 import { HttpError } from "./http.ts";
 import type { Subject } from "./views.ts";
 

@@ -1,6 +1,6 @@
 /**
  * Two processes with the name of one node: how to tell them apart, and what a starting process does about it. The rule
- * is in shared/membership/namesake.
+ * is in shared/store/membership/namesake.
  */
 import { randomBytes } from "node:crypto";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";

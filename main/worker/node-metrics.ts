@@ -1,7 +1,7 @@
 /** The metrics of a node, for `/metrics`. */
-import type { DataOperation, OperationOutcome } from "../../shared/replication/types.ts";
+import type { DataOperation, OperationOutcome } from "../../shared/store/replication/types.ts";
 import type { LinkCounts } from "../../shared/contract/state.ts";
-import type { Emitted, IsSeen } from "../../shared/replica/types.ts";
+import type { Emitted, IsSeen } from "../../shared/store/replica/types.ts";
 import { texts } from "../../shared/trace/detail.ts";
 import {
   byLabel,

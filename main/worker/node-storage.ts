@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../shared/contract/storage.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
-import type { Schema } from "../../shared/runtime/schema.ts";
+import type { Schema } from "../../shared/node/tables/schema.ts";
 import { clockFile } from "../storage/clocks/clock-file.ts";
 import { FileClockStore } from "../storage/clocks/file-clock-store.ts";
 import { MemoryClockStore } from "../storage/clocks/memory-clock-store.ts";

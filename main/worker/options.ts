@@ -13,14 +13,14 @@ import {
 } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import { isNodeId } from "../../shared/ids.ts";
-import { membershipSchema, membershipWith } from "../../shared/membership/settings.ts";
-import { type MembershipConfig, presets } from "../../shared/membership/types.ts";
+import { membershipSchema, membershipWith } from "../../shared/store/membership/settings.ts";
+import { type MembershipConfig, presets } from "../../shared/store/membership/types.ts";
 import {
   parseMergeFile,
   problemOfSettings,
   replicationDefaults,
   settingsSchema,
-} from "../../shared/replication/settings.ts";
+} from "../../shared/store/replication/settings.ts";
 import { sentence } from "../../shared/scenario/parse/problem.ts";
 import { shaped, shown } from "../../shared/scenario/parse/shape.ts";
 import { parseDuration } from "../../shared/text/duration.ts";

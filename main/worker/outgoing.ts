@@ -13,7 +13,7 @@
  */
 import { connect, type Socket } from "node:net";
 import type { MessageId, NodeId } from "../../shared/ids.ts";
-import type { OutgoingMessage } from "../../shared/replica/types.ts";
+import type { OutgoingMessage } from "../../shared/store/replica/types.ts";
 import { parseAddress } from "./address.ts";
 import { writeEnvelope } from "./compact/envelopes.ts";
 import { ItemWriter } from "./compact/items.ts";

@@ -11,9 +11,9 @@
 import type { Duplex } from "node:stream";
 import type { LinkCounts, LinkSettings } from "../../shared/contract/state.ts";
 import type { MessageId, NodeId } from "../../shared/ids.ts";
-import type { Destination } from "../../shared/membership/types.ts";
-import { aboutMessage } from "../../shared/replica/describe.ts";
-import type { Envelope, OutgoingMessage } from "../../shared/replica/types.ts";
+import type { Destination } from "../../shared/store/membership/types.ts";
+import { aboutMessage } from "../../shared/store/replica/describe.ts";
+import type { Envelope, OutgoingMessage } from "../../shared/store/replica/types.ts";
 import type { ActiveRule } from "../../shared/scenario/rules.ts";
 import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";

@@ -5,7 +5,7 @@
  * refuse them. But whoever the guard would refuse reads only sentences without names, addresses and paths.
  */
 import type { ServerResponse } from "node:http";
-import type { Obstacle } from "../../shared/replica/readiness.ts";
+import type { Obstacle } from "../../shared/store/replica/readiness.ts";
 import { type Guard, HttpError, type RequestHead, sendJson } from "./http.ts";
 
 export const probePaths: readonly string[] = ["/livez", "/readyz"];

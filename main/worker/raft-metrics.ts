@@ -1,5 +1,5 @@
 /** Metrics of each Raft group, for `/metrics`. There are none before the groups are founded. */
-import type { Group } from "../../shared/strong/group.ts";
+import type { Group } from "../../shared/store/strong/group.ts";
 import type { Metric } from "./metrics.ts";
 
 const gauges: readonly (readonly [

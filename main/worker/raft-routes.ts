@@ -2,9 +2,9 @@
 import type { IncomingMessage } from "node:http";
 import { z } from "zod";
 import { isNodeId, keyBytesMax, type NodeId, type RequestId, valueBytesMax } from "../../shared/ids.ts";
-import type { StrongAsk } from "../../shared/replica/types.ts";
-import type { CallOutcome } from "../../shared/runtime/runtime.ts";
-import type { Step, TransactionResult } from "../../shared/strong/operations.ts";
+import type { StrongAsk } from "../../shared/store/replica/types.ts";
+import type { CallOutcome } from "../../shared/store/tables/runtime.ts";
+import type { Step, TransactionResult } from "../../shared/store/strong/operations.ts";
 import { readJson } from "./body.ts";
 import { callError } from "./call-errors.ts";
 import { bodyBytesMax, tokenOf } from "./data-request.ts";

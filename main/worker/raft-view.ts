@@ -1,6 +1,6 @@
 /** `GET /api/v1/raft`: what this node knows of each Raft group. Only a leader knows how far its followers are. */
-import { nodeOfMember } from "../../shared/strong/charter.ts";
-import type { Group } from "../../shared/strong/group.ts";
+import { nodeOfMember } from "../../shared/store/strong/charter.ts";
+import type { Group } from "../../shared/store/strong/group.ts";
 import type { Subject } from "./views.ts";
 
 export function raftStatus({ node, replica }: Subject) {

@@ -12,7 +12,7 @@
  * SIGKILL needs no preparation at all.
  */
 import { isNodeId } from "../../shared/ids.ts";
-import { SchemaError } from "../../shared/runtime/schema.ts";
+import { SchemaError } from "../../shared/node/tables/schema.ts";
 import { LogError } from "../storage/log/transaction-log.ts";
 import { NodeStoreError } from "../storage/node-store-error.ts";
 import { RecoveryError } from "../storage/recovery/recovery-error.ts";

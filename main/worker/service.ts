@@ -1,7 +1,7 @@
 /** Everything that the HTTP API needs from a node, bound to the node's parts. */
-import { isStrongKey } from "../../shared/replication/strong-settings.ts";
-import type { OperationOutcome } from "../../shared/replication/types.ts";
-import type { Schema } from "../../shared/runtime/schema.ts";
+import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
+import type { OperationOutcome } from "../../shared/store/replication/types.ts";
+import type { Schema } from "../../shared/node/tables/schema.ts";
 import type { Host } from "./host.ts";
 import { limitMetrics, type Limits } from "./limits/metrics.ts";
 import { OperationMetrics, renderNodeMetrics, type ReplicationMetrics } from "./node-metrics.ts";

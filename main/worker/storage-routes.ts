@@ -1,7 +1,7 @@
 /** Routes for a node's storage: its health, and taking a snapshot now. */
 import type { StorageView } from "../../shared/contract/storage.ts";
 import type { NodeId } from "../../shared/ids.ts";
-import type { Position } from "../../shared/runtime/types.ts";
+import type { Position } from "../../shared/node/tables/types.ts";
 import type { SnapshotInfo } from "../storage/snapshots/snapshot-store.ts";
 import { HttpError } from "./http.ts";
 

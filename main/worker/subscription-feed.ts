@@ -12,14 +12,14 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import type { RawData, WebSocket, WebSocketServer } from "ws";
-import type { Module } from "../../shared/runtime/module.ts";
+import type { Module } from "../../shared/node/tables/module.ts";
 import {
   type PublisherMessage,
   type SubscriberMessage,
   subscriberMessageSchema,
-} from "../../shared/runtime/subscription-messages.ts";
-import { subscribe, Subscription, wayOn } from "../../shared/runtime/subscriptions.ts";
-import type { Committed, Position } from "../../shared/runtime/types.ts";
+} from "../../shared/store/tables/subscription-messages.ts";
+import { subscribe, Subscription, wayOn } from "../../shared/store/tables/subscriptions.ts";
+import type { Committed, Position } from "../../shared/node/tables/types.ts";
 import { LogError } from "../storage/log/transaction-log.ts";
 import { asked } from "./subscription-query.ts";
 

@@ -2,7 +2,7 @@
 import {
   type SubscriberMessage,
   subscriberMessageSchema,
-} from "../../shared/runtime/subscription-messages.ts";
+} from "../../shared/store/tables/subscription-messages.ts";
 import { HttpError } from "./http.ts";
 
 export const subscribePath = "/api/v1/subscribe";

@@ -4,14 +4,14 @@
  *
  * A query of replicated tables is linearizable. A list of their rows shows what this node has applied.
  */
-import { consistencies } from "../../shared/replication/session.ts";
-import { isInRange } from "../../shared/runtime/key-range.ts";
-import type { Module } from "../../shared/runtime/module.ts";
-import { replicatedName } from "../../shared/runtime/modules/strong.ts";
-import { pageOf } from "../../shared/runtime/page.ts";
-import { ask } from "../../shared/runtime/query.ts";
-import type { Tables } from "../../shared/runtime/tables.ts";
-import type { Mutation, Position, Row } from "../../shared/runtime/types.ts";
+import { consistencies } from "../../shared/store/replication/session.ts";
+import { isInRange } from "../../shared/store/tables/key-range.ts";
+import type { Module } from "../../shared/node/tables/module.ts";
+import { replicatedName } from "../../shared/store/tables/modules/strong.ts";
+import { pageOf } from "../../shared/store/tables/page.ts";
+import { ask } from "../../shared/store/tables/query.ts";
+import type { Tables } from "../../shared/node/tables/tables.ts";
+import type { Mutation, Position, Row } from "../../shared/node/tables/types.ts";
 import { callError } from "./call-errors.ts";
 import { oneOf } from "./data-query.ts";
 import { HttpError } from "./http.ts";

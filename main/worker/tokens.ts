@@ -12,8 +12,8 @@
 import { hash } from "node:crypto";
 import { isContext } from "../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
-import { isSession } from "../../shared/replication/session.ts";
-import type { Session } from "../../shared/replication/types.ts";
+import { isSession } from "../../shared/store/replication/session.ts";
+import type { Session } from "../../shared/store/replication/types.ts";
 import { HttpError } from "./http.ts";
 
 const version = 1;

@@ -1,10 +1,10 @@
 /** The read-only answers of the HTTP API: what this node knows and believes. */
-import type { Member } from "../../shared/membership/types.ts";
+import type { Member } from "../../shared/store/membership/types.ts";
 import type { Key, NodeId } from "../../shared/ids.ts";
 import { asKey } from "../../shared/ids.ts";
 import { formatDot, liveVersions } from "../../shared/clock/dotted.ts";
-import type { Replica } from "../../shared/replica/replica.ts";
-import { pageOf } from "../../shared/runtime/page.ts";
+import type { Replica } from "../../shared/store/replica/replica.ts";
+import { pageOf } from "../../shared/store/tables/page.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import { membershipOf, type NodeOptions } from "./options.ts";
 import { startedAt, uptimeMs, wallTime } from "./wall-time.ts";

@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from "react";
 import { asKey, asNodeId, type NodeId } from "../../shared/ids.ts";
-import { Ring } from "../../shared/ring/ring.ts";
+import { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { shownNodes, useNames } from "./nodes.ts";
 

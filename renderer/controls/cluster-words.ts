@@ -1,5 +1,5 @@
 /** Describes the cluster in one line. */
-import { isStrongKey } from "../../shared/replication/strong-settings.ts";
+import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { plural } from "../base/words.ts";

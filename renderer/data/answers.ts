@@ -1,6 +1,6 @@
 /** Texts for the results of data operations. */
 import type { DataAnswer } from "../../shared/contract/contract.ts";
-import type { DataOperation } from "../../shared/replication/types.ts";
+import type { DataOperation } from "../../shared/store/replication/types.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { linksOf, nodesLabel } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";

@@ -1,5 +1,5 @@
 /** Opens the forms Write and Read, and sends their requests. */
-import type { DataOperation } from "../../shared/replication/types.ts";
+import type { DataOperation } from "../../shared/store/replication/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { followKey } from "../base/followed-key.ts";
 import { strokeOwner } from "../base/keys.ts";

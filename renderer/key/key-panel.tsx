@@ -14,7 +14,7 @@ import { WhyConflict } from "./conflict-proof.tsx";
 import { CopiesTable } from "./copies-table.tsx";
 import styles from "./key.module.css";
 import { useOwners } from "../base/use-owners.ts";
-import { isStrongKey } from "../../shared/replication/strong-settings.ts";
+import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
 import { strongVersions } from "../../shared/trace/raft/versions.ts";
 import { StrongCopies } from "./strong-copies.tsx";
 

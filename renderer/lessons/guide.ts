@@ -1,7 +1,7 @@
 import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
 import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
-import { Ring } from "../../shared/ring/ring.ts";
+import { Ring } from "../../shared/store/ring/ring.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { flowOf } from "../../shared/trace/flow.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";

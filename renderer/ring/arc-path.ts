@@ -1,4 +1,4 @@
-import type { Arc } from "../../shared/ring/arcs.ts";
+import type { Arc } from "../../shared/store/ring/arcs.ts";
 
 /** SVG path of a part of a circle around the origin. */
 export function arcPath({ from, to }: Pick<Arc, "from" | "to">, radius: number): string {

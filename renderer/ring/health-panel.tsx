@@ -2,7 +2,7 @@
 import { TriangleAlert } from "lucide-react";
 import { useMemo, useState } from "react";
 import type { Key } from "../../shared/ids.ts";
-import type { Ring } from "../../shared/ring/ring.ts";
+import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { Button } from "../base/ui/button.tsx";
 import { shownNodes } from "../base/nodes.ts";

@@ -1,6 +1,6 @@
 /** Checks whether keys have enough copies, and whether enough owners can be reached to read and write them. */
 import type { Key } from "../../shared/ids.ts";
-import type { Ring } from "../../shared/ring/ring.ts";
+import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { shownNodes } from "../base/nodes.ts";
 

@@ -2,12 +2,12 @@
 import { ChevronRight, CircleCheck, TriangleAlert } from "lucide-react";
 import { Fragment } from "react";
 import { asKey } from "../../shared/ids.ts";
-import type { Ring } from "../../shared/ring/ring.ts";
+import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { cx } from "../base/ui/cx.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
-import { ownersOn, type Step, turnOf } from "../../shared/ring/arcs.ts";
+import { ownersOn, type Step, turnOf } from "../../shared/store/ring/arcs.ts";
 import { reachingGroups } from "./health.ts";
 import { quorumWarning, verdictsOn } from "./quorum.ts";
 import styles from "./ring.module.css";

@@ -1,7 +1,7 @@
 /** The ring of many places: it is pale, and a lens outside of it magnifies the few places that matter. */
 import type { Size } from "../base/ui/use-size.ts";
 import { onCircle } from "../cluster/geometry.ts";
-import { coarse, type Step, turnOf } from "../../shared/ring/arcs.ts";
+import { coarse, type Step, turnOf } from "../../shared/store/ring/arcs.ts";
 import { spread } from "../../shared/story/picture/spread.ts";
 import type { RingSubject } from "./subject.ts";
 import {

@@ -1,6 +1,6 @@
 /** How many keys a join or leave moves: on the ring only the share of one node, with a modulus nearly all. */
 import { useMemo } from "react";
-import { Ring } from "../../shared/ring/ring.ts";
+import { Ring } from "../../shared/store/ring/ring.ts";
 import { groupedCount, plural } from "../base/words.ts";
 import { previewOf } from "./preview.ts";
 import { useRingColours } from "./ring-drawing.tsx";

@@ -1,7 +1,7 @@
 /** The ring of few places: each has its disc on the ring itself. */
 import type { Size } from "../base/ui/use-size.ts";
 import { onCircle } from "../cluster/geometry.ts";
-import { turnOf } from "../../shared/ring/arcs.ts";
+import { turnOf } from "../../shared/store/ring/arcs.ts";
 import { warpFor } from "../../shared/story/picture/spread.ts";
 import type { RingSubject } from "./subject.ts";
 import {

@@ -3,7 +3,7 @@
  * the number of nodes.
  */
 import { asKey, type Key, type NodeId } from "../../shared/ids.ts";
-import { moduloOwner, Ring } from "../../shared/ring/ring.ts";
+import { moduloOwner, Ring } from "../../shared/store/ring/ring.ts";
 
 interface Moved {
   readonly moved: number;

@@ -2,7 +2,7 @@
 import { Plus } from "lucide-react";
 import { useId, useMemo } from "react";
 import { asNodeId, type Key } from "../../shared/ids.ts";
-import { Ring } from "../../shared/ring/ring.ts";
+import { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";

@@ -3,7 +3,7 @@ import { naturalOrder } from "../../shared/trace/history.ts";
 import type { Size } from "../base/ui/use-size.ts";
 import { onCircle, type Point } from "../cluster/geometry.ts";
 import { type Box, clipped, type Disc, placeLabels, textWidth } from "../cluster/labels.ts";
-import { turnOf } from "../../shared/ring/arcs.ts";
+import { turnOf } from "../../shared/store/ring/arcs.ts";
 import { magnifiedRing } from "./magnified-ring.ts";
 import { namedRing } from "./named-ring.ts";
 import type { RingSubject } from "./subject.ts";

@@ -1,7 +1,7 @@
 /** What the ring is about at the moment: its nodes, the walk from a key, or a join or leave. */
-import type { Ring } from "../../shared/ring/ring.ts";
+import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
-import type { Move, Step } from "../../shared/ring/arcs.ts";
+import type { Move, Step } from "../../shared/store/ring/arcs.ts";
 import type { CountedKeys, Preview } from "./preview.ts";
 
 export interface KeyTopic {

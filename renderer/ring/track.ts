@@ -1,7 +1,7 @@
 /** What is drawn along a circle, for the ring itself and for the lens: arcs, discs, the walk and notes. */
 import { onCircle, type Point } from "../cluster/geometry.ts";
 import { clipped, type Disc } from "../cluster/labels.ts";
-import { type Arc, arcsOf, type Move, type Step, turnOf } from "../../shared/ring/arcs.ts";
+import { type Arc, arcsOf, type Move, type Step, turnOf } from "../../shared/store/ring/arcs.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 
 export interface Band extends Arc {

@@ -1,9 +1,9 @@
 /** Works out what the ring shows from the cursor, the selection and the lesson. */
 import { useMemo, useState } from "react";
 import { asKey, type Key } from "../../shared/ids.ts";
-import { isStrongKey } from "../../shared/replication/strong-settings.ts";
-import { Ring } from "../../shared/ring/ring.ts";
-import { ringKeyOf } from "../../shared/strong/charter.ts";
+import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
+import { Ring } from "../../shared/store/ring/ring.ts";
+import { ringKeyOf } from "../../shared/store/strong/charter.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { groupsOf } from "../../shared/trace/raft/groups.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
@@ -12,7 +12,7 @@ import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";
 import { useCopies } from "../cluster/use-copies.ts";
 import { changeAt, type RingChange } from "./change.ts";
-import { arcsOf, movesBetween, sharesOf, walk } from "../../shared/ring/arcs.ts";
+import { arcsOf, movesBetween, sharesOf, walk } from "../../shared/store/ring/arcs.ts";
 import { keysToCount, positionsOf, previewOf } from "./preview.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 

@@ -2,7 +2,7 @@
 import { groupedCount, plural } from "../base/words.ts";
 import { clipped } from "../cluster/labels.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
-import { ownersOn } from "../../shared/ring/arcs.ts";
+import { ownersOn } from "../../shared/store/ring/arcs.ts";
 import { previewOf } from "./preview.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 

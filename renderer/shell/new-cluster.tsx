@@ -1,6 +1,6 @@
 import { useState } from "react";
-import { membershipPresets } from "../../shared/membership/presets.ts";
-import { type Preset, presets } from "../../shared/membership/types.ts";
+import { membershipPresets } from "../../shared/store/membership/presets.ts";
+import { type Preset, presets } from "../../shared/store/membership/types.ts";
 import type { LabState } from "../../shared/contract/state.ts";
 import { labStore, lacksCluster, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -14,7 +14,7 @@ import styles from "./dialogs.module.css";
 import { clusterProblem, quorumHint } from "./quorum.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
 import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
-import type { ClusterConsistency } from "../../shared/replication/strong-settings.ts";
+import type { ClusterConsistency } from "../../shared/store/replication/strong-settings.ts";
 
 const close = () => labStore.getState().openOverlay(null);
 

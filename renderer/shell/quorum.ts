@@ -1,6 +1,6 @@
 /** Notes about the quorum of a new cluster, while it is typed. */
-import { problemOf } from "../../shared/replication/quorum.ts";
-import type { Quorum } from "../../shared/replication/types.ts";
+import { problemOf } from "../../shared/store/replication/quorum.ts";
+import type { Quorum } from "../../shared/store/replication/types.ts";
 import { plural } from "../base/words.ts";
 
 /** Why the lab would refuse these settings, or null. */

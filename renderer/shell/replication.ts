@@ -1,7 +1,7 @@
 /** The replication part of the new-cluster form: its fields, their problems, and the settings that are sent. */
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
-import { replicationDefaults, type ReplicationSettings } from "../../shared/replication/settings.ts";
-import type { ClusterConsistency } from "../../shared/replication/strong-settings.ts";
+import { replicationDefaults, type ReplicationSettings } from "../../shared/store/replication/settings.ts";
+import type { ClusterConsistency } from "../../shared/store/replication/strong-settings.ts";
 
 export type Strategy = (typeof conflictStrategies)[number];
 

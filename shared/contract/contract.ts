@@ -5,9 +5,9 @@
  * and events come from our own code, so they are typed but not validated.
  */
 import { z } from "zod";
-import { presets } from "../membership/types.ts";
+import { presets } from "../store/membership/types.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
-import { settingsSchema } from "../replication/settings.ts";
+import { settingsSchema } from "../store/replication/settings.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
 import type { Source } from "./source.ts";

@@ -1,7 +1,7 @@
 /** The state of the lab as a window sees it: one small value, sent as a whole whenever it changes. */
 import { z } from "zod";
 import { isNodeId } from "../ids.ts";
-import { presets } from "../membership/types.ts";
+import { presets } from "../store/membership/types.ts";
 import { storageSettingsSchema } from "./storage.ts";
 import type { StudioState } from "./studio.ts";
 

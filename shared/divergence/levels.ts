@@ -1,11 +1,11 @@
 /**
  * Two Merkle trees laid over each other, as the levels on the way from the root to one key.
  *
- * The shape is that of the nodes' trees (shared/merkle): one hash over all shared ranges, the root of each range, 16
+ * The shape is that of the nodes' trees (shared/store/merkle): one hash over all shared ranges, the root of each range, 16
  * branches wherever a node has more keys than a leaf holds, and the keys of a leaf. Of each level, only the children of
  * the branch on the way are listed. If the nodes share only one range, its root and the overall root are one level.
  */
-import { depthMax, fanout, leafMax } from "../merkle/tree.ts";
+import { depthMax, fanout, leafMax } from "../store/merkle/tree.ts";
 import type { Branch, KeyPair, Verdict } from "../trace/exchange.ts";
 import type { PairDiff, SharedKey } from "./differences.ts";
 import type { Place } from "./placement.ts";

@@ -1,6 +1,6 @@
 /** The placement of keys at a moment of a session: their owners, and their places in the Merkle trees. */
 import type { Key, NodeId } from "../ids.ts";
-import { Ring } from "../ring/ring.ts";
+import { Ring } from "../store/ring/ring.ts";
 import { naturalOrder } from "../trace/history.ts";
 import type { ModelMove, SessionModel } from "../trace/model.ts";
 

@@ -8,8 +8,8 @@
 import { LabError } from "../contract/errors.ts";
 import { keepingApart, keptApartName } from "../divergence/kept-apart.ts";
 import { asKey, asNodeId } from "../ids.ts";
-import { leafMax } from "../merkle/tree.ts";
-import { Ring } from "../ring/ring.ts";
+import { leafMax } from "../store/merkle/tree.ts";
+import { Ring } from "../store/ring/ring.ts";
 import type { LabCluster, NodeClient } from "./types.ts";
 
 /** Enough for the range of the key to have branches. */

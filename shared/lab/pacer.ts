@@ -11,8 +11,8 @@
  * another.
  */
 import type { Pace } from "../contract/state.ts";
-import { slowMembership } from "../membership/presets.ts";
-import type { MembershipConfig } from "../membership/types.ts";
+import { slowMembership } from "../store/membership/presets.ts";
+import type { MembershipConfig } from "../store/membership/types.ts";
 
 /** Travel time of messages in slow motion, in milliseconds, by receiver. */
 export interface Travel {

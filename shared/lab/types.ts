@@ -5,7 +5,7 @@
 import type { CommandResults, DataAnswer, LabEvents } from "../contract/contract.ts";
 import type { ClockStoreKind, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
-import type { Consistency, Expected, Quorum } from "../replication/types.ts";
+import type { Consistency, Expected, Quorum } from "../store/replication/types.ts";
 import type { LabEventDetails } from "../trace/names.ts";
 import type { Network } from "./network.ts";
 import type { Tempo } from "./tempo.ts";

@@ -1,6 +1,6 @@
 /** Turns the requests of clients and operators into steps, each with the answer that was seen. */
 import type { NodeId } from "../ids.ts";
-import type { Quorum } from "../replication/types.ts";
+import type { Quorum } from "../store/replication/types.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import type { Action, Scenario } from "../scenario/schema.ts";
 import { isStrong } from "../scenario/strong.ts";

@@ -8,7 +8,7 @@
 import { LabError } from "../contract/errors.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { Key } from "../ids.ts";
-import { Strategies } from "../replication/strategies/behaviours.ts";
+import { Strategies } from "../store/replication/strategies/behaviours.ts";
 import { parseScenario, ScenarioError } from "../scenario/parse.ts";
 import { type Scenario, scenarioSchema } from "../scenario/schema.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";

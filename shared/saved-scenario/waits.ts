@@ -5,7 +5,7 @@
  * elected. The step after it waits for as long as that takes at real speed, however long the pause was.
  */
 import type { TimeMs } from "../ids.ts";
-import { membershipPresets } from "../membership/presets.ts";
+import { membershipPresets } from "../store/membership/presets.ts";
 import { RaftGroups } from "../scenario/raft-groups.ts";
 import { ClusterWatch } from "../scenario/run/cluster.ts";
 import type { Action, Scenario, Step } from "../scenario/schema.ts";

@@ -1,7 +1,7 @@
 /** How the clients of a run interpret the answers of their node. It is the same in the simulator and over HTTP. */
 import { emptyClock, type VectorClock } from "../clock/vector-clock.ts";
 import type { RequestId } from "../ids.ts";
-import type { TransactionResult } from "../strong/operations.ts";
+import type { TransactionResult } from "../store/strong/operations.ts";
 import type { CallAnswer, ClientCall, ClientSession } from "./run.types.ts";
 
 export const failed = (code: string, message: string, definite: boolean): CallAnswer => ({

@@ -6,7 +6,7 @@
  * storm also ends within it. If something is still wrong then, the interpreter repairs it, because it knows the result
  * of each fault.
  */
-import { createRandom } from "../replica/random.ts";
+import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
 import { drawFrom } from "./plan/draw.ts";
 import { loadOf } from "./plan/load.ts";

@@ -1,5 +1,5 @@
 /** The numbers of copies and replies for a scenario that does not set all of them. */
-import type { Quorum } from "../replication/types.ts";
+import type { Quorum } from "../store/replication/types.ts";
 import type { Scenario } from "./schema.ts";
 
 /** Three copies and majorities, or fewer if there are fewer nodes. */

@@ -3,7 +3,7 @@
  * it to decide when a run begins, steps use it to wait and to aim faults, and expectations to judge the end.
  */
 import type { NodeId } from "../ids.ts";
-import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
+import { asksForRaft, strongSettingsOf } from "../store/replication/strong-settings.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../trace/event.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import type { Scenario } from "./schema.ts";

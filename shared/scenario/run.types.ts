@@ -4,17 +4,17 @@
  * its seed. So the same scenario runs on real processes and in the simulator. Times are milliseconds since the cluster
  * was ready.
  */
-import type { Act } from "../broadcast/types.ts";
+import type { Act } from "../store/broadcast/types.ts";
 import type { Outcome } from "../checks/types.ts";
 import type { KeyState } from "../clock/dotted.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
-import type { Claim } from "../membership/types.ts";
-import type { Consistency, DataOperation, Expected, Quorum, Session } from "../replication/types.ts";
+import type { Claim } from "../store/membership/types.ts";
+import type { Consistency, DataOperation, Expected, Quorum, Session } from "../store/replication/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { Action, Show } from "./schema.ts";
 import type { LeaderFaultName, StrongCallName, TransactionBody } from "./schema/strong.ts";
-import type { Order, TransactionResult } from "../strong/operations.ts";
+import type { Order, TransactionResult } from "../store/strong/operations.ts";
 
 export interface TransactionRequest {
   readonly kind: "transaction";

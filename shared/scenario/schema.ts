@@ -8,9 +8,9 @@
  */
 import { z } from "zod";
 import type { NodeId } from "../ids.ts";
-import { membershipSchema } from "../membership/settings.ts";
-import { presets } from "../membership/types.ts";
-import { settingsSchema } from "../replication/settings.ts";
+import { membershipSchema } from "../store/membership/settings.ts";
+import { presets } from "../store/membership/types.ts";
+import { settingsSchema } from "../store/replication/settings.ts";
 import { duration } from "../text/duration.ts";
 import { actionSchema } from "./schema/actions.ts";
 import { expectationSchema } from "./schema/expectations.ts";

@@ -1,6 +1,6 @@
 /** Decides which requests of a scenario go to the strong store. */
-import { isStrongKey } from "../replication/strong-settings.ts";
-import type { Consistency } from "../replication/types.ts";
+import { isStrongKey } from "../store/replication/strong-settings.ts";
+import type { Consistency } from "../store/replication/types.ts";
 import type { CallRecord } from "./run.types.ts";
 import type { Scenario } from "./schema.ts";
 

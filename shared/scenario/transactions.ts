@@ -8,7 +8,7 @@
 import { oneWritePerToken } from "../checks/attempts.ts";
 import { asPlainOperations, isTransaction, stepsOf } from "../checks/transactions/steps.ts";
 import type { History } from "../checks/types.ts";
-import type { Step, Transaction, TransactionResult } from "../strong/operations.ts";
+import type { Step, Transaction, TransactionResult } from "../store/strong/operations.ts";
 import type { Json } from "../trace/event.ts";
 import type { CallRecord, TransactionRequest } from "./run.types.ts";
 import type { TransactionBody } from "./schema/strong.ts";

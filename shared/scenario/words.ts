@@ -5,7 +5,7 @@ import { describeMatch } from "./expectations/words.ts";
 import type { Action, Condition, Step } from "./schema.ts";
 import type { StrongCallName } from "./schema/strong.ts";
 import { transactionOf } from "./transactions.ts";
-import { keysOf } from "../strong/operations.ts";
+import { keysOf } from "../store/strong/operations.ts";
 
 /** Most actions in the text of a step. */
 const actsMax = 3;

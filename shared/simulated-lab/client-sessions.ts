@@ -3,7 +3,7 @@
  * Here the session never leaves the page, so the client gets a name for it.
  */
 import { LabError } from "../contract/errors.ts";
-import type { Session } from "../replication/types.ts";
+import type { Session } from "../store/replication/types.ts";
 
 /** A client sends back the session of its newest answer, so old ones are not needed. */
 const keptMax = 200;

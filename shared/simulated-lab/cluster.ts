@@ -11,7 +11,7 @@ import { Stamps } from "../lab/stamps.ts";
 import { Tempo } from "../lab/tempo.ts";
 import type { LabCluster, LabRecorder } from "../lab/types.ts";
 import { UndoStack } from "../lab/undo.ts";
-import { membershipWith } from "../membership/settings.ts";
+import { membershipWith } from "../store/membership/settings.ts";
 import { noRarePaths } from "../buggify.ts";
 import { type Batch, recordedOf } from "../simulation/recorded.ts";
 import { Streams } from "../simulation/streams.ts";

@@ -4,8 +4,8 @@ import { LabError } from "../contract/errors.ts";
 import { withoutAbsent } from "../fields.ts";
 import { asNodeId } from "../ids.ts";
 import { quorumFor, virtualNodes } from "../lab/new-cluster.ts";
-import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
-import type { Quorum } from "../replication/types.ts";
+import { problemOfSettings, replicationDefaults } from "../store/replication/settings.ts";
+import type { Quorum } from "../store/replication/types.ts";
 import type { Scenario } from "../scenario/schema.ts";
 
 export interface SimulatedSettings {

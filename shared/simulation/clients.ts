@@ -2,17 +2,17 @@
  * Clients of a simulated cluster. They are near their node and never cut off from it, and they report correctly what a
  * failure means.
  */
-import type { ActAnswer } from "../broadcast/types.ts";
+import type { ActAnswer } from "../store/broadcast/types.ts";
 import { formatDot } from "../clock/dotted.ts";
 import type { NodeId, RequestId } from "../ids.ts";
-import type { OperationOutcome } from "../replication/types.ts";
-import { valuesShown } from "../replication/shown.ts";
-import { writtenDot } from "../replication/written.ts";
+import type { OperationOutcome } from "../store/replication/types.ts";
+import { valuesShown } from "../store/replication/shown.ts";
+import { writtenDot } from "../store/replication/written.ts";
 import { actAnswered, dataAnswered, failed, harmless, strongAnswered } from "../scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
 import { transactionOf } from "../scenario/transactions.ts";
-import type { CallOutcome } from "../runtime/runtime.ts";
-import type { TransactionResult } from "../strong/operations.ts";
+import type { CallOutcome } from "../store/tables/runtime.ts";
+import type { TransactionResult } from "../store/strong/operations.ts";
 import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 

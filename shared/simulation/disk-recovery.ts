@@ -6,8 +6,8 @@
  * the same result.
  */
 import type { Key } from "../ids.ts";
-import { keptOnRebuild } from "../replica/durable.ts";
-import { Tables } from "../runtime/tables.ts";
+import { keptOnRebuild } from "../store/replica/durable.ts";
+import { Tables } from "../node/tables/tables.ts";
 
 export interface Recovery {
   readonly mode: "rebuild" | "strict" | "truncate" | "salvage";

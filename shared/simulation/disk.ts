@@ -16,11 +16,11 @@
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, TimeMs } from "../ids.ts";
-import { mutationsOf, restoredFrom } from "../replica/durable.ts";
-import type { Output, Restored } from "../replica/types.ts";
-import type { OperationLogItem } from "../replication/types.ts";
-import { Tables } from "../runtime/tables.ts";
-import type { Mutation } from "../runtime/types.ts";
+import { mutationsOf, restoredFrom } from "../store/replica/durable.ts";
+import type { Output, Restored } from "../store/replica/types.ts";
+import type { OperationLogItem } from "../store/replication/types.ts";
+import { Tables } from "../node/tables/tables.ts";
+import type { Mutation } from "../node/tables/types.ts";
 import { type DiskFailure, Failures } from "./disk-failures.ts";
 import { type Recovery, recovered } from "./disk-recovery.ts";
 

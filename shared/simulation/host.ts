@@ -12,15 +12,15 @@
  */
 import type { NodeId, RequestId } from "../ids.ts";
 import { asRequestId } from "../ids.ts";
-import type { Act, ActAnswer } from "../broadcast/types.ts";
+import type { Act, ActAnswer } from "../store/broadcast/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
-import { type AskedDetails, type DataRequest, withoutMark } from "../replica/asked-detail.ts";
-import { claimsRecords } from "../replica/durable.ts";
-import type { Replica } from "../replica/replica.ts";
-import type { Emitted, Input, OutgoingMessage, Output, Reply, StrongAsk } from "../replica/types.ts";
-import type { Agreement } from "../replication/agreement.ts";
-import type { OperationOutcome } from "../replication/types.ts";
-import type { CallOutcome } from "../runtime/runtime.ts";
+import { type AskedDetails, type DataRequest, withoutMark } from "../store/replica/asked-detail.ts";
+import { claimsRecords } from "../store/replica/durable.ts";
+import type { Replica } from "../store/replica/replica.ts";
+import type { Emitted, Input, OutgoingMessage, Output, Reply, StrongAsk } from "../store/replica/types.ts";
+import type { Agreement } from "../store/replication/agreement.ts";
+import type { OperationOutcome } from "../store/replication/types.ts";
+import type { CallOutcome } from "../store/tables/runtime.ts";
 import type { SimulatedDisk } from "./disk.ts";
 import { Timed, usOf, type VirtualTime } from "./virtual-time.ts";
 

@@ -1,6 +1,6 @@
 /** An ordered link: its settings, and the messages on it. */
 import type { NodeId } from "../ids.ts";
-import type { OutgoingMessage } from "../replica/types.ts";
+import type { OutgoingMessage } from "../store/replica/types.ts";
 import type { SimulatedHost } from "./host.ts";
 
 type Latency =

@@ -6,12 +6,12 @@
 import type { RarePaths } from "../buggify.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { membershipWith } from "../membership/settings.ts";
-import { AskedDetails } from "../replica/asked-detail.ts";
-import { recoveredEvent } from "../replica/recovered-event.ts";
-import { Replica } from "../replica/replica.ts";
-import { agreementOf } from "../replication/agreement.ts";
-import type { Emitted, OutgoingMessage, ReplicaConfig } from "../replica/types.ts";
+import { membershipWith } from "../store/membership/settings.ts";
+import { AskedDetails } from "../store/replica/asked-detail.ts";
+import { recoveredEvent } from "../store/replica/recovered-event.ts";
+import { Replica } from "../store/replica/replica.ts";
+import { agreementOf } from "../store/replication/agreement.ts";
+import type { Emitted, OutgoingMessage, ReplicaConfig } from "../store/replica/types.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";

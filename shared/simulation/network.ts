@@ -10,9 +10,9 @@
  * sender still runs. Messages are immutable, so they are not copied.
  */
 import type { NodeId } from "../ids.ts";
-import { lostEvent } from "../replica/lost-event.ts";
-import type { OutgoingMessage } from "../replica/types.ts";
-import { disagreement } from "../replication/agreement.ts";
+import { lostEvent } from "../store/replica/lost-event.ts";
+import type { OutgoingMessage } from "../store/replica/types.ts";
+import { disagreement } from "../store/replication/agreement.ts";
 import type { Decision } from "../scenario/rules.ts";
 import type { SimulatedHost } from "./host.ts";
 import { Link, type LinkSettings, type Sent } from "./links.ts";

@@ -6,7 +6,7 @@
  */
 import { createRarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
-import type { Emitted } from "../replica/types.ts";
+import type { Emitted } from "../store/replica/types.ts";
 import { judge, judgeEndedEarly, readsMessages } from "../scenario/expectations/judge.ts";
 import { isRaftEvent, RaftGroups } from "../scenario/raft-groups.ts";
 import { ScenarioRun } from "../scenario/run.ts";

@@ -5,7 +5,7 @@
  * get other random numbers. With a source for each name, a change in one place leaves the others as they were. So two
  * runs can be compared, and a failing run can be reduced.
  */
-import { createRandom } from "../replica/random.ts";
+import { createRandom } from "../random.ts";
 
 export class Streams {
   readonly #low: number;

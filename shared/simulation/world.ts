@@ -7,8 +7,8 @@
 import type { RarePaths } from "../buggify.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { aboutMessage } from "../replica/describe.ts";
-import type { Emitted } from "../replica/types.ts";
+import { aboutMessage } from "../store/replica/describe.ts";
+import type { Emitted } from "../store/replica/types.ts";
 import type { FaultAction, NodeView } from "../scenario/run.types.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import { type ActiveRule, type Decision, RuleSet } from "../scenario/rules.ts";

@@ -2,7 +2,7 @@
  * Makes a sketch from a seed, for a student who fills in its clocks. The same seed and size always give the same text,
  * so a lecturer can hand out a number instead of a diagram.
  */
-import { createRandom } from "../replica/random.ts";
+import { createRandom } from "../random.ts";
 
 export const exerciseSizes = ["small", "medium", "large"] as const;
 export type ExerciseSize = (typeof exerciseSizes)[number];

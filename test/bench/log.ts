@@ -11,11 +11,11 @@ import { SqliteLogSource } from "../../main/storage/log/sqlite-log-source.ts";
 import { growLog, openNodeDatabase } from "../../main/storage/node-database.ts";
 import type { Durability } from "../../main/storage/log/transaction-log.ts";
 import { asNodeId } from "../../shared/ids.ts";
-import { builtInModules } from "../../shared/runtime/modules.ts";
-import { Replay } from "../../shared/runtime/replay.ts";
-import { Schema } from "../../shared/runtime/schema.ts";
-import { Tables } from "../../shared/runtime/tables.ts";
-import type { Transaction } from "../../shared/runtime/types.ts";
+import { builtInModules } from "../../shared/store/tables/modules.ts";
+import { Replay } from "../../shared/node/tables/replay.ts";
+import { Schema } from "../../shared/node/tables/schema.ts";
+import { Tables } from "../../shared/node/tables/tables.ts";
+import type { Transaction } from "../../shared/node/tables/types.ts";
 import { median, report } from "./report.ts";
 
 const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"].map(asNodeId);

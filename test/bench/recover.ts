@@ -12,9 +12,9 @@ import type { Recovered } from "../../main/storage/recovery/recovered.ts";
 import { FileSnapshotStore } from "../../main/storage/snapshots/file-snapshot-store.ts";
 import { Snapshotter } from "../../main/storage/snapshots/snapshotter.ts";
 import { asNodeId } from "../../shared/ids.ts";
-import { builtInModules } from "../../shared/runtime/modules.ts";
-import { Schema } from "../../shared/runtime/schema.ts";
-import type { Transaction } from "../../shared/runtime/types.ts";
+import { builtInModules } from "../../shared/store/tables/modules.ts";
+import { Schema } from "../../shared/node/tables/schema.ts";
+import type { Transaction } from "../../shared/node/tables/types.ts";
 import { median, report } from "./report.ts";
 
 const owner = { node: asNodeId("node-1"), cluster: "bench" };

@@ -12,7 +12,7 @@ import { nativeHasher } from "../../main/scenario/native-hasher.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { type Scenario, scenarioSchema } from "../../shared/scenario/schema.ts";
 import { type Hasher, TraceHash } from "../../shared/simulation/canonical.ts";
-import { simulateMembership } from "../../shared/simulation/membership-world.ts";
+import { simulateMembership } from "../shared/store/membership/world.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { Streams } from "../../shared/simulation/streams.ts";

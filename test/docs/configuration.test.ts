@@ -7,8 +7,8 @@ import { lightconeProgram } from "../../main/cli/program.ts";
 import { clusterFileSchema, withClusterFile } from "../../main/worker/cluster-file.ts";
 import { parseNodeOptions } from "../../main/worker/options.ts";
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
-import { membershipSchema } from "../../shared/membership/settings.ts";
-import { replicationDefaults, settingsSchema } from "../../shared/replication/settings.ts";
+import { membershipSchema } from "../../shared/store/membership/settings.ts";
+import { replicationDefaults, settingsSchema } from "../../shared/store/replication/settings.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { codeBlocks, shellLines, textOfFile } from "../guides/guide.ts";
 

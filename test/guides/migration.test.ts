@@ -3,10 +3,10 @@ import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { checkHead } from "../../main/storage/log/segment-files.ts";
 import { encodeHead, headBytes, logFormat } from "../../main/storage/log/segment-head.ts";
-import type { Migration, Module } from "../../shared/runtime/module.ts";
-import { bank } from "../../shared/runtime/modules/bank.ts";
-import { Schema } from "../../shared/runtime/schema.ts";
-import type { Mutation, SchemaVersions } from "../../shared/runtime/types.ts";
+import type { Migration, Module } from "../../shared/node/tables/module.ts";
+import { bank } from "../../shared/store/tables/modules/bank.ts";
+import { Schema } from "../../shared/node/tables/schema.ts";
+import type { Mutation, SchemaVersions } from "../../shared/node/tables/types.ts";
 import { asNodeId } from "../../shared/ids.ts";
 import { guideText, quotations } from "./guide.ts";
 

@@ -5,7 +5,7 @@ import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import type { QuietDatabase } from "../../storage/quiet-database.ts";
 import { SnapshotError, type SnapshotInfo } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
-import type { Position } from "../../../shared/runtime/types.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import { reportsOfLog } from "./check-log.ts";
 import { snapshotAdvice, snapshotMeaning } from "./check-snapshot.ts";
 import type { FileReport, Finding } from "./report.ts";

@@ -12,7 +12,7 @@ import { openQuietly, type QuietDatabase } from "../../storage/quiet-database.ts
 import { FileSnapshotStore } from "../../storage/snapshots/file-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
-import type { Position } from "../../../shared/runtime/types.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import { ownerIn } from "./check-database.ts";
 
 /** 0 when nothing was noted. */

@@ -2,7 +2,7 @@
  * Counts the contents of a log while it streams by. The memory needed depends on the number of tables and nodes, not on
  * the length of the log.
  */
-import type { Committed, Mutation } from "../../../shared/runtime/types.ts";
+import type { Committed, Mutation } from "../../../shared/node/tables/types.ts";
 
 /** Missing fields select everything. `from` and `to` are transactions, both included. */
 export interface LogFilter {

@@ -7,7 +7,7 @@
  * - It must not use a timestamp, or the number of an entry or a transaction, a second time, since others may hold what
  *   it wrote under them. So all three continue a million higher, which is more than a node uses between two snapshots.
  * - It may lack writes that it has acknowledged. Its own records in the snapshot are older than those of the other
- *   nodes. This tells the node that it must be refilled before it answers (shared/replication/moves). In Raft it
+ *   nodes. This tells the node that it must be refilled before it answers (shared/store/replication/moves). In Raft it
  *   becomes a new member.
  *
  * With the snapshot of another node, only the data is used, and not the identity: rows of the module `node`, and hints,
@@ -17,8 +17,8 @@ import { existsSync, lstatSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../../shared/ids.ts";
-import type { Mutation } from "../../../shared/runtime/types.ts";
-import { isMemberName } from "../../../shared/strong/rows.ts";
+import type { Mutation } from "../../../shared/node/tables/types.ts";
+import { isMemberName } from "../../../shared/store/strong/rows.ts";
 import { kindOfFolder, markFolder, markName } from "../../files/mark.ts";
 import { FileClockStore } from "../../storage/clocks/file-clock-store.ts";
 import { SqliteClockStore } from "../../storage/clocks/sqlite-clock-store.ts";

@@ -2,7 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
 import { asNodeId } from "../../../shared/ids.ts";
-import type { Mutation } from "../../../shared/runtime/types.ts";
+import type { Mutation } from "../../../shared/node/tables/types.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { temporarySuffix } from "../../storage/disk/whole-file.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";

@@ -6,7 +6,7 @@ import { hash } from "node:crypto";
 import { z } from "zod";
 import { snapshotIdPattern, type SnapshotSummary } from "../../../shared/contract/snapshots.ts";
 import { isNodeId, type NodeId } from "../../../shared/ids.ts";
-import type { ConflictStrategy } from "../../../shared/replication/settings.ts";
+import type { ConflictStrategy } from "../../../shared/store/replication/settings.ts";
 import { canonicalText } from "../../../shared/text/canonical.ts";
 import { SnapshotError } from "../snapshots/snapshot-store.ts";
 

@@ -1,5 +1,5 @@
 /** Describes damage to a log: one sentence each, with the place. */
-import type { Position } from "../../../shared/runtime/types.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import type { Stretch } from "./reading.ts";
 import { segmentFile } from "./segment-files.ts";
 import { headBytes } from "./segment-head.ts";

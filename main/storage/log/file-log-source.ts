@@ -6,7 +6,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import type { Committed, Position } from "../../../shared/runtime/types.ts";
+import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { Disk } from "../disk/disk.ts";
 import { replaceWhole } from "../disk/whole-file.ts";

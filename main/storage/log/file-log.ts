@@ -11,7 +11,7 @@
  * a failed write or flush the log is closed. When an old segment cannot be removed, it simply stays: no data was at
  * risk.
  */
-import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/runtime/types.ts";
+import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/node/tables/types.ts";
 import type { Disk, DiskFile } from "../disk/disk.ts";
 import { join } from "node:path";
 import { RecordWriter, recordBytesMin } from "./record.ts";

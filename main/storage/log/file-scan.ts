@@ -5,7 +5,7 @@
  * is half written. So whatever looks wrong in the newest segment is read again until it stays the same.
  */
 import { basename, join } from "node:path";
-import type { Committed, Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Committed, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
 import {
   badHead,

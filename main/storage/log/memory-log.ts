@@ -3,7 +3,7 @@
  * example of a log. It keeps the same records as the other kinds. So a row is read back as from a disk, and is never
  * the object that the caller handed in and may have changed since.
  */
-import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/runtime/types.ts";
+import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/node/tables/types.ts";
 import { missingStart, refuseDamaged } from "./damage.ts";
 import { RecordReader } from "./record-read.ts";
 import { RecordWriter } from "./record.ts";

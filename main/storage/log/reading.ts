@@ -3,7 +3,7 @@
  *
  * It is pure: it takes bytes and returns findings, so that a test can flip every bit of a segment.
  */
-import type { Committed, Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Committed, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import { flagsAt, lengthAt, positionAt, RecordReader, seedAt, typeAt } from "./record-read.ts";
 import { flag, recordType, saltOf, startMark } from "./record.ts";
 import { headBytes } from "./segment-head.ts";

@@ -14,7 +14,7 @@ import type {
   Provenance,
   Row,
   SchemaVersions,
-} from "../../../shared/runtime/types.ts";
+} from "../../../shared/node/tables/types.ts";
 import { FieldReader, u32At } from "./fields.ts";
 import {
   endMark,

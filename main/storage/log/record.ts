@@ -30,7 +30,7 @@ import type {
   Provenance,
   SchemaVersions,
   Transaction,
-} from "../../../shared/runtime/types.ts";
+} from "../../../shared/node/tables/types.ts";
 import { FieldWriter, putU32 } from "./fields.ts";
 import { LogError } from "./transaction-log.ts";
 

@@ -12,7 +12,7 @@
  * and CRC keep their places in all future formats, so that "newer" can always be told from "damaged".
  */
 import { crc32 } from "node:zlib";
-import type { Position } from "../../../shared/runtime/types.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import { FieldReader, FieldWriter } from "./fields.ts";
 import type { LogOwner } from "./transaction-log.ts";

@@ -2,7 +2,7 @@
  * Reads transactions in order across the segments of a log, while the log is being written to and old segments are
  * dropped.
  */
-import type { Committed, Position } from "../../../shared/runtime/types.ts";
+import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
 import { type FoundDamage, unsound } from "./damage.ts";
 import { cannotRead } from "./file-scan.ts";

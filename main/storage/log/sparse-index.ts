@@ -2,7 +2,7 @@
  * Remembers places in a segment at which reading may begin, one every 64 KiB, so that the end of a long segment is
  * reached at once.
  */
-import type { Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 
 const everyBytes = 64 * 1024;
 

@@ -1,7 +1,7 @@
 /** A log in SQLite before it is opened: three tables of a database that the caller opens, checks and closes. */
 import { randomBytes } from "node:crypto";
 import type Database from "better-sqlite3";
-import type { Committed, Position } from "../../../shared/runtime/types.ts";
+import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { Disk } from "../disk/disk.ts";
 import { refuseDamaged } from "./damage.ts";

@@ -9,7 +9,7 @@
  * close it, as after any failed commit.
  */
 import Database from "better-sqlite3";
-import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/runtime/types.ts";
+import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
 import { RecordWriter, versionsRecord } from "./record.ts";
 import { compacted, Holds, sameVersions, Standing } from "./standing.ts";

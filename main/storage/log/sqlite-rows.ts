@@ -1,5 +1,5 @@
 /** Reads the rows of a log in SQLite, one page at a time, and checks whether each is what was written. */
-import type { Committed, Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Committed, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { FoundDamage } from "./damage.ts";
 import { positionAt, RecordReader, seedAt } from "./record-read.ts";
 import type { LogRow, LogStatements } from "./sqlite-tables.ts";

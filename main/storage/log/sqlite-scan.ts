@@ -1,6 +1,6 @@
 /** Reads a log in SQLite and reports what is sound and what is damaged. Changes nothing. */
 import type Database from "better-sqlite3";
-import type { Committed, Position } from "../../../shared/runtime/types.ts";
+import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import { type FoundDamage, missingStart, rowsGone } from "./damage.ts";
 import { RecordReader } from "./record-read.ts";
 import { checkHead } from "./segment-files.ts";

@@ -2,7 +2,7 @@
  * The tables of a log in SQLite. The head is the same as that of a segment, with its checksum. Only `first` changes.
  */
 import type Database from "better-sqlite3";
-import type { Position } from "../../../shared/runtime/types.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import { encodeHead } from "./segment-head.ts";
 import type { LogOwner } from "./transaction-log.ts";
 

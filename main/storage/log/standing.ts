@@ -2,7 +2,7 @@
  * The state that every kind of log has besides its transactions: whether it is open, which readers hold it back, and
  * under which versions each transaction was written. It is in one place so that all kinds behave alike.
  */
-import type { Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import { remedyFor } from "../refused-access.ts";
 import { LogError } from "./transaction-log.ts";
 

@@ -14,7 +14,7 @@
  * A log of your own must pass `test/main/storage/log/log-contract.ts`.
  */
 import type { LogKind } from "../../../shared/contract/storage.ts";
-import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/runtime/types.ts";
+import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/node/tables/types.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 
 /** The node and cluster to which a log belongs. */

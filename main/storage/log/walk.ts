@@ -5,7 +5,7 @@
  * byte by byte. Sound records of an incomplete transaction belong to the stretch, because half a transaction is never
  * returned. tail.ts decides whether a stretch is damage or only an unfinished append.
  */
-import type { Position } from "../../../shared/runtime/types.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import { flagsAt, seedAt, ordinalAt, positionAt, soundAt, synced, typeAt } from "./record-read.ts";
 import { flag, recordType, startMark } from "./record.ts";
 

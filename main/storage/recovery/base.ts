@@ -1,9 +1,9 @@
 /** Finds where a start begins: the newest snapshot that is sound to its last byte, or nothing. Changes nothing. */
 import { emptyClock, merge, type VectorClock } from "../../../shared/clock/vector-clock.ts";
-import { Replay } from "../../../shared/runtime/replay.ts";
-import type { Schema } from "../../../shared/runtime/schema.ts";
-import { Tables } from "../../../shared/runtime/tables.ts";
-import type { Mutation, Position } from "../../../shared/runtime/types.ts";
+import { Replay } from "../../../shared/node/tables/replay.ts";
+import type { Schema } from "../../../shared/node/tables/schema.ts";
+import { Tables } from "../../../shared/node/tables/tables.ts";
+import type { Mutation, Position } from "../../../shared/node/tables/types.ts";
 import {
   type DamagedSnapshot,
   SnapshotError,

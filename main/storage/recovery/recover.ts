@@ -17,8 +17,8 @@
  * damage ("Using Lightweight Formal Methods to Validate a Key-Value Storage Node in Amazon S3", §5).
  */
 import { descends, merge, type VectorClock } from "../../../shared/clock/vector-clock.ts";
-import { SchemaError } from "../../../shared/runtime/schema.ts";
-import type { Position } from "../../../shared/runtime/types.ts";
+import { SchemaError } from "../../../shared/node/tables/schema.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import type { Damage, LogScan, LogSource } from "../log/transaction-log.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { type Base, readBase } from "./base.ts";

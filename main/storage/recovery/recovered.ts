@@ -2,10 +2,10 @@
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../../shared/contract/storage.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
-import type { Replay } from "../../../shared/runtime/replay.ts";
-import type { Schema } from "../../../shared/runtime/schema.ts";
-import type { Tables } from "../../../shared/runtime/tables.ts";
-import type { Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Replay } from "../../../shared/node/tables/replay.ts";
+import type { Schema } from "../../../shared/node/tables/schema.ts";
+import type { Tables } from "../../../shared/node/tables/tables.ts";
+import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { Damage, LogSource, OpenedLog, TransactionLog } from "../log/transaction-log.ts";
 import type { DamagedSnapshot, SnapshotStore } from "../snapshots/snapshot-store.ts";
 

@@ -6,7 +6,7 @@
  *   because the node made them when it still had the data that is now missing.
  * - `salvage` keeps everything that is sound, and reports each gap.
  * - `rebuild` keeps what the node knows of itself, and marks it to be refilled by the other replicas before it serves
- *   (shared/replica/durable). When no other node can be asked, it refuses like `strict`. It also refuses when it finds
+ *   (shared/store/replica/durable). When no other node can be asked, it refuses like `strict`. It also refuses when it finds
  *   rows that no other node has: those of the node's own tables.
  *
  * In every mode, a node that lost transactions becomes a new member of its Raft groups, because a vote may be among them.
@@ -24,11 +24,11 @@
 import { merge } from "../../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../../shared/contract/storage.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
-import { keptOnRebuild } from "../../../shared/replica/durable.ts";
-import { belongsToRaft } from "../../../shared/runtime/modules/strong.ts";
-import { Tables } from "../../../shared/runtime/tables.ts";
-import type { Mutation, Position } from "../../../shared/runtime/types.ts";
-import { isMemberName } from "../../../shared/strong/rows.ts";
+import { keptOnRebuild } from "../../../shared/store/replica/durable.ts";
+import { belongsToRaft } from "../../../shared/store/tables/modules/strong.ts";
+import { Tables } from "../../../shared/node/tables/tables.ts";
+import type { Mutation, Position } from "../../../shared/node/tables/types.ts";
+import { isMemberName } from "../../../shared/store/strong/rows.ts";
 import type { Damage, LogScan } from "../log/transaction-log.ts";
 import type { SnapshotHead, SnapshotStore } from "../snapshots/snapshot-store.ts";
 import type { Base } from "./base.ts";

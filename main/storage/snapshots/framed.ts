@@ -1,5 +1,5 @@
 /** The common part of all snapshot stores: the bytes are the same, only their place differs. */
-import type { Mutation } from "../../../shared/runtime/types.ts";
+import type { Mutation } from "../../../shared/node/tables/types.ts";
 import type { LogOwner } from "../log/transaction-log.ts";
 import {
   type DecodedHead,

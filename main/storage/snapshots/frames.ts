@@ -20,7 +20,7 @@
 import { crc32 } from "node:zlib";
 import { z } from "zod";
 import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
-import type { Mutation } from "../../../shared/runtime/types.ts";
+import type { Mutation } from "../../../shared/node/tables/types.ts";
 import { compress, decompress } from "../compression.ts";
 import type { LogOwner } from "../log/transaction-log.ts";
 import { joinRows, packRow, unpackRows } from "./rows.ts";

@@ -4,7 +4,7 @@
  * than JavaScript can any other format.
  */
 import type { NodeId } from "../../../shared/ids.ts";
-import type { Mutation, Row } from "../../../shared/runtime/types.ts";
+import type { Mutation, Row } from "../../../shared/node/tables/types.ts";
 
 /** A row without field names, which would take half of the space. */
 type PackedRow = readonly [

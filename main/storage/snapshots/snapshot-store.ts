@@ -10,7 +10,7 @@
  * A store of your own must pass `test/main/storage/snapshots/snapshot-contract.ts`.
  */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
-import type { Mutation, Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Mutation, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 
 /** What a snapshot says before its rows. */

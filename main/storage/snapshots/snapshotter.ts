@@ -6,7 +6,7 @@
  * but as much time as any. So the share of snapshots in the cost of a write does not grow with what the node holds,
  * and a small node does not take one after every few commits.
  *
- * A picture of the tables is taken at once and costs nothing (shared/runtime/layered-rows). Its rows are then written
+ * A picture of the tables is taken at once and costs nothing (shared/node/tables/layered-rows). Its rows are then written
  * in slices of a millisecond or two, with the event loop's other work in between. The snapshot shows the moment of the
  * picture, whatever is committed later.
  *
@@ -21,8 +21,8 @@
  */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
-import type { Picture, Tables } from "../../../shared/runtime/tables.ts";
-import type { Position, SchemaVersions } from "../../../shared/runtime/types.ts";
+import type { Picture, Tables } from "../../../shared/node/tables/tables.ts";
+import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { TransactionLog } from "../log/transaction-log.ts";
 import {
   SnapshotError,

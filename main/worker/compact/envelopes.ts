@@ -5,7 +5,7 @@
  * A node says in the handshake how many forms it can read, so an earlier release gets whole envelopes.
  */
 import { asMessageId, asNodeId } from "../../../shared/ids.ts";
-import type { Envelope } from "../../../shared/replica/types.ts";
+import type { Envelope } from "../../../shared/store/replica/types.ts";
 import { forms } from "./forms.ts";
 import type { ItemReader, ItemWriter } from "./items.ts";
 

@@ -6,11 +6,11 @@
  * change one.
  */
 import type { Version } from "../../../shared/clock/dotted.ts";
-import type { Entry } from "../../../shared/consensus/types.ts";
+import type { Entry } from "../../../shared/store/raft/types.ts";
 import { asKey, asNodeId, asRequestId, type NodeId } from "../../../shared/ids.ts";
-import type { MessageBody } from "../../../shared/replica/types.ts";
-import type { DataOperation } from "../../../shared/replication/types.ts";
-import type { Command, Proposal, Write } from "../../../shared/strong/operations.ts";
+import type { MessageBody } from "../../../shared/store/replica/types.ts";
+import type { DataOperation } from "../../../shared/store/replication/types.ts";
+import type { Command, Proposal, Write } from "../../../shared/store/strong/operations.ts";
 import { compressAboveBytes } from "../../storage/compression.ts";
 import type { ItemReader, ItemWriter } from "./items.ts";
 

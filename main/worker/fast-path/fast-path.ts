@@ -9,7 +9,7 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import { decodeJson } from "../body.ts";
-import type { DataRequest } from "../../../shared/replica/asked-detail.ts";
+import type { DataRequest } from "../../../shared/store/replica/asked-detail.ts";
 import { parseDataRequest } from "../data-request.ts";
 import { runData } from "../data-routes.ts";
 import { type Guard, sendError } from "../http.ts";

@@ -1,12 +1,12 @@
 /**
  * The limit of a node's data: counts all rows against the heap, and says when a level is reached or left. The core
- * decides what is refused at each level (shared/replication/memory).
+ * decides what is refused at each level (shared/store/replication/memory).
  *
  * Data may take half of the heap. The rest is for requests, snapshots and the garbage collector, which can waste a third
  * of a page on long values.
  */
-import type { MemoryLevel } from "../../../shared/replication/memory.ts";
-import type { Mutation } from "../../../shared/runtime/types.ts";
+import type { MemoryLevel } from "../../../shared/store/replication/memory.ts";
+import type { Mutation } from "../../../shared/node/tables/types.ts";
 import { mebibyte, sizeText } from "./heap.ts";
 import { rowBytes } from "./row-bytes.ts";
 

@@ -6,7 +6,7 @@
  * a restart once for each row. The estimate is the same before and after a restart, and falls at once with a delete.
  */
 import type { KeyState } from "../../../shared/clock/dotted.ts";
-import type { Mutation } from "../../../shared/runtime/types.ts";
+import type { Mutation } from "../../../shared/node/tables/types.ts";
 
 /** The mutation, and its places in the tables and in the core. */
 const rowOverhead = 400;

@@ -14,7 +14,7 @@
  * "[1,2]"); the laws must then hold for that form. The examples and everything that the function has returned count as
  * texts that it was made for.
  */
-import { createRandom } from "../../../shared/replica/random.ts";
+import { createRandom } from "../../../shared/random.ts";
 import type { MergeFunction } from "./merge-function.ts";
 
 export type LawVerdict =

@@ -1,7 +1,7 @@
 /** The values that a client is shown: those of the core, or for a custom strategy the result of its merge function. */
-import type { OperationResult } from "../../../shared/replication/types.ts";
-import { valuesShown } from "../../../shared/replication/shown.ts";
-import type { Strategies } from "../../../shared/replication/strategies/behaviours.ts";
+import type { OperationResult } from "../../../shared/store/replication/types.ts";
+import { valuesShown } from "../../../shared/store/replication/shown.ts";
+import type { Strategies } from "../../../shared/store/replication/strategies/behaviours.ts";
 import type { Shown } from "../data-answer.ts";
 import type { Merges } from "./merges.ts";
 

@@ -5,8 +5,8 @@
  * A link that flaps must not flood the log. So each subject gets a few lines a minute. Of further lines, only the last
  * is printed, when the minute is over: the log always ends with what is true now.
  */
-import type { Replica } from "../../../shared/replica/replica.ts";
-import type { Emitted } from "../../../shared/replica/types.ts";
+import type { Replica } from "../../../shared/store/replica/replica.ts";
+import type { Emitted } from "../../../shared/store/replica/types.ts";
 import { inFull } from "../probes.ts";
 import { lineOfEvent } from "./event-lines.ts";
 

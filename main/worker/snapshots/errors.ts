@@ -1,5 +1,5 @@
 /** The HTTP errors for cluster snapshots that cannot be used. */
-import { SchemaError } from "../../../shared/runtime/schema.ts";
+import { SchemaError } from "../../../shared/node/tables/schema.ts";
 import { FrameError } from "../../storage/snapshots/frames.ts";
 import { SnapshotError } from "../../storage/snapshots/snapshot-store.ts";
 import { HttpError } from "../http.ts";

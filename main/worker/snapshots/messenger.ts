@@ -5,7 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../../../shared/ids.ts";
-import type { PartMessage } from "../../../shared/snapshots/cutter.ts";
+import type { PartMessage } from "../../../shared/store/cluster-snapshots/cutter.ts";
 import type { Host } from "../host.ts";
 import type { Subject } from "../views.ts";
 import type { Answers, Keeper, Question } from "./keeper.ts";

@@ -1,7 +1,7 @@
 /**
  * One restore of a cluster snapshot, while the cluster serves.
  *
- * It verifies and reads every part, takes a snapshot of the present, and writes the differences (shared/snapshots/changes).
+ * It verifies and reads every part, takes a snapshot of the present, and writes the differences (shared/store/cluster-snapshots/changes).
  * Nothing is written before all differences are known to be writable. It keeps no state on the disk: a repeated restore
  * finds the differences that remain.
  */
@@ -9,9 +9,13 @@ import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promi
 import { plural } from "../../../shared/checks/words.ts";
 import { merge } from "../../../shared/clock/vector-clock.ts";
 import type { RestoreProgress } from "../../../shared/contract/snapshots.ts";
-import { Strategies } from "../../../shared/replication/strategies/behaviours.ts";
-import type { ClientRequest, OperationOutcome, OperationResult } from "../../../shared/replication/types.ts";
-import type { Schema } from "../../../shared/runtime/schema.ts";
+import { Strategies } from "../../../shared/store/replication/strategies/behaviours.ts";
+import type {
+  ClientRequest,
+  OperationOutcome,
+  OperationResult,
+} from "../../../shared/store/replication/types.ts";
+import type { Schema } from "../../../shared/node/tables/schema.ts";
 import {
   type KeyChange,
   keyChange,
@@ -20,8 +24,8 @@ import {
   type StrongChange,
   strongChanges,
   versionRaises,
-} from "../../../shared/snapshots/changes.ts";
-import { Content } from "../../../shared/snapshots/content.ts";
+} from "../../../shared/store/cluster-snapshots/changes.ts";
+import { Content } from "../../../shared/store/cluster-snapshots/content.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import type { Manifest } from "../../storage/cluster-snapshots/manifest.ts";
 import { readHead, readRows } from "../../storage/snapshots/frames.ts";

@@ -1,5 +1,5 @@
 /** Cluster snapshots on one node. Any node coordinates the requests that it gets, and all others answer its questions. */
-import type { Schema } from "../../../shared/runtime/schema.ts";
+import type { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Host } from "../host.ts";
 import { HttpError } from "../http.ts";
 import type { RunStrong } from "../raft-routes.ts";

@@ -1,7 +1,7 @@
 /** Takes a cluster snapshot: gets an epoch from Raft, lets every node store its cut, and gives each the manifest. */
 import { randomBytes } from "node:crypto";
 import type { NodeId } from "../../../shared/ids.ts";
-import { groupSources, uncoveredOwners } from "../../../shared/snapshots/content.ts";
+import { groupSources, uncoveredOwners } from "../../../shared/store/cluster-snapshots/content.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { type Manifest, sealed } from "../../storage/cluster-snapshots/manifest.ts";
 import { HttpError } from "../http.ts";

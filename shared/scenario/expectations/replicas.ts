@@ -1,8 +1,8 @@
 /** Expectations about the data of single nodes and the placement of keys. */
 import { absentKey } from "../../clock/dotted.ts";
 import type { Key, NodeId } from "../../ids.ts";
-import { moduloOwner, Ring } from "../../ring/ring.ts";
-import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
+import { moduloOwner, Ring } from "../../store/ring/ring.ts";
+import { behaviourOf, Strategies } from "../../store/replication/strategies/behaviours.ts";
 import type { NodeView } from "../run.types.ts";
 import { listed } from "../../text/listed.ts";
 import { quoted } from "./operation-words.ts";

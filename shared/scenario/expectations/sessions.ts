@@ -8,7 +8,7 @@
  */
 import { oneWritePerToken } from "../../checks/attempts.ts";
 import { checkSession } from "../../checks/session.ts";
-import { Strategies } from "../../replication/strategies/behaviours.ts";
+import { Strategies } from "../../store/replication/strategies/behaviours.ts";
 import { historyOf } from "../history.ts";
 import type { CallRecord } from "../run.types.ts";
 import { asResult } from "./checkers.ts";

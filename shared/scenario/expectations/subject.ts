@@ -1,8 +1,8 @@
 /** The data that all expectations share: the record with its indexes, and the labelled events. */
 import type { EventRef, Limits } from "../../checks/types.ts";
 import type { NodeId } from "../../ids.ts";
-import { membershipWith } from "../../membership/settings.ts";
-import type { MembershipConfig } from "../../membership/types.ts";
+import { membershipWith } from "../../store/membership/settings.ts";
+import type { MembershipConfig } from "../../store/membership/types.ts";
 import { Causality } from "../../trace/causality.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { History } from "../../trace/history.ts";

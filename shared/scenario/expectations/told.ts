@@ -11,7 +11,7 @@ import type { Told } from "../../checks/told/key-history.ts";
 import type { Operation } from "../../checks/types.ts";
 import type { Key } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
-import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
+import { behaviourOf, Strategies } from "../../store/replication/strategies/behaviours.ts";
 import { historyOf } from "../history.ts";
 import type { CallRecord, NodeView } from "../run.types.ts";
 import { labLane } from "../../trace/event.ts";

@@ -8,7 +8,7 @@
 import type { Operation } from "../../checks/types.ts";
 import type { KeyState } from "../../clock/dotted.ts";
 import type { Key } from "../../ids.ts";
-import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
+import { behaviourOf, Strategies } from "../../store/replication/strategies/behaviours.ts";
 import { historyOf } from "../history.ts";
 import type { CallRecord } from "../run.types.ts";
 import { type Judge, result } from "./subject.ts";

@@ -1,6 +1,6 @@
 /** Checks whether the cluster, the load and the storm are possible. */
 import { withoutAbsent } from "../../fields.ts";
-import { problemOfSettings, replicationDefaults } from "../../replication/settings.ts";
+import { problemOfSettings, replicationDefaults } from "../../store/replication/settings.ts";
 import { labLane } from "../../trace/event.ts";
 import { quorumOf } from "../quorum.ts";
 import type { FaultKind, Scenario } from "../schema.ts";

@@ -1,5 +1,5 @@
 /** Collects the names that a scenario defines, and checks the names that it uses. */
-import { strongSettingsOf } from "../../replication/strong-settings.ts";
+import { strongSettingsOf } from "../../store/replication/strong-settings.ts";
 import { labLane } from "../../trace/event.ts";
 import type { Action, EventMatch, Scenario } from "../schema.ts";
 import { suggestion } from "../../text/names.ts";

@@ -1,5 +1,5 @@
 /** Draws random values from one random source. */
-import { createRandom } from "../../replica/random.ts";
+import { createRandom } from "../../random.ts";
 
 export interface Draw {
   /** A whole number from 0 up to, but not including, `end`. */

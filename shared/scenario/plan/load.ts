@@ -6,9 +6,9 @@
  */
 import { withoutAbsent } from "../../fields.ts";
 import type { Key, TimeMs } from "../../ids.ts";
-import { Strategies } from "../../replication/strategies/behaviours.ts";
-import type { ConflictStrategy } from "../../replication/settings.ts";
-import type { Quorum } from "../../replication/types.ts";
+import { Strategies } from "../../store/replication/strategies/behaviours.ts";
+import type { ConflictStrategy } from "../../store/replication/settings.ts";
+import type { Quorum } from "../../store/replication/types.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, Plan, Scenario } from "../schema.ts";
 import { isStrong } from "../strong.ts";

@@ -3,7 +3,7 @@
  * lose writes, and a correct core would be accused.
  */
 import type { TimeMs } from "../../ids.ts";
-import { strongSettingsOf } from "../../replication/strong-settings.ts";
+import { strongSettingsOf } from "../../store/replication/strong-settings.ts";
 import type { Scenario } from "../schema.ts";
 import type { Fault } from "./storm.ts";
 

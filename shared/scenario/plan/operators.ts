@@ -3,7 +3,7 @@
  * stopped and started with other settings.
  */
 import type { NodeId } from "../../ids.ts";
-import { asksForRaft } from "../../replication/strong-settings.ts";
+import { asksForRaft } from "../../store/replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, FaultKind, Scenario } from "../schema.ts";
 import type { Draw } from "./draw.ts";

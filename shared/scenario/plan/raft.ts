@@ -1,6 +1,6 @@
 /** Faults that aim at a Raft group: at its leader, its voters and its elections. */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { strongSettingsOf } from "../../replication/strong-settings.ts";
+import { strongSettingsOf } from "../../store/replication/strong-settings.ts";
 import type { Scenario } from "../schema.ts";
 import type { LeaderFaultName } from "../schema/strong.ts";
 import type { Draw } from "./draw.ts";

@@ -1,10 +1,10 @@
 /**
  * Carries out actions: requests of clients go to their client, all others to the world. It waits for the end of each.
  */
-import type { Act } from "../../broadcast/types.ts";
+import type { Act } from "../../store/broadcast/types.ts";
 import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../ids.ts";
-import type { Expected } from "../../replication/types.ts";
+import type { Expected } from "../../store/replication/types.ts";
 import type { ClientCall, FaultAction, NodeView, RunOutput } from "../run.types.ts";
 import { isStrong } from "../strong.ts";
 import type { Action, Scenario } from "../schema.ts";

@@ -1,6 +1,6 @@
 /** The actions that a step can contain. */
 import { z } from "zod";
-import { broadcastOrders } from "../../broadcast/types.ts";
+import { broadcastOrders } from "../../store/broadcast/types.ts";
 import { duration, offset } from "../../text/duration.ts";
 import { comparisonSchema, leaderFaultSchemas, strongCallSchemas } from "./strong.ts";
 import {

@@ -1,6 +1,6 @@
 /** The expectations by which a run is judged. */
 import { z } from "zod";
-import { broadcastOrders } from "../../broadcast/types.ts";
+import { broadcastOrders } from "../../store/broadcast/types.ts";
 import { duration } from "../../text/duration.ts";
 import { group, someNode } from "./strong.ts";
 import { count, eventMatchSchema, key, label, nodeId, one, share } from "./terms.ts";

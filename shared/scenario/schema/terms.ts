@@ -1,7 +1,7 @@
 /** Schemas that several parts of a scenario use: names, quorums, settings of links, and matches for events. */
 import { z } from "zod";
 import { isNodeId, type NodeId } from "../../ids.ts";
-import { consistencies } from "../../replication/session.ts";
+import { consistencies } from "../../store/replication/session.ts";
 import { duration } from "../../text/duration.ts";
 import { eventTypes, operations } from "../../trace/event.ts";
 

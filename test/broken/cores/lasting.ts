@@ -7,7 +7,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that has forgotten writes under a new name",
     edits: [
       {
-        file: "shared/replication/writer.ts",
+        file: "shared/store/replication/writer.ts",
         find: "if (this.#isNew) return;",
         put: "if (name !== node) return;",
       },
@@ -20,7 +20,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "an empty node of an existing cluster takes a new name before it serves without that cluster",
     edits: [
       {
-        file: "shared/replication/moves/bootstrap.ts",
+        file: "shared/store/replication/moves/bootstrap.ts",
         find: "this.#options.writer.forgot(fx);",
         put: "",
       },
@@ -33,7 +33,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a later name may be longer than a node id",
     edits: [
       {
-        file: "shared/replication/writer.ts",
+        file: "shared/store/replication/writer.ts",
         find: "if (this.#isNew) return;",
         put: "if (this.#isNew || name.length > 63) return;",
       },
@@ -44,14 +44,14 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "copies-are-renamed",
     rule: "only the writes of this life are repeated under a new name",
-    edits: [{ file: "shared/replication/writer.ts", find: "this.#isNew || isOwnWrite", put: "true" }],
+    edits: [{ file: "shared/store/replication/writer.ts", find: "this.#isNew || isOwnWrite", put: "true" }],
     scenario: "meets-its-own-write",
     within: 5,
   },
   {
     name: "empty-nodes-found-anew",
     rule: "empty nodes of an existing cluster wait for their seeds",
-    edits: [{ file: "shared/replication/moves/bootstrap.ts", find: " || this.#awaitsSeeds", put: "" }],
+    edits: [{ file: "shared/store/replication/moves/bootstrap.ts", find: " || this.#awaitsSeeds", put: "" }],
     scenario: "empty-nodes-among-themselves",
     within: 5,
   },
@@ -60,11 +60,11 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "no Raft groups are founded while a seed is silent",
     edits: [
       {
-        file: "shared/strong/founding.ts",
+        file: "shared/store/strong/founding.ts",
         find: " || fx.seeds.silent.length > 0) return null;",
         put: ") return null;",
       },
-      { file: "shared/strong/founding.ts", find: "silentSeeds !== undefined", put: "false" },
+      { file: "shared/store/strong/founding.ts", find: "silentSeeds !== undefined", put: "false" },
     ],
     scenario: "raft-two-empty-nodes-of-five",
     within: 3,
@@ -72,7 +72,9 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "leaver-never-heard-of",
     rule: "a node that left is passed on while it has a place on the ring",
-    edits: [{ file: "shared/membership/beliefs.ts", find: "!this.table.hasPlace(claim.node)", put: "true" }],
+    edits: [
+      { file: "shared/store/membership/beliefs.ts", find: "!this.table.hasPlace(claim.node)", put: "true" },
+    ],
     scenario: "taken-out-unmet",
     within: 5,
     isQuick: false,
@@ -80,7 +82,7 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "leaver-forgotten-early",
     rule: "a node that left is remembered while it has a place on the ring",
-    edits: [{ file: "shared/membership/members.ts", find: "this.hasPlace(node)", put: "false" }],
+    edits: [{ file: "shared/store/membership/members.ts", find: "this.hasPlace(node)", put: "false" }],
     scenario: "taken-out-long-ago",
     within: 5,
     isQuick: false,
@@ -90,7 +92,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "who was taken out owes nothing",
     edits: [
       {
-        file: "shared/replication/moves/needs.ts",
+        file: "shared/store/replication/moves/needs.ts",
         find: "return other === undefined || !isTakenOut(other);",
         put: "return true;",
       },
@@ -117,7 +119,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a deleted key is not forgotten before the names of its requests may be",
     edits: [
       {
-        file: "shared/replication/housekeeping/candidates.ts",
+        file: "shared/store/replication/housekeeping/candidates.ts",
         find: "Math.max(this.#lifetime, marksAge)",
         put: "this.#lifetime",
       },
@@ -130,7 +132,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a write that must know what is there asks before it is stamped",
     edits: [
       {
-        file: "shared/replication/coordinator.ts",
+        file: "shared/store/replication/coordinator.ts",
         find: "else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, opening);",
         put: "else if (request.key !== undefined) this.#writes.begin(fx, opening);",
       },
@@ -143,7 +145,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that does not know a write's name asks the others",
     edits: [
       {
-        file: "shared/replication/writing.ts",
+        file: "shared/store/replication/writing.ts",
         find: "const isMarked = token === undefined ||",
         put: "const isMarked = token !== null ||",
       },
@@ -156,7 +158,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a write under a name is not carried out before a quorum has said that it does not know it",
     edits: [
       {
-        file: "shared/replication/writing.ts",
+        file: "shared/store/replication/writing.ts",
         find: "return token !== undefined && !isSloppy && r + w > n;",
         put: "return token === null;",
       },
@@ -169,7 +171,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a write under a name replaces what was there when it was asked for, and nothing newer",
     edits: [
       {
-        file: "shared/replication/writing.ts",
+        file: "shared/store/replication/writing.ts",
         find: "return isFree && token !== undefined ?",
         put: "return isFree && token === null ?",
       },
@@ -182,12 +184,12 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "what was set aside is dropped only after others have given back what counts",
     edits: [
       {
-        file: "shared/replication/moves/bootstrap.ts",
+        file: "shared/store/replication/moves/bootstrap.ts",
         find: 'aside.bringBack(fx);\n    fx.rare.reached("a cluster that comes back");',
         put: "aside.drop(fx);",
       },
       {
-        file: "shared/replication/moves/moves.ts",
+        file: "shared/store/replication/moves/moves.ts",
         find: "else aside.bringBack(fx);",
         put: "else aside.drop(fx);",
       },
@@ -200,7 +202,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "an owner that reported during its own rebuild reports again when it has all keys",
     edits: [
       {
-        file: "shared/replication/moves/driver.ts",
+        file: "shared/store/replication/moves/driver.ts",
         find: "sender === undefined || hasData(sender)",
         put: "sender !== null",
       },
@@ -211,14 +213,14 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "refilled-keys-stay",
     rule: "an owner whose rebuild has ended goes through its keys again",
-    edits: [{ file: "shared/replication/handover.ts", find: " && known.isWhole === isWhole", put: "" }],
+    edits: [{ file: "shared/store/replication/handover.ts", find: " && known.isWhole === isWhole", put: "" }],
     scenario: "late-answer-to-a-report",
     within: 5,
   },
   {
     name: "late-answers-count",
     rule: "the answer to an early report does not stand for the second one",
-    edits: [{ file: "shared/replication/moves/words.ts", find: " && epoch >= word.epoch", put: "" }],
+    edits: [{ file: "shared/store/replication/moves/words.ts", find: " && epoch >= word.epoch", put: "" }],
     scenario: "late-answer-to-a-report",
     within: 5,
   },
@@ -227,7 +229,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node announces its leave only after it has exchanged records with another",
     edits: [
       {
-        file: "shared/replication/moves/moves.ts",
+        file: "shared/store/replication/moves/moves.ts",
         find: "if (isCounted(own) && !this.#hasExchanged) return;",
         put: "",
       },
@@ -239,7 +241,11 @@ export const lastingCores: readonly BrokenCore[] = [
     name: "equal-epochs-agree",
     rule: "a node whose record has lost a tie gets the one that counts",
     edits: [
-      { file: "shared/replication/moves/moves.ts", find: "records.winsTie(message.records)", put: "false" },
+      {
+        file: "shared/store/replication/moves/moves.ts",
+        find: "records.winsTie(message.records)",
+        put: "false",
+      },
     ],
     scenario: "taken-out-by-two",
     within: 5,
@@ -247,7 +253,9 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "old-keys-taken",
     rule: "nobody takes keys from a node that has left and missed a deletion",
-    edits: [{ file: "shared/replication/moves/missed.ts", find: "!kindsWithKeys.has(kind)", put: "true" }],
+    edits: [
+      { file: "shared/store/replication/moves/missed.ts", find: "!kindsWithKeys.has(kind)", put: "true" },
+    ],
     scenario: "returns-in-the-middle-of-a-move",
     within: 5,
   },
@@ -256,7 +264,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "those who stay note of whom something was forgotten without a word",
     edits: [
       {
-        file: "shared/replication/moves/missed.ts",
+        file: "shared/store/replication/moves/missed.ts",
         find: '#records.all.filter(({ phase }) => phase === "left")',
         put: "#records.all.slice(this.#records.all.length)",
       },
@@ -269,7 +277,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "what must be the same on all nodes is asked before two of them speak",
     edits: [
       {
-        file: "shared/replication/agreement.ts",
+        file: "shared/store/replication/agreement.ts",
         find: "if (theirs === undefined || theirs === value) continue;",
         put: "if (flag.length > 0) continue;",
       },
@@ -282,7 +290,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a request that several nodes carried out under its name counts once",
     edits: [
       {
-        file: "shared/replication/strategies/counter.ts",
+        file: "shared/store/replication/strategies/counter.ts",
         find: "for (const { added = 0 } of right) sum += added;",
         put: "",
       },
@@ -295,7 +303,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that was not refilled answers no reads while it leaves",
     edits: [
       {
-        file: "shared/replication/moves/placements.ts",
+        file: "shared/store/replication/moves/placements.ts",
         find: 'record.phase === "rebuilding" || isTakenOut(record)',
         put: 'record.phase === "rebuilding"',
       },
@@ -308,7 +316,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that has missed what its client had read asks all others in reach",
     edits: [
       {
-        file: "shared/replication/read-path.ts",
+        file: "shared/store/replication/read-path.ts",
         find: "(haveAllSpoken(read) || fx.now >= this.#halfTime(read))",
         put: "fx.now > 0",
       },
@@ -319,7 +327,9 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "stamped-blindly",
     rule: "a last-write-wins write is not stamped before the version in its context is known",
-    edits: [{ file: "shared/replication/coordinator.ts", find: "isJudged && !isEarly", put: "isJudged" }],
+    edits: [
+      { file: "shared/store/replication/coordinator.ts", find: "isJudged && !isEarly", put: "isJudged" },
+    ],
     scenario: "lww-context-out-of-reach",
     within: 5,
   },
@@ -328,7 +338,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "every node that holds a key sends it to an owner that lost its disk",
     edits: [
       {
-        file: "shared/replication/handover.ts",
+        file: "shared/store/replication/handover.ts",
         find: 'if (record.phase === "rebuilding") {',
         put: 'if (record.phase === "rebuilding" && owners.includes(node)) {',
       },
@@ -339,7 +349,7 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "successor-not-refilled",
     rule: "a rebuilt node also gets the keys that it is about to own",
-    edits: [{ file: "shared/replication/handover.ts", find: " || isComing", put: "" }],
+    edits: [{ file: "shared/store/replication/handover.ts", find: " || isComing", put: "" }],
     scenario: "successor-loses-its-disk",
     within: 3,
   },
@@ -348,7 +358,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a rebuild waits for the writes that other rebuilt nodes have acknowledged",
     edits: [
       {
-        file: "shared/replication/moves/needs.ts",
+        file: "shared/store/replication/moves/needs.ts",
         find: "all.filter(mayAnswer)",
         put: "all.filter(mayAnswer).filter(isWhole)",
       },
@@ -361,7 +371,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "old data is taken back only when no node has current data",
     edits: [
       {
-        file: "shared/replication/moves/bootstrap.ts",
+        file: "shared/store/replication/moves/bootstrap.ts",
         find: 'own.holds === "old" && records.all.some(canRefill)',
         put: "false",
       },
@@ -372,14 +382,16 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "return-ends-the-leave",
     rule: "the successors of a node that returns get every write until it is rebuilt",
-    edits: [{ file: "shared/replication/moves/placements.ts", find: " || mayLeave(record)", put: "" }],
+    edits: [{ file: "shared/store/replication/moves/placements.ts", find: " || mayLeave(record)", put: "" }],
     scenario: "back-while-taken-out",
     within: 3,
   },
   {
     name: "last-one-forgets",
     rule: "nothing is forgotten by so few nodes that the others may go on without them",
-    edits: [{ file: "shared/replication/housekeeping.ts", find: " && missed.wouldBeHeard(config)", put: "" }],
+    edits: [
+      { file: "shared/store/replication/housekeeping.ts", find: " && missed.wouldBeHeard(config)", put: "" },
+    ],
     scenario: "last-one-runs-alone",
     within: 3,
   },

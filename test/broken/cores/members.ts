@@ -7,7 +7,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "the highest incarnation counts, whatever the status",
     edits: [
       {
-        file: "shared/membership/claims.ts",
+        file: "shared/store/membership/claims.ts",
         find: "if (claim.incarnation !== known.incarnation) return claim.incarnation > known.incarnation;",
         put: 'if (known.status === "dead") return claim.status === "alive" && claim.incarnation >= known.incarnation;\n  if (claim.incarnation !== known.incarnation) return claim.incarnation > known.incarnation;',
       },
@@ -20,7 +20,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a node that hears of its own death says that it lives",
     edits: [
       {
-        file: "shared/membership/beliefs.ts",
+        file: "shared/store/membership/beliefs.ts",
         find: 'if (status === "left") return;',
         put: "if (incarnation > 0) return;",
       },
@@ -34,12 +34,12 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a node that was paused does not convict the others",
     edits: [
       {
-        file: "shared/membership/membership.ts",
+        file: "shared/store/membership/membership.ts",
         find: "if (lateness <= this.#config.probeTimeout / 2) return;",
         put: "if (lateness < Infinity) return;",
       },
       {
-        file: "shared/membership/suspicion.ts",
+        file: "shared/store/membership/suspicion.ts",
         find: "suspicion.verdictAt = now + this.#config.probeTimeout / 5;",
         put: "due.push(node);\n        this.#open.delete(node);\n        continue;",
       },
@@ -52,7 +52,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a dead node is found dead",
     edits: [
       {
-        file: "shared/membership/suspicion.ts",
+        file: "shared/store/membership/suspicion.ts",
         find: "due.push(node);",
         put: "",
       },
@@ -65,7 +65,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "two halves that took each other for dead meet again",
     edits: [
       {
-        file: "shared/membership/exchange.ts",
+        file: "shared/store/membership/exchange.ts",
         find: "if (this.#beliefs.table.dead === 0) this.#reconnectAt = Infinity;",
         put: "if (this.#beliefs.table.dead >= 0) this.#reconnectAt = Infinity;",
       },
@@ -78,7 +78,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a broadcast is not delivered before what it depends on",
     edits: [
       {
-        file: "shared/broadcast/held.ts",
+        file: "shared/store/broadcast/held.ts",
         find: "if (this.#isWaiting(message)) continue;",
         put: 'if (message.order !== "causal" && this.#isWaiting(message)) continue;',
       },
@@ -92,7 +92,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "an id that was given out is durable before anybody has it",
     edits: [
       {
-        file: "shared/replica/effects.ts",
+        file: "shared/store/replica/effects.ts",
         find: 'keep: (state) => out.record({ kind: "broadcast", state }),',
         put: "keep: () => {},",
       },

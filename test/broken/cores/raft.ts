@@ -7,7 +7,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a vote is on the disk before it is answered",
     edits: [
       {
-        file: "shared/strong/group.ts",
+        file: "shared/store/strong/group.ts",
         find: "disk.saveVote(term, vote)",
         put: "disk.saveVote(term, null)",
       },
@@ -20,7 +20,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a leader commits only entries of its own term by counting",
     edits: [
       {
-        file: "shared/consensus/leader.ts",
+        file: "shared/store/raft/leader.ts",
         find: "if (log.termAt(index) !== this.term) return",
         put: "if (false) return",
       },
@@ -33,7 +33,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a leader confirms reads only after a commit in its term",
     edits: [
       {
-        file: "shared/consensus/leader.ts",
+        file: "shared/store/raft/leader.ts",
         find: "if (reads.length === 0 || !this.#hasCommittedInTerm) return;",
         put: "if (reads.length === 0) return;",
       },
@@ -59,7 +59,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a snapshot does not replace a log that goes beyond it",
     edits: [
       {
-        file: "shared/consensus/follower.ts",
+        file: "shared/store/raft/follower.ts",
         find: "if (log.termAt(base.index) === base.term) log.commitTo(base.index);",
         put: "",
       },
@@ -73,7 +73,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "an acknowledgement from an earlier term does not count",
     edits: [
       {
-        file: "shared/consensus/raft.ts",
+        file: "shared/store/raft/raft.ts",
         find: "if (!isStale) this.#leading?.receive(from, message);",
         put: 'if (!isStale || message.kind === "APPEND_ACK") this.#leading?.receive(from, message);',
       },
@@ -86,7 +86,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "the commit index is taken from a sorted list",
     edits: [
       {
-        file: "shared/consensus/leader.ts",
+        file: "shared/store/raft/leader.ts",
         find: "const index = this.#quorumOf(log.lastIndex, ({ match }) => match);",
         put: "const { voters } = log.configuration;\nconst index = this.followers.get(voters[voters.length >> 1])?.match ?? log.lastIndex;",
       },
@@ -99,12 +99,12 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a late rejection does not move a follower's progress backwards",
     edits: [
       {
-        file: "shared/consensus/progress.ts",
+        file: "shared/store/raft/progress.ts",
         find: "if (isLate || this.#snapshot !== null) return",
         put: "if (this.#snapshot !== null) return",
       },
       {
-        file: "shared/consensus/progress.ts",
+        file: "shared/store/raft/progress.ts",
         find: "this.#probeAfter(Math.max(this.match, ",
         put: "this.#probeAfter(Math.max(0, ",
       },
@@ -117,7 +117,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "of two acknowledgements, the higher one counts and not the later one",
     edits: [
       {
-        file: "shared/consensus/progress.ts",
+        file: "shared/store/raft/progress.ts",
         find: "if (match <= this.match) return;",
         put: "",
       },
@@ -130,7 +130,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a lease ends before another leader can be elected",
     edits: [
       {
-        file: "shared/consensus/leader.ts",
+        file: "shared/store/raft/leader.ts",
         find: "if (isLeased) return",
         put: "if (true) return",
       },
@@ -143,7 +143,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a strong write with a known name is not carried out again",
     edits: [
       {
-        file: "shared/strong/machine.ts",
+        file: "shared/store/strong/machine.ts",
         find: "if (token === undefined && !isForGood) return",
         put: "if (!isForGood) return",
       },
@@ -156,7 +156,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a transaction checks all its comparisons",
     edits: [
       {
-        file: "shared/strong/keys.ts",
+        file: "shared/store/strong/keys.ts",
         find: "transaction.compare.every(",
         put: "transaction.compare.slice(1).every(",
       },
@@ -169,7 +169,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a leader that is a quorum by itself flushes before anything leaves",
     edits: [
       {
-        file: "shared/strong/group.ts",
+        file: "shared/store/strong/group.ts",
         find: "return !isQuorum(log.configuration, (member) => member === self);",
         put: "return true;",
       },
@@ -180,21 +180,21 @@ export const raftCores: readonly BrokenCore[] = [
   {
     name: "raft-follower-answers-early",
     rule: "only a leader sends while it flushes",
-    edits: [{ file: "shared/strong/group.ts", find: 'role !== "leader" || entries', put: "entries" }],
+    edits: [{ file: "shared/store/strong/group.ts", find: 'role !== "leader" || entries', put: "entries" }],
     scenario: "storm-raft",
     within: 200,
   },
   {
     name: "raft-recovery-asks-nobody",
     rule: "a recovery first asks the nodes in reach",
-    edits: [{ file: "shared/strong/recovery.ts", find: "this.#round === rounds", put: "true" }],
+    edits: [{ file: "shared/store/strong/recovery.ts", find: "this.#round === rounds", put: "true" }],
     scenario: "storm-recover",
     within: 20,
   },
   {
     name: "raft-log-dropped-after-snapshot",
     rule: "the log is kept until a follower has caught up from its snapshot",
-    edits: [{ file: "shared/consensus/progress.ts", find: "this.#isCatchingUp = true;", put: "" }],
+    edits: [{ file: "shared/store/raft/progress.ts", find: "this.#isCatchingUp = true;", put: "" }],
     scenario: "raft-one-snapshot-is-enough",
     within: 3,
   },
@@ -202,7 +202,7 @@ export const raftCores: readonly BrokenCore[] = [
     name: "raft-timer-never-grows",
     rule: "the election timer grows after failed elections",
     edits: [
-      { file: "shared/consensus/timers.ts", find: "const backoffMax = 8;", put: "const backoffMax = 1;" },
+      { file: "shared/store/raft/timers.ts", find: "const backoffMax = 8;", put: "const backoffMax = 1;" },
     ],
     scenario: "raft-slow-disks",
     within: 3,
@@ -210,7 +210,7 @@ export const raftCores: readonly BrokenCore[] = [
   {
     name: "raft-removed-leader-takes-writes",
     rule: "a leader takes no writes after the entry that removes it",
-    edits: [{ file: "shared/consensus/leader.ts", find: " || isOutgoing", put: "" }],
+    edits: [{ file: "shared/store/raft/leader.ts", find: " || isOutgoing", put: "" }],
     scenario: "raft-all-voters-replaced",
     within: 3,
   },
@@ -218,7 +218,7 @@ export const raftCores: readonly BrokenCore[] = [
     name: "raft-other-write-confirmed",
     rule: "another write under a known name is refused",
     edits: [
-      { file: "shared/strong/machine.ts", find: "(earlier.digest ?? digest) !== digest", put: "false" },
+      { file: "shared/store/strong/machine.ts", find: "(earlier.digest ?? digest) !== digest", put: "false" },
     ],
     scenario: "raft-name-used-again",
     within: 3,
@@ -227,7 +227,11 @@ export const raftCores: readonly BrokenCore[] = [
     name: "raft-other-kind-carried-out",
     rule: "the leader refuses another kind of write under a known name",
     edits: [
-      { file: "shared/strong/leader-desk.ts", find: "machine().isNameOfOtherKind(command)", put: "false" },
+      {
+        file: "shared/store/strong/leader-desk.ts",
+        find: "machine().isNameOfOtherKind(command)",
+        put: "false",
+      },
     ],
     scenario: "raft-name-used-again",
     within: 3,

@@ -7,7 +7,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a replica acknowledges only what it has stored",
     edits: [
       {
-        file: "shared/replication/copies.ts",
+        file: "shared/store/replication/copies.ts",
         find: 'if (state === known) fx.rare.reached("a copy known already");',
         put: 'if (state === known || known.versions.length > 0) fx.rare.reached("a copy known already");',
       },
@@ -20,12 +20,12 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "R + W > N: an operation is done when its quorum has answered, not before",
     edits: [
       {
-        file: "shared/replication/pending.ts",
+        file: "shared/store/replication/pending.ts",
         find: "if (answered(pending) < needed) return false;",
         put: "if (answered(pending) < 1) return false;",
       },
       {
-        file: "shared/replication/read-path.ts",
+        file: "shared/store/replication/read-path.ts",
         find: "if (answered(read) < read.needed ||",
         put: "if (answered(read) < 1 ||",
       },
@@ -38,7 +38,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a copy that arrives late does not undo a newer one",
     edits: [
       {
-        file: "shared/replication/copies.ts",
+        file: "shared/store/replication/copies.ts",
         find: "const state = store.merge(key, known, message.state);",
         put: "const { state } = message;",
       },
@@ -70,22 +70,22 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is no acknowledgement, unless the request is sloppy",
     edits: [
       {
-        file: "shared/replication/pending.ts",
+        file: "shared/store/replication/pending.ts",
         find: "if (!isSloppy || standIns.length === 0) return successful.length;",
         put: "if (standIns.length === 0) return successful.length;",
       },
       {
-        file: "shared/replication/pending.ts",
+        file: "shared/store/replication/pending.ts",
         find: "if (!isSloppy) return counted;",
         put: "",
       },
       {
-        file: "shared/replication/pending.ts",
+        file: "shared/store/replication/pending.ts",
         find: "if (!isSloppy || standIns.length === 0) return possible;",
         put: "if (standIns.length === 0) return possible;",
       },
       {
-        file: "shared/replication/write-path.ts",
+        file: "shared/store/replication/write-path.ts",
         find: "if (failed.length === 0 || !isSloppy || !config.hints)",
         put: "if (failed.length === 0 || !config.hints)",
       },
@@ -98,7 +98,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a reply overtakes a flush only when the coordinator's own copy is durable",
     edits: [
       {
-        file: "shared/replication/write-path.ts",
+        file: "shared/store/replication/write-path.ts",
         find: "write.successful.length > 1 && write.standIns.length === 0",
         put: "true",
       },
@@ -111,7 +111,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is as durable as data",
     edits: [
       {
-        file: "shared/replication/hints.ts",
+        file: "shared/store/replication/hints.ts",
         find: "restored.toSorted((a, b) => a.expires - b.expires)",
         put: "restored.slice(restored.length)",
       },
@@ -124,7 +124,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is kept until its owner has acknowledged it",
     edits: [
       {
-        file: "shared/replication/hints.ts",
+        file: "shared/store/replication/hints.ts",
         find: "queue.batch = { number, to, hints, retryAt };",
         put: "for (const { key } of hints) this.#forget(fx, target, queue, key);",
       },
@@ -137,7 +137,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "while the ring moves, its owners-to-be get every write",
     edits: [
       {
-        file: "shared/replication/moves/placements.ts",
+        file: "shared/store/replication/moves/placements.ts",
         find: "this.#others = moving.map((record) => toggled(this.#ring, record));",
         put: "this.#others = [];",
       },
@@ -150,7 +150,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who joins counts when the owners have brought all they hold",
     edits: [
       {
-        file: "shared/replication/moves/driver.ts",
+        file: "shared/store/replication/moves/driver.ts",
         find: "const isReady = missing.length === 0 ||",
         put: 'const isReady = phase === "joining" || missing.length === 0 ||',
       },
@@ -163,7 +163,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who leaves goes when others have all it holds",
     edits: [
       {
-        file: "shared/replica/leave.ts",
+        file: "shared/store/replica/leave.ts",
         find: "if (this.#mustWait) {",
         put: "if (parts.coordinator.isIdle) return this.#finish();\n    if (this.#mustWait) {",
       },
@@ -176,7 +176,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who still goes by the ring before the move is told so, and not served",
     edits: [
       {
-        file: "shared/replication/copies.ts",
+        file: "shared/store/replication/copies.ts",
         find: "if (isSame && !isUnawareOfMove) return false;",
         put: "if (isSame || epoch <= mine.epoch) return false;",
       },

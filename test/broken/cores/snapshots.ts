@@ -5,7 +5,9 @@ export const snapshotCores: readonly BrokenCore[] = [
   {
     name: "cut-only-by-the-log",
     rule: "a node cuts before it handles a message of a newer epoch",
-    edits: [{ file: "shared/replica/replica.ts", find: "if (cut > this.#cutter.epoch)", put: "if (false)" }],
+    edits: [
+      { file: "shared/store/replica/replica.ts", find: "if (cut > this.#cutter.epoch)", put: "if (false)" },
+    ],
     scenario: "cuts-in-a-storm",
     within: 3,
     isQuick: true,
@@ -15,7 +17,7 @@ export const snapshotCores: readonly BrokenCore[] = [
     rule: "a restarted node is still behind its cut",
     edits: [
       {
-        file: "shared/snapshots/cutter.ts",
+        file: "shared/store/cluster-snapshots/cutter.ts",
         find: 'this.#fx.save(raftRow("state", epochKey, epoch));',
         put: "",
       },

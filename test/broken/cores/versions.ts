@@ -7,12 +7,12 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a counter is durable before it is used, and never given out twice",
     edits: [
       {
-        file: "shared/replica/stamps.ts",
+        file: "shared/node/stamps.ts",
         find: "this.#stamp = clock;\n    this.#all = clock;",
         put: "this.#stamp = {};\n    this.#all = {};",
       },
       {
-        file: "shared/replication/writing.ts",
+        file: "shared/store/replication/writing.ts",
         find: "Math.max(known.context[node] ?? 0, context[node] ?? 0)",
         put: "0",
       },
@@ -25,7 +25,7 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "what was deleted stays deleted, so a delete is kept like a write",
     edits: [
       {
-        file: "shared/replication/key-store.ts",
+        file: "shared/store/replication/key-store.ts",
         find: "this.#keys.set(key, state);",
         put: "if (state.versions.every(({ value }) => value === null)) this.#keys.delete(key); else this.#keys.set(key, state);",
       },
@@ -38,12 +38,12 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a tombstone is forgotten when every member agrees, those who are away included",
     edits: [
       {
-        file: "shared/replication/housekeeping.ts",
+        file: "shared/store/replication/housekeeping.ts",
         find: "if (waitingFor.size > 0 && items.length > 0) return;",
         put: "",
       },
       {
-        file: "shared/replication/housekeeping.ts",
+        file: "shared/store/replication/housekeeping.ts",
         find: 'view.ring.nodes.every((member) => member === node || view.status(member) === "alive");',
         put: "view.ring.nodes.includes(node);",
       },
@@ -88,7 +88,7 @@ export const versionCores: readonly BrokenCore[] = [
         put: "",
       },
       {
-        file: "shared/replication/key-store.ts",
+        file: "shared/store/replication/key-store.ts",
         find: "if (compareTimes(stampOf(version), stamp) >= 0) stamp = above(stampOf(version));",
         put: "",
       },
@@ -119,7 +119,7 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a request that was carried out under its name is not carried out again",
     edits: [
       {
-        file: "shared/replication/writing.ts",
+        file: "shared/store/replication/writing.ts",
         find: "known.marks?.find((mark) => mark.token === token);",
         put: "known.marks?.find(() => false);",
       },
@@ -132,7 +132,7 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a causal read waits until it knows all that its client has met",
     edits: [
       {
-        file: "shared/replication/read-path.ts",
+        file: "shared/store/replication/read-path.ts",
         find: "if (!isCausal || sessionAllows(session, key, state, forgotten, hasLeft)) {",
         put: "if (!isCausal || state !== undefined) {",
       },

@@ -1,8 +1,12 @@
 /** Tables, reducers, migrations and subscriptions. */
 import type { BrokenStore } from "./types.ts";
 
-const of = (file: string, find: string, put: string) => ({ file: `shared/runtime/${file}.ts`, find, put });
-const at = (name: string) => `test/shared/runtime/${name}.test.ts`;
+const of = (file: string, find: string, put: string) => ({
+  file: `shared/store/tables/${file}.ts`,
+  find,
+  put,
+});
+const at = (name: string) => `test/shared/store/tables/${name}.test.ts`;
 
 export const runtimeStores: readonly BrokenStore[] = [
   {

@@ -190,7 +190,7 @@ export const snapshotStores: readonly BrokenStore[] = [
     rule: "a snapshot holds the rows of one moment",
     edits: [
       {
-        file: "shared/runtime/layered-rows.ts",
+        file: "shared/node/tables/layered-rows.ts",
         find: "if (this.#layers.length > 1 || this.#openCount > 0) {",
         put: "if (this.#layers.length > 1) {",
       },

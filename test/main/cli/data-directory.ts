@@ -8,7 +8,7 @@ import { FileLogSource } from "../../../main/storage/log/file-log-source.ts";
 import type { TransactionLog } from "../../../main/storage/log/transaction-log.ts";
 import { FileSnapshotStore } from "../../../main/storage/snapshots/file-snapshot-store.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import type { Mutation, Transaction } from "../../../shared/runtime/types.ts";
+import type { Mutation, Transaction } from "../../../shared/node/tables/types.ts";
 
 export const owner = { node: asNodeId("node-1"), cluster: "lightcone" };
 const startedAt = 1_700_000_000_000;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Pacer, travelFrom } from "../../../shared/lab/pacer.ts";
 import { restingLink } from "../../../shared/contract/state.ts";
-import { membershipPresets } from "../../../shared/membership/presets.ts";
+import { membershipPresets } from "../../../shared/store/membership/presets.ts";
 import { text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";

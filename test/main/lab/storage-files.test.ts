@@ -14,7 +14,7 @@ import { databasePath } from "../../../main/storage/node-database.ts";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import { type StorageSettings, storageDefaults } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import type { Transaction } from "../../../shared/runtime/types.ts";
+import type { Transaction } from "../../../shared/node/tables/types.ts";
 import { breakPage, pagesOf } from "../storage/database-pages.ts";
 import { storeOptions } from "../storage/store-options.ts";
 import { temporaryDir } from "./temporary.ts";

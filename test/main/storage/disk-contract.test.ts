@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import type { KeyState } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type Key } from "../../../shared/ids.ts";
-import type { DurableRecord, Restored } from "../../../shared/replica/types.ts";
+import type { DurableRecord, Restored } from "../../../shared/store/replica/types.ts";
 import { SimulatedDisk } from "../../../shared/simulation/disk.ts";
 import { storeOptions, transaction } from "./store-options.ts";
 

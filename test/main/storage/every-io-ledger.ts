@@ -7,8 +7,8 @@
 import { expect } from "vitest";
 import { descends, type VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeStore } from "../../../main/storage/node-store.ts";
-import type { Tables } from "../../../shared/runtime/tables.ts";
-import type { Mutation, Position, Transaction } from "../../../shared/runtime/types.ts";
+import type { Tables } from "../../../shared/node/tables/tables.ts";
+import type { Mutation, Position, Transaction } from "../../../shared/node/tables/types.ts";
 
 const nameOf = ({ module, table, key }: Mutation) => `${module}/${table}/${key}`;
 

@@ -27,7 +27,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import type { DiskOperation } from "../../../main/storage/disk/fault-plan.ts";
 import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
-import { MemoryDisk } from "../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "./disk/memory-disk.ts";
 import { VectorClockStoreError } from "../../../main/storage/clocks/vector-clock-store.ts";
 import { LogError } from "../../../main/storage/log/transaction-log.ts";
 import { NodeStoreError } from "../../../main/storage/node-store-error.ts";

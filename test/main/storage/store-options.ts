@@ -3,11 +3,11 @@ import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import type { NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
-import { mutationsOf } from "../../../shared/replica/durable.ts";
-import type { DurableRecord } from "../../../shared/replica/types.ts";
-import { builtInModules } from "../../../shared/runtime/modules.ts";
-import { Schema } from "../../../shared/runtime/schema.ts";
-import type { Transaction } from "../../../shared/runtime/types.ts";
+import { mutationsOf } from "../../../shared/store/replica/durable.ts";
+import type { DurableRecord } from "../../../shared/store/replica/types.ts";
+import { builtInModules } from "../../../shared/store/tables/modules.ts";
+import { Schema } from "../../../shared/node/tables/schema.ts";
+import type { Transaction } from "../../../shared/node/tables/types.ts";
 import { node } from "./entries.ts";
 
 export const storeOptions = (dataDir: string, given: Partial<NodeStoreOptions> = {}): NodeStoreOptions => ({

@@ -1,6 +1,6 @@
 /** The broadcast application on real nodes: over HTTP, over TCP, over a SIGKILL. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Stamp } from "../../../shared/broadcast/types.ts";
+import type { Stamp } from "../../../shared/store/broadcast/types.ts";
 import { eventually, patient, TestCluster, type TestNode } from "./cluster.ts";
 
 let cluster: TestCluster;

@@ -10,10 +10,10 @@ import { NodeStore } from "../../../main/storage/node-store.ts";
 import type { VectorClockStore } from "../../../main/storage/clocks/vector-clock-store.ts";
 import { absentKey, write } from "../../../shared/clock/dotted.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import { membershipPresets } from "../../../shared/membership/presets.ts";
-import { Replica } from "../../../shared/replica/replica.ts";
-import { nothingRestored } from "../../../shared/replica/types.ts";
-import { raftRow } from "../../../shared/strong/rows.ts";
+import { membershipPresets } from "../../../shared/store/membership/presets.ts";
+import { Replica } from "../../../shared/store/replica/replica.ts";
+import { nothingRestored } from "../../../shared/store/replica/types.ts";
+import { raftRow } from "../../../shared/store/strong/rows.ts";
 import { storeOptions } from "../storage/store-options.ts";
 import { eventually } from "./cluster.ts";
 

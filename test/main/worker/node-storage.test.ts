@@ -7,8 +7,8 @@ import { loseClock } from "../../../main/lab/node-files.ts";
 import { openNodeStorage } from "../../../main/worker/node-storage.ts";
 import { parseNodeOptions } from "../../../main/worker/options.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { builtInModules } from "../../../shared/runtime/modules.ts";
-import { Schema } from "../../../shared/runtime/schema.ts";
+import { builtInModules } from "../../../shared/store/tables/modules.ts";
+import { Schema } from "../../../shared/node/tables/schema.ts";
 
 const node = asNodeId("node-1");
 const nothing = () => undefined;

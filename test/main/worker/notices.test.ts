@@ -4,7 +4,7 @@ import { withoutNotices } from "../../../main/terminal/notices.ts";
 import { Notices } from "../../../main/worker/notices/notices.ts";
 import { OneWay } from "../../../main/worker/notices/one-way.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import type { Emitted } from "../../../shared/replica/types.ts";
+import type { Emitted } from "../../../shared/store/replica/types.ts";
 import type { Detail } from "../../../shared/trace/event.ts";
 
 const event = (name: string, detail: Detail): Emitted => ({

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { membershipOf, OptionsError, parseNodeOptions } from "../../../main/worker/options.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
-import { membershipPresets } from "../../../shared/membership/presets.ts";
+import { membershipPresets } from "../../../shared/store/membership/presets.ts";
 
 const least = { nodeId: "node-1", dataDir: "somewhere", port: 0 };
 

@@ -6,7 +6,7 @@ import { frameBytesMax } from "../../../main/worker/frames.ts";
 import { acceptPeer } from "../../../main/worker/incoming.ts";
 import { Outgoing } from "../../../main/worker/outgoing.ts";
 import { asMessageId, asNodeId } from "../../../shared/ids.ts";
-import type { Envelope, OutgoingMessage } from "../../../shared/replica/types.ts";
+import type { Envelope, OutgoingMessage } from "../../../shared/store/replica/types.ts";
 import { eventually } from "./cluster.ts";
 
 const secret = "test";

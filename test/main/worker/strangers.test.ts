@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { encodeFrame, FrameDecoder } from "../../../main/worker/frames.ts";
 import { introduce, peerPath, peerUpgrade, prove } from "../../../main/worker/handshake.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { protocolVersion } from "../../../shared/replica/types.ts";
+import { protocolVersion } from "../../../shared/store/replica/types.ts";
 import { eventually, TestCluster, type TestNode } from "./cluster.ts";
 
 let cluster: TestCluster;

@@ -1,6 +1,9 @@
 /** A client of `/api/v1/subscribe` for tests: what it was told, in order. */
 import { WebSocket } from "ws";
-import type { PublisherMessage, SubscriberMessage } from "../../../shared/runtime/subscription-messages.ts";
+import type {
+  PublisherMessage,
+  SubscriberMessage,
+} from "../../../shared/store/tables/subscription-messages.ts";
 import { eventually } from "./cluster.ts";
 
 export class Subscriber {

@@ -4,8 +4,8 @@ import type { AddressInfo, Socket } from "node:net";
 import { afterEach, expect, it } from "vitest";
 import { LogError } from "../../../main/storage/log/transaction-log.ts";
 import { SubscriptionFeed } from "../../../main/worker/subscription-feed.ts";
-import { builtInModules } from "../../../shared/runtime/modules.ts";
-import { checkModules } from "../../../shared/runtime/schema.ts";
+import { builtInModules } from "../../../shared/store/tables/modules.ts";
+import { checkModules } from "../../../shared/node/tables/schema.ts";
 import { eventually } from "./cluster.ts";
 import { Subscriber } from "./subscriber.ts";
 

@@ -1,9 +1,9 @@
 /** Pages of a table: bounded by what they hold as well as by their rows. */
 import { expect, it } from "vitest";
 import { tableRows, tablesPath } from "../../../main/worker/table-routes.ts";
-import { Schema } from "../../../shared/runtime/schema.ts";
-import { builtInModules } from "../../../shared/runtime/modules.ts";
-import { Tables } from "../../../shared/runtime/tables.ts";
+import { Schema } from "../../../shared/node/tables/schema.ts";
+import { builtInModules } from "../../../shared/store/tables/modules.ts";
+import { Tables } from "../../../shared/node/tables/tables.ts";
 
 const { modules } = new Schema(builtInModules);
 

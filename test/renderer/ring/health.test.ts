@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { copiesWarning, healthOn, keysPerNode } from "../../../renderer/ring/health.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { Ring } from "../../../shared/ring/ring.ts";
+import { Ring } from "../../../shared/store/ring/ring.ts";
 
 const nodes = ["node-1", "node-2", "node-3", "node-4"];
 const ring = Ring.of(nodes.map(asNodeId));

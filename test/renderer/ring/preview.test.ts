@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { keysToCount, positionsOf, previewOf } from "../../../renderer/ring/preview.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { Ring } from "../../../shared/ring/ring.ts";
+import { Ring } from "../../../shared/store/ring/ring.ts";
 
 const names = (count: number) => Array.from({ length: count }, (_, index) => asNodeId(`node-${index + 1}`));
 const ringOf = (count: number) => Ring.of(names(count));

@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance } from "../../../renderer/cluster/geometry.ts";
-import { arcsOf, movesBetween, sharesOf, walk } from "../../../shared/ring/arcs.ts";
+import { arcsOf, movesBetween, sharesOf, walk } from "../../../shared/store/ring/arcs.ts";
 import { keysToCount, previewOf } from "../../../renderer/ring/preview.ts";
 import { sceneOf } from "../../../renderer/ring/scene.ts";
 import type { RingSubject } from "../../../renderer/ring/subject.ts";
 import { captionOf, headlineOf, middleOf } from "../../../renderer/ring/words.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { Ring } from "../../../shared/ring/ring.ts";
+import { Ring } from "../../../shared/store/ring/ring.ts";
 
 const small = { width: 340, height: 250, em: 13 };
 const large = { width: 720, height: 680, em: 13 };

@@ -5,7 +5,7 @@ import { historyToJsonLines } from "../../../shared/checks/json-lines.ts";
 import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { asKey, asRequestId } from "../../../shared/ids.ts";
-import type { Expected } from "../../../shared/replication/types.ts";
+import type { Expected } from "../../../shared/store/replication/types.ts";
 import { historyOf } from "../../../shared/scenario/history.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { CallRecord } from "../../../shared/scenario/run.types.ts";

@@ -1,7 +1,7 @@
 /** What a crash, a full disk, rot and an old disk do to a node, and what its next start says of it. */
 import { describe, expect, it } from "vitest";
-import type { Output, Restored } from "../../../shared/replica/types.ts";
-import { createRandom as seeded } from "../../../shared/replica/random.ts";
+import type { Output, Restored } from "../../../shared/store/replica/types.ts";
+import { createRandom as seeded } from "../../../shared/random.ts";
 import type { ScenarioSource } from "../../../shared/scenario/schema.ts";
 import { SimulatedDisk } from "../../../shared/simulation/disk.ts";
 import { node, SimulatedLab } from "./lab.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asKey, asMessageId, asNodeId } from "../../../shared/ids.ts";
-import type { Emitted } from "../../../shared/replica/types.ts";
+import type { Emitted } from "../../../shared/store/replica/types.ts";
 import { recordedOf } from "../../../shared/simulation/recorded.ts";
 import type { Operation } from "../../../shared/trace/event.ts";
 

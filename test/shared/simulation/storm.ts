@@ -1,6 +1,6 @@
 /** Random acts on a simulated cluster under load, then calm: everything healed, resumed and restarted. */
 import type { NodeId } from "../../../shared/ids.ts";
-import { createRandom } from "../../../shared/replica/random.ts";
+import { createRandom } from "../../../shared/random.ts";
 import type { FaultAction } from "../../../shared/scenario/run.types.ts";
 import { SimulatedLab } from "./lab.ts";
 

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { clusterFileSchema } from "../../../main/worker/cluster-file.ts";
 import { liveDiskFaultSchema, storageSettingsSchema } from "../../../shared/contract/storage.ts";
-import { membershipSchema } from "../../../shared/membership/settings.ts";
-import { settingsSchema } from "../../../shared/replication/settings.ts";
+import { membershipSchema } from "../../../shared/store/membership/settings.ts";
+import { settingsSchema } from "../../../shared/store/replication/settings.ts";
 import { scenarioSchema } from "../../../shared/scenario/schema.ts";
 import { meant } from "../../../shared/text/meant.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { Ring } from "../../../shared/ring/ring.ts";
+import { Ring } from "../../../shared/store/ring/ring.ts";
 import type { Detail } from "../../../shared/trace/event.ts";
 import {
   type Branch,

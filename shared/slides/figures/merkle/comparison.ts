@@ -1,6 +1,6 @@
 /** One comparison of two Merkle trees in a shot: the levels that its messages have opened, and the keys that differ. */
 import type { Key, NodeId } from "../../../ids.ts";
-import { Ring } from "../../../ring/ring.ts";
+import { Ring } from "../../../store/ring/ring.ts";
 import { valueWords } from "../../../story/words.ts";
 import { copiesAt } from "../../../trace/copies.ts";
 import { isRecord, text } from "../../../trace/detail.ts";

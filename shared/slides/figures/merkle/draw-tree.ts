@@ -1,5 +1,5 @@
 /** Draws the levels of a comparison: each opened branch with a fan of its children, and the way down in red. */
-import { fanout } from "../../../merkle/tree.ts";
+import { fanout } from "../../../store/merkle/tree.ts";
 import { around, type Box, type Point } from "../../../story/picture/shapes.ts";
 import { spread } from "../../../story/picture/spread.ts";
 import { aimedAt, type Easel, fonts } from "../easel.ts";

@@ -1,5 +1,5 @@
 /** Draws the ring itself: an arc for each token, the keys as dots inside it, and what the newcomer takes. */
-import { type Arc, arcsOf, movesBetween, turnOf } from "../../../ring/arcs.ts";
+import { type Arc, arcsOf, movesBetween, turnOf } from "../../../store/ring/arcs.ts";
 import type { Point } from "../../../story/picture/shapes.ts";
 import { warpFor } from "../../../story/picture/spread.ts";
 import { aimedAt, type Easel, fonts, type Words } from "../easel.ts";

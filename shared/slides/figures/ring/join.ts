@@ -1,7 +1,7 @@
 /** The ring of a shot: its keys, the node that has joined, and the keys that this node has received so far. */
 import type { Key, NodeId } from "../../../ids.ts";
-import { turnOf } from "../../../ring/arcs.ts";
-import { moduloOwner, Ring } from "../../../ring/ring.ts";
+import { turnOf } from "../../../store/ring/arcs.ts";
+import { moduloOwner, Ring } from "../../../store/ring/ring.ts";
 import { nodeTone } from "../../../story/tones.ts";
 import { listed } from "../../../text/listed.ts";
 import { texts } from "../../../trace/detail.ts";

@@ -1,6 +1,6 @@
 /** The way of a rumour in a shot: which node heard it in which round of gossip, and from whom. */
 import type { NodeId } from "../../../ids.ts";
-import { membershipWith } from "../../../membership/settings.ts";
+import { membershipWith } from "../../../store/membership/settings.ts";
 import { isBelief, statusOf } from "../../../scenario/expectations/views.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/history.ts";

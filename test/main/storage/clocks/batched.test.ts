@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { batched } from "../../../../main/storage/clocks/batched.ts";
 import { FileClockStore } from "../../../../main/storage/clocks/file-clock-store.ts";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { eventually } from "../../../eventually.ts";

@@ -8,7 +8,7 @@ import {
 } from "../../../../main/storage/clocks/file-clock-store.ts";
 import { VectorClockStoreError } from "../../../../main/storage/clocks/vector-clock-store.ts";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { readWhole } from "../../../../main/storage/disk/whole-file.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { choices, keepsAll, keepsNothing } from "../disk/choices.ts";

@@ -11,7 +11,7 @@ import { MemoryClockStore } from "../../../../main/storage/clocks/memory-clock-s
 import { retrying } from "../../../../main/storage/clocks/retrying.ts";
 import { SqliteClockStore } from "../../../../main/storage/clocks/sqlite-clock-store.ts";
 import type { VectorClockStore } from "../../../../main/storage/clocks/vector-clock-store.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import type { ClockStoreUnderTest } from "./clock-store-contract.ts";
 
 /** Nobody else can reach a disk in memory. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "./memory-disk.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { makeDataDirectory } from "../../../../main/storage/node-database.ts";
 import { diskContract } from "./disk-contract.ts";

@@ -5,7 +5,7 @@ import * as fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Disk } from "../../../../main/storage/disk/disk.ts";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "./memory-disk.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { readWhole } from "../../../../main/storage/disk/whole-file.ts";
 import type { LiveDiskFault } from "../../../../shared/contract/storage.ts";

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { DiskFile } from "../../../../main/storage/disk/disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "./memory-disk.ts";
 import { readWhole } from "../../../../main/storage/disk/whole-file.ts";
 import { choices, keepsAll, keepsNothing } from "./choices.ts";
 

@@ -1,6 +1,6 @@
 /** Logs on a disk in memory, and what can be done to their files. */
 import { join } from "node:path";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { readWhole } from "../../../../main/storage/disk/whole-file.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
 import { decodeHead, type SegmentHead } from "../../../../main/storage/log/segment-head.ts";

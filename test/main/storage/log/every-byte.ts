@@ -5,7 +5,7 @@
  * code that reads whole segments; the whole segment is read for a sample of them.
  */
 import { expect } from "vitest";
-import type { Transaction } from "../../../../shared/runtime/types.ts";
+import type { Transaction } from "../../../../shared/node/tables/types.ts";
 import { RecordReader } from "../../../../main/storage/log/record-read.ts";
 import { type Reading, readRecords } from "../../../../main/storage/log/reading.ts";
 import { RecordWriter } from "../../../../main/storage/log/record.ts";

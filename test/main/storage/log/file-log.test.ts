@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
 import { scanFiles } from "../../../../main/storage/log/file-scan.ts";

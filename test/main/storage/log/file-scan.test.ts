@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { DiskFile } from "../../../../main/storage/disk/disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { recordBytesMin } from "../../../../main/storage/log/record.ts";
 import { headBytes } from "../../../../main/storage/log/segment-head.ts";
 import {

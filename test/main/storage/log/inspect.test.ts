@@ -1,7 +1,7 @@
 import Database from "better-sqlite3";
 import { describe, expect, it } from "vitest";
 import type { RecordView } from "../../../../shared/contract/storage.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import {
   pageOf,
   type RecordPage,

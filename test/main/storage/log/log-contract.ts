@@ -1,7 +1,7 @@
 /** What every transaction log must do. A log of one's own is run through it the same way. */
 import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Row, Transaction } from "../../../../shared/runtime/types.ts";
+import type { Row, Transaction } from "../../../../shared/node/tables/types.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import {
   type LogError,

@@ -1,7 +1,7 @@
 /** What may be done to a log, and the log as one would write it who need not mind disks. */
 import * as fc from "fast-check";
 import { expect } from "vitest";
-import type { Committed, SchemaVersions } from "../../../../shared/runtime/types.ts";
+import type { Committed, SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import type { Durability, TransactionLog } from "../../../../main/storage/log/transaction-log.ts";
 import { put, transactionOf } from "./transactions.ts";
 

@@ -1,9 +1,9 @@
 /** A start reads a log once, checking and applying as it goes: it must find what a scan and a second reading find. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import type { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import type { MemoryDisk } from "../disk/memory-disk.ts";
 import type { LogScan, LogSource } from "../../../../main/storage/log/transaction-log.ts";
-import type { Committed } from "../../../../shared/runtime/types.ts";
+import type { Committed } from "../../../../shared/node/tables/types.ts";
 import { cutOff, logOf, overwrite, pathOf, sourceOn } from "./damage-tools.ts";
 
 const count = 60;

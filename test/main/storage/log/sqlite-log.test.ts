@@ -1,7 +1,7 @@
 import Database from "better-sqlite3";
 import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { SqliteLogSource } from "../../../../main/storage/log/sqlite-log-source.ts";
 import { positionsOf } from "./damage-tools.ts";
 import { logContract } from "./log-contract.ts";

@@ -1,8 +1,8 @@
 /** The unfinished end of an append is told from damage, and damage from it. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Transaction } from "../../../../shared/runtime/types.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import type { Transaction } from "../../../../shared/node/tables/types.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { headBytes } from "../../../../main/storage/log/segment-head.ts";
 import type { Durability } from "../../../../main/storage/log/transaction-log.ts";
 import {

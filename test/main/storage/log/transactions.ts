@@ -1,6 +1,6 @@
 /** Transactions to write, and errors to expect. */
 import { expect } from "vitest";
-import type { Committed, Mutation, Row, Transaction } from "../../../../shared/runtime/types.ts";
+import type { Committed, Mutation, Row, Transaction } from "../../../../shared/node/tables/types.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { LogError } from "../../../../main/storage/log/transaction-log.ts";
 

@@ -1,6 +1,6 @@
 /** A start that is interrupted at any operation of the disk, at every damage and in every mode: the next one comes to the same. */
 import { describe, expect, it } from "vitest";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { recoveryModes, type RecoveryMode } from "../../../../shared/contract/storage.ts";
 import { choices, keepsAll, keepsNothing } from "../disk/choices.ts";
 import { FailingDisk } from "../failing-disk.ts";

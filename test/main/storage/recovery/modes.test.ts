@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect, it } from "vitest";
-import type { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import type { MemoryDisk } from "../disk/memory-disk.ts";
 import { recoveryModes } from "../../../../shared/contract/storage.ts";
 import {
   countSomething,

@@ -1,16 +1,16 @@
 /** A node's log and snapshots on a disk in memory: written, broken and started again. */
 import type { Disk } from "../../../../main/storage/disk/disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
 import { recover } from "../../../../main/storage/recovery/recover.ts";
 import type { Recovered, RecoverOptions } from "../../../../main/storage/recovery/recovered.ts";
 import { FileSnapshotStore } from "../../../../main/storage/snapshots/file-snapshot-store.ts";
 import type { RecoveryMode } from "../../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { builtInModules } from "../../../../shared/runtime/modules.ts";
-import { Schema } from "../../../../shared/runtime/schema.ts";
-import type { Tables } from "../../../../shared/runtime/tables.ts";
-import type { Mutation, Transaction } from "../../../../shared/runtime/types.ts";
+import { builtInModules } from "../../../../shared/store/tables/modules.ts";
+import { Schema } from "../../../../shared/node/tables/schema.ts";
+import type { Tables } from "../../../../shared/node/tables/tables.ts";
+import type { Mutation, Transaction } from "../../../../shared/node/tables/types.ts";
 
 export const owner = { node: asNodeId("node-1"), cluster: "demo" };
 export const dataDir = "/data";

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import type { Disk } from "../../../../main/storage/disk/disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
 import { MemoryLogSource } from "../../../../main/storage/log/memory-log.ts";
 import { recover, recovery } from "../../../../main/storage/recovery/recover.ts";
@@ -12,8 +12,8 @@ import { RecoveryError } from "../../../../main/storage/recovery/recovery-error.
 import type { RecoveryProgress } from "../../../../main/storage/recovery/recovered.ts";
 import { MemorySnapshotStore } from "../../../../main/storage/snapshots/memory-snapshot-store.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import type { Module } from "../../../../shared/runtime/module.ts";
-import { Schema } from "../../../../shared/runtime/schema.ts";
+import type { Module } from "../../../../shared/node/tables/module.ts";
+import { Schema } from "../../../../shared/node/tables/schema.ts";
 import { flip, flipInTransaction, removeFile } from "./damages.ts";
 import { dataDir, filesOf, optionsOn, owner, schema, start, transaction, write, written } from "./place.ts";
 

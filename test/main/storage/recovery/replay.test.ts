@@ -8,7 +8,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
 import { MemoryLogSource } from "../../../../main/storage/log/memory-log.ts";
 import { SqliteLogSource } from "../../../../main/storage/log/sqlite-log-source.ts";
@@ -19,7 +19,7 @@ import { MemorySnapshotStore } from "../../../../main/storage/snapshots/memory-s
 import { SqliteSnapshotStore } from "../../../../main/storage/snapshots/sqlite-snapshot-store.ts";
 import type { SnapshotStore } from "../../../../main/storage/snapshots/snapshot-store.ts";
 import { logKinds, snapshotKinds } from "../../../../shared/contract/storage.ts";
-import type { Mutation, Transaction } from "../../../../shared/runtime/types.ts";
+import type { Mutation, Transaction } from "../../../../shared/node/tables/types.ts";
 import { dataDir, owner, schema } from "./place.ts";
 
 const now = () => 0;

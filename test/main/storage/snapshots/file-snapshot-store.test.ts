@@ -2,12 +2,12 @@
 import { crc32 } from "node:zlib";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Disk } from "../../../../main/storage/disk/disk.ts";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { readWhole, replaceWhole } from "../../../../main/storage/disk/whole-file.ts";
 import { FileSnapshotStore } from "../../../../main/storage/snapshots/file-snapshot-store.ts";
 import { SnapshotError } from "../../../../main/storage/snapshots/snapshot-store.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import type { Mutation } from "../../../../shared/runtime/types.ts";
+import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import { FailingDisk } from "../failing-disk.ts";
 import { headAt, kindOf, snapshotOwner as owner, write } from "./snapshot-contract.ts";
 

@@ -12,7 +12,7 @@ import { FileSnapshotStore } from "../../../../main/storage/snapshots/file-snaps
 import { snapshotFormatVersion } from "../../../../main/storage/snapshots/frames.ts";
 import { SqliteSnapshotStore } from "../../../../main/storage/snapshots/sqlite-snapshot-store.ts";
 import type { SnapshotStore } from "../../../../main/storage/snapshots/snapshot-store.ts";
-import type { Mutation } from "../../../../shared/runtime/types.ts";
+import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import { headAt, snapshotOwner as owner, write } from "./snapshot-contract.ts";
 
 const old = join(import.meta.dirname, "old");

@@ -8,7 +8,7 @@ import {
   type SnapshotStore,
 } from "../../../../main/storage/snapshots/snapshot-store.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import type { Mutation, Row } from "../../../../shared/runtime/types.ts";
+import type { Mutation, Row } from "../../../../shared/node/tables/types.ts";
 
 export const snapshotOwner = { node: asNodeId("node-1"), cluster: "demo" };
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { FileSnapshotStore } from "../../../../main/storage/snapshots/file-snapshot-store.ts";
 import { MemorySnapshotStore } from "../../../../main/storage/snapshots/memory-snapshot-store.ts";

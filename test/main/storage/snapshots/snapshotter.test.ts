@@ -1,6 +1,6 @@
 /** Snapshots that are taken while the node goes on: what they hold, when they are taken, what is dropped, what failure does. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { MemoryDisk } from "../../../../main/storage/disk/memory-disk.ts";
+import { MemoryDisk } from "../disk/memory-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
 import { MemoryLogSource } from "../../../../main/storage/log/memory-log.ts";
 import type { TransactionLog } from "../../../../main/storage/log/transaction-log.ts";
@@ -8,8 +8,8 @@ import { FileSnapshotStore } from "../../../../main/storage/snapshots/file-snaps
 import { MemorySnapshotStore } from "../../../../main/storage/snapshots/memory-snapshot-store.ts";
 import type { SnapshotStore } from "../../../../main/storage/snapshots/snapshot-store.ts";
 import { Snapshotter, type SnapshotterOptions } from "../../../../main/storage/snapshots/snapshotter.ts";
-import { Tables } from "../../../../shared/runtime/tables.ts";
-import type { Mutation } from "../../../../shared/runtime/types.ts";
+import { Tables } from "../../../../shared/node/tables/tables.ts";
+import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import { noise } from "../../../noise.ts";
 import { FailingDisk } from "../failing-disk.ts";
 import { kindOf, snapshotOwner as owner } from "./snapshot-contract.ts";

@@ -9,7 +9,7 @@ import {
   type SqliteSnapshotOptions,
 } from "../../../../main/storage/snapshots/sqlite-snapshot-store.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import type { Mutation } from "../../../../shared/runtime/types.ts";
+import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import { headAt, kindOf, snapshotOwner as owner, write } from "./snapshot-contract.ts";
 
 const rows: Mutation[] = Array.from({ length: 40 }, (_, n) => ({

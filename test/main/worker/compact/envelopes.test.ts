@@ -4,7 +4,7 @@ import { readEnvelopes, writeEnvelope } from "../../../../main/worker/compact/en
 import { forms } from "../../../../main/worker/compact/forms.ts";
 import { ItemReader, ItemWriter } from "../../../../main/worker/compact/items.ts";
 import { encodeJsonFrame, FrameDecoder, FrameError } from "../../../../main/worker/frames.ts";
-import type { Envelope } from "../../../../shared/replica/types.ts";
+import type { Envelope } from "../../../../shared/store/replica/types.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { Machines } from "../../../../shared/simulation/machines.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";

@@ -4,7 +4,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } 
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RestoreProgress, SnapshotSummary } from "../../../../shared/contract/snapshots.ts";
-import { createRandom } from "../../../../shared/replica/random.ts";
+import { createRandom } from "../../../../shared/random.ts";
 import { type Answer, eventually, patient, TestCluster, type TestNode } from "../cluster.ts";
 
 const cluster = new TestCluster();

@@ -1,6 +1,6 @@
 /** Makes up what really happened in a system of services, and the spans that its processes would write about it. */
 import type { Span } from "../../../../shared/import/spans/span.ts";
-import { createRandom } from "../../../../shared/replica/random.ts";
+import { createRandom } from "../../../../shared/random.ts";
 import type { Detail } from "../../../../shared/trace/event.ts";
 import { span } from "./spans.ts";
 

@@ -1,6 +1,6 @@
 /** What stands in the logs of every format in this folder. Never changed. */
 import { asNodeId } from "../../../../../shared/ids.ts";
-import type { Transaction } from "../../../../../shared/runtime/types.ts";
+import type { Transaction } from "../../../../../shared/node/tables/types.ts";
 
 export const oldOwner = { node: asNodeId("node-1"), cluster: "lab" };
 

@@ -1,0 +1,54 @@
+/**
+ * Calls of reducers at this node. Each is carried out once, in the step that receives it, and its mutations are a
+ * record of that step. So the answer leaves only when they are durable, and a client that got an answer finds its
+ * change after any crash.
+ *
+ * These rows belong to the node that was called. Calls on the replicated tables go through ./strong-front.
+ */
+import type { NodeId } from "../../ids.ts";
+import type { Call } from "../tables/runtime.ts";
+import { Runtime } from "../tables/runtime.ts";
+import type { Mutation } from "../../node/tables/types.ts";
+import { deletionOf } from "../strong/rows.ts";
+import { internal } from "./describe.ts";
+import type { Outbox } from "./outbox.ts";
+import { createRandom } from "../../random.ts";
+import type { Input, ReplicaConfig } from "./types.ts";
+
+export class Calls {
+  readonly #node: NodeId;
+  readonly #runtime: Runtime;
+  readonly #random: () => number;
+  readonly #out: Outbox;
+
+  /** Throws a RangeError when the modules are not valid. */
+  constructor({ node, modules, seed }: ReplicaConfig, rows: Iterable<Mutation>, out: Outbox) {
+    this.#node = node;
+    this.#out = out;
+    this.#runtime = new Runtime(modules);
+    this.#runtime.replay(rows);
+    // Reducers have their own random sequence, so that calls do not change the random numbers of other parts.
+    this.#random = createRandom(seed + 2);
+  }
+
+  rows(): Mutation[] {
+    return [...this.#runtime.tables.rowsBeside([])];
+  }
+
+  /** Deletes all rows, because the replicated tables have them now. */
+  clear(): void {
+    const mutations = this.rows().map(deletionOf);
+    this.#runtime.tables.applyAll({ mutations });
+    if (mutations.length > 0) this.#out.record({ kind: "mutations", mutations });
+  }
+
+  call({ request, module, reducer, args }: Call & Extract<Input, { kind: "call" }>): void {
+    const context = { now: this.#out.wall, random: this.#random, node: this.#node };
+    const { outcome, mutations } = this.#runtime.call({ module, reducer, args }, context);
+    const { ok } = outcome;
+    const detail = ok ? { ok, changed: outcome.changed } : { ok, error: outcome.error.code };
+    this.#out.local("reducer", internal, { module, reducer, ...detail });
+    if (mutations.length > 0) this.#out.record({ kind: "mutations", mutations });
+    this.#out.called(request, outcome);
+  }
+}

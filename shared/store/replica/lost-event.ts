@@ -1,0 +1,33 @@
+/**
+ * The trace event "lost": a message that was dropped on the sender's side, with the reason. It has no stamp, because it
+ * is not an event of a node.
+ */
+import type { NodeId, TimeMs } from "../../ids.ts";
+import { aboutMessage } from "./describe.ts";
+import type { Emitted, Envelope } from "./types.ts";
+
+/**
+ * `peer` is null while the receiver is not known. `rule` is the name of the message rule that dropped the message, if
+ * it has one. The host puts the event into the sender's lane.
+ */
+export function lostEvent(
+  { id, body }: Envelope,
+  peer: NodeId | null,
+  reason: string,
+  at: TimeMs,
+  rule: string | null = null,
+): Emitted {
+  const { op, key, request } = aboutMessage(body);
+  return {
+    at,
+    type: "lost",
+    op,
+    name: body.kind,
+    clock: null,
+    message: id,
+    ...(peer === null ? {} : { peer }),
+    ...(key === undefined ? {} : { key }),
+    ...(request === undefined ? {} : { request }),
+    detail: rule === null ? { reason } : { reason, rule },
+  };
+}

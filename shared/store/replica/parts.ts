@@ -1,0 +1,187 @@
+/**
+ * The parts of a node, and the choice of the part that gets a message.
+ *
+ * Each part has one task and knows other parts only through its arguments. ./replica combines them to a node. All parts
+ * start with the data on the disk, and none does anything before the first step.
+ */
+import { aboutMembership } from "./describe.ts";
+import { createRandom } from "../../random.ts";
+import type { Outbox } from "./outbox.ts";
+import { Topology, viewOf } from "./topology.ts";
+import type { ReplicaConfig, Restored } from "./types.ts";
+import { noRarePaths } from "../../buggify.ts";
+import type { TimeMs } from "../../ids.ts";
+import { Membership } from "../membership/membership.ts";
+import { AntiEntropy } from "../replication/anti-entropy.ts";
+import { Coordinator } from "../replication/coordinator.ts";
+import { Handover } from "../replication/handover.ts";
+import { HintKeeper } from "../replication/hints.ts";
+import { FormerMembers } from "../replication/housekeeping/former-members.ts";
+import { Housekeeping } from "../replication/housekeeping.ts";
+import { KeyStore } from "../replication/key-store.ts";
+import { Memory } from "../replication/memory.ts";
+import { Missed } from "../replication/moves/missed.ts";
+import { Moves } from "../replication/moves/moves.ts";
+import { Placements } from "../replication/moves/placements.ts";
+import { Seeds } from "../replication/moves/seeds.ts";
+import { SetAside } from "../replication/moves/set-aside.ts";
+import { Records } from "../replication/moves/records.ts";
+import { OperationLog } from "../replication/operation-log.ts";
+import { problemOf } from "../replication/quorum.ts";
+import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
+import { Writer } from "../replication/writer.ts";
+import type {
+  ClusterView,
+  ReplicationConfig,
+  ReplicationEffects,
+  ReplicationPart,
+} from "../replication/types.ts";
+
+export class Parts {
+  readonly membership: Membership;
+  readonly topology: Topology;
+  readonly view: ClusterView;
+  readonly store: KeyStore;
+  readonly memory: Memory;
+  readonly operations: OperationLog;
+  readonly coordinator: Coordinator;
+  readonly hints: HintKeeper;
+  readonly records: Records;
+  readonly placements: Placements;
+  readonly handover: Handover;
+  readonly seeds: Seeds;
+  readonly moves: Moves;
+  readonly missed: Missed;
+  readonly housekeeping: Housekeeping;
+  readonly formerMembers: FormerMembers;
+  readonly antiEntropy: AntiEntropy;
+  readonly #ofReplication: readonly ReplicationPart[];
+  readonly #byKind = new Map<string, ReplicationPart>();
+
+  /** Throws a RangeError when the configuration is not valid. */
+  constructor(config: ReplicaConfig, restored: Restored, out: Outbox, now: TimeMs) {
+    const { stamps } = out;
+    const replication = replicationOf(config);
+    const { node, address, seeds, life } = config;
+    const { conflicts, tombstones } = replication;
+    this.store = new KeyStore(restored.keys, {
+      conflicts,
+      tombstones,
+      wall: now,
+      ...(restored.forgotten && { forgotten: restored.forgotten }),
+    });
+    const memory = new Memory(node, this.store);
+    this.memory = memory;
+    this.operations = new OperationLog(node, restored.operations);
+    const members = config.gossip ? restored.members : [];
+    this.membership = new Membership({
+      config: config.membership,
+      node,
+      address,
+      incarnation: restored.incarnation,
+      members,
+      seeds,
+      hasPlace: (other) => this.records.hasPlace(other),
+      random: createRandom(config.seed),
+      rare: config.rare ?? noRarePaths,
+      now,
+    });
+    this.topology = new Topology(node);
+    this.records = new Records(restored.topology);
+    this.placements = new Placements(this.records, config.virtualNodes);
+    const view = viewOf(node, this.membership, this.records, this.placements, () => this.moves);
+    this.view = view;
+    const common = { node, config: replication, view, store: this.store };
+    this.hints = new HintKeeper({ ...common, restored: restored.hints });
+    const hasServed = restored.logIndex > 0 || this.store.all.size > 0;
+    const unique = createRandom(config.seed + life)() * 2 ** 32;
+    const writer = new Writer({
+      node,
+      store: this.store,
+      restored: restored.writer ?? null,
+      unique,
+      // Without its clock, the node writes under a new name from the start. So all dots with the old name are from
+      // earlier lives.
+      counter: restored.clock === null && hasServed ? Infinity : (restored.clock?.[node] ?? 0),
+    });
+    this.coordinator = new Coordinator({
+      ...common,
+      writer,
+      memory,
+      operations: this.operations,
+      hints: this.hints,
+    });
+    const missed = new Missed(node, this.records, restored.missed);
+    this.missed = missed;
+    const ring = { ...common, address, records: this.records, placements: this.placements };
+    this.handover = new Handover(ring);
+    const aside = new SetAside({ ...common, hints: this.hints, restored: restored.setAside ?? null });
+    const otherSeeds = config.gossip ? seeds.filter((seed) => seed !== address) : [];
+    this.seeds = new Seeds(otherSeeds, this.records, (seed) =>
+      out.send({ node: null, address: seed }, { kind: "PING", sequence: 0, rumours: [] }, aboutMembership),
+    );
+    this.moves = new Moves({
+      ...ring,
+      handover: this.handover,
+      aside,
+      missed,
+      writer,
+      disk: (unique >>> 0).toString(36),
+      isAlone: !config.gossip || (seeds.every((seed) => seed === address) && members.length === 0),
+      seeds: this.seeds,
+      isClusterExisting: config.isClusterExisting === true && seeds.length > 0,
+      hasServed,
+      hasLost: restored.rebuild === true,
+      hasForgotten: restored.rebuild === true || (restored.clock === null && hasServed),
+      audience: () => this.topology.inReach,
+    });
+    this.housekeeping = new Housekeeping({ ...common, hasHint: (key) => this.hints.has(key), missed, now });
+    this.formerMembers = new FormerMembers({ ...common, stamps, now });
+    // Its own random sequence, so that comparisons do not change the random numbers of membership.
+    const random = createRandom(config.seed + 1);
+    this.antiEntropy = new AntiEntropy({ ...common, life, random, now });
+    this.#ofReplication = [
+      this.coordinator,
+      this.hints,
+      this.handover,
+      this.moves,
+      this.housekeeping,
+      this.formerMembers,
+      this.antiEntropy,
+    ];
+    for (const part of this.#ofReplication) for (const kind of part.kinds) this.#byKind.set(kind, part);
+  }
+
+  /** The part of replication that handles messages of this kind. */
+  for(kind: string): ReplicationPart | undefined {
+    return this.#byKind.get(kind);
+  }
+
+  /**
+   * When the next part of replication is due; Infinity when none is. The parts are named one by one, because in a loop
+   * over a list, JavaScript engines would look up each property again in every step.
+   */
+  get deadline(): TimeMs {
+    return Math.min(
+      this.coordinator.deadline ?? Infinity,
+      this.hints.deadline ?? Infinity,
+      this.handover.deadline ?? Infinity,
+      this.moves.deadline ?? Infinity,
+      this.housekeeping.deadline ?? Infinity,
+      this.formerMembers.deadline ?? Infinity,
+      this.antiEntropy.deadline ?? Infinity,
+    );
+  }
+
+  tick(fx: ReplicationEffects): void {
+    for (const part of this.#ofReplication) part.tick(fx);
+  }
+}
+
+function replicationOf(config: ReplicaConfig): ReplicationConfig {
+  const replication = { ...replicationDefaults, ...config.replication };
+  const problem =
+    problemOf(replication, Infinity) ?? problemOfSettings(replication, replication.requestTimeout);
+  if (problem !== null) throw new RangeError(problem);
+  return replication;
+}

@@ -1,0 +1,137 @@
+/**
+ * Readiness: whether an operator may count on this node, and so go on to stop the next one.
+ *
+ * A node is ready when the others reach it, it has its keys, and it has its place in each Raft group. Every message
+ * travels on a connection that its sender has dialled, so the records of another node prove that it reaches this one.
+ * They also say whether the cluster has Raft groups, which a node on an empty disk cannot know by itself.
+ *
+ * A ready node stays ready whatever happens to the others. Otherwise a lost quorum would take all nodes out of a load
+ * balancer at once. It ends only when the node leaves, or finds that its own keys or its own log are gone.
+ */
+import type { NodeId } from "../../ids.ts";
+import type { ReplicationMessage } from "../replication/messages.ts";
+import { isCounted } from "../replication/moves/records.ts";
+import { isInReach } from "../replication/reach.ts";
+import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
+import type { StrongStore } from "../strong/store.ts";
+import { lackOfPlace } from "../strong/votes.ts";
+import { listed } from "../../text/listed.ts";
+import type { Parts } from "./parts.ts";
+import type { MessageBody, ReplicaConfig } from "./types.ts";
+
+/** One reason why a node is not ready. */
+export interface Obstacle {
+  /** A sentence that anybody may read: it names no node and no address. */
+  readonly reason: string;
+  /** Names, addresses and the way out; "" when there is nothing to add. */
+  readonly detail: string;
+}
+
+type Records = Extract<ReplicationMessage, { kind: "TOPOLOGY" | "TOPOLOGY_ACK" }>;
+
+export const isAboutRecords = (body: MessageBody): body is Records =>
+  body.kind === "TOPOLOGY" || body.kind === "TOPOLOGY_ACK";
+
+export class Readiness {
+  readonly #config: ReplicaConfig;
+  readonly #parts: Parts;
+  readonly #strong: StrongStore;
+  /** The nodes whose records have arrived in this life. */
+  readonly #heard = new Set<NodeId>();
+  #expectsGroups: boolean;
+  #isLeaving = false;
+  /** The groups in which the node had its place when it was last found ready; null while it is not ready. */
+  #readyIn: StrongStore["groups"] | null = null;
+
+  constructor(config: ReplicaConfig, parts: Parts, strong: StrongStore) {
+    const { consistency = "eventual", raft } = config.replication;
+    this.#config = config;
+    this.#parts = parts;
+    this.#strong = strong;
+    this.#expectsGroups = asksForRaft(consistency, raft);
+  }
+
+  /** Empty when the node is ready. */
+  get obstacles(): readonly Obstacle[] {
+    return this.#readyIn === null ? [...this.#findObstacles()] : [];
+  }
+
+  /** Called when the records of `from` have been taken in. */
+  heard(from: NodeId, { epoch, hasGroups }: Records): void {
+    if (hasGroups === true) this.#expectsGroups = true;
+    // A node that knows more sends that next, and it may be that this node has an old disk.
+    if (epoch <= this.#parts.records.epoch) this.#heard.add(from);
+  }
+
+  leave(): void {
+    this.#isLeaving = true;
+  }
+
+  /** Called at the end of each step. */
+  update(): void {
+    const { groups } = this.#strong;
+    const before = this.#readyIn;
+    const isKept =
+      before !== null &&
+      (before === groups || before.every((group) => groups.includes(group))) &&
+      this.#isServing;
+    this.#readyIn = isKept || this.#findObstacles().next().done === true ? groups : null;
+  }
+
+  get #isServing(): boolean {
+    return !this.#isLeaving && this.#parts.records.get(this.#config.node)?.phase === "serving";
+  }
+
+  #isInReach(node: NodeId): boolean {
+    return isInReach(this.#parts.view, this.#config.node, node);
+  }
+
+  *#findObstacles(): Generator<Obstacle> {
+    if (this.#isLeaving) return yield { reason: "This node is leaving the cluster.", detail: "" };
+    if (!this.#isServing) yield { reason: "This node does not have its keys yet.", detail: "" };
+    if (this.#config.gossip) yield* this.#ofReach();
+    yield* this.#ofVotes();
+  }
+
+  *#ofReach(): Generator<Obstacle> {
+    const { node, address } = this.#config;
+    const { records, topology, seeds } = this.#parts;
+    // Empty nodes that reach only each other may have begun a cluster of their own.
+    if (seeds.silent.length >= records.all.length) {
+      return yield {
+        reason: "This node has not found its cluster.",
+        detail: `Check that nodes run at ${listed(seeds.silent)}, and that they reach ${node} at ${address}.`,
+      };
+    }
+    const counted = records.all.filter(isCounted).map((record) => record.node);
+    const isSilent = (other: NodeId): boolean => other !== node && !this.#heard.has(other);
+    const awaited = [...new Set([...topology.inReach, ...counted])].filter(
+      (other) => isSilent(other) && this.#isInReach(other),
+    );
+    const silent = counted.filter(isSilent);
+    if (awaited.length > 0) {
+      yield {
+        reason: "Not all other nodes have reached this node since it started.",
+        detail: `Nothing has come from ${listed(awaited)}. Check that ${address} leads to ${node} from there.`,
+      };
+    } else if (silent.length > 0 && 2 * silent.length >= counted.length) {
+      yield {
+        reason: "No majority of the cluster has reached this node since it started.",
+        detail: `Start ${listed(silent)}, or take out those that will not return. If they run, check that ${address} leads to ${node} from there.`,
+      };
+    }
+  }
+
+  *#ofVotes(): Generator<Obstacle> {
+    const { groups, rival } = this.#strong;
+    if (groups.length === 0 && this.#expectsGroups)
+      yield { reason: "This node is not a member of the Raft groups yet.", detail: "" };
+    if (rival !== null)
+      yield { reason: "This node has met Raft groups that were founded apart from its own.", detail: "" };
+    for (const group of groups) {
+      const { voters } = strongSettingsOf(this.#config.replication.raft);
+      const reason = lackOfPlace(group, this.#parts.placements.everybody, voters);
+      if (reason !== null) yield { reason, detail: "" };
+    }
+  }
+}

@@ -1,0 +1,472 @@
+/**
+ * One node: combines membership, ring, coordinator, handover and Raft behind one step.
+ *
+ * `step(input, now)` is the whole interface. It reads no clock, does no I/O and takes random numbers only from its
+ * seed. So the same inputs give the same outputs byte for byte, in a process or in a simulator. The duties of the host
+ * are listed in ./types.
+ *
+ * How the parts work together:
+ *
+ * - Membership decides who is on the ring, and a changed ring starts a handover.
+ * - When membership finds that a node is dead or gone, requests to that node have failed.
+ * - Each message that arrives, of any kind, is a sign of life of its sender.
+ *
+ * Source: DeCandia et al. 2007, "Dynamo", §4; the shape of the interface after etcd's raft ("Ready").
+ */
+import { Broadcast, type BroadcastEffects } from "../broadcast/broadcast.ts";
+import { noRarePaths, type RarePaths } from "../../buggify.ts";
+import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
+import type { KeyState } from "../../clock/dotted.ts";
+import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type {
+  Destination,
+  Member,
+  MembershipEffects,
+  MembershipMessage,
+  Rumour,
+} from "../membership/types.ts";
+import type { KeyRanges } from "../replication/anti-entropy/ranges.ts";
+import type { HintProgress } from "../replication/hints.ts";
+import type { ReplicationMessage } from "../replication/messages.ts";
+import type { TopologyView } from "../replication/moves/progress.ts";
+import { isCounted } from "../replication/moves/records.ts";
+import type { Hint, OperationLogItem, ReplicationEffects } from "../replication/types.ts";
+import type { Ring } from "../ring/ring.ts";
+import { belongsToRaft } from "../tables/modules/strong.ts";
+import type { Mutation } from "../../node/tables/types.ts";
+import type { Cut } from "../cluster-snapshots/cut.ts";
+import { Cutter, isPartMessage } from "../cluster-snapshots/cutter.ts";
+import type { StrongStore } from "../strong/store.ts";
+import { isStrongMessage } from "../strong/types.ts";
+import type { Detail } from "../../trace/event.ts";
+import { hasRoomFor } from "./admission.ts";
+import { aboutMessage, internal, receivedDetail, startDetail } from "./describe.ts";
+import {
+  applicationEffects,
+  cutterEffects,
+  membershipEffects,
+  replicationEffects,
+  strongEffects,
+} from "./effects.ts";
+import { Calls } from "./calls.ts";
+import { Leave } from "./leave.ts";
+import { Outbox } from "./outbox.ts";
+import { Parts } from "./parts.ts";
+import { isAboutRecords, type Obstacle, Readiness } from "./readiness.ts";
+import { StrongFront } from "./strong-front.ts";
+import type { Envelope, Input, Output, ReplicaConfig, Restored } from "./types.ts";
+
+const strangersMax = 1_000;
+
+export class Replica {
+  readonly #config: ReplicaConfig;
+  readonly #out: Outbox;
+  readonly #parts: Parts;
+  readonly #application: Broadcast;
+  readonly #front: StrongFront;
+  readonly #cutter: Cutter;
+  readonly #readiness: Readiness;
+  /** The saved rows of Raft, until the first step has used them. */
+  readonly #raftRows: Mutation[];
+  readonly #rare: RarePaths;
+  readonly #membershipEffects: MembershipEffects;
+  readonly #replicationEffects: ReplicationEffects;
+  readonly #applicationEffects: BroadcastEffects;
+  /** Detail of the "start" event, until the first step has emitted it. */
+  #start: Detail | null;
+  /** Calculated when it is first read after a step, because only a step can change it. */
+  #deadline: TimeMs | null | undefined;
+  #membershipVersion = -1;
+  /** The revision of the ring's records that the other parts have already taken in. */
+  #revision = -1;
+  /** The message that is being handled. An answer to a node that is not a member yet goes to its sender's address. */
+  #envelope: Envelope | null = null;
+  /** Addresses of senders that no rumour has named yet. */
+  readonly #strangers = new Map<NodeId, string>();
+  #leave: Leave | null = null;
+  #hasLeft = false;
+
+  /** Throws a RangeError when the configuration is not valid. */
+  constructor(config: ReplicaConfig, restored: Restored, now: TimeMs) {
+    const { node } = config;
+    const rare = config.rare ?? noRarePaths;
+    this.#config = config;
+    this.#rare = rare;
+    this.#out = new Outbox(config, restored.clock ?? emptyClock, restored.logIndex, now);
+    this.#parts = new Parts(config, restored, this.#out, now);
+    this.#application = new Broadcast(node, restored.broadcast);
+    const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
+    const calls = new Calls(config, rows.get(false) ?? [], this.#out);
+    const strong = strongEffects(config, this.#out, rare, this.#parts, (to) => this.#findDestination(to));
+    this.#front = new StrongFront(config, this.#out, this.#parts, calls, strong);
+    this.#readiness = new Readiness(config, this.#parts, this.#front.store);
+    this.#raftRows = rows.get(true) ?? [];
+    this.#cutter = new Cutter(this.#raftRows, cutterEffects(node, this.#out, this.#parts, this.#front.store));
+    const { coordinator, store, topology } = this.#parts;
+    const destination = (to: NodeId) => this.#destination(to);
+    this.#replicationEffects = replicationEffects(this.#out, rare, destination, this.#front.store);
+    this.#membershipEffects = membershipEffects(this.#out, (gone) => {
+      // A dead verdict does not say which messages arrived: a node that was only paused may have received them all.
+      if (gone !== node) coordinator.unreachable(this.#replicationEffects, gone, []);
+    });
+    this.#applicationEffects = applicationEffects(this.#out, rare, topology, destination);
+    this.#start = startDetail(config, restored, store.all.size);
+  }
+
+  step(input: Input, now: TimeMs): Output {
+    this.#out.begin(now);
+    this.#deadline = undefined;
+    if (!this.#hasLeft) {
+      if (this.#start) this.#begin(this.#start);
+      const { incarnation } = this.#parts.membership;
+      this.#handle(input);
+      const agreed = this.#front.store.groups[0]?.machine.snapshotEpoch ?? 0;
+      if (agreed > this.#cutter.epoch) this.#cutter.cut(agreed, null, now);
+      // A node refutes a claim about an incarnation it has had by raising its own by one. If others know a higher
+      // incarnation, it is from a life on another disk, or on a later state of this one.
+      if (this.#parts.membership.incarnation > incarnation + 1)
+        this.#parts.moves.forgot(this.#replicationEffects);
+      if (this.#parts.membership.version !== this.#membershipVersion) this.#membersChanged();
+      this.#leave?.begin();
+      while (this.#parts.records.revision !== this.#revision) this.#ringChanged();
+      if (this.#leave !== null) this.#stopIfOver(this.#leave);
+    }
+    this.#readiness.update();
+    const output = this.#out.take();
+    const isSeveral = output.messages.length > 1;
+    const isReversed = isSeveral && this.#rare.buggify("messages of a step in reverse order");
+    return isReversed ? { ...output, messages: output.messages.toReversed() } : output;
+  }
+
+  /** When the next tick is due; null when nothing waits for a time. */
+  get deadline(): TimeMs | null {
+    if (this.#deadline === undefined) this.#deadline = this.#nextDeadline();
+    return this.#deadline;
+  }
+
+  /** The whole clock, which must be saved. Stamps may contain less. */
+  get clock(): VectorClock {
+    return this.#out.stamps.all;
+  }
+
+  get incarnation(): number {
+    return this.#parts.membership.incarnation;
+  }
+
+  /** Lifeguard's multiplier: 0 is healthy. */
+  get localHealth(): number {
+    return this.#parts.membership.localHealth;
+  }
+
+  /**
+   * Address of another process that has the right to this node's name; null when there is none (membership/namesake).
+   */
+  get namesakeAt(): string | null {
+    return this.#parts.membership.namesakeAt;
+  }
+
+  /** Null until the node is asked to leave. */
+  get leave(): Pick<Leave, "end" | "advice"> | null {
+    return this.#leave;
+  }
+
+  /** True when a leave is over, however it has ended. The host may stop then, and further inputs have no effect. */
+  get hasLeft(): boolean {
+    return this.#hasLeft;
+  }
+
+  /**
+   * One sentence for each thing that the node waits for now, with the way out. The host prints each new one, so a
+   * sentence holds no number that keeps changing.
+   */
+  get waitsFor(): readonly string[] {
+    return [
+      ...this.#parts.moves.waitsFor,
+      ...this.#parts.memory.waitsFor,
+      ...this.#front.store.waitsFor,
+      ...(this.#leave?.waitsFor ?? []),
+    ];
+  }
+
+  /** Why the node is not ready (./readiness); empty when it is. */
+  get obstacles(): readonly Obstacle[] {
+    return this.#readiness.obstacles;
+  }
+
+  /** The ring with the nodes that count for quorums. */
+  get ring(): Ring {
+    return this.#parts.placements.ring;
+  }
+
+  /** The state of every node on the ring, and the moves under way. */
+  get topology(): TopologyView {
+    return this.#parts.moves.topology;
+  }
+
+  /** True when no node is joining, leaving or being rebuilt, and all reachable nodes know it. */
+  get isSettled(): boolean {
+    return this.#parts.moves.isSettled;
+  }
+
+  get keys(): ReadonlyMap<Key, KeyState> {
+    return this.#parts.store.all;
+  }
+
+  /** The Raft groups as this node sees them. */
+  get strong(): Pick<StrongStore, "charter" | "groups" | "rival"> {
+    return this.#front.store;
+  }
+
+  /** True when requests that name no consistency mean the replicated tables of a module, not the node's own. */
+  get areTablesReplicated(): boolean {
+    return this.#front.areTablesReplicated;
+  }
+
+  /** All known members, including this node, by node id. */
+  members(): readonly Member[] {
+    return this.#parts.membership.members();
+  }
+
+  rumours(): readonly Rumour[] {
+    return this.#parts.membership.rumours();
+  }
+
+  /** The preference list of a key, with the configured number of replicas. */
+  owners(key: Key): readonly NodeId[] {
+    return this.#parts.placements.ring.owners(key, this.#config.replication.n);
+  }
+
+  /** The newest PUT, GET and DELETE operations coordinated here, oldest first. */
+  operations(): readonly OperationLogItem[] {
+    return this.#parts.operations.items();
+  }
+
+  /** The key ranges of this node and their Merkle trees; null while they are being built. */
+  get merkle(): KeyRanges | null {
+    this.#deadline = undefined; // A look may bring them up to date.
+    return this.#parts.antiEntropy.upToDateRanges;
+  }
+
+  /** The hints: writes that this node keeps for owners that cannot be reached. */
+  hints(): readonly HintProgress[] {
+    return this.#parts.hints.progress();
+  }
+
+  /** The hints for this key. */
+  hintsOf(key: Key): readonly Hint[] {
+    return this.#parts.hints.of(key);
+  }
+
+  /** Keys with several live siblings. */
+  conflicts(): readonly Key[] {
+    return [...this.#parts.store.conflicts];
+  }
+
+  /** Hands over the node's data at its cut for this epoch; null when it is gone. No output depends on this. */
+  takeCut(epoch: number): Cut | null {
+    return this.#cutter.take(epoch);
+  }
+
+  #nextDeadline(): TimeMs | null {
+    if (this.#hasLeft) return null;
+    if (this.#start) return this.#out.now;
+    const { membership, deadline } = this.#parts;
+    const gossip = this.#config.gossip ? membership.deadline : Infinity;
+    const earliest = Math.min(
+      gossip,
+      this.#leave?.deadline ?? Infinity,
+      deadline,
+      this.#front.store.deadline,
+    );
+    return earliest === Infinity ? null : earliest;
+  }
+
+  #begin(detail: Detail): void {
+    this.#start = null;
+    this.#out.local("start", internal, detail);
+    if (this.#config.gossip) this.#parts.membership.start(this.#out.now, this.#membershipEffects);
+    this.#parts.moves.begin(this.#replicationEffects);
+    this.#membersChanged();
+    this.#front.begin(this.#raftRows.splice(0));
+  }
+
+  #handle(input: Input): void {
+    const { now } = this.#out;
+    const { gossip } = this.#config;
+    switch (input.kind) {
+      case "tick":
+        if (gossip) this.#parts.membership.tick(now, this.#membershipEffects);
+        this.#parts.tick(this.#replicationEffects);
+        this.#front.store.tick();
+        this.#cutter.tick(now);
+        break;
+      case "message":
+        this.#receive(input.envelope);
+        break;
+      case "unreachable":
+        if (gossip) this.#parts.membership.unreachable(now, input.to, this.#membershipEffects);
+        if (input.to.node !== null) {
+          this.#parts.coordinator.unreachable(this.#replicationEffects, input.to.node, input.undelivered);
+        }
+        break;
+      case "request":
+        if (this.#front.isStrong(input.request)) this.#front.request(input.request);
+        else this.#parts.coordinator.request(this.#replicationEffects, input.request);
+        break;
+      case "act":
+        this.#out.answer(input.request, this.#application.act(this.#applicationEffects, input.act));
+        break;
+      case "call":
+        this.#front.call(input);
+        break;
+      case "strong":
+        this.#front.ask(input);
+        break;
+      case "send": {
+        const to = this.#findDestination(input.to);
+        if (to !== undefined) this.#out.send(to, input.body, internal);
+        break;
+      }
+      case "compare":
+        this.#parts.antiEntropy.compare(this.#replicationEffects, input.exchange, input.peer);
+        break;
+      case "wall":
+        this.#out.setWall(input.offset, input.driftPpm);
+        break;
+      case "retime":
+        this.#parts.membership.retime(input.membership);
+        this.#parts.antiEntropy.rarity = input.rarity;
+        this.#front.store.allowFor(input.roundTrip ?? 0);
+        break;
+      case "wall-set":
+        this.#out.correctWall(input.correction);
+        break;
+      case "memory":
+        this.#parts.memory.level = input.level;
+        break;
+      case "join":
+        if (gossip) this.#parts.membership.join(now, input.addresses, this.#membershipEffects);
+        break;
+      case "evict":
+        if (!gossip) break;
+        this.#parts.membership.evict(now, input.node, this.#membershipEffects);
+        this.#parts.moves.evict(this.#replicationEffects, input.node);
+        break;
+      case "leave":
+        this.#readiness.leave();
+        this.#leave ??= new Leave({
+          node: this.#config.node,
+          requestTimeout: this.#config.replication.requestTimeout,
+          parts: this.#parts,
+          strong: this.#front.store,
+          fx: this.#replicationEffects,
+        });
+        break;
+      case "answered":
+        this.#parts.seeds.answered(input.address, input.node);
+        this.#parts.moves.tick(this.#replicationEffects);
+        break;
+      case "namesake":
+        if (gossip) this.#parts.membership.metNamesake(input.address, input.isOlder);
+        break;
+      case "stranger":
+        this.#out.local("stranger", internal, { from: input.from, reason: input.reason });
+        break;
+    }
+  }
+
+  #receive(envelope: Envelope): void {
+    const { now } = this.#out;
+    const { from, body, cut = 0 } = envelope;
+    if (cut > this.#cutter.epoch) this.#cutter.cut(cut, from, now);
+    const fx = this.#replicationEffects;
+    const about = aboutMessage(body);
+    this.#parts.membership.heard(now, from);
+    if (this.#parts.topology.destination(from) === undefined) this.#meetStranger(from, envelope.address);
+    if (body.kind === "TELL") {
+      const stamp = this.#application.told(this.#applicationEffects, body);
+      this.#out.received(envelope, about, () => ({ text: body.text, ...stamp }));
+      return;
+    }
+    this.#out.received(envelope, about, () => receivedDetail(body));
+    if (!hasRoomFor(this.#parts.memory, this.#front.modules, body)) return;
+    this.#envelope = envelope;
+    const part = this.#parts.for(body.kind);
+    if (body.kind === "READ" && !this.#parts.moves.mayAnswer(body.epoch)) {
+      this.#rare.reached("a read not answered for want of data");
+    } else if (this.#parts.missed.bringsOldKeys(from, body.kind)) {
+      this.#rare.reached("old keys of a node that had left");
+    } else if (part) {
+      part.receive(fx, from, body as ReplicationMessage, about);
+      if (isAboutRecords(body)) this.#readiness.heard(from, body);
+      if (part === this.#parts.handover) this.#parts.moves.tick(fx);
+      if (body.kind === "TOPOLOGY_ACK") this.#leave?.acknowledged(from, body);
+    } else if (body.kind === "BROADCAST" || body.kind === "ORDER") {
+      this.#application.receive(this.#applicationEffects, body);
+    } else if (isStrongMessage(body)) {
+      this.#front.store.receive(from, body);
+    } else if (this.#config.gossip && !isPartMessage(body)) {
+      const sender = { node: from, address: envelope.address };
+      this.#parts.membership.receive(now, sender, body as MembershipMessage, this.#membershipEffects);
+      const { node, seeds } = this.#config;
+      if (from === node && body.kind === "JOIN" && seeds.length === 1) this.#parts.moves.metItself(fx);
+    }
+    this.#envelope = null;
+  }
+
+  /** A member joined, left, moved or changed its status. Updates the addresses and the durable list of members. */
+  #membersChanged(): void {
+    this.#membershipVersion = this.#parts.membership.version;
+    const members = this.#parts.membership.members();
+    for (const node of this.#parts.topology.update(members)) this.#parts.moves.met(node);
+    this.#parts.handover.tick(this.#replicationEffects);
+    this.#parts.moves.tick(this.#replicationEffects);
+    this.#application.membersChanged(this.#applicationEffects);
+    const changed = this.#parts.topology.takeChanged(members);
+    if (changed) this.#out.record({ kind: "members", members: changed });
+  }
+
+  /** The ring's records have changed. */
+  #ringChanged(): void {
+    this.#revision = this.#parts.records.revision;
+    this.#parts.housekeeping.ringChanged();
+    this.#parts.formerMembers.ringChanged(this.#out.now);
+    this.#parts.coordinator.placementChanged(this.#replicationEffects);
+    this.#parts.handover.tick(this.#replicationEffects);
+    this.#parts.moves.tick(this.#replicationEffects);
+  }
+
+  /** The announcement is the node's last message. A node that still counts for quorums makes none. */
+  #stopIfOver(leave: Leave): void {
+    leave.check();
+    if (leave.end === null) return;
+    this.#hasLeft = true;
+    const { node, gossip } = this.#config;
+    const { membership, records } = this.#parts;
+    if (gossip && !isCounted(records.get(node)!)) membership.leave(this.#out.now, this.#membershipEffects);
+    const { outcome, advice, voteWarning } = leave.end;
+    const failure = outcome === "failed" ? advice : null;
+    this.#out.local("stop", internal, { ...(failure && { failure }), ...(voteWarning && { voteWarning }) });
+  }
+
+  /** Remembers the address of an unknown sender, because an answer may be sent later than in this step. */
+  #meetStranger(node: NodeId, address: string): void {
+    if (this.#strangers.size >= strangersMax) this.#strangers.clear();
+    this.#strangers.set(node, address);
+  }
+
+  #destination(node: NodeId): Destination {
+    const found = this.#findDestination(node);
+    if (found === undefined) throw new Error(`${this.#config.node} knows no address of ${node}`);
+    return found;
+  }
+
+  #findDestination(node: NodeId): Destination | undefined {
+    const known = this.#parts.topology.destination(node);
+    if (known) return known;
+    if (this.#envelope?.from === node) return { node, address: this.#envelope.address };
+    const member = this.#parts.membership.member(node);
+    const address = member?.address ?? this.#parts.records.get(node)?.address ?? this.#strangers.get(node);
+    return address === undefined ? undefined : { node, address };
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * Data that the replica derives from its membership: the addresses of all nodes, the members that a restarted node
+ * looks for, and the nodes that replication may ask. It is updated when membership changes, and read in every step.
+ *
+ * This module knows who is present, not who counts for quorums. A dead node keeps its place in the ring, because
+ * otherwise every crash would move keys that the next restart moves back. A new node gets its place step by step. Both
+ * are handled by replication/moves.
+ */
+import type { NodeId } from "../../ids.ts";
+import type { Membership } from "../membership/membership.ts";
+import type { Claim, Destination, Member } from "../membership/types.ts";
+import type { Moves } from "../replication/moves/moves.ts";
+import type { Placements } from "../replication/moves/placements.ts";
+import type { Records } from "../replication/moves/records.ts";
+import type { ClusterView } from "../replication/types.ts";
+
+export class Topology {
+  readonly #node: NodeId;
+  #present: readonly NodeId[];
+  #inReach: readonly NodeId[] = [];
+  #destinations = new Map<NodeId, Destination>();
+  /** The members that were last made durable, as text. */
+  #kept = "";
+
+  constructor(node: NodeId) {
+    this.#node = node;
+    this.#present = [node];
+  }
+
+  /** All members that have not left, including this node, by name. */
+  get present(): readonly NodeId[] {
+    return this.#present;
+  }
+
+  /** Members that are alive or suspected, without this node, by name. */
+  get inReach(): readonly NodeId[] {
+    return this.#inReach;
+  }
+
+  destination(node: NodeId): Destination | undefined {
+    return this.#destinations.get(node);
+  }
+
+  /** `members` must be sorted by name. Returns the nodes that have become reachable. */
+  update(members: readonly Member[]): NodeId[] {
+    this.#destinations = new Map(members.map(({ node, address }) => [node, { node, address }]));
+    this.#present = members.filter(({ status }) => status !== "left").map(({ node }) => node);
+    const before = new Set(this.#inReach);
+    this.#inReach = members
+      .filter(({ node, status }) => node !== this.#node && (status === "alive" || status === "suspect"))
+      .map(({ node }) => node);
+    return this.#inReach.filter((node) => !before.has(node));
+  }
+
+  /** The members to make durable. Null when no member joined, left or changed its address since the last call. */
+  takeChanged(members: readonly Member[]): Claim[] | null {
+    const from = this.#node;
+    const others = members.filter(({ node }) => node !== from);
+    const text = others.map(({ node, address, status }) => `${node} ${address} ${status === "left"}`).join();
+    if (text === this.#kept) return null;
+    this.#kept = text;
+    return others.map(({ node, address, status, incarnation }) => ({
+      node,
+      address,
+      status,
+      incarnation,
+      from,
+    }));
+  }
+}
+
+/**
+ * The cluster as replication sees it, always up to date. A node with a place on the ring counts as alive even if no
+ * rumour has named it yet, because another node has met it.
+ */
+export function viewOf(
+  node: NodeId,
+  membership: Membership,
+  records: Records,
+  placements: Placements,
+  moves: () => Pick<Moves, "behind" | "isWithoutCluster">,
+): ClusterView {
+  return {
+    get ring() {
+      return placements.everybody;
+    },
+    placement: (key, n) => placements.of(key, n),
+    behind: (_epoch, from) => moves().behind(from),
+    isWithoutCluster: () => moves().isWithoutCluster,
+    entering: () =>
+      membership
+        .members()
+        .filter(({ status }) => status === "alive" || status === "suspect")
+        .map(({ node }) => node)
+        .filter((node) => (records.get(node)?.phase ?? "joining") === "joining"),
+    isJoining: () => records.get(node)?.phase === "joining",
+    status: (other) => membership.member(other)?.status ?? (records.hasPlace(other) ? "alive" : undefined),
+  };
+}

@@ -1,0 +1,70 @@
+/**
+ * The options that must be the same on all nodes of a cluster, compared when two nodes first talk to each other.
+ *
+ * Each node computes the replicas of a key by itself. A node with other numbers would send requests to nodes that do
+ * not hold the key, and keep copies where nobody looks for them: some keys would time out, others show old values. So
+ * such a node is refused, with a sentence that says why, before it can join.
+ */
+import { z } from "zod";
+import { canonicalText } from "../../text/canonical.ts";
+import { sha256Hex } from "../../text/sha256.ts";
+import type { ReplicationSettings } from "./settings.ts";
+import { strongSettingsOf } from "./strong-settings.ts";
+
+interface Alike {
+  readonly n: number;
+  readonly virtualNodes: number;
+  readonly replication?:
+    | { readonly [Name in "conflicts" | "consistency" | "raft"]?: ReplicationSettings[Name] | undefined }
+    | undefined;
+}
+
+/**
+ * Values by flag. Settings with many parts are given as a digest. Nodes of earlier versions send
+ * none.
+ */
+export const agreement = z.record(z.string().max(40), z.string().max(80));
+export type Agreement = z.infer<typeof agreement>;
+
+/** For the flags with a digest: what two nodes do when their digests differ. */
+const differences: Readonly<Record<string, string>> = {
+  "--replication conflicts": "resolve conflicts by different strategies",
+  "--replication consistency": "take different keys to be strong",
+  "--replication raft": "run Raft with different settings",
+};
+
+const digestOf = (setting: unknown): string => sha256Hex(canonicalText(setting)).slice(0, 16);
+
+export function agreementOf({ virtualNodes, n, replication }: Alike): Agreement {
+  const { consistency = "eventual" } = replication ?? {};
+  return {
+    "--virtual-nodes": String(virtualNodes),
+    "--n": String(n),
+    "--replication conflicts": digestOf({ ...replication?.conflicts }),
+    "--replication consistency": digestOf(
+      typeof consistency === "string" ? { "": consistency } : { "": "eventual", ...consistency },
+    ),
+    "--replication raft": digestOf(strongSettingsOf(replication?.raft)),
+  };
+}
+
+interface Side {
+  readonly node: string;
+  readonly agreement?: Agreement | undefined;
+}
+
+/**
+ * Describes the first difference, in words for both sides. Null when there is none, or when one side does not send its
+ * options.
+ */
+export function disagreement(one: Side, other: Side): string | null {
+  for (const [flag, value] of Object.entries(one.agreement ?? {})) {
+    const theirs = other.agreement?.[flag];
+    if (theirs === undefined || theirs === value) continue;
+    const what = Object.hasOwn(differences, flag)
+      ? `${one.node} and ${other.node} ${differences[flag]} (${flag})`
+      : `${one.node} runs with ${flag}=${value} and ${other.node} with ${flag}=${theirs}`;
+    return `${what}: all nodes of a cluster need the same. To change it, stop them all, then start them with the new value`;
+  }
+  return null;
+}

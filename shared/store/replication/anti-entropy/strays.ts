@@ -1,0 +1,135 @@
+/**
+ * Keys that this node holds but does not own any more.
+ *
+ * When the ring changes, the former owners hand a key over to the new ones. If they die for good before that is done,
+ * the only copies of an acknowledged write may be on nodes that do not own the key, and owners compare only with each
+ * other. So each such key is offered to an owner, together with the writes of it that are known here. The owner asks
+ * for the writes that it lacks. Then the key is left alone until it changes or the ring changes again. The copies stay
+ * where they are.
+ */
+import { descends } from "../../../clock/vector-clock.ts";
+import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import { type KeyItem, takeBatch } from "../batch.ts";
+import type { ReplicationEffects } from "../types.ts";
+import type { AntiEntropyMessage } from "./messages.ts";
+import { accept, batchGap, batchKeysMax, type Holding } from "./repair.ts";
+import { sendSized } from "./wire.ts";
+
+export interface StraysOptions {
+  readonly node: NodeId;
+  readonly holding: Holding;
+  readonly answerWithin: TimeMs;
+  readonly isInReach: (node: NodeId) => boolean;
+  nextId(): string;
+}
+
+interface Offer {
+  readonly id: string;
+  readonly owner: NodeId;
+  /** The offered keys with the states that they had. */
+  readonly items: ReadonlyMap<Key, KeyItem[1]>;
+  readonly until: TimeMs;
+}
+
+export class Strays {
+  readonly #options: StraysOptions;
+  /** Keys that may not have reached an owner yet. */
+  readonly #waiting = new Set<Key>();
+  #offer: Offer | null = null;
+  /** When the next slice is offered; null when none is due before the next turn. */
+  #nextAt: TimeMs | null = null;
+
+  constructor(options: StraysOptions) {
+    this.#options = options;
+  }
+
+  add(key: Key): void {
+    this.#waiting.add(key);
+  }
+
+  /** Must be called when the ring has changed. All such keys are then added again. */
+  clear(): void {
+    this.#waiting.clear();
+    this.#offer = null;
+    this.#nextAt = null;
+  }
+
+  get deadline(): TimeMs | null {
+    return this.#offer?.until ?? this.#nextAt;
+  }
+
+  /** Begins to offer the keys, one slice at a time. */
+  turn(fx: ReplicationEffects): void {
+    this.#nextAt = null;
+    if (this.#offer !== null || this.#waiting.size === 0) return;
+    const { node, holding, isInReach } = this.#options;
+    const { view, store, n } = holding;
+    let owner: NodeId | undefined;
+    const items = new Map<Key, KeyItem[1]>();
+    let looked = 0;
+    for (const key of this.#waiting) {
+      if (items.size >= batchKeysMax || (looked += 1) > 10 * batchKeysMax) break;
+      const { owners, pending } = view.placement(key, n);
+      // A joining node gets the key from its owners, so it does not have to offer anything.
+      const found = pending.includes(node) ? undefined : owners.find(isInReach);
+      owner ??= found;
+      if (found !== undefined && found === owner) items.set(key, store.get(key));
+      else {
+        // Moves the key to the end, so that keys without a reachable owner do not block the others.
+        this.#waiting.delete(key);
+        this.#waiting.add(key);
+      }
+    }
+    if (owner === undefined) return;
+    const id = this.#options.nextId();
+    this.#offer = { id, owner, items, until: fx.now + this.#options.answerWithin };
+    const keys = [...items].map(([key, { context }]) => [key, context] as const);
+    sendSized(fx, owner, { kind: "OFFER", exchange: id, step: 1, keys });
+  }
+
+  tick(fx: ReplicationEffects): void {
+    if (this.#offer && this.#offer.until <= fx.now) {
+      fx.rare.reached("an offer of stray keys without an answer");
+      this.#offer = null;
+    } else if (this.#nextAt !== null && this.#nextAt <= fx.now) this.turn(fx);
+  }
+
+  receive(fx: ReplicationEffects, from: NodeId, message: AntiEntropyMessage): void {
+    const offer = this.#offer;
+    if (offer?.id !== message.exchange || offer.owner !== from) return;
+    const { holding } = this.#options;
+    if (message.kind === "WANTED" && message.step === 1) {
+      const wanted = new Set(message.keys.filter((key) => offer.items.has(key)));
+      for (const key of offer.items.keys()) if (!wanted.has(key)) this.#settled(offer, key);
+      if (wanted.size === 0) return this.#done(fx);
+      fx.rare.reached("a stray key sent to its owner");
+      const items = takeBatch(wanted, holding.store, batchKeysMax);
+      const sent = new Map(items);
+      this.#offer = { ...offer, items: sent, until: fx.now + this.#options.answerWithin };
+      sendSized(fx, from, { kind: "REPAIR", exchange: offer.id, step: 2, items });
+    } else if (message.kind === "REPAIRED" && message.step === 2) {
+      // Newer writes of the owner are not needed here, because the owner has everything now.
+      for (const key of offer.items.keys()) this.#settled(offer, key);
+      accept(fx, holding, from, message.items);
+      this.#done(fx);
+    }
+  }
+
+  /** If the key has changed since the offer, it is offered again. */
+  #settled({ items }: Offer, key: Key): void {
+    if (this.#options.holding.store.get(key) === items.get(key)) this.#waiting.delete(key);
+  }
+
+  #done(fx: ReplicationEffects): void {
+    this.#offer = null;
+    if (this.#waiting.size > 0) this.#nextAt = fx.now + batchGap;
+  }
+}
+
+/** The offered keys for which this node lacks a write. */
+export function lacking(
+  { store }: Holding,
+  keys: Extract<AntiEntropyMessage, { kind: "OFFER" }>["keys"],
+): Key[] {
+  return keys.filter(([key, context]) => !descends(store.get(key).context, context)).map(([key]) => key);
+}

@@ -1,0 +1,40 @@
+/** The options of moves: the node, its view of the ring, and the data that it holds. */
+import type { NodeId } from "../../../ids.ts";
+import type { Handover } from "../handover.ts";
+import type { KeyStore } from "../key-store.ts";
+import type { ClusterView, ReplicationConfig } from "../types.ts";
+import type { Writer } from "../writer.ts";
+import type { Missed } from "./missed.ts";
+import type { Placements } from "./placements.ts";
+import type { Records } from "./records.ts";
+import type { Seeds } from "./seeds.ts";
+import type { SetAside } from "./set-aside.ts";
+
+export interface MovesOptions {
+  readonly node: NodeId;
+  readonly address: string;
+  readonly config: ReplicationConfig;
+  readonly view: ClusterView;
+  readonly records: Records;
+  readonly placements: Placements;
+  readonly store: KeyStore;
+  readonly handover: Handover;
+  readonly aside: SetAside;
+  readonly missed: Missed;
+  readonly writer: Writer;
+  /** A name for this node's disk, used if the disk is new. */
+  readonly disk: string;
+  /** True when there are no other nodes to look for, so that the node serves at once. */
+  readonly isAlone: boolean;
+  readonly seeds: Seeds;
+  /** True when the cluster has served before, so that a silent seed may have its data. */
+  readonly isClusterExisting: boolean;
+  /** True when the node stored data in an earlier life. */
+  readonly hasServed: boolean;
+  /** True when that data is lost. */
+  readonly hasLost: boolean;
+  /** True when the data or the clock is lost, so that the node may use its numbers again. */
+  readonly hasForgotten: boolean;
+  /** Members that are alive or suspected, without this node, by name. */
+  readonly audience: () => readonly NodeId[];
+}

@@ -1,0 +1,52 @@
+/**
+ * The seeds that this node has not heard of yet.
+ *
+ * A silent seed may belong to a cluster with data, of which a node on an empty disk knows nothing else. A seed is heard
+ * of when there is a record of its node. From then on that node is waited for by its name, or taken out. A seed may be
+ * another spelling of the address in the record, such as `localhost`, so the host reports who answers at an address.
+ */
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import { listed } from "../../../text/listed.ts";
+import type { Records } from "./records.ts";
+
+const askInterval: TimeMs = 500;
+
+export class Seeds {
+  /** The node that has answered at each address; null while none has. */
+  readonly #nodes: Map<string, NodeId | null>;
+  readonly #records: Records;
+  readonly #ping: (address: string) => void;
+  #askAt: TimeMs = 0;
+
+  constructor(addresses: readonly string[], records: Records, ping: (address: string) => void) {
+    this.#nodes = new Map(addresses.map((address) => [address, null]));
+    this.#records = records;
+    this.#ping = ping;
+  }
+
+  get silent(): readonly string[] {
+    const { all } = this.#records;
+    const isKnown = (seed: string): boolean =>
+      all.some(({ node, address }) => address === seed || node === this.#nodes.get(seed));
+    return [...this.#nodes.keys()].filter((seed) => !isKnown(seed));
+  }
+
+  answered(address: string, node: NodeId): void {
+    if (this.#nodes.has(address)) this.#nodes.set(address, node);
+  }
+
+  /** Tries the silent seeds. Membership does that only rarely once it has found any node. */
+  ask(now: TimeMs): void {
+    if (now < this.#askAt) return;
+    this.#askAt = now + askInterval;
+    for (const address of this.silent) this.#ping(address);
+  }
+}
+
+/** "its seed a:1", or "its seeds a:1 and b:1". */
+export const itsSeeds = (seeds: readonly string[]): string =>
+  `its ${seeds.length === 1 ? "seed" : "seeds"} ${listed(seeds)}`;
+
+/** What an operator can do about a silent seed of `node`. */
+export const seedAdvice = (node: NodeId): string =>
+  `Start the missing nodes. If a seed is gone for good, restart ${node} without that --seed-node.`;

@@ -1,0 +1,218 @@
+/**
+ * The state of one operation: the nodes that were asked, those that answered or failed, and the stand-ins, with the
+ * rules that follow from it.
+ *
+ * Only owners count towards a quorum. The copy of a stand-in is a promise to deliver it, and reads do not ask
+ * stand-ins. So under a strict quorum it never counts. A sloppy operation accepts that, and counts the copy instead of
+ * the owner's. New owners of a changing ring are asked in addition and never make a quorum smaller.
+ */
+import { absentKey, type KeyState } from "../../clock/dotted.ts";
+import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
+import type { About, ClientRequest, Placement, Quorum, ReplicationEffects } from "./types.ts";
+
+interface StandIn {
+  /** The owner that could not be reached. */
+  readonly owner: NodeId;
+  readonly node: NodeId;
+  /**
+   * False when the coordinator itself keeps the hint because there is no other node. It already has its own copy, so
+   * this one does not count as a second.
+   */
+  readonly isApart: boolean;
+  status: "asked" | "answered" | "failed";
+}
+
+/** The data with which an operation begins. */
+export interface Opening {
+  readonly request: ClientRequest;
+  readonly about: About;
+  readonly quorum: Quorum;
+  readonly placement: Placement;
+  readonly isSloppy: boolean;
+  /** The node that forwarded the request; null when the client spoke to this node. */
+  readonly replyTo: NodeId | null;
+  /** When this node got the request. Its time-out counts from then. */
+  readonly since: TimeMs;
+  /**
+   * For a read that this node does for itself, before a write: called instead of sending an answer. `found` is what the
+   * owners have, and it is in the store by then. `isEnough` is false when fewer than R of them have answered.
+   */
+  readonly goOn?: (fx: ReplicationEffects, found: Pending, isEnough: boolean) => void;
+}
+
+/** An operation that this node coordinates, until each node that was asked has answered, failed, or has a stand-in. */
+export interface Pending extends Opening {
+  /** Replaced when the ring changes before the answer has left. */
+  placement: Placement;
+  /** The number of answers that are needed: R or W. */
+  readonly needed: number;
+  deadline: TimeMs;
+  /** Owners that have answered. */
+  successful: NodeId[];
+  /** Owners and pending owners that cannot be reached. */
+  failed: NodeId[];
+  standIns: readonly StandIn[];
+  /** Nodes that have acknowledged a write without being owners: new owners of a changing ring, and former ones. */
+  beyond: readonly NodeId[];
+  /** True when the client has got its answer. */
+  replied: boolean;
+  /** For a write, the stored state. For a read, all answers merged. */
+  state: KeyState;
+  /** The causal hash of the operation, "" until it is logged. */
+  hash: string;
+  /** For a write: true when an earlier attempt with the same token was already carried out. */
+  repeated: boolean;
+}
+
+/** Shared by all operations without stand-ins and new owners, which is the normal case. */
+const none: readonly never[] = Object.freeze([]);
+
+export const openPending = (
+  opening: Opening,
+  needed: number,
+  failed: NodeId[],
+  deadline: TimeMs,
+): Pending => ({
+  request: opening.request,
+  about: opening.about,
+  quorum: opening.quorum,
+  isSloppy: opening.isSloppy,
+  replyTo: opening.replyTo,
+  since: opening.since,
+  placement: opening.placement,
+  needed,
+  deadline,
+  successful: [],
+  failed,
+  standIns: none,
+  beyond: none,
+  replied: false,
+  state: absentKey,
+  hash: "",
+  repeated: false,
+  // The engine adds the fields behind a spread one by one, slowly.
+  ...(opening.goOn && { goOn: opening.goOn }),
+});
+
+/** A stand-in counts instead of an owner until the owner itself has answered. */
+const countsFor = ({ isApart, owner }: StandIn, { placement, successful }: Pending) =>
+  isApart && placement.owners.includes(owner) && !successful.includes(owner);
+
+/** The number of answers that count so far. */
+export function answered(pending: Pending): number {
+  const { successful, isSloppy, standIns, placement } = pending;
+  if (!isSloppy || standIns.length === 0) return successful.length;
+  return countIn(pending, placement.owners);
+}
+
+/** The nodes whose answers count so far, for the client. */
+export function answerers(pending: Pending): readonly NodeId[] {
+  const { successful, isSloppy, standIns } = pending;
+  if (!isSloppy || standIns.length === 0) return [...successful];
+  const standing = standIns.filter((each) => each.status === "answered" && countsFor(each, pending));
+  return [...successful, ...standing.map(({ node }) => node)];
+}
+
+/**
+ * True when W owners have a write. While the ring changes, W owners of each list that a step of the move uses must have
+ * it.
+ */
+export function hasQuorum(pending: Pending): boolean {
+  const { needed, placement } = pending;
+  if (answered(pending) < needed) return false;
+  const { others = none } = placement;
+  return others.every((list) => countIn(pending, list) >= Math.min(needed, list.length));
+}
+
+/** True when so many owners have failed that the others and the possible stand-ins are fewer than `needed`. */
+export function isHopeless(pending: Pending, needed = pending.needed): boolean {
+  const { owners, others = none } = pending.placement;
+  if (possibleIn(pending, owners) < needed) return true;
+  if (pending.request.op === "get") return false;
+  return others.some((list) => possibleIn(pending, list) < Math.min(needed, list.length));
+}
+
+function possibleIn(pending: Pending, list: readonly NodeId[]): number {
+  const { failed, isSloppy, standIns } = pending;
+  if (failed.length === 0) return list.length;
+  let possible = 0;
+  for (const node of list) if (!failed.includes(node)) possible += 1;
+  if (!isSloppy || standIns.length === 0) return possible;
+  const standing = standIns.filter(
+    ({ owner, isApart, status }) =>
+      isApart && status !== "failed" && list.includes(owner) && failed.includes(owner),
+  );
+  return possible + standing.length;
+}
+
+/** How many nodes of `list` have answered. For a sloppy operation, stand-ins are included. */
+function countIn(pending: Pending, list: readonly NodeId[]): number {
+  const { successful, beyond, isSloppy, standIns } = pending;
+  const has = (node: NodeId) => successful.includes(node) || beyond.includes(node);
+  const counted = list.filter(has).length;
+  if (!isSloppy) return counted;
+  const standing = standIns.filter(
+    ({ owner, isApart, status }) => isApart && status === "answered" && list.includes(owner) && !has(owner),
+  );
+  return counted + standing.length;
+}
+
+/** Records the answer of `owner`. Returns false when it had answered before or is not an owner. */
+export function succeeded(pending: Pending, owner: NodeId): boolean {
+  if (!pending.placement.owners.includes(owner) || pending.successful.includes(owner)) return false;
+  pending.successful.push(owner);
+  if (pending.failed.includes(owner)) pending.failed = pending.failed.filter((other) => other !== owner);
+  return true;
+}
+
+/** The operations under way. All have the same time-out, except those that had to wait before they began. */
+export class PendingList<Operation extends Pending> {
+  readonly #all = new Map<RequestId, Operation>();
+  #deadline: TimeMs | null = null;
+
+  /** At the latest the earliest time-out. It may be too early. */
+  get deadline(): TimeMs | null {
+    return this.#deadline;
+  }
+
+  get isEmpty(): boolean {
+    return this.#all.size === 0;
+  }
+
+  add(operation: Operation): void {
+    this.#all.set(operation.request.id, operation);
+    this.#deadline = Math.min(this.#deadline ?? Infinity, operation.deadline);
+  }
+
+  get(id: RequestId): Operation | undefined {
+    return this.#all.get(id);
+  }
+
+  delete(operation: Operation): void {
+    this.#all.delete(operation.request.id);
+  }
+
+  all(): Iterable<Operation> {
+    return this.#all.values();
+  }
+
+  /** Removes and returns the operations whose time is over. */
+  takeDue(fx: ReplicationEffects): Operation[] {
+    const due: Operation[] = [];
+    if (this.#deadline === null) return due;
+    let isEarly = fx.now < this.#deadline;
+    if (isEarly && !fx.rare.buggify("a coordinator gives up early")) return due;
+    let earliest = Infinity;
+    for (const operation of this.#all.values()) {
+      if (operation.deadline > fx.now && !isEarly) {
+        earliest = Math.min(earliest, operation.deadline);
+        continue;
+      }
+      isEarly = false;
+      due.push(operation);
+      this.delete(operation);
+    }
+    this.#deadline = earliest === Infinity ? null : earliest;
+    return due;
+  }
+}

@@ -1,0 +1,388 @@
+/**
+ * The reads of a coordinator: it asks the owners, and the merged states of R of them are the answer.
+ *
+ * With R + W > N, every read meets at least one owner that has the latest acknowledged write. The states are merged,
+ * and never chosen by time, so nothing is lost. All owners are asked, so that a slow one does not delay the read.
+ *
+ * That alone is not linearizable: a read may return a write that is still under way, and the next read may miss it.
+ * With blocking read repair, the answer leaves only when a majority of the owners, and at least W and R of them, hold
+ * it. So every later read meets one of them. This is the write-back of ABD.
+ *
+ * A causal read is good when its result descends from the context that its client has seen. See early-reads for reads
+ * that are not.
+ *
+ * Source: DeCandia et al. 2007, "Dynamo", §4.5; Attiya, Bar-Noy, Dolev 1995, "Sharing Memory Robustly in
+ * Message-Passing Systems", §3 (ABD).
+ */
+import type { KeyState } from "../../clock/dotted.ts";
+import { emptyClock, merge, type VectorClock } from "../../clock/vector-clock.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
+import type { CoordinatorOptions } from "./coordinator.ts";
+import { type EarlyRead, EarlyReads } from "./early-reads.ts";
+import type { CoordinationMessage } from "./messages.ts";
+import { valueRead } from "./operation-log.ts";
+import { answer, failure, success, timedOut, tooFewReached } from "./outcomes.ts";
+import { answered, isHopeless, type Opening, openPending, PendingList, succeeded } from "./pending.ts";
+import { isInReach, standInsLeft } from "./reach.ts";
+import { type Answer, repairAnswer } from "./read-repair.ts";
+import { sessionAllows } from "./session.ts";
+import { keepsSiblings } from "./strategies/behaviours.ts";
+import type { Placement, ReplicationEffects } from "./types.ts";
+
+interface PendingRead extends EarlyRead {
+  answers: Answer[];
+  /** For blocking read repair: the number of owners that must hold the answer before it leaves. Otherwise 0. */
+  readonly holdersNeeded: number;
+  /** The answer that is being written back. */
+  chosen: KeyState | null;
+  /** Writes that other owners have forgotten by agreement. */
+  forgotten: VectorClock;
+}
+
+export class ReadPath {
+  readonly #at: CoordinatorOptions;
+  readonly #reads = new PendingList<PendingRead>();
+  readonly #early: EarlyReads<PendingRead>;
+
+  constructor(options: CoordinatorOptions) {
+    this.#at = options;
+    this.#early = new EarlyReads(options.config.requestTimeout);
+  }
+
+  get deadline(): TimeMs | null {
+    const early = this.#early.deadline;
+    const { deadline } = this.#reads;
+    return early === null || deadline === null ? (early ?? deadline) : Math.min(early, deadline);
+  }
+
+  get isIdle(): boolean {
+    return this.#reads.isEmpty;
+  }
+
+  begin(fx: ReplicationEffects, opening: Opening): void {
+    const { node, view, config } = this.#at;
+    const { quorum, placement } = opening;
+    const failed = placement.owners.filter((owner) => !this.#canAnswer(placement, owner));
+    const { n, r, w } = quorum;
+    const isForWrite = opening.goOn !== undefined;
+    const isBlocking = config.readRepair === "blocking" && !isForWrite;
+    const read: PendingRead = {
+      ...openPending(opening, r, failed, isForWrite ? this.#halfTime(opening) : this.#endOf(opening)),
+      answers: [],
+      holdersNeeded: isBlocking ? Math.max(r, w, Math.floor(n / 2) + 1) : 0,
+      chosen: null,
+      forgotten: emptyClock,
+      askAt: null,
+    };
+    const standIns = opening.isSloppy && failed.length > 0 ? standInsLeft(view, node, read).length : 0;
+    const atLeast = Math.max(r, read.holdersNeeded);
+    if (isHopeless(read, atLeast - standIns)) {
+      fx.rare.reached("a request refused for want of owners");
+      if (isForWrite) this.#goOn(fx, read);
+      else answer(fx, read, tooFewReached(read, atLeast));
+      return;
+    }
+    this.#reads.add(read);
+    this.#ask(fx, read);
+    for (const owner of failed) this.#askStandIn(fx, read, owner);
+    this.#answerMyself(fx, read);
+  }
+
+  answered(
+    fx: ReplicationEffects,
+    from: NodeId,
+    message: Extract<CoordinationMessage, { kind: "READ_REPLY" }>,
+  ): void {
+    const read = this.#reads.get(message.request);
+    if (!read) return fx.rare.reached("a late answer to a read");
+    if (message.forgotten) read.forgotten = merge(read.forgotten, message.forgotten);
+    if (this.#take(read, from, message.state, message.insteadOf)) this.#settle(fx, read);
+  }
+
+  /** `from` holds the state that was written back. */
+  acknowledged(
+    fx: ReplicationEffects,
+    from: NodeId,
+    { request }: Extract<CoordinationMessage, { kind: "REPLICATE_ACK" }>,
+  ): void {
+    const read = this.#reads.get(request);
+    const written = read?.answers.find(({ node }) => node === from);
+    if (!read?.chosen || !written) return fx.rare.reached("a late acknowledgement");
+    written.state = this.#at.store.merge(read.request.key, written.state, read.chosen);
+    this.#settle(fx, read);
+  }
+
+  /** Waiting for `peer` is useless. If it still answers, that counts. */
+  unreachable(fx: ReplicationEffects, peer: NodeId): void {
+    for (const read of this.#reads.all()) {
+      const { placement, successful, failed } = read;
+      const standIn = read.standIns.find(({ node, status }) => node === peer && status === "asked");
+      const isOwner = placement.owners.includes(peer) && !failed.includes(peer);
+      // An owner that has answered may still fail to store the state that is written back.
+      const isMissing = isOwner && (!successful.includes(peer) || this.#isBehind(read, peer));
+      if (!standIn && !isMissing) continue;
+      if (standIn) {
+        standIn.status = "failed";
+        this.#askStandIn(fx, read, standIn.owner);
+      }
+      if (isMissing) {
+        failed.push(peer);
+        if (!successful.includes(peer)) this.#askStandIn(fx, read, peer);
+      }
+      this.#settle(fx, read);
+    }
+  }
+
+  /** The ring has changed, so reads whose clients wait ask the present owners. */
+  placementChanged(fx: ReplicationEffects): void {
+    const { view } = this.#at;
+    for (const read of this.#reads.all()) {
+      const placement = view.placement(read.request.key, read.quorum.n);
+      if (read.replied || placement.epoch <= read.placement.epoch) continue;
+      fx.rare.reached("a read placed anew");
+      const answers = new Set(read.answers.map((each) => each.node));
+      read.placement = placement;
+      read.successful = placement.owners.filter((owner) => answers.has(owner));
+      read.failed = placement.owners.filter(
+        (owner) => !answers.has(owner) && !this.#canAnswer(placement, owner),
+      );
+      this.#ask(fx, read);
+      this.#answerMyself(fx, read);
+    }
+  }
+
+  tick(fx: ReplicationEffects): void {
+    for (const read of this.#early.due(fx.now)) this.#askAgain(fx, read);
+    for (const read of this.#reads.takeDue(fx)) {
+      if (this.#mayStillGoOn(fx, read)) {
+        read.deadline = this.#endOf(read);
+        this.#reads.add(read);
+        continue;
+      }
+      if (!read.replied) this.#giveUp(fx, read);
+      this.#finish(fx, read);
+    }
+  }
+
+  #endOf({ since }: Opening): TimeMs {
+    return since + this.#at.config.requestTimeout;
+  }
+
+  /** A read before a write waits for all owners, but only for half of the time-out, so that the write has the rest. */
+  #halfTime({ since }: Opening): TimeMs {
+    return since + this.#at.config.requestTimeout / 2;
+  }
+
+  /** True when too few owners have answered a read before a write, and the write's time is not over. */
+  #mayStillGoOn(fx: ReplicationEffects, read: PendingRead): boolean {
+    if (read.goOn === undefined || read.replied || answered(read) >= read.needed) return false;
+    return fx.now < this.#endOf(read);
+  }
+
+  /**
+   * A node that lost its data takes writes while it is refilled. But it must not answer reads, because it would call
+   * its missing keys absent.
+   */
+  #canAnswer({ rebuilding }: Placement, owner: NodeId): boolean {
+    return isInReach(this.#at.view, this.#at.node, owner) && !rebuilding?.includes(owner);
+  }
+
+  #ask(fx: ReplicationEffects, read: PendingRead): void {
+    const { request, about, placement, quorum, failed, successful } = read;
+    const { id, key } = request;
+    const { owners: replicas, epoch } = placement;
+    const message = { kind: "READ", request: id, key, replicas, n: quorum.n, epoch } as const;
+    for (const owner of replicas) {
+      if (owner === this.#at.node || failed.includes(owner)) continue;
+      if (successful.includes(owner) && read.askAt === null) continue;
+      fx.send(owner, message, about);
+      if (fx.rare.buggify("a copy or a read sent twice")) fx.send(owner, message, about);
+    }
+  }
+
+  #askStandIn(fx: ReplicationEffects, read: PendingRead, owner: NodeId): void {
+    const { node, view, store, hints } = this.#at;
+    const { request, about, placement, isSloppy } = read;
+    const standIn = isSloppy ? standInsLeft(view, node, read)[0] : undefined;
+    if (standIn === undefined) return;
+    read.standIns = [...read.standIns, { owner, node: standIn, isApart: true, status: "asked" }];
+    const { id, key } = request;
+    if (standIn === node) {
+      this.#take(read, node, hints.mergedWith(key, store.get(key)), owner);
+      return;
+    }
+    const { owners: replicas, epoch } = placement;
+    const message = { kind: "READ", request: id, key, replicas, n: read.quorum.n, epoch } as const;
+    fx.send(standIn, { ...message, insteadOf: owner }, about);
+  }
+
+  #answerMyself(fx: ReplicationEffects, read: PendingRead): void {
+    const { node, store } = this.#at;
+    if (read.placement.owners.includes(node) && !read.failed.includes(node)) {
+      this.#take(read, node, store.get(read.request.key));
+    }
+    this.#settle(fx, read);
+  }
+
+  /** Stores an answer. Returns false when this node had answered before. */
+  #take(read: PendingRead, node: NodeId, state: KeyState, insteadOf?: NodeId): boolean {
+    const { store } = this.#at;
+    const { key } = read.request;
+    const known = read.answers.find((each) => each.node === node);
+    if (known && read.askAt === null) return false;
+    if (known) known.state = store.merge(key, known.state, state);
+    else read.answers.push(insteadOf === undefined ? { node, state } : { node, state, insteadOf });
+    read.state = store.merge(key, read.state, state);
+    if (insteadOf === undefined) succeeded(read, node);
+    else {
+      const standIn = read.standIns.find((each) => each.node === node && each.owner === insteadOf);
+      if (standIn) standIn.status = "answered";
+    }
+    return true;
+  }
+
+  /** Answers the client as soon as the result is certain. Ends the read when it waits for no other node. */
+  #settle(fx: ReplicationEffects, read: PendingRead): void {
+    if (!read.replied) this.#tryToAnswer(fx, read);
+    if (!read.replied || !isOver(read) || !this.#reads.get(read.request.id)) return;
+    this.#reads.delete(read);
+    this.#finish(fx, read);
+  }
+
+  #tryToAnswer(fx: ReplicationEffects, read: PendingRead): void {
+    const { store, operations } = this.#at;
+    const atLeast = Math.max(read.needed, read.holdersNeeded);
+    if (read.goOn !== undefined) {
+      const isReady =
+        answered(read) >= read.needed && (haveAllSpoken(read) || fx.now >= this.#halfTime(read));
+      if (isReady || isHopeless(read)) this.#goOn(fx, read);
+      return;
+    }
+    if (isHopeless(read, atLeast)) {
+      this.#early.delete(read);
+      answer(fx, read, tooFewReached(read, atLeast));
+      return;
+    }
+    if (answered(read) < read.needed || !this.#isAllowed(fx, read)) return;
+    if (read.holdersNeeded > 0 && !this.#isWrittenBack(fx, read)) return;
+    const state = read.chosen ?? read.state;
+    const { id, op, key } = read.request;
+    if (!keepsSiblings(store.strategyOf(key))) this.#takeInMyself(fx, read, state);
+    const found = valueRead(store.behaviour(key).values(state));
+    const item = operations.append(id, op, key, found, fx.clock, fx.now);
+    read.hash = item.hash;
+    fx.logged(item);
+    answer(fx, read, success(read, state, this.#at, fx.clock));
+  }
+
+  /** This node takes in what it has found, also when it does not own the key and was not asked itself. */
+  #goOn(fx: ReplicationEffects, read: PendingRead): void {
+    const { node, store } = this.#at;
+    read.replied = true;
+    repairAnswer(fx, this.#at, read, { node, state: store.get(read.request.key) }, read.state);
+    read.goOn!(fx, read, answered(read) >= read.needed);
+  }
+
+  /**
+   * Merges the result into this node's own copy. The client will send the context of this answer with its next write,
+   * and the coordinator must know everything that it covers.
+   */
+  #takeInMyself(fx: ReplicationEffects, read: PendingRead, state: KeyState): void {
+    const own = read.answers.find(({ node, insteadOf }) => node === this.#at.node && insteadOf === undefined);
+    if (own) repairAnswer(fx, this.#at, read, own, state);
+  }
+
+  /** Returns false when the result is older than what the client has seen. The read is then repeated. */
+  #isAllowed(fx: ReplicationEffects, read: PendingRead): boolean {
+    const { request, state } = read;
+    const { key, session } = request;
+    const isCausal = request.consistency === "causal" && session !== undefined;
+    const forgotten = isCausal ? merge(read.forgotten, this.#at.store.forgotten(key)) : emptyClock;
+    const { view } = this.#at;
+    const hasLeft = (each: NodeId) => !view.ring.nodes.includes(each);
+    if (!isCausal || sessionAllows(session, key, state, forgotten, hasLeft)) {
+      this.#early.delete(read);
+      return true;
+    }
+    if (read.askAt === null) {
+      fx.rare.reached("a causal read came too early");
+      this.#early.wait(read, fx.now);
+    }
+    return false;
+  }
+
+  #askAgain(fx: ReplicationEffects, read: PendingRead): void {
+    if (this.#early.isOverFor(read, fx.now)) {
+      this.#reads.delete(read);
+      this.#giveUp(fx, read);
+      this.#finish(fx, read);
+      return;
+    }
+    read.failed = read.failed.filter((owner) => !this.#canAnswer(read.placement, owner));
+    this.#ask(fx, read);
+    this.#early.wait(read, fx.now);
+    this.#answerMyself(fx, read);
+  }
+
+  /** True when enough owners hold the answer. Owners that answered with less get it, but only once. */
+  #isWrittenBack(fx: ReplicationEffects, read: PendingRead): boolean {
+    read.chosen ??= read.state;
+    let holders = 0;
+    for (const each of read.answers) {
+      if (!each.isSent && this.#isBehindChosen(read, each)) {
+        fx.rare.reached("a read written back");
+        repairAnswer(fx, this.#at, read, each, read.chosen);
+      }
+      const counts = each.insteadOf !== undefined || read.placement.owners.includes(each.node);
+      if (counts && !this.#isBehindChosen(read, each)) holders += 1;
+    }
+    return holders >= read.holdersNeeded;
+  }
+
+  #isBehindChosen({ request, chosen }: PendingRead, { state }: Answer): boolean {
+    return chosen !== null && this.#at.store.merge(request.key, state, chosen) !== state;
+  }
+
+  #isBehind(read: PendingRead, node: NodeId): boolean {
+    return read.answers.some((each) => each.node === node && this.#isBehindChosen(read, each));
+  }
+
+  #giveUp(fx: ReplicationEffects, read: PendingRead): void {
+    if (read.goOn !== undefined) return this.#goOn(fx, read);
+    const { requestTimeout } = this.#at.config;
+    const { needed, holdersNeeded, chosen, answers } = read;
+    if (read.askAt !== null) {
+      fx.rare.reached("a causal read given up");
+      const message =
+        "No reachable replica has all writes that this session has seen: try again, or wait longer (at most the request time-out). If this continues while all replicas are up, the writes were lost or forgotten long ago: begin a new session.";
+      answer(fx, read, failure(read, "not_yet", message));
+      return;
+    }
+    fx.rare.reached("a request timed out");
+    const holders = answers.filter((each) => !this.#isBehindChosen(read, each)).length;
+    const outcome = chosen
+      ? timedOut(read, holders, holdersNeeded, "owners that hold what it found", requestTimeout)
+      : timedOut(read, answered(read), needed, "replies (r)", requestTimeout);
+    answer(fx, read, outcome);
+  }
+
+  /**
+   * The client has its answer, and all owners have answered or failed. Owners with an older state now get the merged
+   * one.
+   */
+  #finish(fx: ReplicationEffects, read: PendingRead): void {
+    this.#early.delete(read);
+    if (this.#at.config.readRepair === "off" || fx.rare.buggify("read repair left out")) return;
+    for (const each of read.answers) repairAnswer(fx, this.#at, read, each, read.state);
+  }
+}
+
+/** True when nobody who was asked may still answer, stand-ins included. */
+const haveAllSpoken = (read: PendingRead): boolean =>
+  isOver(read) && read.standIns.every(({ status }) => status !== "asked");
+
+/** True when all owners have answered or failed. */
+function isOver({ placement: { owners }, successful, failed }: PendingRead): boolean {
+  if (successful.length === owners.length) return true;
+  return failed.length > 0 && owners.every((owner) => successful.includes(owner) || failed.includes(owner));
+}

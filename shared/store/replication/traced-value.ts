@@ -1,0 +1,22 @@
+/**
+ * Values in events. A short value is included completely. A long one is replaced by its beginning and a digest, which
+ * still show whether two values are equal. So a recorded session can be checked.
+ */
+import { sha256Hex } from "../../text/sha256.ts";
+
+/** Longest value that is included completely in the events of its request and reply. */
+const tracedValueMax = 200;
+
+const shownChars = 150;
+
+export const isTracedWhole = (value: string) => value.length <= tracedValueMax;
+
+/**
+ * Returns a short value unchanged. The text for a long value is longer than any short value, so the two are never
+ * equal.
+ */
+export function tracedValue(value: string): string {
+  if (isTracedWhole(value)) return value;
+  const digest = sha256Hex(value);
+  return `${value.slice(0, shownChars).toWellFormed()}… (${value.length} characters, SHA-256 ${digest})`;
+}

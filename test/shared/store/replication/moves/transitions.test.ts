@@ -1,0 +1,23 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { asNodeId } from "../../../../../shared/ids.ts";
+import { assertTransition, transitions } from "../../../../../shared/store/replication/moves/transitions.ts";
+
+it("the diagram in the manual shows each change of phase in the table, and no other", () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/ring-phases.md"), "utf8");
+  const drawn = [...page.matchAll(/^ +(\w+) [-=]+>\|(.+)\| (\w+)$/gm)].flatMap(([, from, reasons, to]) =>
+    reasons!.split(", ").map((reason) => `${from} to ${to}: ${reason}`),
+  );
+  const allowed = Object.entries(transitions).flatMap(([reason, edges]) =>
+    Object.entries(edges).flatMap(([from, to]) => (from === to ? [] : `${from} to ${to}: ${reason}`)),
+  );
+  expect(drawn.sort()).toEqual(allowed.sort());
+});
+
+it("a transition needs the phase and the reason that the table names", () => {
+  const node = asNodeId("A");
+  expect(() => assertTransition(node, "joining", "serving", "bootstrap")).not.toThrow();
+  expect(() => assertTransition(node, "left", "serving", "bootstrap")).toThrow("from left to serving");
+  expect(() => assertTransition(node, "joining", "serving", "owners agreed")).toThrow('"owners agreed"');
+});
