@@ -16,8 +16,8 @@ const allowed: Record<string, readonly string[]> = {
   "shared/store/ring": ["shared/ids.ts", "shared/text"],
   "shared/store/merkle": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
   "shared/trace": ["shared/mutable.ts", "shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
-  "shared/causes": ["shared/ids.ts", "shared/text", "shared/trace", "shared/checks"],
-  "shared/story": [
+  "shared/trace/causes": ["shared/ids.ts", "shared/text", "shared/trace", "shared/checks"],
+  "shared/pictures/story": [
     "shared/memoise.ts",
     "shared/mutable.ts",
     "shared/ids.ts",
@@ -25,7 +25,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/clock",
     "shared/trace",
   ],
-  "shared/sketch": [
+  "shared/pictures/sketch": [
     "shared/random.ts",
     "shared/mutable.ts",
     "shared/ids.ts",
@@ -34,9 +34,9 @@ const allowed: Record<string, readonly string[]> = {
     "shared/trace",
     "shared/contract",
   ],
-  "shared/slides": [
-    "shared/causes/work.ts",
-    "shared/sketch",
+  "shared/pictures/slides": [
+    "shared/trace/causes/work.ts",
+    "shared/pictures/sketch",
     "shared/memoise.ts",
     "shared/ids.ts",
     "shared/text",
@@ -45,22 +45,27 @@ const allowed: Record<string, readonly string[]> = {
     "shared/store/ring",
     "shared/store/merkle",
     "shared/store/membership",
-    "shared/story",
+    "shared/pictures/story",
     "shared/scenario",
     "shared/simulation",
     "shared/contract",
   ],
-  "shared/handouts": [
+  "shared/pictures/handouts": [
     "shared/ids.ts",
     "shared/text",
     "shared/trace",
-    "shared/story",
-    "shared/slides",
-    "shared/export",
+    "shared/pictures/story",
+    "shared/pictures/slides",
+    "shared/formats/export",
     "shared/contract",
   ],
-  "shared/divergence": ["shared/ids.ts", "shared/store/ring", "shared/store/merkle", "shared/trace"],
-  "shared/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
+  "shared/trace/store/divergence": [
+    "shared/ids.ts",
+    "shared/store/ring",
+    "shared/store/merkle",
+    "shared/trace",
+  ],
+  "shared/trace/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
   "shared/store/membership": [
     "shared/ids.ts",
     "shared/fields.ts",
@@ -129,18 +134,18 @@ const allowed: Record<string, readonly string[]> = {
     "shared/clock",
     "shared/trace",
   ],
-  "shared/export": [
+  "shared/formats/export": [
     "shared/text",
     "shared/trace",
-    "shared/story",
-    "shared/slides/wrap.ts",
+    "shared/pictures/story",
+    "shared/pictures/slides/wrap.ts",
     "shared/scenario",
-    "shared/sketch",
+    "shared/pictures/sketch",
     "shared/checks",
     "shared/contract",
     "shared/ids.ts",
   ],
-  "shared/import": [
+  "shared/formats/import": [
     "shared/mutable.ts",
     "shared/memoise.ts",
     "shared/scenario/recognise.ts",
@@ -149,11 +154,11 @@ const allowed: Record<string, readonly string[]> = {
     "shared/clock",
     "shared/trace",
     "shared/contract",
-    "shared/export",
-    "shared/page",
-    "shared/sketch",
+    "shared/formats/export",
+    "shared/formats/html-page",
+    "shared/pictures/sketch",
   ],
-  "shared/page": ["shared/clock", "shared/trace", "shared/contract"],
+  "shared/formats/html-page": ["shared/clock", "shared/trace", "shared/contract"],
   "shared/scenario": [
     "shared/store/strong/operations.ts",
     "shared/memoise.ts",
@@ -185,7 +190,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/checks",
     "shared/scenario",
   ],
-  "shared/saved-scenario": [
+  "shared/scenario/from-session": [
     "shared/ids.ts",
     "shared/fields.ts",
     "shared/text",
@@ -214,11 +219,11 @@ const allowed: Record<string, readonly string[]> = {
     "shared/trace",
     "shared/store/membership",
     "shared/store/replication",
-    "shared/divergence",
+    "shared/trace/store/divergence",
     "shared/scenario",
     "shared/contract",
   ],
-  "shared/simulated-lab": [
+  "shared/lab/simulated": [
     "shared/ids.ts",
     "shared/fields.ts",
     "shared/buggify.ts",

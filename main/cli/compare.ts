@@ -1,7 +1,7 @@
 /** `lightcone compare`: the differences between two runs, step by step. */
 import { join } from "node:path";
 import { Command, Option } from "commander";
-import { finish } from "../../shared/causes/work.ts";
+import { finish } from "../../shared/trace/causes/work.ts";
 import {
   type Both,
   compareRuns,
@@ -12,9 +12,9 @@ import {
   type Row,
   sides,
   summaryOf,
-} from "../../shared/compare/comparison.ts";
-import type { Change } from "../../shared/compare/likeness.ts";
-import { type PairedRun, pairs } from "../../shared/compare/pairs.ts";
+} from "../../shared/trace/compare/comparison.ts";
+import type { Change } from "../../shared/trace/compare/likeness.ts";
+import { type PairedRun, pairs } from "../../shared/trace/compare/pairs.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";

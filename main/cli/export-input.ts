@@ -1,7 +1,7 @@
 /** Finds the session that `lightcone export` reads. A scenario is simulated for it, and a sketch is imported. */
 import { basename, join, resolve } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
-import { isSketch } from "../../shared/import/sketch.ts";
+import { isSketch } from "../../shared/formats/import/sketch.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";

@@ -3,7 +3,7 @@ import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { PictureFormatName, SessionPart } from "../../shared/contract/transfer.ts";
-import type { Handout } from "../../shared/handouts/handout.ts";
+import type { Handout } from "../../shared/pictures/handouts/handout.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import type { SessionFile } from "../lab/session-file.ts";
 import { builtRenderer } from "../transfer/viewer.ts";

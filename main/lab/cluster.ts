@@ -7,12 +7,12 @@
  */
 import { setTimeout as wait } from "node:timers/promises";
 import { type LabState, type Pace, restingLink } from "../../shared/contract/state.ts";
-import { LinkTable } from "../../shared/lab/links.ts";
-import { Network } from "../../shared/lab/network.ts";
-import { Pacer } from "../../shared/lab/pacer.ts";
-import { Readiness } from "../../shared/lab/readiness.ts";
-import { RuleTable } from "../../shared/lab/rules.ts";
-import { Stamps } from "../../shared/lab/stamps.ts";
+import { LinkTable } from "../../shared/lab/network/links.ts";
+import { Network } from "../../shared/lab/network/network.ts";
+import { Pacer } from "../../shared/lab/network/pacer.ts";
+import { Readiness } from "../../shared/lab/store/readiness.ts";
+import { RuleTable } from "../../shared/lab/network/rule-table.ts";
+import { Stamps } from "../../shared/lab/store/stamps.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import type { LabCluster } from "../../shared/lab/types.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";

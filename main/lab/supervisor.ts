@@ -26,14 +26,14 @@ import { sharedTime } from "../time.ts";
 import type { LabToNode, NodeToLab } from "../worker/control.ts";
 import type { Roster } from "./cluster-record.ts";
 import { Guard } from "./guard.ts";
-import type { LinkTable } from "../../shared/lab/links.ts";
+import type { LinkTable } from "../../shared/lab/network/links.ts";
 import { ManagedNode, type NodeOwner, type NodePlace } from "./managed-node.ts";
 import { newestLife } from "./node-files.ts";
 import { type HeldPort, holdPorts, holdPortsAgain, loopback } from "./ports.ts";
 import { problemOfFolders } from "../files/folder-names.ts";
 import { childProcessHost, type NodeCommand, type NodeExit } from "./process-host.ts";
 import type { Recorder } from "./recorder.ts";
-import type { RuleTable } from "../../shared/lab/rules.ts";
+import type { RuleTable } from "../../shared/lab/network/rule-table.ts";
 import type { StoragePlace } from "./storage-files.ts";
 
 export interface ClusterSettings {

@@ -1,6 +1,6 @@
 /** Reads a scenario from a user's file. */
 import { parseScenario } from "../../shared/scenario/parse.ts";
-import { ScenarioError } from "../../shared/scenario/parse/problem.ts";
+import { ScenarioError } from "../../shared/text/settings/problem.ts";
 import {
   clusterFileAdvice,
   hasScenarioEnding,

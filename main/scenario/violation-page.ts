@@ -1,5 +1,5 @@
 /** The page that a violated run leaves. It opens at the proof, with a note for each violated expectation. */
-import { pageEventsMax } from "../../shared/page/blocks.ts";
+import { pageEventsMax } from "../../shared/formats/html-page/blocks.ts";
 import { noAnnotations, noteLengthMax } from "../../shared/contract/annotations.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";

@@ -1,5 +1,5 @@
 /** Names the files that people try to import and that are not texts, by their first bytes. */
-import { ownTrace, picture } from "../../shared/import/foreign.ts";
+import { ownTrace, picture } from "../../shared/formats/import/foreign.ts";
 
 const signs: readonly (readonly [RegExp, string])[] = [
   [/^(\x89PNG\r\n|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP)/s, picture],

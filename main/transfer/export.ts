@@ -2,8 +2,8 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
-import { needsOrder, writers } from "../../shared/export/writers.ts";
-import { type FormatName, isPictureFormat } from "../../shared/handouts/formats.ts";
+import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
+import { type FormatName, isPictureFormat } from "../../shared/pictures/handouts/formats.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import type { SessionFile } from "../lab/session-file.ts";
 import { pageOf } from "./page-file.ts";

@@ -7,13 +7,13 @@ import {
   type Handout,
   handoutOf,
   type HandoutWish,
-} from "../../shared/handouts/handout.ts";
-import type { Press } from "../../shared/handouts/press.ts";
+} from "../../shared/pictures/handouts/handout.ts";
+import type { Press } from "../../shared/pictures/handouts/press.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
-import { playChanges } from "../../shared/slides/changes.ts";
-import { deckOf } from "../../shared/slides/deck.ts";
-import type { Deck } from "../../shared/slides/types.ts";
+import { playChanges } from "../../shared/pictures/slides/changes.ts";
+import { deckOf } from "../../shared/pictures/slides/deck.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import type { SessionFile } from "../lab/session-file.ts";
 import { readPart } from "./part.ts";
 import type { Report } from "./recording.ts";

@@ -4,17 +4,17 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
-import { readPage, unpackedBytesMax } from "../../shared/import/page.ts";
-import type { InputFile } from "../../shared/import/problems.ts";
-import { Room } from "../../shared/import/room.ts";
+import { readPage, unpackedBytesMax } from "../../shared/formats/import/page.ts";
+import type { InputFile } from "../../shared/formats/import/problems.ts";
+import { Room } from "../../shared/formats/import/room.ts";
 import {
   blockEvents,
   blockTypes,
   type PageAbout,
   pageEventsMax,
   pageVersion,
-} from "../../shared/page/blocks.ts";
-import { toColumns } from "../../shared/page/columns.ts";
+} from "../../shared/formats/html-page/blocks.ts";
+import { toColumns } from "../../shared/formats/html-page/columns.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { markupOf } from "../../shared/text/escape.ts";

@@ -2,8 +2,8 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { InputFile, Problems } from "../../shared/import/problems.ts";
-import { tooLarge } from "../../shared/import/room.ts";
+import type { InputFile, Problems } from "../../shared/formats/import/problems.ts";
+import { tooLarge } from "../../shared/formats/import/room.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { headOf, TextError, textOf } from "../files/text.ts";
 import { binaryKind } from "./binary.ts";

@@ -7,7 +7,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
-import { blocksAtOnce, blockTypes } from "../../shared/page/blocks.ts";
+import { blocksAtOnce, blockTypes } from "../../shared/formats/html-page/blocks.ts";
 import { readText } from "../files/text.ts";
 
 /** The built window lies beside the built programs. */

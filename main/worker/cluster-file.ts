@@ -28,9 +28,9 @@ import {
   strategySchema,
 } from "../../shared/store/replication/settings.ts";
 import { consistencyByPrefix } from "../../shared/store/replication/strong-settings.ts";
-import { parseText } from "../../shared/scenario/parse/document.ts";
-import { ScenarioError } from "../../shared/scenario/parse/problem.ts";
-import { shaped } from "../../shared/scenario/parse/shape.ts";
+import { parseText } from "../../shared/text/settings/document.ts";
+import { ScenarioError } from "../../shared/text/settings/problem.ts";
+import { shaped } from "../../shared/text/settings/shape.ts";
 import { OptionsError, readOptionText, replicationTyped } from "./options.ts";
 
 /** The file's words for the levels of acknowledgement. */

@@ -4,9 +4,9 @@
  */
 import type { LinkCounts, LinkSettings } from "../../shared/contract/state.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
-import type { ActiveRule } from "../../shared/scenario/rules.ts";
+import type { ActiveRule } from "../../shared/lab/network/rules.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import type { PaceMessage } from "../../shared/lab/pacer.ts";
+import type { PaceMessage } from "../../shared/lab/network/pacer.ts";
 
 export type LabToNode =
   /**

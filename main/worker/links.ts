@@ -11,7 +11,7 @@
  */
 import type { Latency, LinkCounts, LinkSettings } from "../../shared/contract/state.ts";
 import { restingLink } from "../../shared/contract/state.ts";
-import type { Travel } from "../../shared/lab/pacer.ts";
+import type { Travel } from "../../shared/lab/network/pacer.ts";
 
 export type LossReason = "blocked" | "loss";
 

@@ -21,8 +21,8 @@ import {
   replicationDefaults,
   settingsSchema,
 } from "../../shared/store/replication/settings.ts";
-import { sentence } from "../../shared/scenario/parse/problem.ts";
-import { shaped, shown } from "../../shared/scenario/parse/shape.ts";
+import { sentence } from "../../shared/text/settings/problem.ts";
+import { shaped, shown } from "../../shared/text/settings/shape.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { nameMeant, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";

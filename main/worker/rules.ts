@@ -5,7 +5,7 @@
  * nor sent: it goes on when the lab ends the rule or the clog, and is lost with the process. Later messages can
  * overtake one that is delayed or held, which is the purpose of such rules.
  */
-import { type ActiveRule, type RuledMessage, RuleSet } from "../../shared/scenario/rules.ts";
+import { type ActiveRule, type RuledMessage, RuleSet } from "../../shared/lab/network/rules.ts";
 
 export interface RulesOwner<Item> {
   /** This node: the sender of everything that passes here. */

@@ -1,5 +1,5 @@
 /** The colours of nodes and values, for styles. */
-import { nodeTone, type NodeTone, type ValueTone } from "../../shared/story/tones.ts";
+import { nodeTone, type NodeTone, type ValueTone } from "../../shared/pictures/story/tones.ts";
 import { useLab } from "./store.ts";
 
 export interface Colour {

@@ -1,6 +1,6 @@
 /** The key that timeline, cluster, ring and Merkle diff all show. */
 import { create } from "zustand";
-import { latestKey, recentKeys } from "../../shared/story/requests.ts";
+import { latestKey, recentKeys } from "../../shared/pictures/story/requests.ts";
 import { usePointed } from "./pointed.ts";
 import { labStore, type LabStore, useLab } from "./store.ts";
 

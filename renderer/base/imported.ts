@@ -1,8 +1,8 @@
 /** Whether the open session is another program's, and which of its traces the window follows. */
 import { useMemo } from "react";
 import { create } from "zustand";
-import { guessedInCone } from "../../shared/causes/guesses.ts";
-import { isForeign } from "../../shared/story/steps.ts";
+import { guessedInCone } from "../../shared/trace/causes/guesses.ts";
+import { isForeign } from "../../shared/pictures/story/steps.ts";
 import { firstTrace } from "../../shared/trace/highlights.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { hasTimes } from "../../shared/trace/times.ts";

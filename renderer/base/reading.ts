@@ -1,5 +1,5 @@
 import type { LabConnection } from "../../shared/contract/contract.ts";
-import { ledgerOf } from "../../shared/divergence/ledger.ts";
+import { ledgerOf } from "../../shared/trace/store/divergence/ledger.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound, type Opening } from "../../shared/trace/history.ts";

@@ -3,7 +3,7 @@
  * all lessons would take seconds, so test/assets/slides.test.ts keeps their shapes in thumbnails.json.
  */
 import { useEffect, useState } from "react";
-import type { Shape } from "../../shared/story/picture/shapes.ts";
+import type { Shape } from "../../shared/pictures/story/picture/shapes.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";
 import styles from "./catalogue.module.css";
 

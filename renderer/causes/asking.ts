@@ -1,9 +1,9 @@
 /** The explanation that the panel Why shows. It stays while somebody follows its links, which change the selection. */
 import { create } from "zustand";
-import { eventsIn, type Explanation, Inquiry } from "../../shared/causes/explanation.ts";
-import { momentOf } from "../../shared/causes/moment.ts";
-import { explainPath } from "../../shared/causes/path.ts";
-import { questionsAbout } from "../../shared/causes/questions.ts";
+import { eventsIn, type Explanation, Inquiry } from "../../shared/trace/causes/explanation.ts";
+import { momentOf } from "../../shared/trace/causes/moment.ts";
+import { explainPath } from "../../shared/trace/causes/path.ts";
+import { questionsAbout } from "../../shared/trace/causes/questions.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvents } from "../base/show-event.ts";
 import { labStore, type LabStore } from "../base/store.ts";

@@ -1,6 +1,6 @@
 import { CircleHelp, Route } from "lucide-react";
 import { useMemo } from "react";
-import { questionsAbout, questionTitles } from "../../shared/causes/questions.ts";
+import { questionsAbout, questionTitles } from "../../shared/trace/causes/questions.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { runCommand } from "../base/commands.ts";

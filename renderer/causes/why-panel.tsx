@@ -1,8 +1,8 @@
 /** The answer to a "why": the question, its cause in one sentence, and the chain of events that proves it. */
 import { CircleHelp, Copy, List, LocateFixed, RefreshCw } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { eventsIn, type Explanation, type Sentence } from "../../shared/causes/explanation.ts";
-import { findingsOf, type Question } from "../../shared/causes/questions.ts";
+import { eventsIn, type Explanation, type Sentence } from "../../shared/trace/causes/explanation.ts";
+import { findingsOf, type Question } from "../../shared/trace/causes/questions.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { timeWords } from "../../shared/trace/times.ts";

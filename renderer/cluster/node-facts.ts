@@ -1,6 +1,6 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { groupOfKey, groupsOf, leadWords } from "../../shared/trace/raft/groups.ts";
+import { groupOfKey, groupsOf, leadWords } from "../../shared/trace/store/raft/groups.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import { type Doubt, doubtsAbout, doubtText } from "./beliefs.ts";
 import { type Held, heldBy, strongHeldBy } from "./held.ts";

@@ -1,10 +1,10 @@
 /** The keys that cluster and ring show, and their versions on each node. */
 import { useEffect, useMemo, useReducer } from "react";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
-import { copiesAt, type KeyCopies } from "../../shared/trace/copies.ts";
+import { copiesAt, type KeyCopies } from "../../shared/trace/store/copies.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { type StrongVersion, strongVersions } from "../../shared/trace/raft/versions.ts";
+import { type StrongVersion, strongVersions } from "../../shared/trace/store/raft/versions.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { usePointed } from "../base/pointed.ts";

@@ -1,7 +1,7 @@
 import { Columns2 } from "lucide-react";
 import { useEffect, useState } from "react";
-import { type Side, sides } from "../../shared/compare/comparison.ts";
-import { pairs } from "../../shared/compare/pairs.ts";
+import { type Side, sides } from "../../shared/trace/compare/comparison.ts";
+import { pairs } from "../../shared/trace/compare/pairs.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

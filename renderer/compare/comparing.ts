@@ -6,8 +6,8 @@ import {
   type Comparison,
   type DifferenceKind,
   type Row,
-} from "../../shared/compare/comparison.ts";
-import type { Pair, PairedRun } from "../../shared/compare/pairs.ts";
+} from "../../shared/trace/compare/comparison.ts";
+import type { Pair, PairedRun } from "../../shared/trace/compare/pairs.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { History } from "../../shared/trace/history.ts";
 import { inSlices } from "../base/slices.ts";

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { useEffect } from "react";
-import { type DifferenceKind, sides, summaryOf } from "../../shared/compare/comparison.ts";
+import { type DifferenceKind, sides, summaryOf } from "../../shared/trace/compare/comparison.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { registerCommands, type WindowCommand } from "../base/commands.ts";
 import { Aloud } from "../base/ui/aloud.tsx";

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from "react";
-import { isStep, type Row, rowsOfKind, type Side, sides } from "../../shared/compare/comparison.ts";
-import { valuesOf } from "../../shared/compare/likeness.ts";
+import { isStep, type Row, rowsOfKind, type Side, sides } from "../../shared/trace/compare/comparison.ts";
+import { valuesOf } from "../../shared/trace/compare/likeness.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Link } from "../base/ui/event-parts.tsx";

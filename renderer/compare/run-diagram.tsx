@@ -1,8 +1,8 @@
 import { SquareArrowOutUpRight } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
-import type { Side } from "../../shared/compare/comparison.ts";
-import { frameAround } from "../../shared/compare/frame.ts";
-import { valuesOf } from "../../shared/compare/likeness.ts";
+import type { Side } from "../../shared/trace/compare/comparison.ts";
+import { frameAround } from "../../shared/trace/compare/frame.ts";
+import { valuesOf } from "../../shared/trace/compare/likeness.ts";
 import { showEvent } from "../base/show-event.ts";
 import { Button } from "../base/ui/button.tsx";
 import { openSession } from "../scenarios/open.ts";

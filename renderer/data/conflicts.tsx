@@ -1,5 +1,5 @@
 import { GitFork } from "lucide-react";
-import type { Loss } from "../../shared/trace/copies.ts";
+import type { Loss } from "../../shared/trace/store/copies.ts";
 import type { ModelConflict, SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

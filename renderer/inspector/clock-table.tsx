@@ -1,7 +1,7 @@
 /** The vector clocks of one or two events, with a column for each node. */
 import type { ReactNode } from "react";
-import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/story/numbering.ts";
-import type { Story } from "../../shared/story/types.ts";
+import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
+import type { Story } from "../../shared/pictures/story/types.ts";
 import { toldApart } from "../../shared/text/told-apart.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { colourOf, useNodeColours } from "../base/colours.ts";

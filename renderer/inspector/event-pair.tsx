@@ -1,7 +1,7 @@
 /** Compares two selected events in one sentence and a table of their clocks. */
-import { pairWords } from "../../shared/causes/pair.ts";
-import { ownCounter, showsOwnCounters } from "../../shared/story/numbering.ts";
-import { relationOf } from "../../shared/story/order.ts";
+import { pairWords } from "../../shared/trace/causes/pair.ts";
+import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
+import { relationOf } from "../../shared/pictures/story/order.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { timeOrder } from "../../shared/trace/history.ts";
 import { laneName } from "../../shared/trace/sketched.ts";

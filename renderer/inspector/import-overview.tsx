@@ -1,6 +1,6 @@
 /** The inspector of an imported session while nothing is selected: what happened in the trace, and the other traces. */
 import { useState } from "react";
-import { explainFailure } from "../../shared/causes/failure.ts";
+import { explainFailure } from "../../shared/trace/causes/failure.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { failuresIn, guessedIn } from "../../shared/trace/highlights.ts";
 import type { History } from "../../shared/trace/history.ts";

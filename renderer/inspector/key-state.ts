@@ -1,13 +1,13 @@
 /** What each node holds of a key, and one or two sentences on whether they agree. */
-import { whyApart } from "../../shared/causes/apart.ts";
+import { whyApart } from "../../shared/trace/causes/apart.ts";
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
-import { type ValueTone, valueTones } from "../../shared/story/tones.ts";
+import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
-import { copiesAt, type KeyCopies, type Write } from "../../shared/trace/copies.ts";
+import { copiesAt, type KeyCopies, type Write } from "../../shared/trace/store/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { groupOfKey } from "../../shared/trace/raft/groups.ts";
-import { type StrongVersion, strongVersions, versionAt } from "../../shared/trace/raft/versions.ts";
+import { groupOfKey } from "../../shared/trace/store/raft/groups.ts";
+import { type StrongVersion, strongVersions, versionAt } from "../../shared/trace/store/raft/versions.ts";
 
 interface Holding {
   readonly node: string;

@@ -15,7 +15,7 @@ import { ClockTable } from "./clock-table.tsx";
 import { EventList } from "./event-list.tsx";
 import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
-import { requestOf } from "../../shared/trace/raft/flow.ts";
+import { requestOf } from "../../shared/trace/store/raft/flow.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
 import { ImportNotes } from "./import-notes.tsx";
 

@@ -1,7 +1,7 @@
 /** An event as the timeline shows it, so that the inspector uses the same words, colour and clock. */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { ValueTone } from "../../shared/story/tones.ts";
-import type { Mark, Story } from "../../shared/story/types.ts";
+import type { ValueTone } from "../../shared/pictures/story/tones.ts";
+import type { Mark, Story } from "../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { isWritten } from "../../shared/trace/imported.ts";

@@ -1,11 +1,11 @@
 import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
-import { conflictWords } from "../../shared/causes/conflict-words.ts";
-import { eventsIn, Inquiry, type Sentence } from "../../shared/causes/explanation.ts";
-import { momentOf } from "../../shared/causes/moment.ts";
+import { conflictWords } from "../../shared/trace/causes/conflict-words.ts";
+import { eventsIn, Inquiry, type Sentence } from "../../shared/trace/causes/explanation.ts";
+import { momentOf } from "../../shared/trace/causes/moment.ts";
 import { asKey } from "../../shared/ids.ts";
-import { pairsOf, proofOf } from "../../shared/trace/conflict.ts";
-import { copiesAt } from "../../shared/trace/copies.ts";
+import { pairsOf, proofOf } from "../../shared/trace/store/conflict.ts";
+import { copiesAt } from "../../shared/trace/store/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { versionWords } from "../../shared/trace/version-words.ts";
 import { useAskedWhy } from "../base/chosen-key.ts";

@@ -1,6 +1,6 @@
 import { CircleCheck, GitFork, TriangleAlert } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
-import type { Copy, KeyCopies, Write } from "../../shared/trace/copies.ts";
+import type { Copy, KeyCopies, Write } from "../../shared/trace/store/copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";

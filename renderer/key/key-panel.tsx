@@ -1,7 +1,7 @@
 import { KeyRound } from "lucide-react";
 import { useMemo, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
-import { copiesAt, type KeyCopies } from "../../shared/trace/copies.ts";
+import { copiesAt, type KeyCopies } from "../../shared/trace/store/copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -15,7 +15,7 @@ import { CopiesTable } from "./copies-table.tsx";
 import styles from "./key.module.css";
 import { useOwners } from "../base/use-owners.ts";
 import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
-import { strongVersions } from "../../shared/trace/raft/versions.ts";
+import { strongVersions } from "../../shared/trace/store/raft/versions.ts";
 import { StrongCopies } from "./strong-copies.tsx";
 
 /** One key on all its replicas, at the moment of the cursor. */

@@ -1,6 +1,6 @@
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { groupOfKey, groupsOf } from "../../shared/trace/raft/groups.ts";
-import { type StrongVersion, versionAt } from "../../shared/trace/raft/versions.ts";
+import { groupOfKey, groupsOf } from "../../shared/trace/store/raft/groups.ts";
+import { type StrongVersion, versionAt } from "../../shared/trace/store/raft/versions.ts";
 import { labStore } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import styles from "./key.module.css";

@@ -1,6 +1,6 @@
 /** The first minute: an invitation, and three short cards that run on the live cluster. */
 import { ArrowRight, CircleAlert, X } from "lucide-react";
-import { latestKey } from "../../shared/story/requests.ts";
+import { latestKey } from "../../shared/pictures/story/requests.ts";
 import { isSimulated, lacksCluster, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";

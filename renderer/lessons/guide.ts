@@ -3,7 +3,7 @@ import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import { Ring } from "../../shared/store/ring/ring.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { flowOf } from "../../shared/trace/flow.ts";
+import { flowOf } from "../../shared/trace/store/flow.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 

@@ -1,9 +1,9 @@
 /** The lists beside the large tree: the pair, the keys that differ, and the comparisons so far. */
 import { useState } from "react";
-import type { Focus } from "../../shared/divergence/focus.ts";
-import type { Pair } from "../../shared/divergence/placement.ts";
+import type { Focus } from "../../shared/trace/store/divergence/focus.ts";
+import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
 import { asNodeId, type TimeMs } from "../../shared/ids.ts";
-import { type Exchange, exchangesAt } from "../../shared/trace/exchange.ts";
+import { type Exchange, exchangesAt } from "../../shared/trace/store/exchange.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

@@ -1,8 +1,8 @@
 /** The button that shows a repair on demand: it makes two replicas differ, and then has them compare. */
 import { useState } from "react";
-import { keptApartIn } from "../../shared/divergence/kept-apart.ts";
-import type { Focus } from "../../shared/divergence/focus.ts";
-import type { Pair } from "../../shared/divergence/placement.ts";
+import { keptApartIn } from "../../shared/trace/store/divergence/kept-apart.ts";
+import type { Focus } from "../../shared/trace/store/divergence/focus.ts";
+import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { obstacleOf } from "./scene.ts";

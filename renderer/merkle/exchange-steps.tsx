@@ -1,7 +1,7 @@
 /** Steps through the messages of one comparison, with a sentence for each and the cost so far. */
 import { LocateFixed, Pause, Play, SkipBack, SkipForward, StepBack, StepForward } from "lucide-react";
 import { useEffect, useEffectEvent, useState } from "react";
-import type { Exchange } from "../../shared/trace/exchange.ts";
+import type { Exchange } from "../../shared/trace/store/exchange.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";

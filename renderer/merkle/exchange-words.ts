@@ -1,8 +1,8 @@
 /** The messages and the outcome of a comparison, in words. */
-import { mendDuring } from "../../shared/divergence/focus.ts";
-import type { Carrier } from "../../shared/divergence/ledger.ts";
+import { mendDuring } from "../../shared/trace/store/divergence/focus.ts";
+import type { Carrier } from "../../shared/trace/store/divergence/ledger.ts";
 import { number, texts } from "../../shared/trace/detail.ts";
-import { type Exchange, type ExchangeMessage, foundIn, isHeard } from "../../shared/trace/exchange.ts";
+import { type Exchange, type ExchangeMessage, foundIn, isHeard } from "../../shared/trace/store/exchange.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { bytesText, plural } from "../base/words.ts";
 

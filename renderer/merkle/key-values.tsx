@@ -1,11 +1,11 @@
 /** The key at the end of the way, with the values of both nodes and the direction of the repair. */
 import { MoveHorizontal, MoveLeft, MoveRight } from "lucide-react";
 import { useMemo } from "react";
-import type { Focus } from "../../shared/divergence/focus.ts";
-import { dotsOf, ledgerOf } from "../../shared/divergence/ledger.ts";
+import type { Focus } from "../../shared/trace/store/divergence/focus.ts";
+import { dotsOf, ledgerOf } from "../../shared/trace/store/divergence/ledger.ts";
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
-import { type ValueTone, valueTones } from "../../shared/story/tones.ts";
-import { copiesAt, type KeyCopies } from "../../shared/trace/copies.ts";
+import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
+import { copiesAt, type KeyCopies } from "../../shared/trace/store/copies.ts";
 import { lowerBound } from "../../shared/trace/history.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
 import { colourOf } from "../base/colours.ts";

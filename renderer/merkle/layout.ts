@@ -1,5 +1,5 @@
 /** The places of the twigs and of the box of values, for any depth of the tree and any size of the view. */
-import type { Level } from "../../shared/divergence/levels.ts";
+import type { Level } from "../../shared/trace/store/divergence/levels.ts";
 
 export interface Room {
   readonly width: number;

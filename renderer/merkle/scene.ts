@@ -1,10 +1,16 @@
 /** The scene of the Merkle diff: the levels that are drawn, how far a comparison has come, and the two sentences. */
-import type { PairDiff } from "../../shared/divergence/differences.ts";
-import { type Focus, isUnderLoad, mendDuring } from "../../shared/divergence/focus.ts";
-import { comparedLevels, keysBelow, type Level, levelsOf, openFrom } from "../../shared/divergence/levels.ts";
-import type { Pair } from "../../shared/divergence/placement.ts";
+import type { PairDiff } from "../../shared/trace/store/divergence/differences.ts";
+import { type Focus, isUnderLoad, mendDuring } from "../../shared/trace/store/divergence/focus.ts";
+import {
+  comparedLevels,
+  keysBelow,
+  type Level,
+  levelsOf,
+  openFrom,
+} from "../../shared/trace/store/divergence/levels.ts";
+import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
 import { asKey } from "../../shared/ids.ts";
-import { type Exchange, foundIn, treesAfter } from "../../shared/trace/exchange.ts";
+import { type Exchange, foundIn, treesAfter } from "../../shared/trace/store/exchange.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { pairName } from "../base/nodes.ts";

@@ -1,6 +1,6 @@
 /** Both trees as one drawing: equal branches small and grey, the differing way loud, and the values at its end. */
 import type { ReactNode } from "react";
-import type { Level, Twig } from "../../shared/divergence/levels.ts";
+import type { Level, Twig } from "../../shared/trace/store/divergence/levels.ts";
 import { shortName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";

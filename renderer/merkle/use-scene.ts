@@ -1,9 +1,9 @@
 /** What the Merkle diff shows at the cursor, with a comparison slowed down so that it can be followed. */
 import { useEffect, useState } from "react";
-import { type Focus, focusAt, type Wishes } from "../../shared/divergence/focus.ts";
-import { isSamePair, type Pair } from "../../shared/divergence/placement.ts";
+import { type Focus, focusAt, type Wishes } from "../../shared/trace/store/divergence/focus.ts";
+import { isSamePair, type Pair } from "../../shared/trace/store/divergence/placement.ts";
 import type { Key } from "../../shared/ids.ts";
-import { type Exchange, exchangeOf } from "../../shared/trace/exchange.ts";
+import { type Exchange, exchangeOf } from "../../shared/trace/store/exchange.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { useLab } from "../base/store.ts";

@@ -10,8 +10,13 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
-import { blockEvents, blocksAtOnce, blockTypes, type PageAbout } from "../../shared/page/blocks.ts";
-import { type Columns, fromColumns } from "../../shared/page/columns.ts";
+import {
+  blockEvents,
+  blocksAtOnce,
+  blockTypes,
+  type PageAbout,
+} from "../../shared/formats/html-page/blocks.ts";
+import { type Columns, fromColumns } from "../../shared/formats/html-page/columns.ts";
 import { pageStorage } from "../base/page-storage.ts";
 import { showToast } from "../base/toasts.ts";
 

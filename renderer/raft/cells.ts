@@ -1,5 +1,5 @@
 /** Which entries of a group's logs are drawn, and the state of each. */
-import { matchOf, type RaftMember, termAt } from "../../shared/trace/raft/state.ts";
+import { matchOf, type RaftMember, termAt } from "../../shared/trace/store/raft/state.ts";
 
 /**
  * The indexes for at most `room` columns, rising; null stands for indexes that are left out. The end and the commit

@@ -1,6 +1,6 @@
 /** A log as a row of cells that show their terms, as in the figures of the Raft paper. */
 import { Toolbar } from "radix-ui";
-import { type RaftMember, termAt } from "../../shared/trace/raft/state.ts";
+import { type RaftMember, termAt } from "../../shared/trace/store/raft/state.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { cellState, cellWords } from "./cells.ts";
 import styles from "./raft.module.css";

@@ -1,7 +1,7 @@
 import { Crown, Ellipsis } from "lucide-react";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import type { RaftGroup } from "../../shared/trace/raft/groups.ts";
-import type { RaftMember } from "../../shared/trace/raft/state.ts";
+import type { RaftGroup } from "../../shared/trace/store/raft/groups.ts";
+import type { RaftMember } from "../../shared/trace/store/raft/state.ts";
 import { actionEntries } from "../actions/act.ts";
 import { memberEntries } from "../actions/raft-actions.ts";
 import { Aloud } from "../base/ui/aloud.tsx";

@@ -1,6 +1,6 @@
 import { ChevronDown, Crown } from "lucide-react";
 import { useState } from "react";
-import { groupOfKey, groupsOf, type RaftGroup, rangeWords } from "../../shared/trace/raft/groups.ts";
+import { groupOfKey, groupsOf, type RaftGroup, rangeWords } from "../../shared/trace/store/raft/groups.ts";
 import { perform } from "../actions/act.ts";
 import { groupActions, memberActions } from "../actions/raft-actions.ts";
 import { labStore, useLab } from "../base/store.ts";

@@ -1,7 +1,7 @@
 /** The state of a Raft group and of its members, in words. */
 import { listed } from "../../shared/text/listed.ts";
-import type { RaftGroup } from "../../shared/trace/raft/groups.ts";
-import { nodeOf, type RaftMember } from "../../shared/trace/raft/state.ts";
+import type { RaftGroup } from "../../shared/trace/store/raft/groups.ts";
+import { nodeOf, type RaftMember } from "../../shared/trace/store/raft/state.ts";
 import { plural } from "../base/words.ts";
 
 const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;

@@ -1,7 +1,7 @@
 /** The Raft groups in words. Each has a position on the ring, from which the ring chooses its voters. */
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { groupsOf, rangeWords } from "../../shared/trace/raft/groups.ts";
-import { nodeOf } from "../../shared/trace/raft/state.ts";
+import { groupsOf, rangeWords } from "../../shared/trace/store/raft/groups.ts";
+import { nodeOf } from "../../shared/trace/store/raft/state.ts";
 
 export function LeaderList({ model }: { readonly model: SessionModel }) {
   return groupsOf(model).map(({ number, leader, configuration }) => (

@@ -1,6 +1,6 @@
 /** Draws the scene of the ring. It is hidden from screen readers, which get the same in words. */
 import { Crown } from "lucide-react";
-import { nodeTone } from "../../shared/story/tones.ts";
+import { nodeTone } from "../../shared/pictures/story/tones.ts";
 import { type Colour, colourOf } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";

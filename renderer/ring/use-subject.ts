@@ -5,7 +5,7 @@ import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
 import { Ring } from "../../shared/store/ring/ring.ts";
 import { ringKeyOf } from "../../shared/store/strong/charter.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { groupsOf } from "../../shared/trace/raft/groups.ts";
+import { groupsOf } from "../../shared/trace/store/raft/groups.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";

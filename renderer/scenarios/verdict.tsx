@@ -7,7 +7,7 @@ import { plural } from "../base/words.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./verdict.module.css";
 import { verdictTitles, verdictWords } from "./words.ts";
-import { explainVerdict } from "../../shared/causes/verdict.ts";
+import { explainVerdict } from "../../shared/trace/causes/verdict.ts";
 import { inquiryOf, showExplanation } from "../causes/asking.ts";
 
 const icons: Record<ExpectationResult["verdict"], LucideIcon> = {

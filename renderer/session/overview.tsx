@@ -1,8 +1,8 @@
 /** The whole session in one strip: its requests, its faults and failures, and the part that the timeline shows. */
 import { useMemo } from "react";
 import type { TimeMs } from "../../shared/ids.ts";
-import { requestsBetween } from "../../shared/story/requests.ts";
-import { isForeign } from "../../shared/story/steps.ts";
+import { requestsBetween } from "../../shared/pictures/story/requests.ts";
+import { isForeign } from "../../shared/pictures/story/steps.ts";
 import { bands } from "../../shared/trace/bands.ts";
 import { countBetween, type Density } from "../../shared/trace/density.ts";
 import { failuresIn } from "../../shared/trace/highlights.ts";

@@ -1,9 +1,9 @@
 /** Reads the files that the site can open as recordings. Nothing in them is ever run. */
 import { LabError } from "../../shared/contract/errors.ts";
-import { isPage, packedBlocksOf, readPage, unpackedBytesMax } from "../../shared/import/page.ts";
-import type { InputFile } from "../../shared/import/problems.ts";
-import type { ImportedSession } from "../../shared/import/session.ts";
-import { isSketch, readSketch } from "../../shared/import/sketch.ts";
+import { isPage, packedBlocksOf, readPage, unpackedBytesMax } from "../../shared/formats/import/page.ts";
+import type { InputFile } from "../../shared/formats/import/problems.ts";
+import type { ImportedSession } from "../../shared/formats/import/session.ts";
+import { isSketch, readSketch } from "../../shared/formats/import/sketch.ts";
 import { textOf } from "../base/bytes.ts";
 import { unpack } from "./packing.ts";
 

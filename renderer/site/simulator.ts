@@ -1,6 +1,6 @@
 /** Reads and simulates scenarios. The site loads this file when the first one is played. */
 import { texts } from "virtual:site/texts";
-import type { Work } from "../../shared/causes/work.ts";
+import type { Work } from "../../shared/trace/causes/work.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, stepAt } from "../../shared/contract/runs.ts";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";

@@ -1,9 +1,9 @@
 /** The commands of the place Sketch, for its buttons, keys and the palette. */
 import example from "../../assets/sketches/crossing-messages.sketch?raw";
 import { pictureFormatNames } from "../../shared/contract/transfer.ts";
-import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
-import { withClocks, withLane } from "../../shared/sketch/edit.ts";
-import { clockKinds } from "../../shared/sketch/types.ts";
+import { formats, isInstalledFormat } from "../../shared/formats/export/formats.ts";
+import { withClocks, withLane } from "../../shared/pictures/sketch/edit.ts";
+import { clockKinds } from "../../shared/pictures/sketch/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { editor } from "./editor/editor.ts";
 import { startExercise, useExercise } from "./exercise/store.ts";

@@ -1,5 +1,5 @@
 /** Opens and saves a sketch as a text file. */
-import { parseSketch } from "../../shared/sketch/parse.ts";
+import { parseSketch } from "../../shared/pictures/sketch/parse.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { textOf } from "../base/bytes.ts";
 import { saveFile } from "../base/save.ts";

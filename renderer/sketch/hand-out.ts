@@ -1,11 +1,11 @@
 /** Presents and exports what the place shows: the sketch, or the exercise. */
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { ExportFormatName } from "../../shared/contract/transfer.ts";
-import { formats } from "../../shared/export/formats.ts";
+import { formats } from "../../shared/formats/export/formats.ts";
 import type { PictureFormatName } from "../../shared/contract/transfer.ts";
-import { isError, parseSketch } from "../../shared/sketch/parse.ts";
-import { sketchDeck } from "../../shared/slides/sketch/deck.ts";
-import { runOf, type SketchRun } from "../../shared/slides/sketch/diagram.ts";
+import { isError, parseSketch } from "../../shared/pictures/sketch/parse.ts";
+import { sketchDeck } from "../../shared/pictures/slides/sketch/deck.ts";
+import { runOf, type SketchRun } from "../../shared/pictures/slides/sketch/diagram.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { fetchExport, sendImport } from "../base/transfer.ts";

@@ -1,8 +1,8 @@
 /** What the text says now, and the sketch that the picture shows. */
 import { create } from "zustand";
-import { isError, parseSketch } from "../../shared/sketch/parse.ts";
-import type { Item, Problem } from "../../shared/sketch/types.ts";
-import { runOf, type SketchRun } from "../../shared/slides/sketch/diagram.ts";
+import { isError, parseSketch } from "../../shared/pictures/sketch/parse.ts";
+import type { Item, Problem } from "../../shared/pictures/sketch/types.ts";
+import { runOf, type SketchRun } from "../../shared/pictures/slides/sketch/diagram.ts";
 import { useSketch } from "./store.ts";
 
 interface Parsed {

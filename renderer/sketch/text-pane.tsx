@@ -1,8 +1,8 @@
 /** The left side of the place: files, the editor, and the notation. */
 import { ChevronDown, FilePlus, FolderOpen, Lightbulb } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
-import { linesOf } from "../../shared/sketch/read.ts";
-import { parseSketch } from "../../shared/sketch/parse.ts";
+import { linesOf } from "../../shared/pictures/sketch/read.ts";
+import { parseSketch } from "../../shared/pictures/sketch/parse.ts";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { usedPointer } from "../base/pointer-focus.ts";
 import { labStore, useLab } from "../base/store.ts";

@@ -1,7 +1,7 @@
 /** Present and Export in the top bar, while the place is Sketch. The place registers their commands when it is loaded. */
 import { FileImage, FileText, Globe, Image, Microscope, Shapes } from "lucide-react";
 import { exportFormatNames } from "../../shared/contract/transfer.ts";
-import { formats, isInstalledFormat } from "../../shared/export/formats.ts";
+import { formats, isInstalledFormat } from "../../shared/formats/export/formats.ts";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

@@ -3,7 +3,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 
-export { deckOf } from "../../shared/slides/deck.ts";
+export { deckOf } from "../../shared/pictures/slides/deck.ts";
 
 export const hasDeck = ({ kind, text, file }: Source): boolean =>
   kind === "sketch" || hasSlides(parseScenario(text, file));

@@ -1,7 +1,7 @@
 /** Behind the last slide: it says that this is the end, and offers the ways on. */
 import { ArrowRight, RotateCcw } from "lucide-react";
 import { useEffect } from "react";
-import type { Deck } from "../../shared/slides/types.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { useStudio, watchScenarios } from "../scenarios/studio.ts";

@@ -1,5 +1,5 @@
 /** The ways into the player and out of it. A recording with slides needs none of them: see recording.ts. */
-import type { Deck } from "../../shared/slides/types.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { labStore } from "../base/store.ts";
 import { startRun, useStudio } from "../scenarios/studio.ts";

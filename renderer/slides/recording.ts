@@ -1,7 +1,7 @@
 /** Gives each recording that has slides its deck, wherever it was opened. */
 import type { Source } from "../../shared/contract/source.ts";
-import type { ChangedRun } from "../../shared/slides/lesson-deck.ts";
-import type { Deck } from "../../shared/slides/types.ts";
+import type { ChangedRun } from "../../shared/pictures/slides/lesson-deck.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { drawn } from "../base/idle.ts";
 import { inSlices } from "../base/slices.ts";
 import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
@@ -37,7 +37,7 @@ function makeDeck({ deckOf }: Decks, source: Source, changes: readonly ChangedRu
 /** The simulator is loaded behind the first slide, and works in slices, so that the clicker goes on. */
 async function addChanges(decks: Decks, source: Source, signal: AbortSignal): Promise<void> {
   await drawn();
-  const { playingChanges } = await import("../../shared/slides/changes.ts");
+  const { playingChanges } = await import("../../shared/pictures/slides/changes.ts");
   const changes = await inSlices(playingChanges(source), signal, () => undefined);
   if (changes !== null) makeDeck(decks, source, changes);
 }

@@ -1,8 +1,8 @@
 /** One slide, scaled to its room. */
 import { type MouseEvent, useEffect, useMemo } from "react";
-import { drawSlide, sizeFor } from "../../shared/slides/draw-slide.ts";
-import type { Deck } from "../../shared/slides/types.ts";
-import type { Box, Shape, Target } from "../../shared/story/picture/shapes.ts";
+import { drawSlide, sizeFor } from "../../shared/pictures/slides/draw-slide.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
+import type { Box, Shape, Target } from "../../shared/pictures/story/picture/shapes.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";
 import { choose, select } from "./moves.ts";

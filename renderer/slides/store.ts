@@ -1,7 +1,7 @@
 /** The deck that is played, and what the person has done in it. The lab's store says whether it is in sight. */
 import { create } from "zustand";
 import type { Source } from "../../shared/contract/source.ts";
-import type { Deck } from "../../shared/slides/types.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import type { History } from "../../shared/trace/history.ts";
 
 /** Lessons that the clicker goes through, one after the other. */

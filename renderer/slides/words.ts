@@ -1,5 +1,5 @@
 /** What the player says about a deck. */
-import type { Deck } from "../../shared/slides/types.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import type { Slides } from "./store.ts";
 
 /** "Causality, lesson 2 of 7". Null outside of a path. */

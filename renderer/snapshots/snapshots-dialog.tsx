@@ -2,7 +2,7 @@ import { Camera } from "lucide-react";
 import { type ReactNode, useEffect } from "react";
 import { epochOfSnapshot, isRestoring, type SnapshotSummary } from "../../shared/contract/snapshots.ts";
 import { listed } from "../../shared/text/listed.ts";
-import { cutsIn } from "../../shared/trace/cuts.ts";
+import { cutsIn } from "../../shared/trace/store/cuts.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";

@@ -6,7 +6,7 @@ import type { Density } from "../../shared/trace/density.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { evenScale, type Scale } from "../../shared/trace/waits.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { walkSentence } from "../../shared/causes/walk.ts";
+import { walkSentence } from "../../shared/trace/causes/walk.ts";
 import { Engine, type EngineInput } from "./engine.ts";
 import { attachGestures, type Edits, type Hands } from "./gestures.ts";
 import { Signs } from "./legend.tsx";

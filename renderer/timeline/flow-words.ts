@@ -1,10 +1,10 @@
 /** Describes how a request went. */
 import { listed } from "../../shared/text/listed.ts";
-import type { Leg, RequestFlow } from "../../shared/trace/flow.ts";
+import type { Leg, RequestFlow } from "../../shared/trace/store/flow.ts";
 import { duration } from "../base/words.ts";
 import { text } from "../../shared/trace/detail.ts";
 import type { History } from "../../shared/trace/history.ts";
-import type { StrongFlow, StrongStep } from "../../shared/trace/raft/flow.ts";
+import type { StrongFlow, StrongStep } from "../../shared/trace/store/raft/flow.ts";
 
 /** One sentence with the result of the request and the nodes whose answers decided it. */
 export function flowWords(flow: RequestFlow): string {

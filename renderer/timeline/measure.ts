@@ -1,5 +1,5 @@
 /** The words of the ruler between two events. */
-import { surestWay } from "../../shared/causes/guesses.ts";
+import { surestWay } from "../../shared/trace/causes/guesses.ts";
 import { duration } from "../../shared/text/time.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import { isTimed } from "../../shared/trace/times.ts";

@@ -8,7 +8,7 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { Track, Tracks } from "./tracks.ts";
 import type { View } from "./types.ts";
-import { requestOf } from "../../shared/trace/raft/flow.ts";
+import { requestOf } from "../../shared/trace/store/raft/flow.ts";
 
 export type Direction = "previous" | "next" | "cause" | "effect";
 

@@ -1,5 +1,5 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
-import { nodeTone } from "../../shared/story/tones.ts";
+import { nodeTone } from "../../shared/pictures/story/tones.ts";
 import { toldApart } from "../../shared/text/told-apart.ts";
 import { partitionIn, type Row, scrollBarPx } from "./layout.ts";
 import { sideOf } from "../../shared/trace/sides.ts";

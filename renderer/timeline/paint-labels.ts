@@ -14,9 +14,9 @@ import type { Picture } from "./paint.ts";
 import type { Row } from "./layout.ts";
 import type { Mark } from "./scene.ts";
 import { pxOf } from "./view.ts";
-import { raftLabel } from "../../shared/trace/raft/sentences.ts";
+import { raftLabel } from "../../shared/trace/store/raft/sentences.ts";
 import { ribbonsIn } from "./paint-roles.ts";
-import { startsWithLog } from "../../shared/trace/raft/role-spans.ts";
+import { startsWithLog } from "../../shared/trace/store/raft/role-spans.ts";
 import { failedWords, writtenWords } from "../../shared/trace/written.ts";
 
 export interface ClockPart {

@@ -1,5 +1,5 @@
 /** Paints who leads Raft in which term, and who asks for votes, as a ribbon along the lane. */
-import { roleSpans } from "../../shared/trace/raft/role-spans.ts";
+import { roleSpans } from "../../shared/trace/store/raft/role-spans.ts";
 import type { Row } from "./layout.ts";
 import { pxOfTime } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";

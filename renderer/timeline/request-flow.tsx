@@ -1,11 +1,11 @@
 import type { RequestId } from "../../shared/ids.ts";
-import { flowOf, type Leg, type RequestFlow } from "../../shared/trace/flow.ts";
+import { flowOf, type Leg, type RequestFlow } from "../../shared/trace/store/flow.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Section } from "../base/ui/event-parts.tsx";
 import { fateOf, fateWords, flowWords, legWords, stepFate, strongFlowWords } from "./flow-words.ts";
 import styles from "./request-flow.module.css";
-import { type StrongFlow, strongFlowOf, type StrongStep } from "../../shared/trace/raft/flow.ts";
+import { type StrongFlow, strongFlowOf, type StrongStep } from "../../shared/trace/store/raft/flow.ts";
 
 interface FlowProps {
   readonly history: History;

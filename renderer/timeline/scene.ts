@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
-import { type Cuts, cutsIn } from "../../shared/trace/cuts.ts";
+import { type Cuts, cutsIn } from "../../shared/trace/store/cuts.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type Operation, type RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, programOrder } from "../../shared/trace/history.ts";

@@ -1,5 +1,5 @@
 /** The style values that a canvas needs, read from the custom properties of the theme. */
-import { type NodeTone, nodeTones } from "../../shared/story/tones.ts";
+import { type NodeTone, nodeTones } from "../../shared/pictures/story/tones.ts";
 
 export interface TimelineTokens {
   readonly bg: string;

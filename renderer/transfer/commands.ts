@@ -1,7 +1,7 @@
 /** The commands for exports and imports, for keys, menus and the palette. */
 import { exportFormatNames, pictureFormatNames } from "../../shared/contract/transfer.ts";
-import { isInstalledFormat } from "../../shared/export/formats.ts";
-import { allFormats, type FormatName, slideFormats } from "../../shared/handouts/formats.ts";
+import { isInstalledFormat } from "../../shared/formats/export/formats.ts";
+import { allFormats, type FormatName, slideFormats } from "../../shared/pictures/handouts/formats.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { isSessionInFront, type LabStore } from "../base/store.ts";
 import { openTransferDialog } from "../base/transfer-dialog.ts";

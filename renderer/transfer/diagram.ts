@@ -1,12 +1,12 @@
 /** Saves the story that the timeline shows as a diagram for paper. */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
-import { diagramOf, type DiagramSource } from "../../shared/handouts/diagram/diagram.ts";
-import { type Lettering, textSvg } from "../../shared/handouts/drawing.ts";
-import type { Handout } from "../../shared/handouts/handout.ts";
-import { pngOf } from "../../shared/handouts/png.ts";
-import type { Sheet } from "../../shared/handouts/sheet.ts";
+import { diagramOf, type DiagramSource } from "../../shared/pictures/handouts/diagram/diagram.ts";
+import { type Lettering, textSvg } from "../../shared/pictures/handouts/drawing.ts";
+import type { Handout } from "../../shared/pictures/handouts/handout.ts";
+import { pngOf } from "../../shared/pictures/handouts/png.ts";
+import type { Sheet } from "../../shared/pictures/handouts/sheet.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { Story } from "../../shared/story/types.ts";
+import type { Story } from "../../shared/pictures/story/types.ts";
 import { useAnnotations } from "../base/annotations.ts";
 import { labStore } from "../base/store.ts";
 import style from "../base/tokens.css?raw";

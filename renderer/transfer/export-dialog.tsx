@@ -5,8 +5,13 @@ import {
   type PictureFormatName,
   pictureFormatNames,
 } from "../../shared/contract/transfer.ts";
-import { type Format, isInstalledFormat } from "../../shared/export/formats.ts";
-import { allFormats, type FormatName, isPictureFormat, slideFormats } from "../../shared/handouts/formats.ts";
+import { type Format, isInstalledFormat } from "../../shared/formats/export/formats.ts";
+import {
+  allFormats,
+  type FormatName,
+  isPictureFormat,
+  slideFormats,
+} from "../../shared/pictures/handouts/formats.ts";
 import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";

@@ -6,9 +6,9 @@ import {
   type Handout,
   handoutOf,
   type HandoutWish,
-} from "../../shared/handouts/handout.ts";
-import type { Press } from "../../shared/handouts/press.ts";
-import type { Deck } from "../../shared/slides/types.ts";
+} from "../../shared/pictures/handouts/handout.ts";
+import type { Press } from "../../shared/pictures/handouts/press.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { fileNameOf } from "../../shared/text/escape.ts";
 import style from "../base/tokens.css?raw";
 import { rasterise } from "./rasterise.ts";

@@ -1,7 +1,7 @@
 /** Saves the slides of a deck as files. It needs no lab. */
-import type { HandoutWish } from "../../shared/handouts/handout.ts";
+import type { HandoutWish } from "../../shared/pictures/handouts/handout.ts";
 import type { PictureFormatName } from "../../shared/contract/transfer.ts";
-import type { Deck } from "../../shared/slides/types.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -39,7 +39,7 @@ export function saveRecordedSlides(format: PictureFormatName, options: SlideOpti
   const { deck, source, history } = useSlides.getState().recorded!;
   const withChanges = async () => {
     const { deckOf } = await import("../slides/decks.ts");
-    const { playChanges } = await import("../../shared/slides/changes.ts");
+    const { playChanges } = await import("../../shared/pictures/slides/changes.ts");
     return deckOf(source, history!, playChanges(source))!;
   };
   // The player simulates the changes behind the first slides, and may not have them yet.

@@ -2,8 +2,8 @@
  * Records what the timeline paints, as SVG with real paths and text. It takes the place of the drawing methods of a real
  * canvas context. That context still keeps the styles, resolves colours and measures text.
  */
-import { pathRecorder, type Rect, rectData, short } from "../../shared/handouts/path.ts";
-import { type Attributes, element, svgFile, textElement } from "../../shared/handouts/svg.ts";
+import { pathRecorder, type Rect, rectData, short } from "../../shared/pictures/handouts/path.ts";
+import { type Attributes, element, svgFile, textElement } from "../../shared/pictures/handouts/svg.ts";
 
 function fillOf({ fillStyle, globalAlpha }: CanvasRenderingContext2D): Attributes {
   return { fill: fillStyle as string, "fill-opacity": globalAlpha < 1 && globalAlpha };

@@ -1,7 +1,7 @@
 /** The handlers of commands, and the check of their parameters. The installed lab and the site both use them. */
 import type { z } from "zod";
-import { sentence } from "../scenario/parse/problem.ts";
-import { shaped } from "../scenario/parse/shape.ts";
+import { sentence } from "../text/settings/problem.ts";
+import { shaped } from "../text/settings/shape.ts";
 import { type CommandName, type CommandParams, type CommandResults, commandSchemas } from "./contract.ts";
 import { LabError } from "./errors.ts";
 

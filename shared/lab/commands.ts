@@ -1,10 +1,10 @@
 /** The handlers of the commands that work on any running cluster, real or simulated. */
 import { LabError } from "../contract/errors.ts";
 import type { Handlers } from "../contract/handlers.ts";
-import { allowComparison, makeDiffer } from "./differ.ts";
-import { networkHandlers } from "./network-commands.ts";
+import { allowComparison, makeDiffer } from "./store/differ.ts";
+import { networkHandlers } from "./network/network-commands.ts";
 import { nodeHandlers } from "./node-commands.ts";
-import { raftHandlers } from "./raft-commands.ts";
+import { raftHandlers } from "./store/raft-commands.ts";
 import type { DataRequest, LabCluster } from "./types.ts";
 
 const done: Record<string, never> = {};

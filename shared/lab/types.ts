@@ -1,5 +1,5 @@
 /**
- * A cluster as the commands of the contract see it. `main/lab` has one of real processes, and `shared/simulated-lab`
+ * A cluster as the commands of the contract see it. `main/lab` has one of real processes, and `shared/lab/simulated`
  * one on virtual time. The modules of this folder work on both.
  */
 import type { CommandResults, DataAnswer, LabEvents } from "../contract/contract.ts";
@@ -7,7 +7,7 @@ import type { ClockStoreKind, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
 import type { Consistency, Expected, Quorum } from "../store/replication/types.ts";
 import type { LabEventDetails } from "../trace/names.ts";
-import type { Network } from "./network.ts";
+import type { Network } from "./network/network.ts";
 import type { Tempo } from "./tempo.ts";
 import type { UndoStack } from "./undo.ts";
 

@@ -1,8 +1,8 @@
 /** Changes one thing in a lesson: the scenario of one of its `changes`. */
-import type { ParsedText } from "./parse/document.ts";
-import { type Problem, ScenarioError } from "./parse/problem.ts";
+import type { ParsedText } from "../text/settings/document.ts";
+import { type Problem, ScenarioError } from "../text/settings/problem.ts";
 import { runProblems } from "./parse/sense.ts";
-import { shaped } from "./parse/shape.ts";
+import { shaped } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 
 type Container = Record<string, unknown>;

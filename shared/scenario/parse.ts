@@ -1,12 +1,12 @@
 /** Reads a scenario file. */
 import { changed } from "./change.ts";
-import { type ParsedText, parseText } from "./parse/document.ts";
-import { type Problem, ScenarioError } from "./parse/problem.ts";
+import { type ParsedText, parseText } from "../text/settings/document.ts";
+import { type Problem, ScenarioError } from "../text/settings/problem.ts";
 import { sensible } from "./parse/sense.ts";
-import { shaped } from "./parse/shape.ts";
+import { shaped } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 
-export { ScenarioError } from "./parse/problem.ts";
+export { ScenarioError } from "../text/settings/problem.ts";
 
 /**
  * Parses the scenario in `text`. Throws a ScenarioError for the first problem in the file: one sentence with `fileName`

@@ -5,7 +5,7 @@
 import type { NodeId } from "../ids.ts";
 import { asksForRaft, strongSettingsOf } from "../store/replication/strong-settings.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../trace/event.ts";
-import type { RaftEventDetails } from "../trace/raft-names.ts";
+import type { RaftEventDetails } from "../trace/store/raft-names.ts";
 import type { Scenario } from "./schema.ts";
 
 export type RaftEvent = {

@@ -1,5 +1,5 @@
 /** Lists the labels that the slides of a scenario name, each with its place in the file. */
-import type { Path } from "./parse/problem.ts";
+import type { Path } from "../text/settings/problem.ts";
 import type { Scenario } from "./schema.ts";
 import type { ShotOptions } from "./schema/slides.ts";
 

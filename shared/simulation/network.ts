@@ -13,7 +13,7 @@ import type { NodeId } from "../ids.ts";
 import { lostEvent } from "../store/replica/lost-event.ts";
 import type { OutgoingMessage } from "../store/replica/types.ts";
 import { disagreement } from "../store/replication/agreement.ts";
-import type { Decision } from "../scenario/rules.ts";
+import type { Decision } from "../lab/network/rules.ts";
 import type { SimulatedHost } from "./host.ts";
 import { Link, type LinkSettings, type Sent } from "./links.ts";
 import type { Streams } from "./streams.ts";

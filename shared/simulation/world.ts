@@ -11,7 +11,7 @@ import { aboutMessage } from "../store/replica/describe.ts";
 import type { Emitted } from "../store/replica/types.ts";
 import type { FaultAction, NodeView } from "../scenario/run.types.ts";
 import { quorumOf } from "../scenario/quorum.ts";
-import { type ActiveRule, type Decision, RuleSet } from "../scenario/rules.ts";
+import { type ActiveRule, type Decision, RuleSet } from "../lab/network/rules.ts";
 import type { MessageRule, Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
 import { Clients } from "./clients.ts";

@@ -6,14 +6,14 @@
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import { isRecord, number, numbers, text, texts } from "./detail.ts";
-import { type Loss, lossOf } from "./copies.ts";
+import { type Loss, lossOf } from "./store/copies.ts";
 import { type Detail, type Json, labLane, type RecordedEvent } from "./event.ts";
 import type { Belief, ModelKey, ModelMove, ModelNode, SessionModel } from "./model.ts";
 import type { MemberStatus } from "./names.ts";
 import { foldNetwork, type NetworkState } from "./network.ts";
 import { isDown, turnOf } from "./processes.ts";
-import { foldSiblings, type SiblingsState } from "./siblings.ts";
-import { foldRaft, noRaft } from "./raft/state.ts";
+import { foldSiblings, type SiblingsState } from "./store/siblings.ts";
+import { foldRaft, noRaft } from "./store/raft/state.ts";
 
 type DataOp = "put" | "get" | "delete";
 

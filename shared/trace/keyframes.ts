@@ -14,8 +14,8 @@ import { copyOf, emptyState, fold, type State } from "./fold.ts";
 import { insertSorted, lowerBound, type Opening, timeOrder } from "./history.ts";
 import { isCut } from "./mismatch.ts";
 import { isDown, turnOf } from "./processes.ts";
-import { changesRole } from "./raft/role-spans.ts";
-import { numberIn } from "./raft/state.ts";
+import { changesRole } from "./store/raft/role-spans.ts";
+import { numberIn } from "./store/raft/state.ts";
 
 export interface Keyframe {
   /** A reader that has all events from this id on can continue from here. */

@@ -15,12 +15,12 @@
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, lowerBound, timeOrder } from "./history.ts";
-import type { Loss } from "./copies.ts";
+import type { Loss } from "./store/copies.ts";
 import { copyOf, emptyState, fold, rateWindowMs, type State } from "./fold.ts";
 import { unpack } from "./keyframes.ts";
 import type { MemberStatus } from "./names.ts";
-import { conflictsOf } from "./siblings.ts";
-import type { RaftState } from "./raft/state.ts";
+import { conflictsOf } from "./store/siblings.ts";
+import type { RaftState } from "./store/raft/state.ts";
 
 export type ModelNodeStatus = "starting" | "running" | "paused" | "stopped" | "killed" | "failed" | "removed";
 

@@ -1,5 +1,5 @@
 /** Describes each event in one sentence, for reading and for screen readers. */
-import { cutSentence } from "./cuts.ts";
+import { cutSentence } from "./store/cuts.ts";
 import { number, text, texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { listed } from "../text/listed.ts";
@@ -8,7 +8,7 @@ import { isWritten } from "./imported.ts";
 import { labSentence } from "./lab-sentences.ts";
 import { isSimulatedLab } from "./simulated.ts";
 import { duration } from "../text/time.ts";
-import { raftMeaning, raftSentence } from "./raft/sentences.ts";
+import { raftMeaning, raftSentence } from "./store/raft/sentences.ts";
 import { isSketched, sketchSentence } from "./sketched.ts";
 import { versionAt } from "./version-words.ts";
 import { writtenSentence } from "./written.ts";

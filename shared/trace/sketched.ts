@@ -1,5 +1,5 @@
 /**
- * The words of a session that was made from a sketch (../sketch/events.ts). Its lanes and messages have written names,
+ * The words of a session that was made from a sketch (../pictures/sketch/events.ts). Its lanes and messages have written names,
  * and its times mean nothing, so no sentence tells a duration.
  */
 import type { NodeId } from "../ids.ts";

@@ -1,5 +1,5 @@
 /** Names a version of a key as people know it: by its value. Its dot means nothing to them. */
-import type { Write } from "./copies.ts";
+import type { Write } from "./store/copies.ts";
 import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { type History, lowerBound } from "./history.ts";

@@ -1,11 +1,11 @@
 /** Checks that the events which an answer shows are those that its expectations are about. */
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { Run } from "../../shared/slides/shot.ts";
-import { stepOf } from "../../shared/story/steps.ts";
+import { Run } from "../../shared/pictures/slides/shot.ts";
+import { stepOf } from "../../shared/pictures/story/steps.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { History, timeOrder } from "../../shared/trace/history.ts";
-import { isReply, requestOf } from "../../shared/trace/raft/flow.ts";
+import { isReply, requestOf } from "../../shared/trace/store/raft/flow.ts";
 
 const textsIn = (value: unknown): unknown[] =>
   typeof value === "object" && value !== null ? Object.values(value).flatMap(textsIn) : [value];

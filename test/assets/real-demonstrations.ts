@@ -3,9 +3,9 @@ import { expect } from "vitest";
 import { runScenario } from "../../main/scenario/real-run.ts";
 import { strongSettingsOf } from "../../shared/store/replication/strong-settings.ts";
 import { type Scenario, scenarioSchema } from "../../shared/scenario/schema.ts";
-import { deckOf } from "../../shared/slides/deck.ts";
+import { deckOf } from "../../shared/pictures/slides/deck.ts";
 import { History } from "../../shared/trace/history.ts";
-import { wordsOn } from "../shared/slides/decks.ts";
+import { wordsOn } from "../shared/pictures/slides/decks.ts";
 import { complaints, demonstrations, sourceOf, textOf } from "./scenarios.ts";
 import { workerEntry } from "../entries.ts";
 

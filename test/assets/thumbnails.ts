@@ -1,6 +1,6 @@
 /** Makes the small picture of a lesson for the place Lessons: its answer without words, in thicker lines. */
-import type { Deck } from "../../shared/slides/types.ts";
-import { measure } from "../shared/slides/decks.ts";
+import type { Deck } from "../../shared/pictures/slides/types.ts";
+import { measure } from "../shared/pictures/slides/decks.ts";
 
 const rounded = (name: string, value: unknown) =>
   name === "target" ? undefined : typeof value === "number" && name !== "opacity" ? Math.round(value) : value;

@@ -1,7 +1,7 @@
 /** The sketches and questions of the manual are read as it says. */
 import { describe, expect, it } from "vitest";
 import { textOfFile } from "../guides/guide.ts";
-import { crossing, problems, sketchOf } from "../shared/sketch/sketches.ts";
+import { crossing, problems, sketchOf } from "../shared/pictures/sketch/sketches.ts";
 
 const page = textOfFile("docs/sketch.md");
 

@@ -3,7 +3,7 @@ import type { Emitted } from "../../../shared/store/replica/types.ts";
 import { nodeOfMember } from "../../../shared/store/strong/charter.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import type { NodeEventDetails } from "../../../shared/trace/names.ts";
-import type { RaftEventDetails } from "../../../shared/trace/raft-names.ts";
+import type { RaftEventDetails } from "../../../shared/trace/store/raft-names.ts";
 
 export interface Line {
   readonly text: string;

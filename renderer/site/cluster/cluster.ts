@@ -1,7 +1,7 @@
 /** The simulated cluster as a part of the site's lab: it gives it time, and keeps a bounded number of its events. */
 import type { Handlers } from "../../../shared/contract/handlers.ts";
 import type { LabState } from "../../../shared/contract/state.ts";
-import { SimulatedLab } from "../../../shared/simulated-lab/lab.ts";
+import { SimulatedLab } from "../../../shared/lab/simulated/lab.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { labClock } from "../../base/lab-clock.ts";
 import { labStore } from "../../base/store.ts";

@@ -1,6 +1,6 @@
 /** Colours the settings, comments, arrows and faults of a sketch. Names stay plain. */
 import { Decoration, MatchDecorator, ViewPlugin, type ViewUpdate } from "@codemirror/view";
-import { settings } from "../../../shared/sketch/notation.ts";
+import { settings } from "../../../shared/pictures/sketch/notation.ts";
 
 const beforeColon = "(?<=^[^:]*)";
 

@@ -1,9 +1,9 @@
 /** Offers the names that fit at the cursor: lanes, messages that are under way, events and settings. */
 import type { Completion, CompletionContext, CompletionResult } from "@codemirror/autocomplete";
-import { nameOf } from "../../../shared/sketch/names.ts";
-import { settings, spelled } from "../../../shared/sketch/notation.ts";
-import { parseSketch } from "../../../shared/sketch/parse.ts";
-import { clockKinds } from "../../../shared/sketch/types.ts";
+import { nameOf } from "../../../shared/pictures/sketch/names.ts";
+import { settings, spelled } from "../../../shared/pictures/sketch/notation.ts";
+import { parseSketch } from "../../../shared/pictures/sketch/parse.ts";
+import { clockKinds } from "../../../shared/pictures/sketch/types.ts";
 
 /** The text above the cursor's line, and below it. */
 interface Around {

@@ -21,7 +21,7 @@ import {
   type ViewUpdate,
 } from "@codemirror/view";
 import { create } from "zustand";
-import type { Problem } from "../../../shared/sketch/types.ts";
+import type { Problem } from "../../../shared/pictures/sketch/types.ts";
 import { editSketchText, sketchText, useSketch } from "../store.ts";
 import { colours } from "./colours.ts";
 import { complete } from "./completion.ts";

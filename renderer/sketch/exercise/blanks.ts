@@ -1,6 +1,6 @@
 /** The blank clocks of an exercise, with what the student wrote and what the last check said. */
-import { type Checked, checkClock } from "../../../shared/sketch/check.ts";
-import type { Item, Sketch } from "../../../shared/sketch/types.ts";
+import { type Checked, checkClock } from "../../../shared/pictures/sketch/check.ts";
+import type { Item, Sketch } from "../../../shared/pictures/sketch/types.ts";
 import { answersOf, type ExerciseStore } from "./store.ts";
 
 export interface Blank {

@@ -1,11 +1,11 @@
 /** An exercise: a diagram from a seed, whose clocks a student fills in. */
 import { ArrowLeft, Dices } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
-import { stampsOf, stampText } from "../../../shared/sketch/clocks.ts";
-import { exerciseOf, exerciseSizes } from "../../../shared/sketch/exercise.ts";
-import { parseSketch } from "../../../shared/sketch/parse.ts";
-import type { Sketch } from "../../../shared/sketch/types.ts";
-import { runOf } from "../../../shared/slides/sketch/diagram.ts";
+import { stampsOf, stampText } from "../../../shared/pictures/sketch/clocks.ts";
+import { exerciseOf, exerciseSizes } from "../../../shared/pictures/sketch/exercise.ts";
+import { parseSketch } from "../../../shared/pictures/sketch/parse.ts";
+import type { Sketch } from "../../../shared/pictures/sketch/types.ts";
+import { runOf } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import { Aloud } from "../../base/ui/aloud.tsx";
 import { Button } from "../../base/ui/button.tsx";
 import { Field, Input } from "../../base/ui/field.tsx";

@@ -1,8 +1,8 @@
 /** The diagram of an exercise. A field stands wherever the diagram would write a clock. */
 import { Check, X } from "lucide-react";
 import { useMemo } from "react";
-import { sketchDiagram, type SketchRun } from "../../../shared/slides/sketch/diagram.ts";
-import type { Point, Shape } from "../../../shared/story/picture/shapes.ts";
+import { sketchDiagram, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
+import type { Point, Shape } from "../../../shared/pictures/story/picture/shapes.ts";
 import { eventLabel } from "../picture/event-buttons.tsx";
 import type { Layout } from "../picture/layout.ts";
 import { Drawing, Stage } from "../picture/stage.tsx";

@@ -1,7 +1,7 @@
 /** The exercise and a student's answers. It is apart from the text of the sketch, which it never changes. */
 import { create } from "zustand";
-import { withClocks } from "../../../shared/sketch/edit.ts";
-import { exerciseOf, type ExerciseSize } from "../../../shared/sketch/exercise.ts";
+import { withClocks } from "../../../shared/pictures/sketch/edit.ts";
+import { exerciseOf, type ExerciseSize } from "../../../shared/pictures/sketch/exercise.ts";
 import { useSketch } from "../store.ts";
 
 export const askedClocks = ["lamport", "vector"] as const;

@@ -1,4 +1,4 @@
-import type { ClockKind } from "../../../shared/sketch/types.ts";
+import type { ClockKind } from "../../../shared/pictures/sketch/types.ts";
 import { WordChoice } from "../../base/ui/toggle.tsx";
 
 export const clockTitles: Readonly<Record<ClockKind, string>> = {

@@ -1,8 +1,8 @@
 /** A button over each event. They are one stop for the Tab key, and the arrow keys lead from one to the next. */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from "react";
-import { stampsOf, stampText } from "../../../shared/sketch/clocks.ts";
-import { nameOf } from "../../../shared/sketch/names.ts";
-import type { Item, Sketch } from "../../../shared/sketch/types.ts";
+import { stampsOf, stampText } from "../../../shared/pictures/sketch/clocks.ts";
+import { nameOf } from "../../../shared/pictures/sketch/names.ts";
+import type { Item, Sketch } from "../../../shared/pictures/sketch/types.ts";
 import { useCursor } from "../editor/editor.ts";
 import { select, useParsed } from "../parsed.ts";
 import type { Layout } from "./layout.ts";

@@ -1,11 +1,11 @@
 /** Finds the size in which a sketch's diagram has room for all its words, and where its items then stand. */
-import type { Spot } from "../../../shared/sketch/edit.ts";
-import type { Item } from "../../../shared/sketch/types.ts";
-import type { Diagram, DrawnDiagram } from "../../../shared/slides/diagram/diagram.ts";
-import type { SketchRun } from "../../../shared/slides/sketch/diagram.ts";
-import type { Canvas } from "../../../shared/slides/types.ts";
-import type { Row } from "../../../shared/story/picture/rows.ts";
-import type { Point } from "../../../shared/story/picture/shapes.ts";
+import type { Spot } from "../../../shared/pictures/sketch/edit.ts";
+import type { Item } from "../../../shared/pictures/sketch/types.ts";
+import type { Diagram, DrawnDiagram } from "../../../shared/pictures/slides/diagram/diagram.ts";
+import type { SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
+import type { Canvas } from "../../../shared/pictures/slides/types.ts";
+import type { Row } from "../../../shared/pictures/story/picture/rows.ts";
+import type { Point } from "../../../shared/pictures/story/picture/shapes.ts";
 
 export interface Layout {
   /** It is larger than the room when the sketch must be scrolled. */

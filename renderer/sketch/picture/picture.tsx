@@ -1,9 +1,9 @@
 /** The right side of the place: the sketch's title, its clocks, its diagram, and a sentence about the selection. */
 import { Plus } from "lucide-react";
 import { useMemo } from "react";
-import { isError } from "../../../shared/sketch/parse.ts";
-import { clockKinds } from "../../../shared/sketch/types.ts";
-import { sketchDiagram, type SketchRun } from "../../../shared/slides/sketch/diagram.ts";
+import { isError } from "../../../shared/pictures/sketch/parse.ts";
+import { clockKinds } from "../../../shared/pictures/sketch/types.ts";
+import { sketchDiagram, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import { runCommand } from "../../base/commands.ts";
 import { Button } from "../../base/ui/button.tsx";
 import { editor } from "../editor/editor.ts";

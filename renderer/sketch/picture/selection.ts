@@ -1,11 +1,11 @@
 /** What the selection adds to the diagram of a sketch, and what it means in words. */
 import { compare } from "../../../shared/clock/vector-clock.ts";
-import { answerOf, verdictOf } from "../../../shared/sketch/answer.ts";
-import { stampsOf } from "../../../shared/sketch/clocks.ts";
-import { nameOf } from "../../../shared/sketch/names.ts";
-import type { Item, Sketch } from "../../../shared/sketch/types.ts";
-import type { Diagram } from "../../../shared/slides/diagram/diagram.ts";
-import { sketchDiagram, type SketchRun } from "../../../shared/slides/sketch/diagram.ts";
+import { answerOf, verdictOf } from "../../../shared/pictures/sketch/answer.ts";
+import { stampsOf } from "../../../shared/pictures/sketch/clocks.ts";
+import { nameOf } from "../../../shared/pictures/sketch/names.ts";
+import type { Item, Sketch } from "../../../shared/pictures/sketch/types.ts";
+import type { Diagram } from "../../../shared/pictures/slides/diagram/diagram.ts";
+import { sketchDiagram, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import { listed } from "../../../shared/text/listed.ts";
 
 export function selectedDiagram(run: SketchRun, selected: readonly Item[]): Diagram {

@@ -1,8 +1,8 @@
 /** The scrolled room of a diagram. Sketch and exercise lay their controls over it. */
 import { type ReactNode, useMemo, useState } from "react";
-import type { Diagram } from "../../../shared/slides/diagram/diagram.ts";
-import type { SketchRun } from "../../../shared/slides/sketch/diagram.ts";
-import type { Shape } from "../../../shared/story/picture/shapes.ts";
+import type { Diagram } from "../../../shared/pictures/slides/diagram/diagram.ts";
+import type { SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
+import type { Shape } from "../../../shared/pictures/story/picture/shapes.ts";
 import { useSize } from "../../base/ui/use-size.ts";
 import { useMeasure } from "../../slides/use-measure.ts";
 import { Shapes } from "../../timeline/story/shapes.tsx";

@@ -1,8 +1,8 @@
 /** Moves the story level and its selection, for keys, menus and the pointer. */
 import type { TimeMs } from "../../../shared/ids.ts";
-import { type Direction, markFrom, markNear } from "../../../shared/story/navigate.ts";
-import { latest, moved, type View } from "../../../shared/story/picture/view.ts";
-import type { Mark } from "../../../shared/story/types.ts";
+import { type Direction, markFrom, markNear } from "../../../shared/pictures/story/navigate.ts";
+import { latest, moved, type View } from "../../../shared/pictures/story/picture/view.ts";
+import type { Mark } from "../../../shared/pictures/story/types.ts";
 import { noteGesture } from "../../base/gesture-rest.ts";
 import { isImported } from "../../base/imported.ts";
 import { isGoingOn, labStore } from "../../base/store.ts";

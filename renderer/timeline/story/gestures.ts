@@ -1,5 +1,5 @@
 /** The hands on the story level: click, Shift+click, drag, wheel and keys. */
-import type { Target } from "../../../shared/story/picture/shapes.ts";
+import type { Target } from "../../../shared/pictures/story/picture/shapes.ts";
 import { useAnnotations } from "../../base/annotations.ts";
 import { labStore } from "../../base/store.ts";
 import type { Edits } from "../gestures.ts";

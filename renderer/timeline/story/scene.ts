@@ -1,14 +1,14 @@
 /** Puts together what the story level shows: the story, the lanes as the reader has arranged them, and the selection. */
 import type { Annotations } from "../../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
-import { timeAt } from "../../../shared/story/axis.ts";
-import { isRequest } from "../../../shared/story/marks.ts";
-import { type Picture, pictureOf } from "../../../shared/story/picture/picture.ts";
-import type { Lane } from "../../../shared/story/picture/rows.ts";
-import type { Measure } from "../../../shared/story/picture/shapes.ts";
-import { type Focus, plotOf } from "../../../shared/story/picture/sheet.ts";
-import { type Room, type Sight, sightOf, type View } from "../../../shared/story/picture/view.ts";
-import type { Story } from "../../../shared/story/types.ts";
+import { timeAt } from "../../../shared/pictures/story/axis.ts";
+import { isRequest } from "../../../shared/pictures/story/marks.ts";
+import { type Picture, pictureOf } from "../../../shared/pictures/story/picture/picture.ts";
+import type { Lane } from "../../../shared/pictures/story/picture/rows.ts";
+import type { Measure } from "../../../shared/pictures/story/picture/shapes.ts";
+import { type Focus, plotOf } from "../../../shared/pictures/story/picture/sheet.ts";
+import { type Room, type Sight, sightOf, type View } from "../../../shared/pictures/story/picture/view.ts";
+import type { Story } from "../../../shared/pictures/story/types.ts";
 import { lettersWide } from "../../../shared/text/told-apart.ts";
 import type { Size } from "../../base/ui/use-size.ts";
 import { arranged, groupOf } from "../lanes.ts";

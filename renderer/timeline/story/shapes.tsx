@@ -1,13 +1,13 @@
 /** Shows the shapes of a story as SVG in the window. */
 import { memo, type ReactNode } from "react";
-import type { Picture } from "../../../shared/story/picture/picture.ts";
+import type { Picture } from "../../../shared/pictures/story/picture/picture.ts";
 import {
   baselineOf,
   type Font,
   haloOf,
   type Measure,
   type Shape,
-} from "../../../shared/story/picture/shapes.ts";
+} from "../../../shared/pictures/story/picture/shapes.ts";
 import type { TimelineTokens } from "../tokens.ts";
 
 const colourOf = (token: string | undefined) => (token === undefined ? "none" : `var(--lc-${token})`);

@@ -1,7 +1,7 @@
 /** The story that the timeline shows, for the parts of the window that speak of it. */
 import { create } from "zustand";
 import type { TimeMs } from "../../../shared/ids.ts";
-import type { Story } from "../../../shared/story/types.ts";
+import type { Story } from "../../../shared/pictures/story/types.ts";
 
 interface ShownStory {
   /** Null at the finer levels of detail. */

@@ -8,9 +8,9 @@ import {
   useRef,
   useState,
 } from "react";
-import { walkSentence } from "../../../shared/causes/walk.ts";
-import { latest, momentOf, type View } from "../../../shared/story/picture/view.ts";
-import { summaryOf } from "../../../shared/story/summary.ts";
+import { walkSentence } from "../../../shared/trace/causes/walk.ts";
+import { latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
+import { summaryOf } from "../../../shared/pictures/story/summary.ts";
 import { firstSight } from "../../../shared/trace/highlights.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { timeWords } from "../../../shared/trace/times.ts";

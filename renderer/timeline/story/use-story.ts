@@ -1,11 +1,11 @@
 /** Builds the story of the open session, and builds it again when something of it has changed. */
 import { useEffect, useMemo, useReducer, useRef } from "react";
 import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
-import { choose, type Chosen } from "../../../shared/story/choose.ts";
-import { isRequest } from "../../../shared/story/marks.ts";
-import { recentKeys } from "../../../shared/story/requests.ts";
-import { storyOf } from "../../../shared/story/story.ts";
-import type { Story } from "../../../shared/story/types.ts";
+import { choose, type Chosen } from "../../../shared/pictures/story/choose.ts";
+import { isRequest } from "../../../shared/pictures/story/marks.ts";
+import { recentKeys } from "../../../shared/pictures/story/requests.ts";
+import { storyOf } from "../../../shared/pictures/story/story.ts";
+import type { Story } from "../../../shared/pictures/story/types.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";

@@ -3,7 +3,7 @@
  * epochs on the messages. A causal path from behind a cut to before it must have one message that crosses backwards.
  */
 import type { MessageId } from "../../ids.ts";
-import { cutsIn, epochOfCut } from "../../trace/cuts.ts";
+import { cutsIn, epochOfCut } from "../../trace/store/cuts.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { counted } from "./ranges.ts";

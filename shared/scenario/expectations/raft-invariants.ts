@@ -7,7 +7,7 @@
  */
 import { checkRaft, type RaftFact } from "../../checks/invariants/raft.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import type { RaftEventDetails } from "../../trace/raft-names.ts";
+import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
 import { type RaftEvent, raftEventOf } from "../raft-groups.ts";
 import type { Scenario } from "../schema.ts";
 import { asResult } from "./checkers.ts";

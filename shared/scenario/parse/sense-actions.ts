@@ -1,6 +1,6 @@
 /** Checks whether single actions are possible. */
 import type { Action } from "../schema.ts";
-import { type Path, type Problem, subjectOf } from "./problem.ts";
+import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
 import type { Names } from "./sense-names.ts";
 
 /** The problems of one action, independent of its position. `path` is the path of the action. */

@@ -7,7 +7,7 @@ import type { FaultKind, Scenario } from "../schema.ts";
 import { isStrong } from "../strong.ts";
 import { durationWords } from "../words.ts";
 import { latencyProblems } from "./sense-actions.ts";
-import { type Path, type Problem } from "./problem.ts";
+import { type Path, type Problem } from "../../text/settings/problem.ts";
 
 /** Most operations of a load and most faults of a storm. More are usually a mistake in a unit. */
 const operationsMax = 1_000_000;

@@ -2,7 +2,7 @@
 import { type ActionName, actionSchemas, type Expectation, type Scenario } from "../schema.ts";
 import { leaderFaultSchemas, strongCallSchemas } from "../schema/strong.ts";
 import { suggestion } from "../../text/names.ts";
-import { type Path, type Problem } from "./problem.ts";
+import { type Path, type Problem } from "../../text/settings/problem.ts";
 import { type Names, undefinedName } from "./sense-names.ts";
 
 /** Actions without an event of the same name in the lab's lane: calls of clients, and actions with several events. */

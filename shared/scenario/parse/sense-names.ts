@@ -3,7 +3,7 @@ import { strongSettingsOf } from "../../store/replication/strong-settings.ts";
 import { labLane } from "../../trace/event.ts";
 import type { Action, EventMatch, Scenario } from "../schema.ts";
 import { suggestion } from "../../text/names.ts";
-import { type Path, type Problem, subjectOf } from "./problem.ts";
+import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
 
 /** Every action of the steps, with its path. */
 export function* actsOf(scenario: Scenario): Generator<{ action: Action; path: Path; step: number }> {

@@ -1,7 +1,7 @@
 /** Checks the fields of a scenario's slides: the labels that they name, and the choices. */
 import type { Scenario } from "../schema.ts";
 import { labelsOfSlides } from "../slide-labels.ts";
-import type { Problem } from "./problem.ts";
+import type { Problem } from "../../text/settings/problem.ts";
 import { undefinedName } from "./sense-names.ts";
 
 const when = (isWrong: boolean, path: Problem["path"], message: string) =>

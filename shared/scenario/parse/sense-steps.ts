@@ -2,7 +2,7 @@
 import type { Action, Scenario, Step } from "../schema.ts";
 import { isStrong } from "../strong.ts";
 import { durationWords } from "../words.ts";
-import type { Path, Problem } from "./problem.ts";
+import type { Path, Problem } from "../../text/settings/problem.ts";
 import { actionProblems } from "./sense-actions.ts";
 import { quorumProblems } from "./sense-cluster.ts";
 import { actsOf, asOf, type Names, undefinedName } from "./sense-names.ts";

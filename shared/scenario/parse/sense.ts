@@ -1,6 +1,6 @@
 /** Checks what the schema cannot: whether the names, numbers and times of a scenario fit together. */
 import type { Scenario } from "../schema.ts";
-import type { Problem } from "./problem.ts";
+import type { Problem } from "../../text/settings/problem.ts";
 import { actionProblems } from "./sense-actions.ts";
 import { clusterProblems } from "./sense-cluster.ts";
 import { expectationProblems } from "./sense-expectations.ts";

@@ -6,7 +6,7 @@
  * effect of an action is never judged by the state before it.
  */
 import type { NodeId } from "../../ids.ts";
-import { Beliefs } from "../../trace/beliefs.ts";
+import { Beliefs } from "../../trace/store/beliefs.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../trace/event.ts";
 import { isRaftEvent, type RaftGroups } from "../raft-groups.ts";

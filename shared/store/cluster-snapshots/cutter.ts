@@ -13,7 +13,7 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import { raftRow } from "../strong/rows.ts";
-import type { SnapshotEventDetails } from "../../trace/cuts.ts";
+import type { SnapshotEventDetails } from "../../trace/store/cuts.ts";
 import type { Cut } from "./cut.ts";
 
 /** Between hosts, about the stored parts. The core only carries and traces these messages. */

@@ -4,7 +4,7 @@ import type { Configuration, Entry } from "../raft/types.ts";
 import { asKey } from "../../ids.ts";
 import type { About } from "../replication/types.ts";
 import type { Detail } from "../../trace/event.ts";
-import type { RaftEventDetails, TracedEntry } from "../../trace/raft-names.ts";
+import type { RaftEventDetails, TracedEntry } from "../../trace/store/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";
 import type { Marked } from "./heartbeats.ts";

@@ -7,7 +7,7 @@ import type { StrongSettings } from "../replication/strong-settings.ts";
 import type { Module } from "../../node/tables/module.ts";
 import type { Tables } from "../../node/tables/tables.ts";
 import type { Mutation } from "../../node/tables/types.ts";
-import type { RaftEventDetails } from "../../trace/raft-names.ts";
+import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { isOfKey, tracedEntry, tracedKeys, tracedLog, tracedMembers } from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";

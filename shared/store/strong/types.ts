@@ -5,7 +5,7 @@ import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { Seeds } from "../replication/moves/seeds.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { Mutation } from "../../node/tables/types.ts";
-import type { RaftEventDetails } from "../../trace/raft-names.ts";
+import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
 import type { Charter } from "./charter.ts";
 import type { Copy } from "./copy.ts";
 import type { Chunk } from "./machine.ts";

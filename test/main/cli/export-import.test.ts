@@ -16,7 +16,10 @@ import { afterAll, describe, expect, it } from "vitest";
 import { cliEntry } from "../../entries.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-export-"));
-copyFileSync(join(import.meta.dirname, "../../shared/import/samples/commit.txt"), join(dir, "commit.log"));
+copyFileSync(
+  join(import.meta.dirname, "../../shared/formats/import/samples/commit.txt"),
+  join(dir, "commit.log"),
+);
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const lightcone = (words: string) =>

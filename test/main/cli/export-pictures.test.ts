@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import { cliEntry } from "../../entries.ts";
-import { readPdf } from "../../shared/handouts/pdf.ts";
+import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
 import { tinyCaptions, tinyLesson, violatedLesson } from "../transfer/lesson.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-slides-"));

@@ -1,11 +1,11 @@
 /** The same commands give the same answers, refusals, states and recorded acts on real and on simulated nodes. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
-import type { ClusterState } from "../../../shared/simulated-lab/cluster.ts";
-import { Readiness } from "../../../shared/lab/readiness.ts";
+import type { ClusterState } from "../../../shared/lab/simulated/cluster.ts";
+import { Readiness } from "../../../shared/lab/store/readiness.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
-import { DrivenLab } from "../../shared/simulated-lab/driven-lab.ts";
+import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
 
 interface Subject {
   call: LabConnection["call"];

@@ -1,11 +1,11 @@
 /** Two real nodes are made to differ, and the Merkle diff of their events is held against their own trees. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
-import { keptApartIn, keptApartName } from "../../../shared/divergence/kept-apart.ts";
-import { levelsOf } from "../../../shared/divergence/levels.ts";
+import { keptApartIn, keptApartName } from "../../../shared/trace/store/divergence/kept-apart.ts";
+import { levelsOf } from "../../../shared/trace/store/divergence/levels.ts";
 import { asKey } from "../../../shared/ids.ts";
 import { History } from "../../../shared/trace/history.ts";
-import { pair, surveyOf } from "../../shared/divergence/watched.ts";
+import { pair, surveyOf } from "../../shared/trace/store/divergence/watched.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 
 interface TreeNode {

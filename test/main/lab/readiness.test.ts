@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Readiness } from "../../../shared/lab/readiness.ts";
+import { Readiness } from "../../../shared/lab/store/readiness.ts";
 import type { NodeStatus } from "../../../shared/contract/state.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";

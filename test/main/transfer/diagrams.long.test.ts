@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { importedMessage } from "../../../shared/trace/data-messages.ts";
 import { launchBrowser } from "../../browser.ts";
-import { compared } from "../../shared/export/order.ts";
-import { read, unspaced } from "../../shared/export/reader.ts";
+import { compared } from "../../shared/formats/export/order.ts";
+import { read, unspaced } from "../../shared/formats/export/reader.ts";
 import {
   type DiagramFormat,
   diagramFormats,
@@ -17,7 +17,7 @@ import {
   sample,
   type Session,
   sessionOf,
-} from "../../shared/export/sessions.ts";
+} from "../../shared/formats/export/sessions.ts";
 import { storm } from "../../shared/simulation/storm.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 import { drawMermaid, mermaidPage, run, typeset } from "./consumers.ts";

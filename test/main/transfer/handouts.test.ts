@@ -8,11 +8,11 @@ import { rasterise } from "../../../main/transfer/rasterise.ts";
 import { systemFonts } from "../../../main/transfer/system-fonts.ts";
 import { styleIn } from "../../../main/transfer/viewer.ts";
 import type { PictureFormatName } from "../../../shared/contract/transfer.ts";
-import { handoutOf } from "../../../shared/handouts/handout.ts";
-import { colourOf, type Press } from "../../../shared/handouts/press.ts";
-import type { Deck } from "../../../shared/slides/types.ts";
-import type { Shape } from "../../../shared/story/picture/shapes.ts";
-import { readPdf } from "../../shared/handouts/pdf.ts";
+import { handoutOf } from "../../../shared/pictures/handouts/handout.ts";
+import { colourOf, type Press } from "../../../shared/pictures/handouts/press.ts";
+import type { Deck } from "../../../shared/pictures/slides/types.ts";
+import type { Shape } from "../../../shared/pictures/story/picture/shapes.ts";
+import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
 import { markup, rendererDir } from "./recordings.ts";
 
 const root = join(import.meta.dirname, "../../..");

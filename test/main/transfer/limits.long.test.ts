@@ -8,7 +8,7 @@ import { pageOf } from "../../../main/transfer/page-file.ts";
 import { noAnnotations } from "../../../shared/contract/annotations.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
 import { pieceBytes } from "../../../shared/contract/transfer.ts";
-import { readExecutions } from "../../../shared/import/read.ts";
+import { readExecutions } from "../../../shared/formats/import/read.ts";
 import { cliEntry } from "../../entries.ts";
 import { withShownLab } from "../../shown-lab.ts";
 import { temporaryDir } from "../lab/temporary.ts";

@@ -6,8 +6,8 @@ import { afterAll, expect, it } from "vitest";
 import { rasterise } from "../../../main/transfer/rasterise.ts";
 import { styleIn } from "../../../main/transfer/viewer.ts";
 import type { PictureFormatName } from "../../../shared/contract/transfer.ts";
-import { diagramHandoutOf } from "../../../shared/handouts/handout.ts";
-import type { Press } from "../../../shared/handouts/press.ts";
+import { diagramHandoutOf } from "../../../shared/pictures/handouts/handout.ts";
+import type { Press } from "../../../shared/pictures/handouts/press.ts";
 import {
   importedSamples,
   lesson,
@@ -15,8 +15,8 @@ import {
   partOf,
   sample,
   type Session,
-} from "../../shared/export/sessions.ts";
-import { readDiagram } from "../../shared/handouts/reader.ts";
+} from "../../shared/formats/export/sessions.ts";
+import { readDiagram } from "../../shared/pictures/handouts/reader.ts";
 import { run } from "./consumers.ts";
 import { rendererDir } from "./recordings.ts";
 

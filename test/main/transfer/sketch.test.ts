@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { SessionFile } from "../../../main/lab/session-file.ts";
 import { asSessionFiles, readImport } from "../../../main/transfer/import.ts";
-import { sketchEvents } from "../../../shared/sketch/events.ts";
-import { crossing, sketchOf } from "../../shared/sketch/sketches.ts";
+import { sketchEvents } from "../../../shared/pictures/sketch/events.ts";
+import { crossing, sketchOf } from "../../shared/pictures/sketch/sketches.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-sketch-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterAll, expect, it } from "vitest";
 import { openRunFolder, simulatedRun } from "../../../main/scenario/run-folder.ts";
-import { blockTypes } from "../../../shared/page/blocks.ts";
+import { blockTypes } from "../../../shared/formats/html-page/blocks.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import { exportFile, importFile, markup } from "./recordings.ts";

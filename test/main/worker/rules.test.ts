@@ -1,7 +1,7 @@
 /** Message rules and clogs: first alone, with time handed in, then in real processes over the lab's line. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { OutgoingRules } from "../../../main/worker/rules.ts";
-import type { ActiveRule } from "../../../shared/scenario/rules.ts";
+import type { ActiveRule } from "../../../shared/lab/network/rules.ts";
 import type { MessageRule } from "../../../shared/scenario/schema.ts";
 import { eventually, patient, TestCluster, type TestNode } from "./cluster.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { heldBy } from "../../../renderer/cluster/held.ts";
 import { asKey, asNodeId, asRequestId, type NodeId } from "../../../shared/ids.ts";
-import { copiesAt } from "../../../shared/trace/copies.ts";
+import { copiesAt } from "../../../shared/trace/store/copies.ts";
 import { recorded, TraceBuilder } from "../../shared/trace/events.ts";
 
 const [a, b, c, d] = ["A", "B", "C", "D"].map(asNodeId) as [NodeId, NodeId, NodeId, NodeId];

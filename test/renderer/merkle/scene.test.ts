@@ -2,11 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { costWords, messageWords, outcomeWords } from "../../../renderer/merkle/exchange-words.ts";
 import { descentOf, levelWords, type Scene, sceneOf } from "../../../renderer/merkle/scene.ts";
-import type { Focus } from "../../../shared/divergence/focus.ts";
+import type { Focus } from "../../../shared/trace/store/divergence/focus.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { exchangesAt } from "../../../shared/trace/exchange.ts";
+import { exchangesAt } from "../../../shared/trace/store/exchange.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
-import { onlyComparisons, pair, Watched } from "../../shared/divergence/watched.ts";
+import { onlyComparisons, pair, Watched } from "../../shared/trace/store/divergence/watched.ts";
 
 const nodes = ["A", "B", "C"];
 const [A, C] = pair("A", "C");

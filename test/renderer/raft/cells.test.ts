@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { cellState, columnsOf } from "../../../renderer/raft/cells.ts";
-import type { RaftMember } from "../../../shared/trace/raft/state.ts";
+import type { RaftMember } from "../../../shared/trace/store/raft/state.ts";
 
 describe("the cells of logs", () => {
   it("show a short log whole", () => {

@@ -1,9 +1,9 @@
 /** The place Sketch, by keys and pointer, under the real host's content security policy. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { stampsOf, stampText } from "../../../shared/sketch/clocks.ts";
-import { exerciseOf } from "../../../shared/sketch/exercise.ts";
-import { parseSketch } from "../../../shared/sketch/parse.ts";
-import { sketchDeck } from "../../../shared/slides/sketch/deck.ts";
+import { stampsOf, stampText } from "../../../shared/pictures/sketch/clocks.ts";
+import { exerciseOf } from "../../../shared/pictures/sketch/exercise.ts";
+import { parseSketch } from "../../../shared/pictures/sketch/parse.ts";
+import { sketchDeck } from "../../../shared/pictures/slides/sketch/deck.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { crossing, SketchPlace } from "./place.ts";
 

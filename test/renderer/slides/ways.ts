@@ -1,6 +1,6 @@
 /** The ways through a deck, as a person takes them. */
 import type { Locator, Page } from "playwright-core";
-import type { Slide } from "../../../shared/slides/types.ts";
+import type { Slide } from "../../../shared/pictures/slides/types.ts";
 import { command } from "../shell/ways.ts";
 
 /** The slide on the stage, once it has its whole picture: any, or the one with this index or of this kind. */

@@ -1,6 +1,6 @@
 /** The files of other programs, dropped on the real window. */
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { sample } from "../../shared/import/logs.ts";
+import { sample } from "../../shared/formats/import/logs.ts";
 import { Axe } from "../shell/axe.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { expect, it } from "vitest";
 import { tinyCaptions, tinyLesson } from "../../main/transfer/lesson.ts";
-import { readPdf } from "../../shared/handouts/pdf.ts";
+import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 const real = useRealWindow();

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { planPartition, type PartitionRequest } from "../../../shared/lab/partition.ts";
+import { planPartition, type PartitionRequest } from "../../../shared/lab/network/partition.ts";
 import { faultLabel } from "../../../shared/trace/fault-labels.ts";
 import { standingFaults } from "../../../shared/trace/faults.ts";
 import { History } from "../../../shared/trace/history.ts";

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatDot } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { copiesAt } from "../../../shared/trace/copies.ts";
+import { copiesAt } from "../../../shared/trace/store/copies.ts";
 import { recorded } from "./events.ts";
 import { Driver, nodes } from "./simulated.ts";
 

@@ -1,0 +1,35 @@
+/** The captions that the author of a scenario or sketch has written. They are in its text, and not in its events. */
+import { LabError } from "../../contract/errors.ts";
+import type { Source } from "../../contract/source.ts";
+import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
+import { validSketch } from "../../pictures/sketch/parse.ts";
+import { number } from "../../trace/detail.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
+
+/** By the event before which each stands. */
+export function captionsOf(source: Source | null, history: History): ReadonlyMap<RecordedEvent, string> {
+  if (source === null) return new Map();
+  try {
+    return new Map(source.kind === "scenario" ? ofScenario(source, history) : ofSketch(source, history));
+  } catch (error) {
+    // A text that another version wrote may not be readable. Its events are drawn without captions.
+    if (error instanceof ScenarioError || error instanceof LabError) return new Map();
+    throw error;
+  }
+}
+
+function ofScenario({ text, file }: Source, { lab }: History): [RecordedEvent, string][] {
+  const { steps } = parseScenario(text, file);
+  return lab.flatMap((event) => {
+    const step = event.name === "step" ? steps[number(event.detail?.["number"])! - 1] : undefined;
+    return step?.caption === undefined ? [] : [[event, step.caption]];
+  });
+}
+
+function ofSketch({ text, file }: Source, { all }: History): [RecordedEvent, string][] {
+  return validSketch(text, file).sketch.captions.flatMap((caption) => {
+    const first = all.find(({ detail }) => (number(detail?.["line"]) ?? 0) >= caption.line);
+    return first === undefined ? [] : [[first, caption.text]];
+  });
+}

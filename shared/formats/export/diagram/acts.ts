@@ -1,0 +1,80 @@
+/** The rows for what the lab did: faults in the words of the window's chips, a scenario's steps, and notes. */
+import type { NodeId } from "../../../ids.ts";
+import { number, text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { faultLabel, nodesLabel } from "../../../trace/fault-labels.ts";
+import { changesFaults, type Fault, standingAt } from "../../../trace/faults.ts";
+import type { History } from "../../../trace/history.ts";
+import { isDown } from "../../../trace/processes.ts";
+import { sentenceOf, stepText } from "../../../trace/sentences.ts";
+import { isSketched, laneName } from "../../../trace/sketched.ts";
+import type { CaptionRow, FaultRow } from "./types.ts";
+
+/** The marks and the faults say all that these events do. */
+const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace"]);
+
+function beginWords(history: History, fault: Fault): string {
+  if (fault.kind === "process")
+    return `${laneName(history, fault.node)} ${fault.status === "failed" ? "crashed" : fault.status}`;
+  if (fault.kind !== "partition") return faultLabel(fault);
+  const { groups, cut } = fault.partition;
+  const all = groups.flat().length;
+  const across = groups.reduce((sum, { length }) => sum + length * (all - length), 0);
+  return `network cut: ${cut.length === across ? groups.map(nodesLabel).join(" | ") : faultLabel(fault)}`;
+}
+
+/** Null when another row tells it: the mark of a restart, or the fault that takes its place. */
+function endWords(history: History, fault: Fault, standing: readonly Fault[]): string | null {
+  if (fault.kind === "partition")
+    return standing.some(({ kind }) => kind === "partition") ? null : "network healed";
+  if (fault.kind === "rule") return `rule ended: ${fault.how}`;
+  if (fault.kind !== "process") return `ended: ${faultLabel(fault)}`;
+  const isReplaced = standing.some((other) => other.kind === "process" && other.node === fault.node);
+  return fault.status === "paused" && !isReplaced ? `${laneName(history, fault.node)} goes on` : null;
+}
+
+/** Follows the lab's events in their order. */
+export class Acts {
+  readonly #history: History;
+  #standing: readonly Fault[] = [];
+  #step = "";
+
+  constructor(history: History) {
+    this.#history = history;
+  }
+
+  /** The row for all that has changed since the last one, if anything has. */
+  faultsAt(moment: Pick<RecordedEvent, "at" | "id">): FaultRow[] {
+    const history = this.#history;
+    const [before, standing] = [this.#standing, standingAt(history, moment)];
+    this.#standing = standing;
+    const without = (some: readonly Fault[], others: readonly Fault[]) => {
+      const known = new Set(others.map((fault) => beginWords(history, fault)));
+      return some.filter((fault) => !known.has(beginWords(history, fault)));
+    };
+    const changes = [
+      ...without(before, standing).map((fault) => ({ fault, words: endWords(history, fault, standing) })),
+      ...without(standing, before).map((fault) => ({ fault, words: beginWords(history, fault) })),
+    ].filter(({ words }) => words !== null);
+    if (changes.length === 0) return [];
+    const nodes = new Set(changes.map(({ fault }) => ("node" in fault ? (fault.node as NodeId) : null)));
+    const node = nodes.size === 1 ? [...nodes][0]! : null;
+    const down = standing.flatMap((fault) =>
+      fault.kind === "process" && isDown(fault.status) ? (fault.node as NodeId) : [],
+    );
+    return [{ kind: "fault", node, lines: changes.map(({ words }) => words!), down, standing }];
+  }
+
+  /** `caption` takes the place of a step's actions, which the rows below it show. */
+  captionOf(event: RecordedEvent, caption: string | undefined): CaptionRow[] {
+    const { name, detail } = event;
+    if (name === "step") {
+      this.#step = caption ?? stepText(detail);
+      return [{ kind: "caption", text: `Step ${number(detail?.["number"]) ?? "?"}: ${this.#step}` }];
+    }
+    const isSaid = name === "note" && this.#step.includes((text(detail?.["text"]) ?? "").replace(/\.$/, ""));
+    const isSingleAct = name === "node-removed" || !changesFaults(event);
+    if (isSaid || !isSingleAct || silent.has(name) || isSketched(this.#history)) return [];
+    return [{ kind: "caption", text: sentenceOf(event, this.#history) }];
+  }
+}

@@ -1,0 +1,149 @@
+/** The statements of a sequence diagram, for Mermaid and PlantUML. */
+import type { NodeId } from "../../../ids.ts";
+import { wrap } from "../../../pictures/slides/wrap.ts";
+import { lineOf } from "../../../text/escape.ts";
+import { cutSentence } from "../left-out.ts";
+import { numberedSends } from "./sends.ts";
+import type { Diagram, FaultRow, Message, Row, StepRow, StubRow, Work } from "./types.ts";
+
+/** Lanes are given by their place from the left. `lines` are broken, but not escaped. */
+export type Statement = { readonly lines: readonly string[] } & (
+  | { readonly kind: "note"; readonly look: Look; readonly first: number; readonly last: number }
+  | {
+      readonly kind: "arrow";
+      readonly from: number;
+      readonly to: number;
+      /** Its message left at the note with the same number. */
+      readonly isNumbered: boolean;
+      readonly isLost: boolean;
+    }
+  | { readonly kind: "activate" | "deactivate"; readonly lane: number }
+);
+
+export type Look = "step" | "failure" | "fault" | "caption" | "remark";
+
+/** Letters in a line at one lane, and at most in one across all lanes. */
+const widths = { lane: 32, all: 64 };
+
+/** Chinese and Japanese letters are twice as wide. */
+const lettersIn = (text: string): number => text.length + (text.match(/[\u2e80-\ud7ff]/g)?.length ?? 0);
+
+const broken = (lines: readonly string[], width: number): string[] =>
+  lines.flatMap((line) => wrap(lineOf(line), { size: 1, weight: 400 }, width, lettersIn));
+
+/** `lettersAcross`: how many fit into a line of a note across all lanes, if the note does not grow with its text. */
+export function statementsOf(diagram: Diagram, lettersAcross = Infinity): Statement[] {
+  const sequence = new Sequence(diagram, Math.min(lettersAcross, widths.all));
+  return [...diagram.rows.flatMap((row) => sequence.of(row)), ...sequence.end()];
+}
+
+class Sequence {
+  readonly #diagram: Diagram;
+  readonly #numbers: ReadonlyMap<Message, number>;
+  readonly #places: ReadonlyMap<NodeId, number>;
+  /** A lane has one bar while any request or span is open: the bars of these languages cannot overlap freely. */
+  readonly #open = new Map<NodeId, readonly Work[]>();
+  /** A bar that ends with a step lasts until the plain arrows of that step are drawn. */
+  readonly #lastArrows = new Map<NodeId, Set<Message>>();
+  readonly #lettersAcross: number;
+
+  constructor(diagram: Diagram, lettersAcross: number) {
+    this.#diagram = diagram;
+    this.#lettersAcross = lettersAcross;
+    this.#numbers = numberedSends(diagram.rows);
+    this.#places = new Map(diagram.lanes.map(({ node }, place) => [node, place]));
+  }
+
+  of(row: Row): Statement[] {
+    if (row.kind === "step") return this.#step(row);
+    if (row.kind === "stub") return [this.#stub(row), ...this.#behind(row.message)];
+    return row.kind === "fault" ? this.#fault(row) : [this.#note("caption", null, [row.text])];
+  }
+
+  end(): Statement[] {
+    const { remarks, beyond } = this.#diagram;
+    const lines = [
+      ...(beyond === 0 ? [] : [cutSentence(beyond)]),
+      ...(this.#numbers.size === 0 ? [] : ["A dashed arrow was sent earlier, at the note with its number."]),
+      ...remarks,
+    ];
+    const bars = [...this.#open.keys()].flatMap((node) => this.#bar(node, []));
+    return lines.length === 0 ? bars : [...bars, this.#note("remark", null, lines)];
+  }
+
+  #step({ node, received, lines, sent, opens, closes, isFailure }: StepRow): Statement[] {
+    const sends = sent.flatMap((message) => {
+      const number = this.#numbers.get(message);
+      return number === undefined ? [] : this.#sendLines(message, `(${number}) sends`);
+    });
+    const all = [...lines, ...sends];
+    const arrow = received === null ? [] : [this.#arrow(received, null), ...this.#behind(received)];
+    const open = [...(this.#open.get(node) ?? []), ...opens].filter((work) => !closes.includes(work));
+    const plain = sent.filter((message) => !this.#numbers.has(message));
+    if (open.length === 0) this.#lastArrows.set(node, new Set(plain));
+    return [
+      ...arrow,
+      ...(open.length > 0 ? this.#bar(node, open) : []),
+      ...(all.length === 0 ? [] : [this.#note(isFailure ? "failure" : "step", node, all)]),
+      ...(open.length === 0 && plain.length === 0 ? this.#bar(node, []) : []),
+    ];
+  }
+
+  #behind(message: Message): Statement[] {
+    const last = this.#lastArrows.get(message.from);
+    return last?.delete(message) === true && last.size === 0 ? this.#bar(message.from, []) : [];
+  }
+
+  #stub({ message, fate, reason }: StubRow): Statement {
+    if (fate === "lost") return this.#arrow(message, reason === null ? "(lost)" : `(lost: ${reason})`);
+    return this.#note("step", message.from, this.#sendLines(message, "(under way) sends"));
+  }
+
+  #fault({ node, lines, down }: FaultRow): Statement[] {
+    return [this.#note("fault", node, lines), ...down.flatMap((each) => this.#bar(each, []))];
+  }
+
+  #bar(node: NodeId, open: readonly Work[]): Statement[] {
+    const wasBusy = (this.#open.get(node) ?? []).length > 0;
+    this.#open.set(node, open);
+    if (wasBusy === open.length > 0) return [];
+    return [{ kind: wasBusy ? "deactivate" : "activate", lane: this.#places.get(node)!, lines: [] }];
+  }
+
+  #sendLines({ words, to, isQuoted }: Message, sends: string): string[] {
+    const receiver = this.#diagram.lanes[this.#places.get(to)!]!.name;
+    if (words === "") return [`${sends} to ${receiver}`];
+    return isQuoted ? [`${sends} to ${receiver}:`, words] : [`${sends} “${words}” to ${receiver}`];
+  }
+
+  #arrow(message: Message, loss: string | null): Statement {
+    const number = this.#numbers.get(message);
+    const words = [
+      number !== undefined && `(${number})`,
+      message.words,
+      loss,
+      message.isGuessed && "(guessed)",
+    ];
+    return {
+      kind: "arrow",
+      from: this.#places.get(message.from)!,
+      to: this.#places.get(message.to)!,
+      isNumbered: number !== undefined,
+      isLost: loss !== null,
+      lines: broken([words.filter(Boolean).join(" ")], widths.lane),
+    };
+  }
+
+  /** Without a node it spans all lanes. */
+  #note(look: Look, node: NodeId | null, lines: readonly string[]): Statement {
+    const place = node === null ? undefined : this.#places.get(node)!;
+    const [first, last] = [place ?? 0, place ?? this.#places.size - 1];
+    return {
+      kind: "note",
+      look,
+      first,
+      last,
+      lines: broken(lines, node === null ? this.#lettersAcross : widths.lane),
+    };
+  }
+}

@@ -1,0 +1,185 @@
+/** Makes a row of each mark of a story. */
+import type { Key, NodeId } from "../../../ids.ts";
+import { isRequest } from "../../../pictures/story/marks.ts";
+import { isForeign } from "../../../pictures/story/steps.ts";
+import type { Arrow, Bar, Mark, Story } from "../../../pictures/story/types.ts";
+import { quorumWords } from "../../../pictures/story/words.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isWritten } from "../../../trace/imported.ts";
+import { isReply } from "../../../trace/store/raft/flow.ts";
+import type { PartStory } from "../story.ts";
+import { hasOwnWords, noteText, requestFor, storyWords } from "../words.ts";
+import { quotedLines, quotedMessage } from "./quoted.ts";
+import type { Message, StepRow, Work } from "./types.ts";
+import { type Holding, Wording } from "./wording.ts";
+
+/** A message that does not arrive in the story. `end` is its loss, or null while it is under way. */
+export interface Unarrived {
+  readonly message: Message;
+  readonly end: RecordedEvent | null;
+}
+
+const isRefusal = (event: RecordedEvent): boolean => isReply(event) && event.detail?.["ok"] === false;
+
+export class Steps {
+  readonly #history: History;
+  readonly #told: PartStory;
+  readonly #wording: Wording;
+  readonly #received = new Map<Mark, Message>();
+  /** By their sends. */
+  readonly #messages = new Map<RecordedEvent, readonly Message[]>();
+  readonly #unarrived = new Map<Mark, Unarrived[]>();
+  readonly #asked: ReadonlyMap<Mark, Bar[]>;
+  readonly #opened: ReadonlyMap<Mark, readonly Work[]>;
+  readonly #closed: ReadonlyMap<Mark | null, readonly Work[]>;
+  /** At each mark, the key of the latest request. It goes without saying. */
+  readonly #topics = new Map<Mark, Key | undefined>();
+  readonly #begun = new Set<NodeId>();
+  readonly #lives = new Map<NodeId, number>();
+
+  constructor(history: History, told: PartStory) {
+    const { arrows, stubs, bars } = told.story;
+    [this.#history, this.#told, this.#wording] = [history, told, new Wording(history, told.keys)];
+    this.#asked = Map.groupBy(bars, ({ asked }) => asked);
+    let topic: Key | undefined;
+    for (const mark of told.story.marks)
+      this.#topics.set(mark, (topic = mark.events.find(isRequest)?.key ?? topic));
+    const works = worksOf(told.story);
+    this.#opened = Map.groupBy(works, ({ first }) => first);
+    this.#closed = Map.groupBy(works, ({ last }) => last);
+    for (const arrow of arrows) {
+      const send = history.send(arrow.to.events[0]!.message!)!;
+      // A duplicate is the same message. In a log, several hosts may receive one send.
+      const copies = this.#messages.get(send) ?? [];
+      const message =
+        copies.find(({ to }) => to === arrow.to.node) ?? this.#messageOf(send, arrow.from, arrow);
+      this.#messages.set(send, [...new Set([...copies, message])]);
+      this.#received.set(arrow.to, message);
+    }
+    for (const { from, events } of stubs)
+      for (const event of events) {
+        const send = history.send(event.message!)!;
+        const unarrived = { message: this.#messageOf(send, from), end: event === send ? null : event };
+        this.#unarrived.set(from, [...this.unarrivedOf(from), unarrived]);
+      }
+  }
+
+  unarrivedOf(mark: Mark): readonly Unarrived[] {
+    return this.#unarrived.get(mark) ?? [];
+  }
+
+  /** Takes the marks in their order. */
+  rowOf(mark: Mark): StepRow {
+    const { node, events } = mark;
+    const wording = this.#wording;
+    const earlier = this.#begun.size < this.#begun.add(node).size ? wording.holdingsBefore(events[0]!) : [];
+    const changes = events.flatMap((event) => wording.holdingsFrom(event));
+    const holding = [...earlier, ...changes].at(-1);
+    const received = this.#received.get(mark) ?? null;
+    const written = isRequest(mark.lead) ? wording.writtenBy(mark.lead) : null;
+    const sent = [
+      ...events.flatMap((event) => this.#messages.get(event) ?? []),
+      ...this.unarrivedOf(mark).map(({ message }) => message),
+    ];
+    return {
+      kind: "step",
+      node,
+      sign: mark.kind,
+      received,
+      lines: hasOwnWords(this.#history, mark.lead)
+        ? [
+            ...this.#restartAt(mark),
+            ...quotedLines(this.#history, mark, received !== null || sent.length > 0),
+          ]
+        : [
+            ...this.#stateOf(mark, earlier),
+            ...withoutRepeats(events.flatMap((event) => this.#linesOf(event, mark) ?? [])),
+          ],
+      sent,
+      opens: this.#opened.get(mark) ?? [],
+      closes: this.#closed.get(mark) ?? [],
+      holds: wording.hasOneKey && holding !== undefined ? holding.versions.map(({ tone }) => tone) : null,
+      tone: written?.tone ?? changes.at(-1)?.versions.at(-1)?.tone ?? null,
+      isFailure: mark.kind === "discard" || mark.kind === "failure" || events.some(isRefusal),
+      events: events.length,
+    };
+  }
+
+  /** The log of another program has no event for a restart. */
+  #restartAt({ node, lead }: Mark): string[] {
+    const before = this.#lives.get(node) ?? lead.life;
+    this.#lives.set(node, lead.life);
+    return before === lead.life ? [] : ["(after a restart)"];
+  }
+
+  /** What a lane brings with it from the time before the diagram. */
+  #stateOf(mark: Mark, earlier: readonly Holding[]): string[] {
+    const roles = this.#told.story.roles.filter(
+      ({ node, from, to }) => node === mark.node && from === -Infinity && (to ?? Infinity) > mark.x,
+    );
+    return [
+      ...(mark.clock[mark.node] === 1 ? roles.map(({ text }) => `is ${text}`) : []),
+      ...earlier.map((holding) => `held ${this.#wording.heldWords(holding)} before`),
+    ];
+  }
+
+  #linesOf(event: RecordedEvent, mark: Mark): readonly string[] | string | null {
+    const stored = this.#wording.holdingsFrom(event).map((holding) => {
+      return `${holding.versions.length === 1 ? "stores" : "holds"} ${this.#wording.heldWords(holding, this.#topics.get(mark))}`;
+    });
+    if (stored.length > 0) return stored;
+    if (!this.#told.drawn.has(event.id)) return null;
+    if (event.type === "receive" && !this.#received.has(mark)) return this.#withoutArrow(event);
+    if (event.type !== "local") return null;
+    if (mark.kind === "join" && event === mark.lead) return mark.label;
+    if (isRequest(event)) return this.#requestLines(event, mark);
+    if (isReply(event)) return this.#replyLines(event);
+    const words = storyWords(this.#history, event);
+    if (words === "") return "event";
+    const needsWords = this.#told.isLiteral || isForeign(this.#history);
+    return words ?? (needsWords ? noteText(this.#history, event) : null);
+  }
+
+  #requestLines(request: RecordedEvent, mark: Mark): string[] {
+    const open = this.#asked.get(mark)?.find(({ answered }) => answered === null);
+    const words = storyWords(this.#history, request)!;
+    return [open === undefined ? words : `${words}: ${open.outcome === "open" ? "under way" : "no answer"}`];
+  }
+
+  #replyLines(reply: RecordedEvent): string[] {
+    const quorum = quorumWords(requestFor(this.#history, reply), reply);
+    return [storyWords(this.#history, reply)!, ...(quorum === null ? [] : [`(${quorum})`])];
+  }
+
+  #messageOf(send: RecordedEvent, from: Mark, arrow?: Arrow): Message {
+    if (isWritten(send)) return quotedMessage(this.#history, send, arrow);
+    const [atSend, atEnd] = [this.#topics.get(from), this.#topics.get(arrow?.to ?? from)];
+    return this.#wording.message(send, arrow?.to.node ?? send.peer!, atSend === atEnd ? atSend : undefined);
+  }
+
+  #withoutArrow(receive: RecordedEvent): string {
+    const send = this.#history.send(receive.message!);
+    const words = send === undefined ? receive.name : this.#wording.message(send, receive.node).words;
+    const from = receive.peer === undefined ? "" : ` from ${this.#told.story.nameOf(receive.peer)}`;
+    return `receives “${words}”${from}, sent before this part`;
+  }
+}
+
+/** A request that is answered at once is told once, with its outcome. */
+const withoutRepeats = (lines: readonly string[]): string[] =>
+  lines.filter((line, index) => lines[index + 1]?.startsWith(`${line}: `) !== true);
+
+/** `last` is null when the bar has no end in the story. */
+const worksOf = ({ bars, spans }: Story): (Work & { first: Mark; last: Mark | null })[] => [
+  ...bars.map(({ asked, answered, outcome }) => ({
+    first: asked,
+    last: answered,
+    hasFailed: outcome === "failed",
+  })),
+  ...spans.map(({ marks, outcome }) => ({
+    first: marks[0]!,
+    last: outcome === "open" ? null : marks.at(-1)!,
+    hasFailed: outcome === "failed" || outcome === "no answer",
+  })),
+];

@@ -1,0 +1,150 @@
+/**
+ * The words of a diagram's steps and messages. They are the story's, for all its keys and less shortened: a file has
+ * more room than the window, and nobody can click on it to learn more.
+ */
+import type { Key, NodeId, RequestId } from "../../../ids.ts";
+import { isRequest } from "../../../pictures/story/marks.ts";
+import { carriedBy } from "../../../pictures/story/messages.ts";
+import { isForeign } from "../../../pictures/story/steps.ts";
+import type { ValueTone } from "../../../pictures/story/tones.ts";
+import type { Value } from "../../../pictures/story/types.ts";
+import { heldAt, type Values, valuesOf } from "../../../pictures/story/values.ts";
+import { errandWords, messageWords, valueWords } from "../../../pictures/story/words.ts";
+import { listed } from "../../../text/listed.ts";
+import { text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { requestOf } from "../../../trace/store/raft/flow.ts";
+import { eventsOfRequest } from "../../../trace/subjects.ts";
+import { lettersMax } from "../words.ts";
+import type { Message } from "./types.ts";
+
+/** A version of a key, in as many letters as a diagram has room for. */
+export interface Version {
+  readonly text: string;
+  readonly tone: ValueTone;
+}
+
+export interface Holding {
+  readonly key: Key;
+  readonly versions: readonly Version[];
+}
+
+const answers: Readonly<Record<string, string>> = { FORWARD_REPLY: "answer", PROPOSE_REPLY: "answer" };
+
+export class Wording {
+  readonly #history: History;
+  readonly #values: ReadonlyMap<Key, Values>;
+  /** Of all keys. */
+  readonly #written = new Map<RequestId, Value>();
+  readonly #requests = new Map<Value, RequestId>();
+  readonly #keys = new Map<RequestId, Key>();
+  /** By the id of the event that changed it. */
+  readonly #holdings = new Map<number, { key: Key; values: readonly Value[] }[]>();
+  readonly #tones = new Map<string, ValueTone>();
+
+  constructor(history: History, keys: readonly Key[]) {
+    this.#history = history;
+    this.#values = new Map(keys.map((key) => [key, valuesOf(history, key, null)]));
+    for (const [key, { written, changes }] of this.#values) {
+      for (const [request, value] of written) {
+        this.#written.set(request, value);
+        this.#requests.set(value, request);
+        this.#keys.set(request, key);
+      }
+      for (const own of changes.values())
+        for (const [index, { event, values }] of own.entries())
+          if (idsOf(values) !== idsOf(own[index - 1]?.values ?? []))
+            this.#holdings.set(event.id, [...(this.#holdings.get(event.id) ?? []), { key, values }]);
+    }
+  }
+
+  get hasOneKey(): boolean {
+    return this.#values.size === 1;
+  }
+
+  /** What the node holds from this event on, of each key that the event changes. */
+  holdingsFrom({ id }: RecordedEvent): Holding[] {
+    return (this.#holdings.get(id) ?? []).map(({ key, values }) => this.#holding(key, values));
+  }
+
+  /** What the node held of each key before this event. */
+  holdingsBefore(event: RecordedEvent): Holding[] {
+    return [...this.#values].flatMap(([key, values]) => {
+      const held = heldAt(values, { ...event, id: event.id - 0.5 });
+      return held.length === 0 ? [] : [this.#holding(key, held)];
+    });
+  }
+
+  /** "red", "milk and bread", or "k = red" if the story has several keys and `topic` is another one. */
+  heldWords({ key, versions }: Holding, topic?: Key): string {
+    const held = versions.length === 0 ? "nothing" : listed(versions.map((version) => version.text));
+    return this.hasOneKey || key === topic ? held : `${valueWords(key, lettersMax)} = ${held}`;
+  }
+
+  /** The version that a request writes. */
+  writtenBy(request: RecordedEvent): Version | null {
+    const id = requestOf(request);
+    const value = id && this.#written.get(id);
+    return value === undefined ? null : this.#version(this.#keys.get(id!)!, value);
+  }
+
+  message(send: RecordedEvent, to: NodeId, topic?: Key): Message {
+    const ends = { from: send.node, to };
+    const plain = { ...ends, atSend: null, atArrival: null, isQuoted: false, isGuessed: false, tone: null };
+    const said = text(send.detail?.["text"]);
+    if (send.name === "BROADCAST" && said !== null) return { ...plain, words: said };
+    if (send.name === "TELL" && said !== null)
+      return {
+        ...plain,
+        words: said,
+        atSend: said && `sends ${said}`,
+        atArrival: said && `receives ${said}`,
+      };
+    return { ...plain, ...this.#errand(send, topic) };
+  }
+
+  #errand(send: RecordedEvent, topic?: Key): Pick<Message, "words" | "atArrival" | "tone"> {
+    const { name, key, node } = send;
+    const values = key && this.#values.get(key);
+    if (name === "READ_REPLY" && values) {
+      const held = this.#holding(key, heldAt(values, send));
+      const words = `has ${this.heldWords(held, topic)}`;
+      const tone = held.versions.length === 1 ? held.versions[0]!.tone : null;
+      return { words, atArrival: `${node} ${words}`, tone };
+    }
+    const special = messageWords(send);
+    const own = isForeign(this.#history) ? name : name.toLowerCase().replaceAll("_", " ");
+    const word = special ?? errandWords(send) ?? answers[name] ?? own;
+    const carried = carriedBy(send, { written: this.#written });
+    if (carried !== null) {
+      const held = this.#holding(this.#keys.get(requestOf(send)!)!, [carried]);
+      return {
+        words: `${word} ${this.heldWords(held, topic)}`,
+        atArrival: special && `${special} from ${node}`,
+        tone: held.versions[0]!.tone,
+      };
+    }
+    const words =
+      key === undefined || key === topic || this.hasOneKey ? word : `${word} ${valueWords(key, lettersMax)}`;
+    const isOfRequest = requestOf(send) !== undefined && special === null;
+    return { words, atArrival: isOfRequest ? null : `${words} from ${node}`, tone: null };
+  }
+
+  #holding(key: Key, values: readonly Value[]): Holding {
+    return { key, versions: values.map((value) => this.#version(key, value)) };
+  }
+
+  /** Values get the colours in the order in which they appear. */
+  #version(key: Key, value: Value): Version {
+    const request = this.#requests.get(value);
+    const asked = request && eventsOfRequest(this.#history, request).find(isRequest);
+    const whole = text(asked?.detail?.["value"]);
+    const words = whole === null ? value.text : valueWords(whole, lettersMax);
+    const name = `${key} ${words}`;
+    if (!this.#tones.has(name)) this.#tones.set(name, `value-${(this.#tones.size % 4) + 1}` as ValueTone);
+    return { text: words, tone: this.#tones.get(name)! };
+  }
+}
+
+const idsOf = (values: readonly Value[]): string => values.map(({ id }) => id).join(" ");

@@ -1,0 +1,147 @@
+/**
+ * The operations of the clients as a history of Jepsen, in EDN, in two forms. `edn` has all keys, and each value is a
+ * pair of key and value, as with Jepsen's independent keys. `knossos` has one key as a register, which is what the
+ * command lines of Knossos and elle-cli take.
+ *
+ * Jepsen knows no tokens, so the attempts of a repeated write are one write. Faults are operations of the nemesis.
+ */
+import { oneWritePerToken } from "../../checks/attempts.ts";
+import { type ConventionalLine, conventionalLines } from "../../checks/conventions.ts";
+import { isConditional } from "../../checks/conditions.ts";
+import { SessionHistory } from "../../checks/session-history.ts";
+import type { EventRef, History } from "../../checks/types.ts";
+import { isList, type Value } from "../../checks/value.ts";
+import { plural } from "../../checks/words.ts";
+import type { TimeMs } from "../../ids.ts";
+import { text } from "../../trace/detail.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { faultsAt, faultsDuring } from "../../trace/faults.ts";
+import { requestEnd, type Source } from "./source.ts";
+
+/** How a form writes the function and the value of a line. */
+type Call = (line: ConventionalLine) => readonly [f: string, value: Value];
+
+export const edn = (source: Source): Generator<string> =>
+  written(source, operationsOf(source), ({ operation: { f, key }, value }) => [f, [key, value]]);
+
+export function knossos(source: Source): Generator<string> {
+  const byKey = [...Map.groupBy(operationsOf(source), ({ key }) => key)];
+  const [key, operations] = byKey.reduce((most, each) => (each[1].length > most[1].length ? each : most));
+  if (byKey.length > 1)
+    source.warn(
+      `Knossos checks one register, so the file has only the key ${key}, and not ${plural(byKey.length - 1, "other key")}. Export each key by itself.`,
+    );
+  return written(source, operations, ({ operation: { f }, value }) => [
+    f === "get" ? "read" : "write",
+    value,
+  ]);
+}
+
+/** Warns of whatever could make a checker's verdict on the file differ from that on the session. */
+function operationsOf({ name, history, isWanted, part, warn }: Source): History {
+  const session = new SessionHistory(name);
+  const requests = new Set(
+    history.all
+      .filter((event) => requestEnd(event) === "request" && isWanted(event))
+      .map(({ request }) => request),
+  );
+  // Events outside of the part may tell that a write was repeated, or that a transaction changed a key.
+  for (const event of history.all) if (requestEnd(event) === null || isWanted(event)) session.add(event);
+  const operations = oneWritePerToken(session.finish(false));
+  const keys = new Set(operations.map(({ key }) => key));
+  const end = history.all.reduce(
+    (latest, event) => (isWanted(event) ? Math.max(latest, event.at) : latest),
+    0,
+  );
+  const missing = history.all.filter(
+    (event) =>
+      requestEnd(event) === "request" &&
+      event.op !== "get" &&
+      event.at <= end &&
+      keys.has(event.key ?? null) &&
+      !requests.has(event.request),
+  );
+  if (missing.length > 0)
+    warn(
+      `The part leaves out ${plural(missing.length, "write")} of its keys, so a checker may call a correct run invalid. Choose the part only by its key and its end.`,
+    );
+  if (session.leftOut.length > 0 && part?.key === undefined)
+    warn(
+      `The history leaves out ${plural(session.leftOut.length, "key")} whose values the session does not record, such as ${session.leftOut[0]}. The history.jsonl of a run has all keys.`,
+    );
+  const conditional = operations.filter(isConditional).length;
+  if (conditional > 0)
+    warn(
+      `The history has ${plural(conditional, "conditional write")} without the condition, so a checker cannot judge it. "lightcone check" judges it in the session.`,
+    );
+  return operations;
+}
+
+function* written({ history }: Source, operations: History, call: Call): Generator<string> {
+  const ends = new Map(history.all.filter(requestEnd).map((event) => [placeOf(event), event]));
+  const [first] = operations;
+  const start = ends.get(placeOf(first!.events![0]!))!.at - first!.invokedNs / 1e6;
+  const lines = [...conventionalLines(operations)];
+  const nemesis = nemesisLines(history, start, start + lines.at(-1)!.time / 1e6);
+  let [index, next] = [0, 0];
+  const map = (fields: readonly string[]) => `{:index ${index++}, ${fields.join(", ")}}\n`;
+  for (const line of lines) {
+    const { type, process, time, operation } = line;
+    while (next < nemesis.length && nemesis[next]!.time <= time) yield map(nemesis[next++]!.fields);
+    const [f, value] = call(line);
+    const request = ends.get(placeOf(operation.events![0]!))!;
+    const client = text(request.detail?.["client"]);
+    const faults = faultsAt(history, { at: start + time / 1e6, id: Infinity });
+    yield map([
+      `:type :${type}`,
+      `:process ${process}`,
+      `:f :${f}`,
+      `:value ${termOf(value)}`,
+      `:time ${time}`,
+      ...(type === "fail" || type === "info" ? [errorOf(ends.get(placeOf(operation.events!.at(-1)!))!)] : []),
+      `:node ${termOf(request.node)}`,
+      ...(client === null ? [] : [`:client-name ${termOf(operation.process)}`]),
+      ...(faults.length === 0 ? [] : [`:faults ${termOf(faults)}`]),
+    ]);
+  }
+}
+
+/**
+ * Each change of the faults stops the earlier ones and starts those now in force. As in Jepsen, an operation of the
+ * nemesis is two lines of type info, and its plots shade the time from a start to the next stop.
+ */
+function nemesisLines(
+  history: Source["history"],
+  start: TimeMs,
+  end: TimeMs,
+): { time: number; fields: string[] }[] {
+  return faultsDuring(history, start, end).flatMap(({ from, faults }, index, periods) => {
+    const time = Math.max(0, Math.round((from.at - start) * 1e6));
+    const pair = (f: string, value: readonly string[] = []) => {
+      const fields = [
+        ":type :info",
+        ":process :nemesis",
+        `:f :${f}`,
+        `:value ${termOf(value)}`,
+        `:time ${time}`,
+      ];
+      return value.length === 0
+        ? []
+        : [
+            { time, fields },
+            { time, fields },
+          ];
+    };
+    return [...pair("stop", periods[index - 1]?.faults), ...pair("start", faults)];
+  });
+}
+
+const placeOf = ({ node, life, seq }: EventRef) => `${node} ${life} ${seq}`;
+
+const errorOf = (last: RecordedEvent) => `:error ${termOf(text(last.detail?.["error"]) ?? "no reply")}`;
+
+/** The values of a session are texts, and EDN has the escapes of JSON. */
+function termOf(value: Value): string {
+  if (value === null) return "nil";
+  return isList(value) ? `[${value.map(termOf).join(" ")}]` : JSON.stringify(value);
+}

@@ -1,0 +1,49 @@
+/** Tells the reader of a diagram what it does not show. */
+import type { SessionPart } from "../../contract/transfer.ts";
+import { duration } from "../../text/time.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { laneName } from "../../trace/sketched.ts";
+import type { Source } from "./source.ts";
+
+const counted = (count: number): string => `${count.toLocaleString("en")} event${count === 1 ? "" : "s"}`;
+
+function kindOf({ op, request, key }: RecordedEvent): string {
+  if (op === "membership") return "gossip";
+  if (op === "consensus") return "Raft's own messages";
+  return request !== undefined && key !== undefined
+    ? "detours of requests"
+    : "the cluster's start and upkeep";
+}
+
+function conditionsOf({ history }: Pick<Source, "history">, part: SessionPart): string[] {
+  const { key, node, request, from, to, filter = "", events } = part;
+  return [
+    key !== undefined && `key ${key}`,
+    node !== undefined && `the steps and messages of ${laneName(history, node)}`,
+    request !== undefined && `request ${request}`,
+    from !== undefined && `from ${duration(from)}`,
+    to !== undefined && `until ${duration(to)}`,
+    filter !== "" && `matches of “${filter}”`,
+    events !== undefined && `${counted(events.length)} that were picked`,
+  ].filter((words) => words !== false);
+}
+
+/** `missing`: the events that were chosen and are not drawn. */
+export function leftOutSentences(
+  source: Pick<Source, "history" | "part">,
+  missing: readonly RecordedEvent[],
+): string[] {
+  const conditions = conditionsOf(source, source.part ?? {});
+  const kinds = [...Map.groupBy(missing, kindOf)].map(([kind, { length }]) => `${kind} (${counted(length)})`);
+  return [
+    ...(conditions.length === 0 ? [] : [`Only a part of the session is shown: ${conditions.join(", ")}.`]),
+    ...(kinds.length === 0 ? [] : [`Left out: ${kinds.join(", ")}.`]),
+  ];
+}
+
+export const cutSentence = (count: number): string =>
+  `The diagram is cut here: ${count.toLocaleString("en")} more ${count === 1 ? "event does" : "events do"} not fit.`;
+
+/** For the person who exports. */
+export const cutWarning = (count: number): string =>
+  `${cutSentence(count).replace(" here", "")} Export a shorter time, one key or one request.`;

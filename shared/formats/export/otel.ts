@@ -1,0 +1,118 @@
+/**
+ * OpenTelemetry's OTLP JSON. Each node is a service and each event a span. A request is a trace whose path consists of
+ * parents and children. Every other direct cause is a link at both ends, because viewers show a link only on the span
+ * that has it. The attribute `lightcone.event` holds the whole event, so that an import loses nothing.
+ */
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import { jsonOf } from "../../text/escape.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { laneName } from "../../trace/sketched.ts";
+import { errorOf, requestEnds } from "./requests.ts";
+import { inOrder, sendOf, type Source } from "./source.ts";
+import { eventText, faultsText } from "./words.ts";
+
+export const eventAttribute = "lightcone.event";
+
+const kinds = { local: 1, lost: 1, request: 2, send: 4, receive: 5 } as const;
+const errorCode = 2;
+
+interface Span {
+  readonly event: RecordedEvent;
+  /** Id of the first event of its trace. */
+  readonly root: number;
+  readonly parent: Span | undefined;
+  readonly links: (readonly [Span, "cause" | "effect"])[];
+  readonly isRequest: boolean;
+  end: number;
+  /** That of its event, or of the reply or the loss that ends it. */
+  error: string | null;
+}
+
+export function* otel(source: Source): Generator<string> {
+  const { name, history } = source;
+  // Traces of different sessions must not have the same ids in one backend.
+  const salt = bytesToHex(sha256(utf8ToBytes(jsonOf([name, history.first, history.last])))).slice(0, 16);
+  const idsOf = ({ root, event }: Span) => ({ traceId: salt + hex(root), spanId: hex(event.id) });
+  yield `{"resourceSpans":[`;
+  for (const [index, [node, spans]] of [
+    ...Map.groupBy(spansOf(source), ({ event }) => event.node),
+  ].entries()) {
+    const resource = {
+      attributes: attributesOf({ "service.name": laneName(history, node), "service.namespace": name }),
+    };
+    yield `${index > 0 ? "," : ""}\n{"resource":${jsonOf(resource)},"scopeSpans":[{"scope":{"name":"lightcone"},"spans":[`;
+    for (const span of spans) {
+      const { event, parent, links, end, error } = span;
+      yield `${span === spans[0] ? "" : ","}\n${jsonOf({
+        ...idsOf(span),
+        ...(parent !== undefined && { parentSpanId: hex(parent.event.id) }),
+        name: eventText(source.history, event),
+        kind: kinds[span.isRequest ? "request" : event.type],
+        startTimeUnixNano: nanoseconds(event.at),
+        endTimeUnixNano: nanoseconds(end),
+        attributes: attributesOf({
+          "lightcone.operation": event.op,
+          "lightcone.key": event.key ?? "",
+          "lightcone.faults": faultsText(history, event),
+          [eventAttribute]: jsonOf(event),
+        }),
+        links: links.map(([other, role]) => ({
+          ...idsOf(other),
+          attributes: attributesOf({ "lightcone.link": role }),
+        })),
+        ...(error !== null && { status: { code: errorCode, message: error } }),
+      })}`;
+    }
+    yield "\n]}]}";
+  }
+  yield "\n]}\n";
+}
+
+/** A request lasts until its reply, and a send until its message arrives. */
+function spansOf(source: Source): Iterable<Span> {
+  const spans = new Map<number | undefined, Span>();
+  const lastOfLane = new Map<string, Span>();
+  const requests = new Map<string | undefined, Span>();
+  /** By node and request: the span that last brought the request to the node. */
+  const arrivals = new Map<string, Span>();
+  const events = inOrder(source);
+  const ends = requestEnds(events);
+  for (const event of events) {
+    const { id, node, type, at } = event;
+    const end = ends.get(id);
+    const request = event.request ?? end?.id;
+    const [send, first] = [spans.get(sendOf(source, event)?.id), requests.get(request)];
+    const parent = send ?? arrivals.get(`${node} ${request}`) ?? first;
+    const span: Span = {
+      event,
+      root: parent?.root ?? id,
+      parent,
+      links: [],
+      isRequest: end?.end === "request",
+      end: at,
+      error: errorOf(event),
+    };
+    spans.set(id, span);
+    const ended = end?.end === "reply" ? spans.get(end.request.id) : send;
+    if (ended !== undefined) ended.end = Math.max(ended.end, at);
+    if (ended !== undefined && type !== "receive") ended.error ??= span.error;
+    if (request !== undefined && first === undefined) requests.set(request, span);
+    if (request !== undefined && type === "receive") arrivals.set(`${node} ${request}`, span);
+    if (type === "lost") continue;
+    const before = lastOfLane.get(node);
+    lastOfLane.set(node, span);
+    if (before === undefined || before === parent) continue;
+    span.links.push([before, "cause"]);
+    before.links.push([span, "effect"]);
+  }
+  return spans.values();
+}
+
+const hex = (id: number) => id.toString(16).padStart(16, "0");
+const nanoseconds = (ms: number) => String(BigInt(Math.max(0, Math.round(ms * 1_000))) * 1_000n);
+
+const attributesOf = (fields: Readonly<Record<string, string>>) =>
+  Object.entries(fields).flatMap(([key, stringValue]) =>
+    stringValue === "" ? [] : [{ key, value: { stringValue } }],
+  );

@@ -1,0 +1,62 @@
+/** Chooses the part of a session that is exported. Events that the export does not need stay out of the memory. */
+import { LabError } from "../../contract/errors.ts";
+import type { SessionPart } from "../../contract/transfer.ts";
+import { Causality } from "../../trace/causality.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { changesFaults } from "../../trace/faults.ts";
+import { History } from "../../trace/history.ts";
+import { isInLane, isOfRequest } from "../../trace/matcher.ts";
+import { isCausal, queryOf, termsOf } from "../../trace/query.ts";
+import type { Source } from "./source.ts";
+
+const pageEvents = 10_000;
+
+export type Chosen = Pick<Source, "history" | "causality" | "isWanted" | "part">;
+
+/** The events that say which nodes and faults there are. */
+export const isSetting = (event: RecordedEvent) =>
+  changesFaults(event) || (event.node === labLane && event.name === "cluster");
+
+/** With `needsOrder`, all events are kept, because a chain of causes may lead through those that are not wanted. */
+export async function choosePart(
+  session: { readonly last: number; page(after: number, limit: number): readonly RecordedEvent[] },
+  part: SessionPart,
+  needsOrder: boolean,
+  beforePage: (share: number, kept: number) => Promise<void>,
+): Promise<Chosen> {
+  const {
+    node,
+    key,
+    request,
+    from = 0,
+    to = Number.POSITIVE_INFINITY,
+    membership = true,
+    filter = "",
+  } = part;
+  const ids = part.events && new Set(part.events);
+  const history = new History();
+  const isInPart = (event: RecordedEvent) =>
+    (membership || event.op !== "membership") &&
+    (node === undefined || isInLane(history, event, node)) &&
+    (key === undefined || event.key === key) &&
+    (request === undefined || isOfRequest(event, request)) &&
+    (ids?.has(event.id) ?? true) &&
+    event.at - history.first >= from &&
+    event.at - history.first <= to;
+  const keepsAll = needsOrder || isCausal(filter);
+  for (let after = 0; after < session.last; after += pageEvents) {
+    await beforePage(after / session.last, history.size);
+    const page = session.page(after, pageEvents);
+    // The first page tells when the session began.
+    history.append(
+      keepsAll || after === 0 ? page : page.filter((event) => isSetting(event) || isInPart(event)),
+    );
+  }
+  const causality = new Causality(history);
+  const query = queryOf(termsOf(filter), { history, order: causality });
+  if (query.problem !== null) throw new LabError("bad_input", query.problem);
+  const isWanted = (event: RecordedEvent) => isInPart(event) && query.isMatch(event);
+  if (!history.all.some(isWanted))
+    throw new LabError("bad_input", `No event of this session fits: choose from ${session.last}.`);
+  return { history, causality, isWanted, part };
+}

@@ -1,0 +1,44 @@
+/** The clients' requests as viewers of traces need them: no end without its beginning, and a reason for each failure. */
+import { isRequest } from "../../pictures/story/marks.ts";
+import { outcomeWords } from "../../pictures/story/words.ts";
+import { text } from "../../trace/detail.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { failureOf } from "../../trace/imported.ts";
+import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { reasonOf } from "../../trace/sentences.ts";
+import { withKey } from "./words.ts";
+
+export interface RequestEnd {
+  readonly end: "request" | "reply";
+  readonly id: string;
+  /** The same at both ends. */
+  readonly name: string;
+  readonly request: RecordedEvent;
+}
+
+/** By the id of the event. `events` come from `inOrder`. */
+export function requestEnds(events: readonly RecordedEvent[]): ReadonlyMap<number, RequestEnd> {
+  const ends = new Map<number, RequestEnd>();
+  const open = new Map<string, RequestEnd>();
+  for (const event of events) {
+    const id = requestOf(event);
+    if (id === undefined || event.type !== "local") continue;
+    const place = `${event.node} ${id}`;
+    const begun = open.get(place);
+    if (begun === undefined && isRequest(event)) {
+      const name = withKey(event.op === "consensus" ? (text(event.detail?.["text"]) ?? "") : event.op, event);
+      ends.set(event.id, { end: "request", id, name, request: event });
+      open.set(place, ends.get(event.id)!);
+    } else if (begun !== undefined && isReply(event)) {
+      ends.set(event.id, { ...begun, end: "reply" });
+      open.delete(place);
+    }
+  }
+  return ends;
+}
+
+/** Why an event counts as an error, which may be empty. Null for all others. */
+export function errorOf(event: RecordedEvent): string | null {
+  if (event.type === "lost") return `lost: ${reasonOf(event)}`;
+  return event.detail?.["ok"] === false ? outcomeWords(event) : failureOf(event);
+}

@@ -1,0 +1,55 @@
+/**
+ * Two lines for each event, as ShiViz reads them without any setting: a description, then the host and its vector clock.
+ *
+ * The clocks are those of the true order and not of the nodes, because ShiViz refuses clocks that repeat or leave out a
+ * number, and those of a node that lost its clock do. They count only the events that are written.
+ */
+import { lineOf } from "../../text/escape.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
+import { laneName } from "../../trace/sketched.ts";
+import { Wording } from "./diagram/wording.ts";
+import { lanesOf, type Source } from "./source.ts";
+import { keysOf } from "./story.ts";
+import { eventText, faultsText, hasOwnWords, noteText, storyWords } from "./words.ts";
+
+/** In a file, ShiViz takes the first line for the pattern of events, and the second for the delimiter of executions. */
+const head = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n";
+
+/** The words of another program stand as they were written. The lab's own events have those of the window. */
+function descriptionOf(history: History, wording: Wording, event: RecordedEvent): string {
+  if (hasOwnWords(history, event)) return eventText(history, event);
+  if (event.type === "local") return storyWords(history, event) || noteText(history, event);
+  const { type, message, peer } = event;
+  const send = message === undefined ? undefined : history.send(message);
+  if (send === undefined || peer === undefined) return eventText(history, event);
+  const { words } = wording.message(send, send.peer ?? event.node);
+  const [verb, way] = type === "send" ? ["sends", "to"] : ["receives", "from"];
+  return [verb, words && `“${words}”`, way, laneName(history, peer)].filter(Boolean).join(" ");
+}
+
+export function* shiviz({ history, causality, isWanted }: Source): Generator<string> {
+  /** For each lane: how many of its first events are written. */
+  const written = new Map<string, readonly number[]>();
+  for (const node of lanesOf(history)) {
+    const counts = [0];
+    for (const event of history.lane(node))
+      if (event.type !== "lost") counts.push(counts.at(-1)! + Number(isWanted(event)));
+    written.set(node, counts);
+  }
+  const wording = new Wording(history, keysOf(history.all.filter(isWanted)));
+  yield head;
+  for (const event of history.all) {
+    // No node knows that a message was lost.
+    if (event.type === "lost" || !isWanted(event)) continue;
+    const clock: Record<string, number> = {};
+    for (const [node, count] of Object.entries(causality.truth(event.id))) {
+      const known = written.get(node)![count]!;
+      if (known > 0) clock[node] = known;
+    }
+    const faults = lineOf(faultsText(history, event));
+    // A second space keeps a description like "stored {a}" from being read as a host and its clock.
+    const words = lineOf(descriptionOf(history, wording, event)).replace(/^(\S*) \{/, "$1  {");
+    yield `${words}${faults === "" ? "" : ` [faults: ${faults}]`}\n${event.node} ${JSON.stringify(clock)}\n`;
+  }
+}

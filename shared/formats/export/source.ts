@@ -1,0 +1,65 @@
+/** What an export writes, and the orders in which formats need it. */
+import type { Source as Origin } from "../../contract/source.ts";
+import type { SessionPart } from "../../contract/transfer.ts";
+import type { NodeId } from "../../ids.ts";
+import type { Causality } from "../../trace/causality.ts";
+import { causeFirst } from "../../trace/cause-first.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
+import { sketchedLanes } from "../../trace/sketched.ts";
+
+export interface Source {
+  /** Name of the session. */
+  readonly name: string;
+  /** The scenario or sketch that it was made from. */
+  readonly origin?: Origin | null;
+  readonly history: History;
+  readonly causality: Causality;
+  /** Which events are wanted. */
+  readonly isWanted: (event: RecordedEvent) => boolean;
+  /** The conditions by which they were chosen. */
+  readonly part?: SessionPart;
+  /** Takes a sentence about something that the format had to leave out. */
+  readonly warn: (sentence: string) => void;
+}
+
+export const lanesOf = (history: History): NodeId[] => [
+  ...new Set([labLane, ...sketchedLanes(history), ...history.lanes]),
+];
+
+/** The wanted events in the order of time, but never a receive before its send. */
+export const inOrder = ({ history, isWanted }: Source): RecordedEvent[] =>
+  causeFirst(lanesOf(history).map((node) => history.lane(node).filter(isWanted)));
+
+/** The send of a receive or a loss, if it is exported too. */
+export function sendOf(
+  { history, isWanted }: Source,
+  { type, message }: RecordedEvent,
+): RecordedEvent | undefined {
+  const send = type === "send" || message === undefined ? undefined : history.send(message);
+  return send !== undefined && isWanted(send) ? send : undefined;
+}
+
+/**
+ * The microseconds since the first event, by id. Events with the same time are moved apart, so that each is later than
+ * its direct causes. `events` come from `inOrder`.
+ */
+export function slotsOf(source: Source, events: readonly RecordedEvent[]): ReadonlyMap<number, number> {
+  const slots = new Map<number, number>();
+  const free = new Map<NodeId, number>();
+  for (const event of events) {
+    const sent = slots.get(sendOf(source, event)?.id ?? 0) ?? -1;
+    const slot = Math.max(
+      Math.round((event.at - source.history.first) * 1_000),
+      free.get(event.node) ?? 0,
+      sent + 1,
+    );
+    slots.set(event.id, slot);
+    free.set(event.node, slot + 1);
+  }
+  return slots;
+}
+
+/** Whether a client's request begins or ends with this event; null for all other events. */
+export const requestEnd = ({ type, name, request }: RecordedEvent): "request" | "reply" | null =>
+  request !== undefined && type === "local" && (name === "request" || name === "reply") ? name : null;

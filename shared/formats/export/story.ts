@@ -1,0 +1,152 @@
+/**
+ * The story of the part of a session that is exported. All diagrams are drawn from it.
+ *
+ * It leaves out what the window's story leaves out, but it covers the whole part. Guarantees: a message is drawn with
+ * both its ends, even if only one was chosen, and each chosen event of a node is either drawn or counted in `leftOut`.
+ */
+import type { Key, TimeMs } from "../../ids.ts";
+import { choose, type Chosen, withOtherEnds } from "../../pictures/story/choose.ts";
+import type { Step } from "../../pictures/story/marks.ts";
+import type { Meaning } from "../../pictures/story/meaning.ts";
+import { storyOf } from "../../pictures/story/story.ts";
+import type { Story } from "../../pictures/story/types.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type History, timeOrder } from "../../trace/history.ts";
+import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { cutSentence, leftOutSentences } from "./left-out.ts";
+import type { Source } from "./source.ts";
+
+/** The history must have all events of the session: see `needsOrder` of `choosePart`. */
+export type StorySource = Pick<Source, "history" | "isWanted" | "part">;
+
+export interface StoryWish {
+  /** The story ends early if it is about more events than this. A mark stands for about two. */
+  readonly eventsMax: number;
+  /** Changes the words of a mark. */
+  readonly reword?: (meaning: Meaning, step: Step) => Meaning;
+  /** The key whose values the lanes show, if the part has it. Otherwise that is its first key. */
+  readonly followed?: Key | null;
+  /** Gives each value a colour of its own, and not only the newest ones. */
+  readonly coloursAll?: boolean;
+}
+
+export interface PartStory {
+  readonly story: Story;
+  /** The keys that it is about. The lanes show the values of the first one. */
+  readonly keys: readonly Key[];
+  /** The time that it covers. */
+  readonly from: TimeMs;
+  readonly to: TimeMs;
+  /** Sentences for the reader of the picture, about all that it does not show. `cut` is the last of them. */
+  readonly leftOut: readonly string[];
+  /** Says that the story ends early; null if it does not. The person who exports is told this too. */
+  readonly cut: string | null;
+  /** How many events of the story lie behind its end. */
+  readonly beyond: number;
+  /** The ids of the events that it is about. A mark may stand for others besides. */
+  readonly drawn: ReadonlySet<number>;
+  /** The lab's own events in its time, whether they were chosen or not. */
+  readonly acts: readonly RecordedEvent[];
+  /** True when it has all chosen events, also those that the window's story leaves out. */
+  readonly isLiteral: boolean;
+}
+
+export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
+  const { eventsMax, reword, followed, coloursAll = false } = wish;
+  const { history, isWanted, part = {} } = source;
+  const wanted = history.all.filter(isWanted).sort(timeOrder);
+  const { usual, events, isLiteral } = eventsToDraw(source, wanted);
+  const [kept, next] = [events.slice(0, eventsMax), events[eventsMax]];
+  const isOutside = (event: RecordedEvent) =>
+    event.at - history.first < (part.from ?? 0) ||
+    event.at - history.first > (part.to ?? Infinity) ||
+    (next !== undefined && timeOrder(event, next) >= 0);
+  const told = [...new Set(kept.flatMap((event) => withOtherEnds(history, event)))]
+    .filter((event) => !isOutside(event) && event.type !== "lost")
+    .sort(timeOrder);
+  const first = Math.min(wanted[0]?.at ?? history.first, told[0]?.at ?? Infinity);
+  const from = Math.min(isLiteral ? first : Math.max(first, usual.from), told[0]?.at ?? Infinity);
+  const to = Math.max((next === undefined ? wanted : kept).at(-1)?.at ?? first, told.at(-1)?.at ?? first);
+  const keys = keysOf(kept).sort((a, b) => Number(b === followed) - Number(a === followed));
+  const chosen: Chosen = {
+    keys,
+    from,
+    to,
+    events: told,
+    asked: new Set(isLiteral ? told.map(({ id }) => id) : []),
+    bands: usual.bands.filter((band) => band.from <= to && (band.to ?? Infinity) >= from),
+    until: next === undefined ? (part.to === undefined ? null : history.first + part.to) : to,
+    hasEarlier: false,
+    hasLater: false,
+    hides: (event) => event.node !== labLane && isOutside(event),
+    newFrom: coloursAll ? (history.all[0] ?? null) : null,
+  };
+  const drawn = new Set<number>();
+  const story = storyOf(history, chosen, (meaning, step) => {
+    for (const { id } of step.chosen) drawn.add(id);
+    return reword?.(meaning, step) ?? meaning;
+  });
+  const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
+  const beyond = events.length - kept.length;
+  const cut = beyond === 0 ? null : cutSentence(beyond);
+  const leftOut = [...leftOutSentences(source, missing), ...(cut === null ? [] : [cut])];
+  const acts = history.lab.filter((act) => act.at >= first && act.at <= to && !isOutside(act));
+  return { story, keys, from, to, leftOut, cut, beyond, drawn, acts, isLiteral };
+}
+
+export const keysOf = (events: readonly RecordedEvent[]): Key[] => [
+  ...new Set(events.flatMap(({ key }) => key ?? [])),
+];
+
+/**
+ * The wanted events that a story tells, in the order of time. If it would tell none of them, as with a filter for
+ * gossip, they are taken literally.
+ */
+function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
+  const { history, part = {} } = source;
+  const ofNodes = wanted.filter(({ node }) => node !== labLane);
+  const usual = choose(history, { keys: keysOf(ofNodes), isWhole: true });
+  const told = new Set(usual.events);
+  const own = ofNodes.filter((event) => told.has(event));
+  const isPicked = part.events !== undefined || (part.filter ?? "") !== "";
+  const isLiteral = own.length === 0 || (isPicked && !own.some(isAboutData));
+  const events = isLiteral ? ofNodes.map((event) => sendIfLost(history, event)) : own;
+  const takesRaft = !isPicked && part.node === undefined && (part.key ?? part.request) !== undefined;
+  const context = contextOf(events, usual.events, takesRaft);
+  return { usual, events: [...new Set([...events, ...context])].sort(timeOrder), isLiteral };
+}
+
+const isAboutData = ({ op, name }: RecordedEvent): boolean =>
+  op !== "membership" && op !== "consensus" && name !== "start";
+
+const sendIfLost = (history: History, event: RecordedEvent): RecordedEvent =>
+  (event.type === "lost" && event.message !== undefined && history.send(event.message)) || event;
+
+/**
+ * Events without which the chosen ones would mislead. A request would seem unanswered without its reply, and a node
+ * dead without its restart. Raft's events name neither key nor request, but a strong key is written by them.
+ */
+function contextOf(events: readonly RecordedEvent[], all: readonly RecordedEvent[], takesRaft: boolean) {
+  const requests = new Set(events.map(requestOf).filter((request) => request !== undefined));
+  const [from, to] = [events[0]?.at ?? Infinity, events.at(-1)?.at ?? -Infinity];
+  return all.filter((event) => {
+    const isOfRaft = takesRaft && event.op === "consensus";
+    const request = requestOf(event);
+    if (request !== undefined) return requests.has(request) && (isReply(event) || isOfRaft);
+    return (event.name === "start" || isOfRaft) && event.at >= from && event.at <= to;
+  });
+}
+
+/** A mark stands for all events of its step, but a message counts as drawn only with an arrow or a stub. */
+function missingOf(story: Story, wanted: readonly RecordedEvent[]): RecordedEvent[] {
+  const ends = [
+    ...story.arrows.map(({ to }) => to.events[0]!),
+    ...story.stubs.flatMap(({ events }) => events),
+  ];
+  const messages = new Set(ends.map(({ message }) => message));
+  const isMissing = ({ id, type, peer, message }: RecordedEvent) =>
+    type === "lost" || (type === "send" && peer !== undefined)
+      ? !messages.has(message)
+      : !story.markOf.has(id);
+  return wanted.filter((event) => event.node !== labLane && isMissing(event));
+}

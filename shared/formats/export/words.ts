@@ -1,0 +1,79 @@
+import { isRequest } from "../../pictures/story/marks.ts";
+import { isForeign } from "../../pictures/story/steps.ts";
+import { beliefWords, eventWords, outcomeWords, requestWords } from "../../pictures/story/words.ts";
+import { lineOf } from "../../text/escape.ts";
+import { text } from "../../trace/detail.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { faultsAt } from "../../trace/faults.ts";
+import type { History } from "../../trace/history.ts";
+import { isWritten } from "../../trace/imported.ts";
+import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { raftLabel } from "../../trace/store/raft/sentences.ts";
+import { sentenceOf } from "../../trace/sentences.ts";
+import { laneName, writtenName } from "../../trace/sketched.ts";
+import { eventsOfRequest } from "../../trace/subjects.ts";
+import { writtenHappening } from "../../trace/written.ts";
+
+/** Whether another program wrote the event, whose words then stand as they are. */
+export const hasOwnWords = (history: History, event: RecordedEvent): boolean =>
+  isForeign(history) && isWritten(event);
+
+/** A few words for an event, on one line: "send REPLICATE cart:ada to node-2". */
+export function eventText(history: History, event: RecordedEvent): string {
+  if (hasOwnWords(history, event)) return lineOf(writtenHappening(event, history));
+  const { node, type, key, peer, op, detail } = event;
+  const name = writtenName(history, event) || event.name;
+  const about = node === labLane ? text(detail?.["node"]) : null;
+  const words = [
+    ...(type === "local" ? [] : [type]),
+    ...(name === "request" || name === "reply" ? [name, op] : [name]),
+    ...(key === undefined ? [] : [key]),
+    ...(about === null ? [] : [about]),
+    ...(peer === undefined ? [] : [type === "receive" ? "from" : "to", laneName(history, peer)]),
+  ];
+  return lineOf(words.join(" "));
+}
+
+/** The window's sentence about an event, for a note at its lane. An event of another program keeps its own words. */
+export function noteText(history: History, event: RecordedEvent): string {
+  const [sentence, own] = [
+    sentenceOf(event, history).replace(/\.$/, ""),
+    `${laneName(history, event.node)}: `,
+  ];
+  return lineOf(sentence.startsWith(own) ? sentence.slice(own.length) : sentence);
+}
+
+/** A value or a text is shortened to this many letters. */
+export const lettersMax = 120;
+/** The same for a caption, and for the words of another program. */
+export const lineLettersMax = 600;
+
+/** The story's words for what a node does by itself: "write k = red", "read k: timed out". Null when it has none. */
+export function storyWords(history: History, event: RecordedEvent): string | null {
+  if (isRequest(event)) return requestWords(event, true, lettersMax);
+  if (!isReply(event)) {
+    const words = eventWords(event, lettersMax) ?? beliefWords(event);
+    return words?.trim() ?? (event.name === "raft-role" ? raftLabel(event) : null);
+  }
+  return `${requestWords(requestFor(history, event), true, lettersMax)}: ${outcomeWords(event, lettersMax)}`;
+}
+
+/** The request that a reply answers. Without it, the reply names at least the operation and the key. */
+export function requestFor(history: History, reply: RecordedEvent): RecordedEvent {
+  const id = requestOf(reply);
+  return (id && eventsOfRequest(history, id).find(isRequest)) ?? reply;
+}
+
+/** "REPLICATE cart:ada" for a message, or "put cart:ada" for a request. */
+export const withKey = (word: string, { key }: RecordedEvent): string =>
+  key === undefined ? word : `${word} ${key}`;
+
+/** The faults in force at an event, as one text; empty when there are none. */
+export const faultsText = (history: History, event: RecordedEvent): string =>
+  faultsAt(history, event).join("; ");
+
+/** The faults in force as a field of a JSON object. It is absent when there are none. */
+export function faultsField(history: History, event: RecordedEvent): { readonly faults?: readonly string[] } {
+  const faults = faultsAt(history, event);
+  return faults.length === 0 ? {} : { faults };
+}

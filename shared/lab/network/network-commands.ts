@@ -1,0 +1,67 @@
+/** The commands that break and mend the network, and how Ctrl+Z undoes each. */
+import type { CommandParams } from "../../contract/contract.ts";
+import { LabError } from "../../contract/errors.ts";
+import type { Handlers } from "../../contract/handlers.ts";
+import { withoutAbsent } from "../../fields.ts";
+import type { LabCluster } from "../types.ts";
+
+const done: Record<string, never> = {};
+
+export function networkHandlers(cluster: () => LabCluster) {
+  return {
+    "link.set": ({ from, to, settings }) => setLinks(cluster(), [{ from, to }], settings),
+    "links.set": ({ links, settings }) => setLinks(cluster(), links, settings),
+    "partition.make": (params) => {
+      const { network, undo } = cluster();
+      const isFirst = network.partition === null;
+      const act = network.undoable(() => void network.makePartition(params));
+      const words = isFirst
+        ? { words: "Heal the partition", now: "the partition is healed" }
+        : { words: "Bring back the partition before", now: "the partition before is back" };
+      if (act !== null) undo.push({ ...words, ...act });
+      return done;
+    },
+    "partition.heal": ({ all }) => {
+      const { network, undo } = cluster();
+      const act = network.undoable(() => network.heal(all ?? false));
+      if (act !== null) undo.push({ words: "Cut the links again", now: "the links are cut again", ...act });
+      return done;
+    },
+    "rule.end": ({ name }) => {
+      const { network } = cluster();
+      if (network.rulesNamed(name).length === 0)
+        throw new LabError("wrong_state", `No message rule named “${name}” is in force.`);
+      network.endRule(name);
+      return done;
+    },
+  } satisfies Partial<Handlers>;
+}
+
+type LinkPair = CommandParams<"links.set">["links"][number];
+
+function setLinks(
+  { network, undo }: LabCluster,
+  links: readonly LinkPair[],
+  settings: CommandParams<"links.set">["settings"],
+): Record<string, never> {
+  const pairs = links.map(({ from, to }) => [from, to] as const);
+  const act = network.undoable(() => network.setLinks(pairs, withoutAbsent(settings)));
+  if (act !== null) {
+    const which = linkWords(links);
+    undo.push({
+      words: `Set ${which} back`,
+      now: `${which} ${links.length === 1 ? "is as it was" : "are as they were"}`,
+      ...act,
+    });
+  }
+  return done;
+}
+
+function linkWords(links: readonly LinkPair[]): string {
+  const [{ from, to } = { from: "", to: "" }] = links;
+  if (links.length === 1) return `the link ${from} → ${to}`;
+  if (links.every((link) => [link.from, link.to].includes(from) && [link.from, link.to].includes(to)))
+    return `the links between ${from} and ${to}`;
+  const shared = [from, to].find((node) => links.every((link) => link.from === node || link.to === node));
+  return shared === undefined ? `${links.length} links` : `the links of ${shared}`;
+}

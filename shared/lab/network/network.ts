@@ -1,0 +1,208 @@
+/** Faults of links that the lab makes on purpose. Keeps the link table, the recording and the senders in step. */
+import { type LinkSettings, type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
+import { withoutAbsent } from "../../fields.ts";
+import type { LinkSnapshot, LinkTable } from "./links.ts";
+import { pairName, type PartitionRequest, planPartition } from "./partition.ts";
+import type { MessageRule } from "../../scenario/schema.ts";
+import { isSameJson } from "../../text/canonical.ts";
+import type { RuleTable } from "./rule-table.ts";
+import type { LabRecorder, LabSupervisor } from "../types.ts";
+import type { Undoable } from "../undo.ts";
+
+/** The nodes, which follow the tables from the moment at which they are sent to them. */
+interface Senders extends Pick<LabSupervisor, "all"> {
+  sendLinks(): void;
+  sendRules(): void;
+}
+
+export interface NetworkParts {
+  readonly links: LinkTable;
+  readonly rules: RuleTable;
+  readonly recorder: LabRecorder;
+  readonly supervisor: Senders;
+  readonly onChange: () => void;
+}
+
+export class Network {
+  readonly #links: LinkTable;
+  readonly #rules: RuleTable;
+  readonly #recorder: LabRecorder;
+  readonly #supervisor: Senders;
+  readonly #onChange: () => void;
+  #partitions = 0;
+
+  constructor({ links, rules, recorder, supervisor, onChange }: NetworkParts) {
+    this.#links = links;
+    this.#rules = rules;
+    this.#recorder = recorder;
+    this.#supervisor = supervisor;
+    this.#onChange = onChange;
+  }
+
+  get partition(): PartitionState | null {
+    return this.#links.partition;
+  }
+
+  settings(from: string, to: string): LinkSettings {
+    return this.#links.settings(from, to);
+  }
+
+  setLink(from: string, to: string, change: Partial<LinkSettings>): void {
+    this.setLinks([[from, to]], change);
+  }
+
+  /** Changes several links in the same way, and tells the nodes once. */
+  setLinks(pairs: readonly (readonly [from: string, to: string])[], change: Partial<LinkSettings>): void {
+    // Checks all names first, so that either all links change or none.
+    for (const [from, to] of pairs) this.#links.settings(from, to);
+    for (const [from, to] of pairs) {
+      this.#links.set(from, to, change);
+      this.#record(from, to);
+    }
+    this.#apply();
+  }
+
+  /**
+   * Makes any change to the network, and returns how to undo it: every changed link, and the partition, become what
+   * they were. Undo is possible until something else changes them. Returns null when nothing was changed.
+   */
+  undoable(change: () => void): Pick<Undoable, "stands" | "undo"> | null {
+    const before = this.#links.snapshot();
+    change();
+    const after = this.#links.snapshot();
+    const changed = [...after.settings].filter(([name, made]) => before.settings.get(name) !== made);
+    const isOther = before.partition !== after.partition;
+    if (changed.length === 0 && !isOther) return null;
+    return {
+      stands: () => {
+        const { settings, partition } = this.#links.snapshot();
+        const left = changed.filter(([name]) => settings.has(name));
+        if (left.length === 0 || (isOther && partition?.id !== after.partition?.id)) return false;
+        return left.every(([name, made]) => settings.get(name) === made);
+      },
+      undo: () => {
+        const settings = new Map(changed.map(([name]) => [name, before.settings.get(name) ?? restingLink]));
+        this.#restore({ settings, partition: isOther ? before.partition : this.#links.partition });
+      },
+    };
+  }
+
+  /** Records every link with a fault, or only those of one node. */
+  recordLinks(node?: string): void {
+    for (const { from, to, settings } of this.#links.list()) {
+      if (node !== undefined && from !== node && to !== node) continue;
+      if (!isSameJson(settings, restingLink)) this.#record(from, to);
+    }
+  }
+
+  /** Holds messages from one node to the other until every link is healed. */
+  clog(from: string, to: string): void {
+    this.#links.settings(from, to);
+    this.#rules.clog(from, to);
+    this.#record(from, to);
+    this.#supervisor.sendRules();
+  }
+
+  addRule(rule: MessageRule): void {
+    this.#recorder.lab("rule", withoutAbsent(rule));
+    this.#rules.add(rule);
+    this.#supervisor.sendRules();
+  }
+
+  /** The rules in force that have this name. */
+  rulesNamed(name: string): readonly MessageRule[] {
+    return this.#rules.named(name);
+  }
+
+  /** Ends the rules with this name. Messages that they held leave now. */
+  endRule(name: string): void {
+    this.#recorder.lab("end-rule", { name });
+    this.#rules.end(name);
+    this.#supervisor.sendRules();
+  }
+
+  makePartition(request: PartitionRequest): PartitionState {
+    const nodes = this.#supervisor.all().map((node) => node.id);
+    const plan = planPartition(nodes, request);
+    const before = this.#links.partition;
+    if (before !== null) this.#recorder.lab("heal", { id: before.id });
+    const partition: PartitionState = {
+      id: (this.#partitions += 1),
+      kind: request.kind,
+      groups: plan.groups.map((group) => [...group]),
+      cut: [...plan.cut],
+    };
+    this.#recorder.lab("partition", partition);
+    this.#links.makePartition(partition);
+    this.#apply();
+    return partition;
+  }
+
+  /** Unblocks every link. With `all`, removes every fault of links and ends every message rule and clog. */
+  heal(all: boolean): void {
+    const hadRules = all && !this.#rules.isEmpty;
+    this.#recorder.lab("heal", { id: this.#links.partition?.id ?? null, ...(hadRules && { rules: true }) });
+    const ended = this.#links.partition;
+    const before = this.#links.list();
+    this.#links.heal(all);
+    const clogged = hadRules ? before.filter(({ from, to }) => this.#rules.isClogged(from, to)) : [];
+    if (hadRules) this.#rules.clear();
+    this.#recordChanged(before, ended, null);
+    for (const { from, to } of clogged) this.#record(from, to);
+    this.#apply();
+    if (hadRules) this.#supervisor.sendRules();
+  }
+
+  /** A partition that comes back is recorded as a new one. */
+  #restore(snapshot: LinkSnapshot): void {
+    const isOther = !isSameJson(this.#links.partition, snapshot.partition);
+    const ended = isOther ? this.#links.partition : null;
+    const before = this.#links.list();
+    if (ended !== null) this.#recorder.lab("heal", { id: ended.id });
+    this.#links.restore(snapshot);
+    const begun = isOther ? this.#links.partition : null;
+    if (begun !== null) this.#recorder.lab("partition", begun);
+    this.#recordChanged(before, ended, begun);
+    this.#apply();
+  }
+
+  /** Records the proof of effect; called once a second. */
+  recordEffect(): void {
+    const effect = this.#links.takeEffect();
+    if (effect !== null) this.#recorder.lab("effect", effect);
+  }
+
+  /** Records each link whose settings do not follow from the recorded heal and the new partition alone. */
+  #recordChanged(
+    before: readonly LinkState[],
+    ended: PartitionState | null,
+    begun: PartitionState | null,
+  ): void {
+    for (const [index, { from, to, settings }] of this.#links.list().entries()) {
+      const old = before[index]!.settings;
+      const name = pairName(from, to);
+      const isCut = begun?.cut.includes(name) ?? false;
+      const isOpened = ended?.cut.includes(name) ?? false;
+      if (isSameJson({ ...old, blocked: isCut || (old.blocked && !isOpened) }, settings)) continue;
+      this.#record(from, to);
+    }
+  }
+
+  #record(from: string, to: string): void {
+    const settings = awayFromRest(this.#links.settings(from, to));
+    const clogged = this.#rules.isClogged(from, to) ? { clogged: true } : {};
+    this.#recorder.lab("link", { from, to, settings: { ...settings, ...clogged } });
+  }
+
+  #apply(): void {
+    this.#supervisor.sendLinks();
+    this.#onChange();
+  }
+}
+
+/** The settings that differ from those of a link without faults. */
+function awayFromRest(settings: LinkSettings): Partial<LinkSettings> {
+  return Object.fromEntries(
+    Object.entries(settings).filter(([name, value]) => value !== restingLink[name as keyof LinkSettings]),
+  );
+}

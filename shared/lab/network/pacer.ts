@@ -1,0 +1,130 @@
+/**
+ * Slow motion and real speed.
+ *
+ * Between processes of one machine a message takes microseconds: on a timeline of seconds every arrow is vertical, and
+ * everything seems to happen one after the other. In slow motion each message waits in the network of its sender, so
+ * that arrows lean and people can follow a write from node to node. The nodes, their messages and their answers are
+ * real.
+ *
+ * Slow motion is not a fault: links stay without faults, and faults act on top of it. Failure detection gets periods
+ * that fit. They are changed while no message is slower than they allow, so that a change of pace makes no node suspect
+ * another.
+ */
+import type { Pace } from "../../contract/state.ts";
+import { slowMembership } from "../../store/membership/presets.ts";
+import type { MembershipConfig } from "../../store/membership/types.ts";
+
+/** Travel time of messages in slow motion, in milliseconds, by receiver. */
+export interface Travel {
+  readonly to: Readonly<Record<string, number>>;
+  /** For receivers that are not named. */
+  readonly otherwise: number;
+}
+
+export type PaceMessage =
+  /** Slow motion: how long messages travel, apart from faults. Null switches it off. */
+  | { readonly kind: "travel"; readonly travel: Travel | null }
+  /** Gives membership other periods, and makes comparisons of replicas rarer by this factor. */
+  | {
+      readonly kind: "retime";
+      readonly membership: MembershipConfig;
+      readonly rarity: number;
+      readonly roundTrip?: number;
+    };
+
+const firstMs = 260;
+/** Added for each lane between two nodes, for this many lanes at most. */
+const laneMs = 70;
+const lanesMax = 5;
+/**
+ * Of two receivers at the same distance, the later one waits longer: a write reaches its replicas one after the other.
+ */
+const laterMs = 40;
+/** The longest travel time of a message in slow motion, with some reserve. */
+const underWayMs = 800;
+
+/**
+ * Messages to nodes that are farther apart on the timeline take longer, but not in proportion. So no two arrows from
+ * one event lie on each other.
+ */
+export function travelFrom(node: string, nodes: readonly string[]): Travel {
+  const from = nodes.indexOf(node);
+  const ms = (to: number) =>
+    firstMs + laneMs * Math.min(lanesMax, Math.abs(to - from)) + (to > from ? laterMs : 0);
+  return {
+    to: Object.fromEntries(nodes.flatMap((name, to) => (to === from ? [] : [[name, ms(to)]]))),
+    otherwise: firstMs + 2 * laneMs,
+  };
+}
+
+/** Comparisons are rarer too: otherwise the one write to follow would be hard to find among them. */
+const slow: PaceMessage = {
+  kind: "retime",
+  membership: slowMembership,
+  rarity: 4,
+  roundTrip: 2 * underWayMs,
+};
+
+/** The usual load in operations per second. In slow motion one write can be followed before the next begins. */
+export const usualLoad: Readonly<Record<Pace, number>> = { slow: 0.5, real: 4 };
+
+export interface PacerOptions {
+  /** Settings of membership at real speed. */
+  readonly membership: MembershipConfig;
+  /** The nodes of the cluster in the order of their lanes. */
+  readonly nodes: () => readonly string[];
+  readonly tell: (node: string, message: PaceMessage) => void;
+  /** Resolves when every node follows what it was told. */
+  readonly isTold: () => Promise<void>;
+  readonly wait: (ms: number) => Promise<void>;
+}
+
+export class Pacer {
+  readonly #options: PacerOptions;
+  /** Whether failure detection allows for slow messages. */
+  #isPatient = false;
+  #isSlow = false;
+  /** Changes are made one after the other. */
+  #changing: Promise<void> = Promise.resolve();
+
+  constructor(options: PacerOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when every node follows the new pace. */
+  set(pace: Pace): Promise<void> {
+    this.#changing = this.#changing.then(() => (pace === "slow" ? this.#slowDown() : this.#speedUp()));
+    return this.#changing;
+  }
+
+  /** Call it when a node has started, or when nodes were added or removed. */
+  tellAll(): void {
+    const { nodes, tell, membership } = this.#options;
+    const all = nodes();
+    for (const node of all) {
+      tell(node, this.#isPatient ? slow : { kind: "retime", membership, rarity: 1 });
+      tell(node, { kind: "travel", travel: this.#isSlow ? travelFrom(node, all) : null });
+    }
+  }
+
+  async #slowDown(): Promise<void> {
+    if (this.#isSlow) return;
+    this.#isPatient = true;
+    this.tellAll();
+    await this.#options.isTold();
+    // Probes that are under way still have the short time-out.
+    await this.#options.wait(this.#options.membership.probeInterval);
+    this.#isSlow = true;
+    this.tellAll();
+  }
+
+  async #speedUp(): Promise<void> {
+    if (!this.#isSlow) return;
+    this.#isSlow = false;
+    this.tellAll();
+    await this.#options.isTold();
+    await this.#options.wait(underWayMs);
+    this.#isPatient = false;
+    this.tellAll();
+  }
+}

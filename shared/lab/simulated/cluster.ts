@@ -1,0 +1,197 @@
+/**
+ * One simulated cluster behind the lab's commands. It connects a simulated world with the parts that the real lab has
+ * too: the link table, the pace, the load and undo.
+ */
+import type { LabEvents } from "../../contract/contract.ts";
+import type { LabState, Pace } from "../../contract/state.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
+import { Network } from "../network/network.ts";
+import { Pacer } from "../network/pacer.ts";
+import { Stamps } from "../store/stamps.ts";
+import { Tempo } from "../tempo.ts";
+import type { LabCluster, LabRecorder } from "../types.ts";
+import { UndoStack } from "../undo.ts";
+import { membershipWith } from "../../store/membership/settings.ts";
+import { noRarePaths } from "../../buggify.ts";
+import { type Batch, recordedOf } from "../../simulation/recorded.ts";
+import { Streams } from "../../simulation/streams.ts";
+import { usOf } from "../../simulation/virtual-time.ts";
+import { World } from "../../simulation/world.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { SimulatedNodeClient } from "./client.ts";
+import { SimulatedFaults } from "./faults.ts";
+import type { SimulatedSettings } from "./settings.ts";
+import { SimulatedSupervisor } from "./supervisor.ts";
+import { Waits } from "./waits.ts";
+
+export type ClusterState = Omit<LabState, "version" | "session" | "studio">;
+
+export interface SimulatedClusterOptions {
+  readonly settings: SimulatedSettings;
+  readonly seed: number;
+  /** The virtual time at which it begins. */
+  readonly now: TimeMs;
+  /** Takes effect when the cluster is ready. */
+  readonly pace: Pace;
+  /** Called when `state` may have changed. */
+  readonly onChange: () => void;
+  readonly onNotice: (notice: LabEvents["notice"]) => void;
+}
+
+const beatMs = 1_000;
+const readyCheckMs = 5;
+/** A cluster that is not ready after this time for each node is shown as it is. */
+const readyMsMax = 6_000;
+
+export class SimulatedCluster implements LabCluster {
+  readonly settings: SimulatedSettings;
+  readonly supervisor: SimulatedSupervisor;
+  readonly faults: SimulatedFaults;
+  readonly disks: SimulatedFaults;
+  readonly network: Network;
+  readonly tempo: Tempo;
+  readonly client: SimulatedNodeClient;
+  readonly undo = new UndoStack();
+  readonly recorder: LabRecorder = { lab: (name, detail) => this.#world.lab(name, detail as Detail) };
+  readonly #options: SimulatedClusterOptions;
+  readonly #world: World;
+  readonly #waits: Waits;
+  readonly #pacer: Pacer;
+  readonly #stamps = new Stamps();
+  #untaken: RecordedEvent[] = [];
+  #count = 0;
+
+  constructor(options: SimulatedClusterOptions) {
+    const { settings, onChange } = options;
+    const { recorder } = this;
+    const streams = new Streams(options.seed);
+    const world = new World({
+      name: settings.name,
+      cluster: settings.world,
+      network: undefined,
+      streams,
+      rare: noRarePaths,
+      recorded: (node, life, seq, events) => this.#record({ id: this.#count + 1, node, life, seq, events }),
+      lab: {
+        started: (node, life) => this.#started(node, life),
+        ended: (node, why) => this.#ended(node, why),
+      },
+    });
+    world.time.rest(usOf(options.now));
+    const waits = new Waits(world.time);
+    const supervisor = new SimulatedSupervisor(world);
+    const parts = { world, supervisor, recorder, waits };
+    this.#options = options;
+    this.#world = world;
+    this.#waits = waits;
+    this.settings = settings;
+    this.supervisor = supervisor;
+    this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes.length);
+    this.client = new SimulatedNodeClient(parts, settings);
+    this.network = new Network({
+      links: supervisor.links,
+      rules: supervisor.rules,
+      recorder,
+      supervisor,
+      onChange,
+    });
+    this.#pacer = new Pacer({
+      membership: membershipWith(settings.world.preset, undefined),
+      nodes: () => supervisor.all().map(({ id }) => id),
+      tell: (node, message) => supervisor.tell(node, message),
+      isTold: () => supervisor.fence(),
+      wait: waits.sleep,
+    });
+    this.tempo = new Tempo({
+      pace: options.pace,
+      opsPerSecond: 0,
+      pacer: this.#pacer,
+      recorder,
+      supervisor,
+      client: this.client,
+      random: streams.open("load"),
+      every: waits.every,
+      onChange,
+    });
+  }
+
+  get now(): TimeMs {
+    return this.#world.time.now;
+  }
+
+  /** Resolves when the nodes have formed a cluster and follow the pace, so that no first write comes too early. */
+  async start(): Promise<void> {
+    const deadline = this.now + readyMsMax * this.settings.world.nodes.length;
+    this.#world.start((why) => this.notify("warning", why));
+    this.supervisor.nodesChanged();
+    this.#waits.every(beatMs, () => this.#onBeat());
+    while (!this.#world.isReady && this.now < deadline) await this.#waits.sleep(readyCheckMs);
+    await this.tempo.begin();
+  }
+
+  advance(ms: number): void {
+    const { time } = this.#world;
+    const limit = time.us + Math.round(ms * 1_000);
+    while (time.next(limit));
+    time.rest(limit);
+  }
+
+  /** The events since the last call, in the order of their ids. */
+  takeEvents(): RecordedEvent[] {
+    return this.#untaken.splice(0);
+  }
+
+  state(): ClusterState {
+    const { name, quorum, virtualNodes, world } = this.settings;
+    const { supervisor, tempo } = this;
+    return {
+      isSimulated: true,
+      pace: tempo.pace,
+      cluster: { name, preset: world.preset, ...quorum, virtualNodes },
+      nodes: supervisor.all().map(({ state }) => state),
+      links: supervisor.links.list(),
+      partition: supervisor.links.partition,
+      load: tempo.load,
+      undo: this.undo.describe(),
+    };
+  }
+
+  readonly notify: LabCluster["notify"] = (level, text) => this.#options.onNotice({ level, text });
+
+  async expectKnown(context: Readonly<Record<string, number>>): Promise<void> {
+    this.#stamps.expectReached(context);
+  }
+
+  /** Commands that are under way are rejected. */
+  close(): void {
+    this.tempo.close();
+    this.#waits.end();
+  }
+
+  #record(batch: Batch): void {
+    const events = recordedOf(batch);
+    this.#count += events.length;
+    this.#stamps.observe(events);
+    for (const event of events) this.#untaken.push(event);
+    // Each change of a node's status is an event of the lab.
+    if (batch.node === labLane) this.#options.onChange();
+  }
+
+  #started(node: NodeId, life: number): void {
+    this.supervisor.started(node, life);
+    this.#pacer.tellAll();
+  }
+
+  #ended(node: NodeId, diskProblem: string | null): void {
+    const error =
+      diskProblem && `Its disk could not store a commit (${diskProblem}), so it acknowledges nothing more.`;
+    this.supervisor.ended(node, error ?? this.supervisor.get(node).machine.leaveFailure);
+    if (error !== null) this.notify("info", `${node} has failed. ${error}`);
+  }
+
+  #onBeat(): void {
+    this.supervisor.countLinks();
+    this.network.recordEffect();
+    this.#options.onChange();
+  }
+}

@@ -1,0 +1,128 @@
+/** Shows the machines of a simulated world as the nodes of a lab, and passes the lab's links, rules and pace to them. */
+import type { NodeState, NodeStatus } from "../../contract/state.ts";
+import { type LiveDiskFault, storageDefaults } from "../../contract/storage.ts";
+import { asNodeId, type NodeId } from "../../ids.ts";
+import { withDiskFault } from "../disk-faults.ts";
+import { LinkTable } from "../network/links.ts";
+import { nodeIn } from "../node-checks.ts";
+import type { PaceMessage } from "../network/pacer.ts";
+import { RuleTable } from "../network/rule-table.ts";
+import type { LabNode, LabSupervisor } from "../types.ts";
+import type { Machine } from "../../simulation/machines.ts";
+import { simulatedAddress } from "../../simulation/network.ts";
+import type { World } from "../../simulation/world.ts";
+
+class SimulatedNode implements LabNode {
+  readonly id: NodeId;
+  readonly machine: Machine;
+  life: number | null = null;
+  /** Why its last life ended by itself. */
+  error: string | null = null;
+  #diskFaults: readonly LiveDiskFault[] = [];
+
+  constructor(machine: Machine) {
+    this.id = machine.node;
+    this.machine = machine;
+  }
+
+  get status(): NodeStatus {
+    return this.machine.status;
+  }
+
+  get pid(): number | null {
+    const { process, status, pid } = this.machine;
+    return process !== null || status === "starting" ? pid : null;
+  }
+
+  get diskFaults(): readonly LiveDiskFault[] {
+    return this.#diskFaults;
+  }
+
+  get state(): NodeState {
+    const { id, pid, life, status, error } = this;
+    const stores = { clockStore: "sqlite", storage: storageDefaults, dataDir: "" } as const;
+    return { id, address: simulatedAddress(id), pid, life, status, error, ...stores };
+  }
+
+  breakDisk(fault: Exclude<LiveDiskFault, { kind: "power-cut" }>): void {
+    const { disk } = this.machine;
+    const before = this.#diskFaults;
+    const faults = (this.#diskFaults = withDiskFault(before, fault));
+    if (fault.kind === "fail") disk.fail(fault);
+    for (const each of before) if (each.kind === "fail" && !faults.includes(each)) disk.endFailure(each);
+    const slowMs = faults.findLast((each) => each.kind === "slow")?.ms;
+    disk.slowUs = slowMs === undefined ? null : Math.round(slowMs * 1_000);
+    disk.isFull = faults.some(({ kind }) => kind === "full");
+  }
+}
+
+export class SimulatedSupervisor implements LabSupervisor {
+  readonly links = new LinkTable();
+  readonly rules = new RuleTable();
+  readonly #world: World;
+  #nodes: ReadonlyMap<string, SimulatedNode> = new Map();
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  all(): SimulatedNode[] {
+    return [...this.#nodes.values()];
+  }
+
+  get(id: string): SimulatedNode {
+    return nodeIn(this.#nodes, id);
+  }
+
+  statusOf(id: string): NodeStatus | undefined {
+    return this.#nodes.get(id)?.status;
+  }
+
+  /** Simulated nodes follow at once. */
+  fence(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  /** Call it when machines were added or removed. */
+  nodesChanged(): void {
+    const nodes = this.#world.machines
+      .all()
+      .map((each) => this.#nodes.get(each.node) ?? new SimulatedNode(each));
+    this.#nodes = new Map(nodes.map((node) => [node.id, node]));
+    this.links.setNodes([...this.#nodes.keys()]);
+  }
+
+  started(id: NodeId, life: number): void {
+    Object.assign(this.get(id), { life, error: null });
+    this.links.senderStarted(id);
+  }
+
+  /** The faults of a disk end with the life of its node, as in the real lab. */
+  ended(id: NodeId, error: string | null): void {
+    const node = this.get(id);
+    node.error = error;
+    node.breakDisk({ kind: "heal" });
+  }
+
+  sendLinks(): void {
+    for (const { from, to, settings } of this.links.list())
+      this.#world.network.change(asNodeId(from), asNodeId(to), settings);
+  }
+
+  sendRules(): void {
+    this.#world.replaceRules(this.rules.all);
+  }
+
+  /** Brings the counts of the link table up to date. */
+  countLinks(): void {
+    for (const { from, to, counts } of this.#world.network.links())
+      this.links.count(from, { [to]: { ...counts } });
+  }
+
+  tell(id: string, message: PaceMessage): void {
+    const { id: from, machine } = this.get(id);
+    if (message.kind === "retime") return machine.process?.input(message);
+    for (const { id: to } of this.all())
+      if (to !== from) this.#world.network.setTravel(from, to, message.travel?.to[to] ?? 0);
+  }
+}

@@ -1,0 +1,54 @@
+/** The sentences under a page of a diagram: how to read it, the faults in force, and what it does not show. */
+import type { TimeMs } from "../../../ids.ts";
+import { quotedList } from "../../../text/listed.ts";
+import { faultsDuring } from "../../../trace/faults.ts";
+import type { History } from "../../../trace/history.ts";
+import type { DrawnStrip } from "./draw-strip.ts";
+
+/** A caption names faults up to this length, and counts the rest. */
+const faultLettersMax = 330;
+
+export function readingSentences(strips: readonly DrawnStrip[]): string[] {
+  if (strips[0]!.columns.length === 0) return ["No request, message or fault lies in this part."];
+  const isContinued = strips.some(({ leaving, arriving }) => leaving.length + arriving.length > 0);
+  return [
+    `Time runs to the right${strips.length > 1 ? " and goes on in the next row" : ""}, in order but not to scale.`,
+    ...(isContinued ? ["A message that spans rows has the same number at both ends."] : []),
+  ];
+}
+
+/** Each fault in force at some time of the span, with its times: "Faults: B killed (from 1.2 s to 3.0 s)." */
+export function faultSentences(
+  history: History,
+  { from, to }: { readonly from: TimeMs; readonly to: TimeMs },
+  timeText: (at: TimeMs) => string,
+): string[] {
+  const periods = faultsDuring(history, Number.NEGATIVE_INFINITY, to);
+  const phrases = periods.flatMap((period, index) =>
+    period.faults.flatMap((fault) => {
+      if (periods[index - 1]?.faults.includes(fault) === true) return [];
+      const end = periods.find(({ faults }, later) => later > index && !faults.includes(fault))?.from.at;
+      if (end !== undefined && end < from) return [];
+      const until = end === undefined ? "" : ` to ${timeText(end)}`;
+      return `${fault} (from ${timeText(period.from.at)}${until})`;
+    }),
+  );
+  let letters = 0;
+  const named = phrases.filter(
+    (phrase, index) => (letters += phrase.length) <= faultLettersMax || index === 0,
+  );
+  const more = phrases.length > named.length ? [`and ${phrases.length - named.length} more`] : [];
+  return phrases.length === 0 ? [] : [`Faults: ${[...named, ...more].join("; ")}.`];
+}
+
+/** A guessed message is dashed and called one. A guessed order in a lane has no sign. */
+export function guessSentences(strips: readonly DrawnStrip[]): string[] {
+  const { length } = strips.flatMap(({ story }) => story.marks.filter(({ guess }) => guess !== undefined));
+  const steps = length === 1 ? "One step follows" : `${length} steps follow`;
+  return length === 0 ? [] : [`${steps} the step before in the lane only by a guess of the import.`];
+}
+
+export function missingSentences(strips: readonly DrawnStrip[]): string[] {
+  const missing = strips.flatMap((strip) => strip.missing);
+  return missing.length === 0 ? [] : [`No room for ${quotedList(missing)}.`];
+}

@@ -1,0 +1,186 @@
+/**
+ * A diagram for paper: the story of a part of a session, on pages as wide as the text of a paper.
+ *
+ * Guarantees: no text is smaller than 7 points, a page is as large as its content, and its caption says what it does
+ * not show. Lanes and arrows give no order that the session does not have.
+ */
+import { diagramWidthsCm } from "../../../contract/transfer.ts";
+import { type PartStory, type StorySource, storyOfPart } from "../../../formats/export/story.ts";
+import type { Key } from "../../../ids.ts";
+import { heightOf, paragraph, wrap } from "../../slides/wrap.ts";
+import type { Lane } from "../../story/picture/rows.ts";
+import { type Measure, moved, type Shape } from "../../story/picture/shapes.ts";
+import type { Story } from "../../story/types.ts";
+import { listed } from "../../../text/listed.ts";
+import { elapsed } from "../../../text/time.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isUntimed } from "../../../trace/imported.ts";
+import { isSketched } from "../../../trace/sketched.ts";
+import type { Sheet } from "../sheet.ts";
+import { faultSentences, guessSentences, missingSentences, readingSentences } from "./caption.ts";
+import { drawStripAfter, type DrawnStrip, type Job } from "./draw-strip.ts";
+import { namesLeft, paperOf } from "./layout.ts";
+import { drawLegend } from "./legend.ts";
+import { em, fonts, pixelsPerCm, pointsPerPixel } from "./sizes.ts";
+import { placedCaptions } from "./steps.ts";
+import { beginningAt } from "./strip.ts";
+import { reword, withNamedArrows } from "./words.ts";
+
+export interface DiagramSource extends StorySource {
+  readonly title: string;
+  /** The notes and bookmarks of readers. */
+  readonly notes?: Job["notes"];
+  /** What the author of a lesson or sketch says, by the event before which it stands. */
+  readonly captions?: ReadonlyMap<RecordedEvent, string>;
+  /** The key whose values the lanes show. */
+  readonly followed?: Key | null;
+  /** The lanes as a reader has arranged them. */
+  readonly lanesOf?: (story: Story) => readonly Lane[];
+}
+
+export interface DiagramWish {
+  readonly widthCm?: number | undefined;
+  /** True if the diagram must end with its first page. */
+  readonly isOnePage?: boolean;
+}
+
+export interface Diagram {
+  readonly sheets: readonly Sheet[];
+  /** Sentences for the person who exports, about what did not fit. */
+  readonly notes: readonly string[];
+}
+
+/** It leaves room for a caption of the author in the text of LaTeX's `article`, which is 19.3 cm high. */
+const heightMax = 18 * pixelsPerCm;
+const stripGap = em * 1.2;
+/** About thirty pages. */
+const eventsMax = 3_000;
+
+interface Book extends Job {
+  readonly history: History;
+  readonly told: PartStory;
+  readonly isOnePage: boolean;
+}
+
+export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
+  const { history, followed = null, notes = [] } = source;
+  const told = storyOfPart(source, { eventsMax, followed, coloursAll: true, reword });
+  const story = withNamedArrows(beginningAt(told.story, told.from));
+  const lanes =
+    source.lanesOf?.(story) ?? story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
+  const book: Book = {
+    history,
+    told,
+    story,
+    paper: paperOf(story, lanes, Math.floor((wish.widthCm ?? diagramWidthsCm.usual) * pixelsPerCm), measure),
+    notes: notes.filter(({ at }) => told.from <= at && at <= told.to),
+    captions: placedCaptions(captionsIn(source, told), story.columns),
+    timeText: timeTextOf(history, story),
+    isOnePage: wish.isOnePage === true,
+  };
+  const pages = pagesOf(book);
+  const cut = cutOf(pages.at(-1)!, book);
+  return {
+    sheets: pages.map((page, index) => ({
+      ...sheetOf(page, book, pages.length === 1 ? [] : [`Page ${index + 1} of ${pages.length}.`]),
+      caption: pages.length === 1 ? source.title : `${source.title}, page ${index + 1}`,
+    })),
+    notes: [
+      ...(cut === null
+        ? []
+        : [`${cut} Choose a shorter part${book.isOnePage ? ", or PDF for several pages" : ""}.`]),
+      ...missingSentences(pages.flat()),
+    ],
+  };
+}
+
+/** A step that was under way when the part begins has no place in it. */
+function captionsIn({ history, part, captions = new Map() }: DiagramSource, { to, cut }: PartStory) {
+  const from = history.first + (part?.from ?? 0);
+  const until = cut === null ? history.first + (part?.to ?? Infinity) : to;
+  return [...captions].filter(([{ at }]) => from <= at && at <= until);
+}
+
+/** The steps of a sketch or of a log without times have only an order. */
+function timeTextOf(history: History, { marks, columns }: Story): Job["timeText"] {
+  if (isSketched(history) || marks.some(({ lead }) => isUntimed(lead))) return null;
+  const lengthMs = (columns.at(-1)?.at ?? 0) - (columns[0]?.at ?? 0);
+  // No line may end between a number and its unit.
+  return (at) => elapsed(at - history.first, lengthMs < 10 ? 0.1 : 1).replace(" ", "\u00a0");
+}
+
+type Page = readonly DrawnStrip[];
+
+function pagesOf(book: Book): Page[] {
+  const pages: Page[] = [[drawStripAfter(undefined, book)]];
+  for (let page = pages[0]!; page.at(-1)!.end < book.story.columns.length; page = pages.at(-1)!) {
+    const strip = drawStripAfter(page.at(-1), book);
+    if (sheetOf([...page, strip], book, ["Page 99 of 99."]).height <= heightMax)
+      pages[pages.length - 1] = [...page, strip];
+    else if (book.isOnePage) break;
+    else pages.push([strip]);
+  }
+  return pages;
+}
+
+/** Says that the diagram ends with this page although its part goes on; null if it does not. */
+function cutOf(page: Page, { story, told, timeText, isOnePage }: Book): string | null {
+  const next = story.columns[page.at(-1)!.end];
+  if (next === undefined) return told.cut;
+  if (!isOnePage) return null;
+  const count = story.columns.length - page.at(-1)!.end;
+  const steps = `${told.cut === null ? "" : "over "}${count} more ${count === 1 ? "step" : "steps"}`;
+  return `The diagram is cut here: ${steps}${timeText === null ? "" : ` from ${timeText(next.at)} on`} ${count === 1 ? "does" : "do"} not fit.`;
+}
+
+function sentencesOf(page: Page, book: Book): string[] {
+  const { history, story, told, paper, timeText } = book;
+  const span = {
+    from: page[0]!.columns[0]?.at ?? told.from,
+    to: page.at(-1)!.columns.at(-1)?.at ?? told.to,
+  };
+  const hidden = story.nodes.filter((node) => !paper.lanes.some(({ nodes }) => nodes.includes(node)));
+  return [
+    ...readingSentences(page),
+    ...(timeText === null ? [] : faultSentences(history, span, timeText)),
+    ...guessSentences(page),
+    ...told.leftOut.filter((sentence) => sentence !== told.cut),
+    ...(hidden.length === 0 ? [] : [`Hidden lanes: ${listed(hidden.map(story.nameOf))}.`]),
+    ...missingSentences(page),
+  ];
+}
+
+/** The strips, then the note of a cut, the legend and the caption. */
+function sheetOf(page: Page, book: Book, opening: readonly string[]): Omit<Sheet, "caption"> {
+  const { measure } = book.paper;
+  const width = Math.ceil(Math.max(...page.map((strip) => strip.width)));
+  const shapes: Shape[] = [];
+  let top = 0;
+  const add = (
+    block: { readonly shapes: readonly Shape[]; readonly height: number },
+    left: number,
+    gap: number,
+  ) => {
+    shapes.push(...block.shapes.map((shape) => moved(shape, [left, top + gap])));
+    top += block.height + gap;
+  };
+  const write = (text: string, weight: number, fill: string) => {
+    const font = { ...fonts.quiet, weight };
+    const lines = wrap(text, font, width - namesLeft * 2, measure);
+    add({ shapes: paragraph(lines, 0, 0, font, fill), height: heightOf(lines, font) }, namesLeft, em * 0.3);
+  };
+  for (const [index, strip] of page.entries()) add(strip, 0, index === 0 ? em * 0.2 : stripGap);
+  const cut = cutOf(page, book);
+  if (cut !== null) write(cut, 700, "text");
+  const stories = page.map(({ story }) => story);
+  add(drawLegend(stories, width - namesLeft * 2, measure), namesLeft, em * 0.4);
+  write([...opening, ...sentencesOf(page, book)].join(" "), 500, "text-2");
+  const height = Math.ceil(top + em * 0.3);
+  const ground: Shape = {
+    kind: "box",
+    box: { left: 0, top: 0, right: width, bottom: height },
+    fill: "surface",
+  };
+  return { width, height, shapes: [ground, ...shapes], pointsPerPixel };
+}

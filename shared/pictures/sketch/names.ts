@@ -1,0 +1,68 @@
+/** The words by which a cut, a question or a sentence refers to one item: "a", "send m1", "receive m1 at Q". */
+import { suggestion } from "../../text/names.ts";
+import { unquoted } from "./notation.ts";
+import type { Item } from "./types.ts";
+
+/** The shortest words that `itemCalled` understands. */
+export function nameOf(item: Item): string {
+  const { kind, text, lane } = item;
+  if (kind === "local") return text === "" ? `the event at ${lane.name}` : text;
+  if (kind === "crash" || kind === "restart") return `the ${kind} of ${lane.name}`;
+  if (text === "") return `the ${kind} at ${lane.name}`;
+  return item.kind === "receive" && item.send.copies.length > 1
+    ? `receive(${text}) at ${lane.name}`
+    : `${kind}(${text})`;
+}
+
+const guessedLengthMax = 40;
+
+/** The end of a sentence about a name that is not known: a similar one, or only the full stop. */
+export const guessed = (written: string, names: readonly string[]): string =>
+  (written.length <= guessedLengthMax && suggestion(written, names)) || ".";
+
+const verbs = [
+  ["send", /^(?:send|sending|sent|broadcast)(?: of | ?\((?=.*\)$)| )(.+?)\)?$|^(.+) (?:is )?sent$/i],
+  [
+    "receive",
+    /^(?:receive|receiving|received|receipt|recv|arrival|deliver|delivery)(?: of | ?\((?=.*\)$)| )(.+?)\)?$|^(.+) (?:is )?(?:received|arrives|arrived)$/i,
+  ],
+] as const;
+
+const isOn = ({ lane }: Item, name = "") => [lane.word, lane.name].includes(unquoted(name));
+
+function fitting(words: string, items: readonly Item[]): readonly Item[] {
+  const exact = items.filter(({ text, kind }) => text === unquoted(words) && kind !== "crash");
+  if (exact.length > 0) return exact;
+  const [, what, where] = /^(.+) (?:at|on) (.+)$/.exec(words) ?? [];
+  const onLane = items.filter((item) => isOn(item, where));
+  if (what !== undefined && onLane.length > 0) return fitting(what, onLane);
+  const plain = words.replace(/^(the )?(event |message )?/i, "");
+  if (plain !== words) return fitting(plain, items);
+  const [, restarted] = /^restart (?:of )?(.+)$/.exec(words) ?? [];
+  if (restarted !== undefined)
+    return items.filter((item) => item.kind === "restart" && isOn(item, restarted));
+  return verbs.flatMap(([kind, pattern]) => {
+    const [, behind, before] = pattern.exec(words) ?? [];
+    const name = behind ?? before;
+    return name === undefined
+      ? []
+      : items.filter((item) => item.kind === kind && item.text === unquoted(name));
+  });
+}
+
+/** The item, or a sentence that says why there is none. `bare`: what the name of a message means by itself. */
+export function itemCalled(words: string, items: readonly Item[], bare: "send" | "neither"): Item | string {
+  const all = fitting(words, items);
+  const sends = all.filter(({ kind }) => kind !== "receive");
+  const [first, second] = bare === "send" && sends.length > 0 ? sends : all;
+  if (first === undefined) {
+    const names = items.map(({ text }) => text).filter((text) => text !== "");
+    return `No event is called "${words}"${guessed(words, names)}`;
+  }
+  if (second === undefined) return first;
+  if (second.kind === "receive" && second.send === first)
+    return `"${words}" is a message. Write "send ${first.text}" or "receive ${first.text}".`;
+  return first.lane === second.lane
+    ? `"${words}" fits the events in lines ${first.line} and ${second.line}. Give them different names.`
+    : `"${words}" fits events on several lanes. Add the lane, as in "${words} at ${first.lane.word}".`;
+}

@@ -1,0 +1,157 @@
+/** Reads one line of a sketch, without regard to the other lines. */
+import { suggestion } from "../../text/names.ts";
+import type { Problem } from "./types.ts";
+
+export const settings = ["title", "lanes", "clocks", "caption", "cut", "ask", "answer"] as const;
+export type Setting = (typeof settings)[number];
+
+export interface Message {
+  readonly kind: "message";
+  readonly from: string;
+  readonly to: readonly string[] | "all";
+  readonly text: string;
+  readonly way: "at once" | "later" | "lost";
+}
+
+/** What a line says. Lanes are still the words that were written. */
+export type Statement =
+  | { readonly kind: "setting"; readonly name: Setting; readonly text: string }
+  | { readonly kind: "lane"; readonly lane: string; readonly name: string }
+  | { readonly kind: "local" | "crash" | "restart"; readonly lane: string; readonly text: string }
+  | Message
+  /** The end of a message that was left under way. */
+  | { readonly kind: "arrival" | "loss"; readonly text: string }
+  | { readonly kind: "blank" }
+  | ({ readonly kind: "problem" } & Omit<Problem, "line">);
+
+export const mistake = (message: string): Statement => ({ kind: "problem", level: "error", message });
+export const remark = (message: string): Statement => ({ kind: "problem", level: "warning", message });
+
+/** The same text with `_` for everything in quotes, so that no separator is found there. */
+const masked = (text: string): string =>
+  text.replaceAll(/"[^"]*"|“[^”]*”/g, ({ length }) => "_".repeat(length));
+
+export const unquoted = (text: string): string =>
+  text
+    .trim()
+    .replace(/^"([^"]*)"$|^“([^”]*)”$/, "$1$2")
+    .trim();
+
+/** The parts before and behind the first separator that is not in quotes, and the separator. */
+function splitAt(text: string, separator: RegExp): readonly [string, string, string] | null {
+  const found = separator.exec(masked(text));
+  return (
+    found && [text.slice(0, found.index).trim(), text.slice(found.index + found[0].length).trim(), found[0]]
+  );
+}
+
+/** The names in a list with commas. */
+export const namesIn = (list: string): string[] =>
+  [...masked(list).matchAll(/[^,，、]+/g)]
+    .map(({ index, 0: { length } }) => unquoted(list.slice(index, index + length)))
+    .filter((name) => name !== "");
+
+/** All arrows of Mermaid are understood. A word processor may have made a dash of the hyphens. */
+const arrows = {
+  both: /<<?--?>>?/,
+  forward: /[-–—]{1,2}>>?|→|--?(?:\)|\|[\\/]|\\\\|\/\/)/,
+  backward: /<--?(?!-)|←|(?:[\\/]\||\\\\|\/\/)--?/,
+  lost: /(?<= )[-–—]{1,2}x(?= |$)/i,
+  tightLost: /--?x(?=.)/,
+} as const;
+
+const faults: ReadonlyMap<string, "crash" | "restart"> = new Map([
+  ["crash", "crash"],
+  ["crashes", "crash"],
+  ["restart", "restart"],
+  ["restarts", "restart"],
+]);
+
+const forms = 'Write "P: a" for an event, or "P -> Q: m" for a message.';
+
+/** `line` has no space at its ends, and no two spaces in a row. */
+export function statementsOf(line: string): Statement[] {
+  if (line === "") return [{ kind: "blank" }];
+  if (/^(#|%%|\/\/)/.test(line)) return [];
+  const [, sign, name = ""] = /^(\.{3}|…|-x(?= |$)) ?(.*)$/.exec(line) ?? [];
+  if (sign !== undefined) return [{ kind: sign === "-x" ? "loss" : "arrival", text: name }];
+  const [head, text] = splitAt(line, /[:：]/) ?? [line, null];
+  const setting = settings.find((each) => each === head.toLowerCase());
+  if (setting !== undefined) return [{ kind: "setting", name: setting, text: text ?? "" }];
+  return messagesOf(head, text) ?? [text === null ? withoutColon(line) : onLane(head, text)];
+}
+
+function onLane(head: string, text: string): Statement {
+  const lane = unquoted(head);
+  if (lane === "") return mistake(`The name of a lane is missing before the colon. ${forms}`);
+  const [arrow] = /[=~]+>+|(?<= )>+(?= )/.exec(masked(head)) ?? [];
+  if (arrow !== undefined) return mistake(`"${arrow}" is not an arrow. ${forms}`);
+  const [before, behind] = [faults.get(head), faults.get(text)];
+  if (before !== undefined && text !== "") return { kind: before, lane: unquoted(text), text: "" };
+  return behind === undefined
+    ? { kind: "local", lane, text: unquoted(text) }
+    : { kind: behind, lane, text: "" };
+}
+
+function withoutColon(line: string): Statement {
+  const [first = "", ...rest] = line.split(" ");
+  const last = rest.at(-1) ?? "";
+  const [before, behind] = [faults.get(first), faults.get(last)];
+  const lane = unquoted(behind === undefined ? rest.join(" ") : line.slice(0, -last.length));
+  const kind = behind ?? before;
+  if (kind !== undefined && lane !== "") return { kind, lane, text: "" };
+  if (settings.some((each) => each === first.toLowerCase()))
+    return mistake(`A colon is missing behind "${first}".`);
+  const meant = last.length > 4 ? suggestion(last, ["crashes", "restarts"]) : "";
+  return mistake(
+    meant === "" ? `This line is not understood. ${forms}` : `This line is not understood${meant}`,
+  );
+}
+
+/** Null when there is no arrow in `head`. */
+function messagesOf(head: string, label: string | null): Statement[] | null {
+  for (const [direction, arrow] of Object.entries(arrows)) {
+    const parts = splitAt(head, arrow);
+    if (parts === null) continue;
+    // Mermaid has signs beside an arrow for the bars and dots that it draws on a lane.
+    const [left, right] = [parts[0].replace(/ ?\(\)$/, ""), parts[1].replace(/^(\(\)|[+-])/, "")];
+    if (
+      Object.values(arrows)
+        .slice(0, 4)
+        .some((other) => other.test(masked(right)))
+    )
+      return [mistake("A line can have only one arrow. Write each message in a line of its own.")];
+    const isLost = direction === "lost" || direction === "tightLost";
+    if (direction !== "both")
+      return [
+        direction === "backward"
+          ? messageOf(right, left, label, isLost)
+          : messageOf(left, right, label, isLost),
+      ];
+    const note = remark("An arrow with two heads is drawn as two messages, one after the other.");
+    return [messageOf(left, right, label, false), messageOf(right, left, label, false), note];
+  }
+  return null;
+}
+
+const dots = / ?(\.{3}|…)$/;
+
+function messageOf(sender: string, receivers: string, label: string | null, isLost: boolean): Statement {
+  const isLater = dots.test(label ?? receivers);
+  const list = label === null ? receivers.replace(dots, "") : receivers;
+  const [from, to, text] = [unquoted(sender), namesIn(list), unquoted(label?.replace(dots, "") ?? "")];
+  if (from === "" || to.length === 0)
+    return mistake(
+      `The ${from === "" ? "sender" : "receiver"} of this message is missing. Write it as in "P -> Q: m".`,
+    );
+  const way = isLost ? "lost" : isLater ? "later" : "at once";
+  return { kind: "message", from, to: list === "*" || list === "all" ? "all" : to, text, way };
+}
+
+/** A lane as a line must write it: in quotes, if it could be read as something else. */
+export function spelled(word: string): string {
+  const [first] = statementsOf(`${word}: a`);
+  const isPlain =
+    first?.kind === "local" && first.lane === word && !/[,，、;]|^(\*|all)$|^[+-]|[.…)]$/.test(word);
+  return isPlain ? word : word.includes('"') ? `“${word}”` : `"${word}"`;
+}

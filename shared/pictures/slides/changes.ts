@@ -1,0 +1,28 @@
+/** Simulates the runs of a lesson in which one thing is changed. A window loads this file only when it needs them. */
+import { finish, type Work } from "../../trace/causes/work.ts";
+import type { Source } from "../../contract/source.ts";
+import { parseLesson } from "../../scenario/parse.ts";
+import { virtualMsMax } from "../../simulation/simulate.ts";
+import { Simulation } from "../../simulation/simulation.ts";
+import { History } from "../../trace/history.ts";
+import type { ChangedRun } from "./lesson-deck.ts";
+
+/** A few milliseconds of work. */
+const happeningsAtOnce = 20;
+
+export function* playingChanges({ kind, text, file, seed }: Source): Work<ChangedRun[]> {
+  const changes = kind === "scenario" ? parseLesson(text, file).twins : [];
+  const runs: ChangedRun[] = [];
+  for (const [index, scenario] of changes.entries()) {
+    const simulation = new Simulation({ scenario, seed, version: "", buggify: false, hasher: null });
+    do yield index / changes.length;
+    while (simulation.virtualMs < virtualMsMax && simulation.advance(virtualMsMax, happeningsAtOnce));
+    const { record, verdict } = simulation.result();
+    const history = new History();
+    history.append(record.events);
+    runs.push({ history, holds: verdict.verdict === "holds" });
+  }
+  return runs;
+}
+
+export const playChanges = (source: Source): ChangedRun[] => finish(playingChanges(source));

@@ -1,0 +1,91 @@
+/** A space-time diagram on a slide: a story that fits its room as a whole, with one thing loud. */
+import { type Picture, pictureOf } from "../../story/picture/picture.ts";
+import type { Lane } from "../../story/picture/rows.ts";
+import { type Frame, plotOf } from "../../story/picture/sheet.ts";
+import type { Story } from "../../story/types.ts";
+import type { History } from "../../../trace/history.ts";
+import { type Canvas, type Drawn, type Figure, sizeMin } from "../types.ts";
+import { focusOf, staged } from "./stage.ts";
+import type { Script } from "./script.ts";
+import { tell } from "./tell.ts";
+
+/** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
+const ems = [28, 25, 22] as const;
+/** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
+const room = { before: 3, behind: 3.2, unit: 6 };
+
+export interface DrawnDiagram extends Drawn, Picture {
+  /** The horizontal position of a place on the story's axis. */
+  px(x: number): number;
+}
+
+const flawsOf = ({ missing, crossings }: DrawnDiagram): number => missing.length * 10 + crossings;
+
+export class Diagram implements Figure {
+  readonly isWide = true;
+  readonly story: Story;
+  readonly #whole: Story;
+  readonly #script: Script;
+  readonly #lanes: readonly Lane[];
+  readonly #clients: readonly string[];
+
+  constructor(history: History, script: Script) {
+    const { whole = history } = script;
+    this.#script = script;
+    this.story = staged(tell(history, script), script);
+    this.#whole = whole.all.length > history.all.length ? staged(tell(whole, script), script) : this.story;
+    this.#lanes = script.lanes ?? this.#whole.order.map((node) => ({ name: node, nodes: [node] }));
+    this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
+  }
+
+  get words(): string {
+    const { marks, bars, faults } = this.story;
+    const parts = [
+      ...marks.flatMap(({ x, node, label }) => (label === null ? [] : [{ x, text: `${node}: ${label}` }])),
+      ...bars.map(({ to, from, client, text }) => ({ x: to ?? from, text: `${client}: ${text}` })),
+      ...faults.map((fault) => ({
+        x: fault.from,
+        text: "node" in fault ? `${fault.node}: ${fault.text}` : fault.text,
+      })),
+    ];
+    const names = this.#lanes.map(({ name }) => name).join(", ");
+    return [
+      `A diagram with the lanes ${names}`,
+      ...parts.sort((a, b) => a.x - b.x).map(({ text }) => text),
+    ].join(". ");
+  }
+
+  /** `type`: the font size in pixels, for a diagram that is not on a slide. */
+  draw(canvas: Canvas, selected: number | null, type?: number): DrawnDiagram {
+    if (type !== undefined) return this.#drawIn(canvas, selected, type, (sizeMin * type) / 22);
+    const rows = this.#lanes.length + this.#clients.length * 0.6;
+    const [first, ...smaller] = ems.filter(
+      (em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6,
+    );
+    let best = this.#drawIn(canvas, selected, first!, sizeMin);
+    for (const em of smaller) {
+      if (flawsOf(best) === 0) break;
+      const drawn = this.#drawIn(canvas, selected, em, sizeMin);
+      if (flawsOf(drawn) < flawsOf(best)) best = drawn;
+    }
+    const smallest = best.missing.length === 0 ? best : this.#drawIn(canvas, selected, sizeMin, sizeMin);
+    return smallest.missing.length < best.missing.length ? smallest : best;
+  }
+
+  #drawIn(canvas: Canvas, selected: number | null, em: number, least: number): DrawnDiagram {
+    const still = { ...canvas, em, lanes: this.#lanes, slide: { clients: this.#clients, sizeMin: least } };
+    const plot = plotOf(still);
+    const span = Math.max(1, ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
+    // The last band of a lane needs room for its words.
+    const held = this.#whole.bands.flatMap(({ to, values }) => (to === null ? values : []));
+    const widest = Math.max(
+      0,
+      ...held.map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),
+    );
+    const free = plot.right - plot.left - em * room.before - Math.max(em * room.behind, widest + em * 2.2);
+    const unit = Math.min(em * room.unit, Math.max(free, em) / span);
+    const frame: Frame = { ...still, unit, left: -(em * room.before + (free - unit * span) / 2) / unit };
+    const picture = pictureOf(this.story, frame, focusOf(this.story, this.#script, this.#lanes, selected));
+    return { ...picture, px: (x) => plot.left + (x - frame.left) * unit };
+  }
+}

@@ -1,0 +1,39 @@
+/** Puts the details of an event into the words that a lesson writes beside it, so that figures come from the run. */
+import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
+import { number } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { timeOrder } from "../../../trace/history.ts";
+import type { Shot } from "../shot.ts";
+
+const noonMs = 12 * 3_600_000;
+
+/** What the node's wall clock showed at an event. A clock that is right shows noon when the slides begin. */
+function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
+  const set = whole.lab.findLast(
+    (act) => act.name === "clock" && act.detail?.["node"] === event.node && timeOrder(act, event) < 0,
+  );
+  const drift = ((event.at - (set?.at ?? 0)) * (number(set?.detail?.["drift"]) ?? 0)) / 1e6;
+  const ms = noonMs + event.at - start.at + (number(set?.detail?.["offset"]) ?? 0) + drift;
+  return [(ms / 3_600_000) % 24, (ms / 60_000) % 60, (ms / 1_000) % 60]
+    .map((part) => String(Math.floor(part)).padStart(2, "0"))
+    .join(":");
+}
+
+/** A name in braces that is not a detail of the event stays as it is written. */
+export function filledIn(said: Said, event: RecordedEvent, shot: Shot): Said {
+  const { detail = {} } = event;
+  const fill = (words: string) =>
+    words.replaceAll(/\{(\w+)\}/g, (written, name: string) => {
+      if (name === "wall") return wallClock(event, shot);
+      if (!Object.hasOwn(detail, name)) return written;
+      return [detail[name]]
+        .flat()
+        .map((part) => (typeof part === "string" ? part : JSON.stringify(part)))
+        .join(", ");
+    });
+  return {
+    ...said,
+    ...(said.text !== undefined && { text: fill(said.text) }),
+    ...(said.note !== undefined && { note: fill(said.note) }),
+  };
+}

@@ -1,0 +1,47 @@
+/** The script of a slide's diagram: which events it draws, which of them stand out, and the words beside them. */
+import type { Key, RequestId } from "../../../ids.ts";
+import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
+import type { Lane } from "../../story/picture/rows.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+
+type Clocks = "none" | "lamport" | "vector";
+
+/** Events that lie after the diagram's moment are ignored. */
+export interface Script {
+  /** The run up to its last slide. It gives the scale, so that nothing moves when a slide adds events. */
+  readonly whole?: History;
+  /** Nothing before this event is drawn. */
+  readonly from?: RecordedEvent;
+  readonly keys?: readonly Key[];
+  /** From top to bottom, which is also the order within vector clocks. */
+  readonly lanes?: readonly Lane[] | undefined;
+  readonly hidden?: readonly RecordedEvent[];
+  /** Drawn in addition to what the story level draws. */
+  readonly also?: readonly RecordedEvent[];
+  /** Only the steps of these events are drawn, and those in `look` and `said`. */
+  readonly only?: readonly RecordedEvent[] | undefined;
+  /** These stand out, and all others are faint. Without any, all are drawn alike. */
+  readonly look?: readonly RecordedEvent[];
+  /** Whether the end of a message stands out with it, also when its words stand along the message. */
+  readonly stressesEnds?: boolean;
+  /** By the id of an event of a node, or of a fault. */
+  readonly said?: ReadonlyMap<number, Said>;
+  /** The name of each request's client. With it, requests are bars in the rows of their clients. */
+  readonly clients?: ReadonlyMap<RequestId, string> | undefined;
+  /** False for a store that forgets a key as soon as it is deleted. */
+  readonly hasTombstones?: boolean | undefined;
+  readonly hasRoles?: boolean | undefined;
+  readonly clocks?: Clocks | undefined;
+  /** Changes the text of a clock, or with null leaves it out. */
+  readonly clockText?: (text: string, event: RecordedEvent) => string | null;
+  readonly cone?: RecordedEvent | undefined;
+  /** Two events that are joined by a line if they are concurrent, and otherwise by the way between them. */
+  readonly concurrent?: readonly RecordedEvent[];
+  /** The reply to a request, and a request that began after it. */
+  readonly next?: readonly RecordedEvent[];
+  /** The last event of each lane before a cut. A lane without one is cut at its beginning. */
+  readonly cut?: readonly RecordedEvent[] | undefined;
+  /** True while the class is asked whether the cut is consistent. */
+  readonly hidesVerdict?: boolean;
+}

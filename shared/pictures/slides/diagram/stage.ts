@@ -1,0 +1,134 @@
+/** Turns what a script says about events into what the picture of a story needs: words, colours and clocks of its parts. */
+import { lamportClocks } from "../../story/numbering.ts";
+import { isRequest } from "../../story/marks.ts";
+import type { Lane } from "../../story/picture/rows.ts";
+import type { Focus, Stressed } from "../../story/picture/sheet.ts";
+import type { Arrow, Bar, Mark, Story, Stub, Value } from "../../story/types.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { Script } from "./script.ts";
+
+/** The events at the ends of a message. */
+const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
+  const own = "to" in part ? [part.to.events[0]!] : part.events;
+  return [
+    ...own,
+    ...part.from.events.filter(({ message }) => own.some((end) => message && end.message === message)),
+  ];
+};
+
+/** The story with the script's words on its messages and faults, and with its clients. */
+export function staged(story: Story, { said, clients, hasRoles, hasTombstones }: Script): Story {
+  const along = (part: Arrow | Stub) =>
+    endsOf(part)
+      .map(({ id }) => said?.get(id))
+      .find((words) => words?.on === "message")?.text;
+  const reworded = <Part extends Arrow | Stub>(part: Part): Part => {
+    const text = along(part);
+    return text === undefined ? part : { ...part, label: text || null, isNamed: true };
+  };
+  const instant = story.marks.flatMap((asked): Bar[] => {
+    const { request, label, lead, value, x } = asked;
+    if (request === null || !isRequest(lead) || story.bars.some((bar) => bar.asked === asked)) return [];
+    return [
+      { request, asked, answered: asked, from: x, to: x, outcome: "ok", text: label!, quorum: null, value },
+    ];
+  });
+  const bars = clients === undefined ? [] : [...story.bars, ...instant].sort((a, b) => a.from - b.from);
+  return {
+    ...story,
+    arrows: story.arrows.map(reworded),
+    stubs: story.stubs.map(reworded),
+    faults: story.faults.map((fault) => ({ ...fault, text: said?.get(fault.event)?.text ?? fault.text })),
+    bars: bars.map((bar) => ({
+      ...bar,
+      client: clients?.get(bar.request) ?? "client",
+      text: said?.get(bar.asked.lead.id)?.text ?? bar.text,
+    })),
+    bands: story.bands.filter(
+      ({ values }) => hasTombstones !== false || !values.every(({ isTombstone }) => isTombstone),
+    ),
+    roles: hasRoles === false ? [] : story.roles,
+  };
+}
+
+const tones = { good: "value-1", bad: "danger" } as const;
+const toneOf = (value: Value | null | undefined) =>
+  value == null || value.tone === "value-old" ? null : value.tone;
+
+export function focusOf(
+  story: Story,
+  script: Script,
+  lanes: readonly Lane[],
+  selected: number | null,
+): Focus {
+  const marksOf = (events: readonly (RecordedEvent | undefined)[] = []): Mark[] =>
+    events.flatMap((event) => story.markOf.get(event?.id ?? 0) ?? []);
+  const clicked = story.markOf.get(selected ?? 0);
+  const [cone, pair, next] = [
+    clicked ?? marksOf([script.cone])[0],
+    marksOf(script.concurrent),
+    marksOf(script.next),
+  ];
+  return {
+    selected: [],
+    marked: new Set(),
+    request: null,
+    hasCones: false,
+    slide: {
+      stress: stressOf(story, script),
+      clocks: clocksOf(story, script, lanes),
+      cone: cone ?? null,
+      pair: pair.length === 2 && clicked === undefined ? [pair[0]!, pair[1]!] : null,
+      next: next.length === 2 ? [next[0]!, next[1]!] : null,
+      cut: script.cut === undefined ? null : marksOf(script.cut),
+      hidesVerdict: script.hidesVerdict === true,
+    },
+  };
+}
+
+/** A mark that stands out takes along the message that it begins with, and the bar that it ends. */
+function stressOf(
+  story: Story,
+  { look = [], said, stressesEnds }: Script,
+): ReadonlyMap<Stressed, string> | null {
+  if (look.length === 0) return null;
+  const stress = new Map<Stressed, string>();
+  for (const event of look) {
+    const mark = story.markOf.get(event.id);
+    if (mark === undefined) continue;
+    const words = said?.get(event.id);
+    const bar = story.bars.find(({ asked, answered }) => asked === mark || answered === mark);
+    const messages = [...story.arrows, ...story.stubs].filter(
+      (part) =>
+        endsOf(part).includes(event) || (event.message === undefined && "to" in part && part.to === mark),
+    );
+    const usual =
+      mark.kind === "discard" || bar?.outcome === "failed" ? "danger" : toneOf(mark.value ?? bar?.value);
+    const colour =
+      words?.tone === undefined ? (usual ?? toneOf(messages[0]?.value) ?? "text") : tones[words.tone];
+    const isAlong = (words?.on === "message" && stressesEnds !== true) || event.type === "lost";
+    for (const part of [...(isAlong ? [] : [mark, ...(bar === undefined ? [] : [bar])]), ...messages])
+      stress.set(
+        part,
+        "value" in part && part !== mark && mark.kind === "discard" ? (toneOf(part.value) ?? colour) : colour,
+      );
+  }
+  return stress;
+}
+
+function clocksOf(
+  story: Story,
+  { clocks = "none", clockText }: Script,
+  lanes: readonly Lane[],
+): ReadonlyMap<Mark, string> {
+  if (clocks === "none") return new Map();
+  const lamport = lamportClocks(story);
+  return new Map(
+    story.marks.flatMap((mark) => {
+      const vector = `⟨${lanes.map(({ nodes }) => mark.clock[nodes[0]!] ?? 0).join(",")}⟩`;
+      const usual = clocks === "vector" ? vector : `L = ${lamport.get(mark)}`;
+      const text = clockText === undefined ? usual : clockText(usual, mark.lead);
+      return text === null ? [] : [[mark, text] as const];
+    }),
+  );
+}

@@ -1,0 +1,86 @@
+/** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
+import { choose, type Chosen } from "../../story/choose.ts";
+import { isRequest, type Step } from "../../story/marks.ts";
+import type { Meaning } from "../../story/meaning.ts";
+import { stepOf } from "../../story/steps.ts";
+import { storyOf } from "../../story/story.ts";
+import type { Story } from "../../story/types.ts";
+import { outcomeWords } from "../../story/words.ts";
+import { carriesData } from "../../../trace/data-messages.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { isReply, requestOf } from "../../../trace/store/raft/flow.ts";
+import type { Script } from "./script.ts";
+
+export function tell(history: History, script: Script): Story {
+  return storyOf(history, chosenBy(history, script), (meaning, step) => reworded(meaning, step, script));
+}
+
+const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
+
+function chosenBy(history: History, script: Script): Chosen {
+  const { keys = [], from, look = [], also = [], said = new Map(), only, hidden = [], lanes } = script;
+  const usual = choose(history, { keys });
+  const named = [...look, ...[...said.keys()].flatMap((id: number) => history.event(id) ?? [])];
+  const ends = (event: RecordedEvent): readonly RecordedEvent[] =>
+    event.message === undefined
+      ? [event]
+      : [history.send(event.message) ?? [], history.receives(event.message)].flat();
+  const past = (events: readonly RecordedEvent[]) =>
+    events.filter(({ id }) => history.event(id) !== undefined);
+  const asked = [...past(named), ...past(also), ...past(only ?? [])].flatMap(ends);
+  // A step is kept with the message that began it.
+  const causes = asked
+    .flatMap((event) => stepOf(history, event).slice(0, 1))
+    .filter(carriesData)
+    .flatMap(ends);
+  const kept = only && idsOf([...asked, ...causes].flatMap((event) => stepOf(history, event)));
+  const [left, wanted] = [idsOf(hidden.flatMap(ends)), idsOf(past(named).flatMap(ends))];
+  const isDrawn = (node: string | undefined) =>
+    node === undefined || (lanes?.some((lane) => lane.nodes.some((each) => each === node)) ?? true);
+  const hides = (event: RecordedEvent): boolean =>
+    event.node === labLane
+      ? left.has(event.id)
+      : (left.has(event.id) && !wanted.has(event.id)) ||
+        kept?.has(event.id) === false ||
+        !isDrawn(event.node) ||
+        (from !== undefined && timeOrder(event, from) < 0);
+  const shown = [...usual.events, ...asked].filter((event) => event.node !== labLane && !hides(event));
+  // Without its reply, a request would seem to be still under way.
+  const open = new Set(script.clients && shown.filter(isRequest).map(requestOf));
+  const replies = usual.events.filter((event) => isReply(event) && open.has(requestOf(event)));
+  const begin = from?.at ?? usual.from;
+  return {
+    ...usual,
+    events: [...new Set([...shown, ...replies])].sort(timeOrder),
+    asked: idsOf(asked),
+    bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin),
+    from: begin,
+    hides,
+    newFrom: from ?? null,
+  };
+}
+
+/** A slide has few words: what clients write and are told, what applications do, and what the script says. */
+function reworded(meaning: Meaning, { events }: Step, { said, clients }: Script): Meaning {
+  const own = events
+    .map(({ id }) => said?.get(id))
+    .find((words) => words !== undefined && words.on !== "message");
+  const usual =
+    clients !== undefined && isRequest(meaning.lead) ? meaning.label : usualLabel(meaning, events, clients);
+  const label =
+    own?.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
+  return { ...meaning, label, ...(own?.note !== undefined && { note: own.note }) };
+}
+
+function usualLabel(
+  { lead, label }: Meaning,
+  events: readonly RecordedEvent[],
+  clients: Script["clients"],
+): string | null {
+  const reply = events.find(isReply);
+  if (isRequest(lead)) return lead.op === "get" && reply === undefined ? null : label;
+  if (reply !== undefined && clients === undefined && outcomeWords(reply) !== "ok")
+    return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeWords(reply)}`;
+  return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
+}

@@ -1,0 +1,52 @@
+/** The figures that a lesson can ask for, by their names in its file. */
+import type { PictureOptions } from "../../scenario/schema/pictures.ts";
+import { diagramOf } from "./figures/diagram.ts";
+import { linksOf } from "./figures/links.ts";
+import { logsOf } from "./figures/logs.ts";
+import { disksOf } from "./figures/disks.ts";
+import { merkleOf } from "./figures/merkle.ts";
+import { ringOf } from "./figures/ring.ts";
+import { spreadOf } from "./figures/spread.ts";
+import type { Shot } from "./shot.ts";
+import type { Figure } from "./types.ts";
+
+type Options = { [Name in keyof PictureOptions]-?: NonNullable<PictureOptions[Name]> };
+
+const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot: Shot) => Figure } = {
+  diagram: diagramOf,
+  links: linksOf,
+  logs: logsOf,
+  disks: disksOf,
+  merkle: merkleOf,
+  ring: ringOf,
+  spread: spreadOf,
+};
+
+const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>
+  makers[name](options, shot);
+
+const isTable = (value: unknown): value is object =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+/** An option that is a table, such as `say`, is merged entry by entry. */
+function merged(
+  usual: Readonly<Record<string, unknown>> = {},
+  own: Readonly<Record<string, unknown>> = {},
+): object {
+  const entries = Object.entries(own).map(([name, value]) => [
+    name,
+    isTable(value) && isTable(usual[name]) ? { ...usual[name], ...value } : value,
+  ]);
+  return { ...usual, ...Object.fromEntries(entries) };
+}
+
+/** `own`: the figures that one slide names. Their options are added to the `usual` ones of the lesson. */
+export function figuresOf(
+  usual: PictureOptions = { diagram: {} },
+  own: PictureOptions = usual,
+  shot: Shot,
+): Figure[] {
+  return (Object.keys(own) as (keyof Options)[]).map((name) =>
+    make(name, merged(usual[name], own[name]) as Options[typeof name], shot),
+  );
+}

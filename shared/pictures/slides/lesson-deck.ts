@@ -1,0 +1,117 @@
+/**
+ * Makes the deck of a lesson from its file and its run: the scene, the prediction, the steps, the answer, why, and the
+ * runs in which one thing is changed.
+ */
+import type { Source } from "../../contract/source.ts";
+import { type ParsedLesson, parseLesson, ScenarioError } from "../../scenario/parse.ts";
+import { hasSlides } from "../../scenario/has-slides.ts";
+import type { ShotOptions } from "../../scenario/schema/slides.ts";
+import { labelsOfSlides } from "../../scenario/slide-labels.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
+import { figuresOf } from "./figures.ts";
+import { Run } from "./shot.ts";
+import type { Deck, Panel, Slide } from "./types.ts";
+
+/** The run of one of a lesson's changes. */
+export interface ChangedRun {
+  readonly history: History;
+  readonly holds: boolean;
+}
+
+const unexpected = "This run did not go as the lesson expects, so its answer is not shown.";
+
+/**
+ * Null when the scenario has no slides. `changes` come from ./changes.ts; until they are given, their slides have no
+ * picture. Throws ScenarioError when the text is not a scenario.
+ */
+export function lessonDeck(
+  source: Source,
+  history: History,
+  changes: readonly ChangedRun[] = [],
+): Deck | null {
+  const parsed = parseLesson(source.text, source.file);
+  const { scenario } = parsed;
+  if (!hasSlides(scenario)) return null;
+  const { name, setting, predict, answer, proof = {}, choices = [], right } = scenario;
+  const run = new Run(scenario, history);
+  const twins = changes.map((twin, index) => new Run(parsed.twins[index]!, twin.history));
+  const text = setting?.trim() ?? null;
+  const scene = { ...slideOf(run, {}, run.start), text };
+  const slides: Slide[] = [
+    { ...scene, kind: "scene", caption: scenario.summary ?? name },
+    ...(predict === undefined ? [] : [{ ...scene, kind: "question", caption: predict.trim() } as const]),
+    ...scenario.steps.flatMap(({ caption, ...shot }, index): Slide[] =>
+      caption === undefined || run.step(index) === undefined
+        ? []
+        : [{ ...slideOf(run, shot, run.step(index + 1) ?? endOf(run)), kind: "step", caption }],
+    ),
+  ];
+  if (!source.holds) slides.push({ ...slideOf(run, {}), kind: "answer", caption: unexpected });
+  else {
+    if (answer !== undefined) slides.push({ ...slideOf(run, proof), kind: "answer", caption: answer.trim() });
+    for (const { caption, ...shot } of scenario.why ?? [])
+      slides.push({ ...slideOf(run, shot, endOf(run)), kind: "why", caption });
+    for (const [index, change] of (scenario.changes ?? []).entries()) {
+      const [first, twin] = [slideOf(run, change.before ?? proof, endOf(run)), twins[index]];
+      const panels = (): Panel[] =>
+        twin === undefined
+          ? []
+          : [
+              { ...first.panels()[0]!, heading: change.instead },
+              { ...slideOf(twin, change.proof).panels()[0]!, heading: change.what, isChanged: true },
+            ];
+      const caption = changes[index]?.holds === false ? unexpected : change.answer;
+      slides.push({ ...first, kind: "change", caption, panels });
+    }
+  }
+  return {
+    title: name,
+    teaser: scenario.summary,
+    notes: scenario.about?.trim() ?? null,
+    choices,
+    right: source.holds && right !== undefined ? choices.indexOf(right) : null,
+    slides,
+    problems: source.holds ? problemsOf(source.file, parsed, run, twins) : [],
+  };
+}
+
+/** The moment of the answer. */
+const endOf = (run: Run): RecordedEvent | undefined => run.labelled(run.scenario.proof?.until ?? "");
+
+/** `usual`: the moment that is shown unless the options name one. */
+function slideOf(run: Run, options: ShotOptions, usual?: RecordedEvent): Omit<Slide, "kind" | "caption"> {
+  const moment = run.labelled(options.until ?? "") ?? usual;
+  const look = (options.look ?? []).flatMap((name) => run.labelled(name) ?? []);
+  let panels: readonly Panel[] | undefined;
+  const compute = () =>
+    figuresOf(run.scenario.picture, options.picture, {
+      scenario: run.scenario,
+      history: run.until(moment),
+      whole: run.until(endOf(run)),
+      start: run.start,
+      look,
+      labelled: (name) => run.labelled(name),
+    }).map((figure) => ({ heading: null, figure, isChanged: false }));
+  return {
+    text: null,
+    events: look.map(({ id }) => id),
+    at: moment?.at ?? null,
+    panels: () => (panels ??= compute()),
+  };
+}
+
+function problemsOf(file: string, parsed: ParsedLesson, run: Run, twins: readonly Run[]): string[] {
+  const absent = labelsOfSlides(run.scenario).filter(({ name, change }) => {
+    const its = change === null ? run : twins[change];
+    return its !== undefined && its.labelled(name) === undefined;
+  });
+  return absent.map(
+    ({ name, path }) =>
+      new ScenarioError(
+        file,
+        parsed.lineOf(path),
+        `no event of this run matches the label "${name}": correct it under "label"`,
+      ).message,
+  );
+}

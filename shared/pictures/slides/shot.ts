@@ -1,0 +1,77 @@
+/** A shot: a run up to the moment that a slide shows. Figures see nothing later, so they cannot give it away. */
+import { labelled } from "../../scenario/match.ts";
+import type { Scenario } from "../../scenario/schema.ts";
+import { stepOf } from "../story/steps.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { History, timeOrder } from "../../trace/history.ts";
+
+export interface Shot {
+  readonly scenario: Scenario;
+  /** The events up to the moment. */
+  readonly history: History;
+  /** The run up to the moment of its answer. A figure takes its scale from it, so that nothing moves between slides. */
+  readonly whole: History;
+  /** The first step that has a slide. What comes before it only sets the scene. */
+  readonly start: RecordedEvent;
+  /** The events that stand out. */
+  readonly look: readonly RecordedEvent[];
+  /** The event with this label in the whole run. It may lie after the moment. */
+  labelled(name: string): RecordedEvent | undefined;
+}
+
+/** A run as its slides read it. */
+export class Run {
+  readonly scenario: Scenario;
+  readonly history: History;
+  readonly #inTime: readonly RecordedEvent[];
+  readonly #parts = new Map<number, History>();
+
+  constructor(scenario: Scenario, history: History) {
+    [this.scenario, this.history] = [scenario, history];
+    this.#inTime = history.all.toSorted(timeOrder);
+  }
+
+  labelled(name: string): RecordedEvent | undefined {
+    return labelled(this.#inTime, this.scenario.label, name);
+  }
+
+  /** The event with which a step began; `index` counts from 0. */
+  step(index: number): RecordedEvent | undefined {
+    return this.history.lab.find(({ name, detail }) => name === "step" && detail?.["number"] === index + 1);
+  }
+
+  get start(): RecordedEvent {
+    const first = this.scenario.steps.findIndex(({ caption }) => caption !== undefined);
+    return this.step(Math.max(0, first)) ?? this.#inTime[0]!;
+  }
+
+  /** The last event before the lab stopped the processes of a real run. A simulated run has no such end. */
+  get #end(): RecordedEvent | undefined {
+    const { lab } = this.history;
+    const isAsked = ({ detail }: RecordedEvent) =>
+      lab.findLast((act) => act.name !== "exited" && act.detail?.["node"] === detail?.["node"])?.name ===
+      "stop";
+    const exit = lab
+      .slice(lab.findLastIndex(({ name }) => name === "step"))
+      .find((event) => event.name === "exited" && event.detail?.["code"] === 0 && !isAsked(event));
+    return exit && this.#inTime[this.#inTime.indexOf(exit) - 1];
+  }
+
+  /** The run up to this event and the rest of its node's step. Without an event, the whole run. */
+  until(event: RecordedEvent | undefined = this.#end): History {
+    if (event === undefined) return this.history;
+    const last = event.node === labLane ? event : stepOf(this.history, event).at(-1)!;
+    if (!this.#parts.has(last.id)) {
+      const part = new History();
+      // The sender's network drops a message at once, but the loss is recorded after the step that sent it.
+      const momentOf = (each: RecordedEvent): RecordedEvent =>
+        each.type === "lost" && each.detail?.["reason"] !== "unreachable"
+          ? (this.history.send(each.message!) ?? each)
+          : each;
+      const isIn = (each: RecordedEvent): boolean => timeOrder(momentOf(each), last) <= 0;
+      part.append(this.history.all.filter(isIn));
+      this.#parts.set(last.id, part);
+    }
+    return this.#parts.get(last.id)!;
+  }
+}

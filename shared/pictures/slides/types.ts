@@ -1,0 +1,74 @@
+/**
+ * A deck of slides: a lesson or a sketch as a class sees it. Each figure is computed from the events of a run, and is
+ * drawn as plain shapes. So the window, an exported page and a PDF all show the same.
+ */
+import type { TimeMs } from "../../ids.ts";
+import type { Measure, Shape } from "../story/picture/shapes.ts";
+
+/** No text on a slide is smaller than this, in pixels of a slide of 1024 × 768. */
+export const sizeMin = 20;
+
+/** The distance of a slide's text from its sides. */
+export const margin = 40;
+
+/** The room for a drawing. Its top left corner is at 0, 0. */
+export interface Canvas {
+  readonly width: number;
+  readonly height: number;
+  readonly measure: Measure;
+}
+
+export interface Drawn {
+  /** From the back to the front. */
+  readonly layers: readonly (readonly Shape[])[];
+  /** Words that belong in the drawing, and for which there was no room. */
+  readonly missing: readonly string[];
+}
+
+export interface Figure {
+  /** Wide figures stand above each other, and all others side by side. */
+  readonly isWide: boolean;
+  /** What it shows, in words for a screen reader. */
+  readonly words: string;
+  /** `selected`: the id of an event that somebody has clicked. */
+  draw(canvas: Canvas, selected: number | null): Drawn;
+}
+
+/** A part of a slide's picture. */
+export interface Panel {
+  /** What follows its first colon is drawn in lighter type. */
+  readonly heading: string | null;
+  readonly figure: Figure;
+  /** True when it shows the run with one thing changed. The session does not have its events. */
+  readonly isChanged: boolean;
+}
+
+export interface Slide {
+  readonly kind: "scene" | "question" | "step" | "answer" | "why" | "change";
+  /** The headline. */
+  readonly caption: string;
+  /** A paragraph in smaller type. */
+  readonly text: string | null;
+  /** Ids of the events that the caption speaks of. */
+  readonly events: readonly number[];
+  /** The moment that is shown; null for the end of the session. */
+  readonly at: TimeMs | null;
+  /** A question that cannot be answered without its picture has the choices below it. */
+  readonly keepsPicture?: boolean;
+  /** Computed at the first call. */
+  readonly panels: () => readonly Panel[];
+}
+
+export interface Deck {
+  readonly title: string;
+  /** Stands for the title until the answer is shown, because a title may give it away. */
+  readonly teaser?: string | undefined;
+  /** The explanation for the presenter and for readers. It gives the answer away. */
+  readonly notes: string | null;
+  /** The answers that the slide with the question offers, and the index of the right one. */
+  readonly choices: readonly string[];
+  readonly right: number | null;
+  readonly slides: readonly Slide[];
+  /** Sentences with file and line about events that the slides name and the run does not have. */
+  readonly problems: readonly string[];
+}

@@ -1,0 +1,123 @@
+/** Gives each step of a story its place and its clock, and each fault its edges between them. */
+import { merge, tick } from "../../clock/vector-clock.ts";
+import type { NodeId } from "../../ids.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { type History, timeOrder } from "../../trace/history.ts";
+import { endsSpan } from "../../trace/imported.ts";
+import { isSketched } from "../../trace/sketched.ts";
+import { spanAround } from "../../trace/traces.ts";
+import { Axis } from "./axis.ts";
+import type { Moment, TimedFault } from "./faults.ts";
+import { isRequest, type Step } from "./marks.ts";
+import type { Meaning } from "./meaning.ts";
+import type { Column, Mark } from "./types.ts";
+
+interface Parts {
+  readonly steps: readonly Step[];
+  readonly faults: readonly TimedFault[];
+  /** The lanes from top to bottom. */
+  readonly order: readonly NodeId[];
+  meaningOf(step: Step): Meaning;
+}
+
+interface Arranged {
+  /** From left to right. */
+  readonly byStep: ReadonlyMap<Step, Mark>;
+  /** The places at which faults begin and end. */
+  readonly edges: ReadonlyMap<Moment, number>;
+  readonly columns: readonly Column[];
+}
+
+/** Room on the axis behind a fault's edge, a start, a step whose message is lost, the clock of a sketch's event, and the start of a short span with its name. */
+const behind = {
+  cut: -0.55,
+  edge: 1.2,
+  start: 1,
+  loss: 2,
+  clock: 0.8,
+  span: 1.6,
+  letter: 0.1,
+  spanName: 1.6,
+};
+
+/** A node cuts for a snapshot when a message tells it of one, and then handles that message. The two stand together. */
+const isCutFor = (cut: RecordedEvent, receive: RecordedEvent): boolean =>
+  cut.name === "snapshot-cut" &&
+  receive.node === cut.node &&
+  receive.seq === cut.seq + 1 &&
+  receive.type === "receive" &&
+  receive.peer === cut.detail?.["from"];
+
+/** The room between a mark and the next event of its lane, beyond the usual distance. */
+function roomBehind(history: History, before: Mark, next: RecordedEvent): number {
+  if (isSketched(history)) return behind.clock;
+  if (endsSpan(next) && spanAround(history, next)?.start === before.lead)
+    return behind.span + Math.min(behind.spanName, before.lead.name.length * behind.letter);
+  return isCutFor(before.events[0]!, next) ? behind.cut : 0;
+}
+
+export function arrange(history: History, parts: Parts): Arranged {
+  const axis = new Axis();
+  const [byStep, edges, labels] = [new Map<Step, Mark>(), new Map<Moment, number>(), new Map<NodeId, Mark>()];
+  const receivers = new Map<Mark, Mark[]>();
+  // A node that was down begins again at the mark of its start.
+  const waiting = parts.faults
+    .flatMap(({ fault, begin, end }) => [begin, ...(end === null || fault.kind === "down" ? [] : [end])])
+    .sort(timeOrder);
+  const addEdges = (before: Moment) => {
+    while (waiting[0] !== undefined && timeOrder(waiting[0], before) < 0) {
+      edges.set(waiting[0], axis.add(waiting.shift()!, { isOpening: true }));
+      axis.reserve(behind.edge);
+    }
+  };
+  for (const step of parts.steps) {
+    const first = step.events[0]!;
+    addEdges(first);
+    const [before, sender] = [step.before && byStep.get(step.before), step.sender && byStep.get(step.sender)];
+    const [meant, labelled] = [parts.meaningOf(step), labels.get(first.node)];
+    // In a sketch each arrow counts, so none may seem to end at a mark that it only passes.
+    const passed =
+      sender === undefined || !isSketched(history)
+        ? []
+        : passedBy(byStep.values(), sender, first.node, parts.order);
+    const teller =
+      first.name === "snapshot-cut"
+        ? parts.steps.find(({ events }) => isCutFor(first, events[0]!))?.sender
+        : undefined;
+    const x = axis.add(first, {
+      lane: before && before.x + roomBehind(history, before, first),
+      sender: (sender ?? (teller && byStep.get(teller)))?.x,
+      avoided:
+        sender && inLineWith([...(receivers.get(sender) ?? []), ...passed], sender, first.node, parts.order),
+      label:
+        meant.label === null || meant.isSpanEdge === true
+          ? undefined
+          : labelled && { x: labelled.x, letters: (meant.label.length + labelled.label!.length) / 2 },
+      isOpening: isRequest(meant.lead) || meant.kind === "start",
+    });
+    if (meant.kind === "start") axis.reserve(behind.start);
+    if (step.chosen.some(({ message }) => message && history.lost(message))) axis.reserve(behind.loss);
+    const clock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
+    const mark = { ...meant, node: first.node, events: step.events, clock, x };
+    byStep.set(step, mark);
+    if (mark.label !== null && mark.isSpanEdge !== true) labels.set(mark.node, mark);
+    if (sender !== undefined) receivers.set(sender, [...(receivers.get(sender) ?? []), mark]);
+  }
+  addEdges({ at: Infinity, id: 0 });
+  return { byStep, edges, columns: axis.columns };
+}
+
+/** The places on a node's lane where an arrow from the sender would point at one of these marks. */
+function inLineWith(others: readonly Mark[], sender: Mark, node: NodeId, order: readonly NodeId[]): number[] {
+  const rise = (to: NodeId) => order.indexOf(to) - order.indexOf(sender.node);
+  return others
+    .filter((other) => rise(other.node) * rise(node) > 0)
+    .map((other) => sender.x + ((other.x - sender.x) * rise(node)) / rise(other.node));
+}
+
+/** The marks right of the sender, on the lanes that an arrow to this node crosses. */
+function passedBy(marks: Iterable<Mark>, sender: Mark, node: NodeId, order: readonly NodeId[]): Mark[] {
+  const [from, to] = [order.indexOf(sender.node), order.indexOf(node)];
+  const crossed = order.slice(Math.min(from, to) + 1, Math.max(from, to));
+  return [...marks].filter((mark) => mark.x > sender.x && crossed.includes(mark.node));
+}

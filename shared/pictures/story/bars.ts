@@ -1,0 +1,44 @@
+/** The clients' requests as bars. A request that one step takes and answers has no length, and so no bar. */
+import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isRequest } from "./marks.ts";
+import type { Bar, Mark, Value } from "./types.ts";
+import { heldAt, type Values } from "./values.ts";
+import { outcomeWords, quorumWords, readValues } from "./words.ts";
+
+/** `endOf`: the place where the node of a mark stopped running after it; null when it still runs. */
+export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mark) => number | null): Bar[] {
+  const replies = new Map(
+    marks.flatMap((mark) =>
+      mark.events
+        .filter(isReply)
+        .map((reply) => [`${mark.node} ${requestOf(reply)}`, { mark, reply }] as const),
+    ),
+  );
+  const known = [...values.changes.values()].flat().flatMap((change) => change.values);
+  return marks.flatMap((asked): Bar[] => {
+    const { request, label } = asked;
+    if (request === null || label === null || !isRequest(asked.lead)) return [];
+    const answer = replies.get(`${asked.node} ${request}`);
+    const bar = { request, asked, from: asked.x, value: asked.value, quorum: null };
+    if (answer === undefined) {
+      const to = endOf(asked);
+      const text = `${label}: ${to === null ? "under way" : "no answer"}`;
+      return [{ ...bar, to, answered: null, outcome: to === null ? "open" : "failed", text }];
+    }
+    const { mark, reply } = answer;
+    if (mark === asked) return [];
+    const [read, ...others] = readValues(reply) ?? [];
+    const isRead = (value: Value) => value.text === read && others.length === 0;
+    return [
+      {
+        ...bar,
+        to: mark.x,
+        answered: mark,
+        outcome: reply.detail?.["ok"] === true ? "ok" : "failed",
+        text: `${label}: ${outcomeWords(reply)}`,
+        quorum: quorumWords(asked.lead, reply),
+        value: asked.value ?? heldAt(values, reply).find(isRead) ?? known.findLast(isRead) ?? null,
+      },
+    ];
+  });
+}

@@ -1,0 +1,124 @@
+/** The faults of a story, each with its words and the moments at which it begins and ends. */
+import type { NodeId, TimeMs } from "../../ids.ts";
+import type { Band } from "../../trace/bands.ts";
+import { isRecord, number } from "../../trace/detail.ts";
+import { faultsDuring } from "../../trace/faults.ts";
+import { type History, lowerBound } from "../../trace/history.ts";
+import type { Chosen } from "./choose.ts";
+import type { Fault } from "./types.ts";
+
+export interface Moment {
+  readonly at: TimeMs;
+  readonly id: number;
+}
+
+type Unplaced<Each> = Each extends Fault ? Omit<Each, "from" | "to"> : never;
+
+/** A fault before it has a place on the axis. `end` is null while it lasts. */
+export interface TimedFault {
+  readonly fault: Unplaced<Fault>;
+  readonly begin: Moment;
+  readonly end: Moment | null;
+}
+
+/** Links that were changed within this time were changed by one act. */
+const togetherMs = 250;
+
+export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[] {
+  const timed = (fault: Unplaced<Fault>, { from, to }: Pick<Band, "from" | "to">): TimedFault => ({
+    fault,
+    begin: { at: from, id: fault.event },
+    end: to === null || to > chosen.to ? null : endAt(history, to),
+  });
+  const ofBands = chosen.bands.flatMap((band) => {
+    const { event } = band;
+    if (band.kind === "partition")
+      return timed({ kind: band.kind, event, text: "network cut", groups: band.groups, cut: band.cut }, band);
+    if (band.kind === "paused")
+      return timed({ kind: band.kind, event, text: "paused", node: band.node }, band);
+    if (band.kind !== "down") return [];
+    return timed(
+      { kind: band.kind, event, text: band.how === "failed" ? "crashed" : band.how, node: band.node },
+      band,
+    );
+  });
+  const ofLinks = linkActs(chosen.bands).map((links) => {
+    const [node, peer] = links[0]!.link.split(">") as [NodeId, NodeId];
+    return timed(
+      {
+        kind: "link",
+        event: links[0]!.event,
+        text: linkWords(history, links),
+        node,
+        peer,
+        isBlocked: links[0]!.isBlocked,
+      },
+      links[0]!,
+    );
+  });
+  return [...ofBands, ...ofLinks, ...ofMachines(history, chosen)];
+}
+
+/** A band knows only the time of its end. The lab's act at that time tells which events came before it. */
+function endAt({ lab }: History, at: TimeMs): Moment {
+  const act = lab[lowerBound(lab, (event) => event.at <= at) - 1];
+  return { at, id: act?.at === at ? act.id : 0 };
+}
+
+type LinkBand = Extract<Band, { kind: "link" }>;
+
+const isNear = (a: TimeMs | null, b: TimeMs | null) =>
+  a === b || Math.abs((a ?? Infinity) - (b ?? Infinity)) < togetherMs;
+
+function linkActs(all: readonly Band[]): readonly (readonly LinkBand[])[] {
+  const acts: LinkBand[][] = [];
+  for (const band of all) {
+    if (band.kind !== "link") continue;
+    const act = acts.find(
+      ([first]) =>
+        first!.isBlocked === band.isBlocked && isNear(first!.from, band.from) && isNear(first!.to, band.to),
+    );
+    if (act === undefined) acts.push([band]);
+    else act.push(band);
+  }
+  return acts;
+}
+
+function linkWords(history: History, links: readonly LinkBand[]): string {
+  const [{ link, isBlocked, event }, second] = links as [LinkBand, LinkBand?];
+  const [from, to] = link.split(">");
+  const settings = history.event(event)?.detail?.["settings"];
+  const { loss, latency } = isRecord(settings) ? settings : {};
+  const how = isBlocked
+    ? "blocked"
+    : (number(loss) ?? 0) > 0
+      ? "lossy"
+      : isRecord(latency)
+        ? "slow"
+        : "faulty";
+  if (links.length === 1) return `${from} → ${to} ${how}`;
+  return links.length === 2 && second?.link === `${to}>${from}`
+    ? `${from} ↔ ${to} ${how}`
+    : `${links.length} links ${how}`;
+}
+
+/** The faults of disks and wall clocks. */
+function ofMachines(history: History, { from, to }: Chosen): TimedFault[] {
+  const periods = faultsDuring(history, from, to);
+  return periods.flatMap(({ from: begin, ofNodes }, index) =>
+    ofNodes.flatMap(({ node, part, words }): TimedFault[] => {
+      const lasts = (period?: (typeof periods)[number]) =>
+        period?.ofNodes.some((each) => each.node === node && each.part === part && each.words === words) ===
+        true;
+      if ((part !== "disk" && part !== "clock") || lasts(periods[index - 1])) return [];
+      const end = periods.slice(index).find((period) => !lasts(period))?.from ?? null;
+      return [
+        {
+          fault: { kind: "node", event: begin.id, text: `${part} ${words}`, node: node as NodeId },
+          begin,
+          end,
+        },
+      ];
+    }),
+  );
+}

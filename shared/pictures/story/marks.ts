@@ -1,0 +1,72 @@
+/** Gathers the chosen events into the steps that become marks, in an order in which causes come first. */
+import type { RecordedEvent } from "../../trace/event.ts";
+import { type History, programOrder, timeOrder } from "../../trace/history.ts";
+import type { Chosen } from "./choose.ts";
+import { withoutDetours } from "./detours.ts";
+import { stepOf } from "./steps.ts";
+
+/** A mark before it has a place and a clock. */
+export interface Step {
+  readonly events: readonly RecordedEvent[];
+  /** Those among them that the story is about. */
+  readonly chosen: RecordedEvent[];
+  /** The step before it in its lane, and the one that sent the message that it begins with. */
+  before?: Step;
+  sender?: Step;
+}
+
+export const isRequest = ({ name, type }: RecordedEvent): boolean =>
+  type === "local" && (name === "request" || name === "raft-request");
+
+export function stepsOf(history: History, { events, asked, from, hides }: Chosen): readonly Step[] {
+  const byEvent = new Map<number, Step>();
+  const add = (event: RecordedEvent): Step => {
+    let step = byEvent.get(event.id);
+    if (step === undefined) {
+      step = { events: stepOf(history, event), chosen: [] };
+      for (const { id } of step.events) byEvent.set(id, step);
+    }
+    if (!step.chosen.includes(event)) step.chosen.push(event);
+    return step;
+  };
+  const told = new Set(withoutDetours(history, events));
+  for (const event of events) if (told.has(event) || asked.has(event.id)) add(event);
+  // A step that a message began is drawn with that message, unless it is gossip.
+  for (const {
+    events: [first],
+    chosen,
+  } of new Set(byEvent.values())) {
+    const send = sendOf(history, first!);
+    const isWanted = first!.op !== "membership" && chosen.some(({ type }) => type !== "send");
+    if (send !== undefined && isWanted && send.at >= from && hides?.(send) !== true) add(send);
+  }
+  const steps = [...new Set(byEvent.values())].sort((a, b) => timeOrder(a.events[0]!, b.events[0]!));
+  for (const lane of Map.groupBy(steps, (step) => step.events[0]!.node).values()) {
+    lane.sort((a, b) => programOrder(a.events[0]!, b.events[0]!));
+    for (const [index, step] of lane.entries()) {
+      const send = sendOf(history, step.events[0]!);
+      const sender = send === undefined || hides?.(send) === true ? undefined : byEvent.get(send.id);
+      if (index > 0) step.before = lane[index - 1]!;
+      if (sender !== undefined && sender !== step) step.sender = sender;
+    }
+  }
+  return causesFirst(steps);
+}
+
+export const sendOf = (history: History, { type, message }: RecordedEvent): RecordedEvent | undefined =>
+  type === "receive" && message !== undefined ? history.send(message) : undefined;
+
+/** Keeps the order of time, except where a clock that was wrong puts an effect before its cause. */
+function causesFirst(steps: readonly Step[]): readonly Step[] {
+  const [placed, begun] = [new Set<Step>(), new Set<Step>()];
+  const place = (step: Step): void => {
+    if (begun.size === begun.add(step).size) return;
+    if (step.before !== undefined) place(step.before);
+    if (step.sender !== undefined) place(step.sender);
+    // Only a file that contradicts itself has a message that is its own cause.
+    if (step.sender !== undefined && !placed.has(step.sender)) delete step.sender;
+    placed.add(step);
+  };
+  for (const step of steps) place(step);
+  return [...placed];
+}

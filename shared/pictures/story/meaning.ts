@@ -1,0 +1,64 @@
+/** What a step means to a reader: its sign, its words, and the event that stands for it. */
+import type { RecordedEvent } from "../../trace/event.ts";
+import { type History, programOrder } from "../../trace/history.ts";
+import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isSketched } from "../../trace/sketched.ts";
+import type { Chosen } from "./choose.ts";
+import { isRequest, type Step } from "./marks.ts";
+import { isForeign } from "./steps.ts";
+import type { Mark, MarkKind } from "./types.ts";
+import type { Values } from "./values.ts";
+import { beliefWords, eventWords, nameWords, outcomeWords, requestWords } from "./words.ts";
+import { writtenMeaning } from "./written.ts";
+
+export type Meaning = Pick<
+  Mark,
+  "lead" | "kind" | "label" | "note" | "isSpanEdge" | "guess" | "value" | "request"
+>;
+
+const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
+
+const wordsOf = (event: RecordedEvent): string | null => eventWords(event) ?? beliefWords(event);
+
+export function meaningOf(history: History, step: Step, chosen: Chosen, values: Values): Meaning {
+  const own = step.chosen.toSorted(programOrder);
+  const first = own[0]!;
+  const request = own.map(requestOf).find((each) => each !== undefined) ?? null;
+  if (isForeign(history)) return writtenMeaning(history, step.events);
+  if (
+    first.name === "start" &&
+    first === history.lane(first.node)[0] &&
+    history.wholeFrom === null &&
+    !isSketched(history)
+  )
+    return { lead: first, kind: "join", label: "joins", value: null, request };
+  const asked = own.find(isRequest);
+  if (asked !== undefined) {
+    const value = (request && values.written.get(request)) ?? null;
+    return {
+      lead: asked,
+      kind: asked.op === "get" ? "read" : "write",
+      label: askedWords(asked, step, chosen),
+      value,
+      request,
+    };
+  }
+  const stored = own.findLast((event) => event.name !== "discarded" && values.at(event) !== null);
+  const said = own.findLast((event) => wordsOf(event) !== null);
+  const pointedAt = own.find(({ id }) => chosen.asked.has(id));
+  return {
+    lead: own.find(isReply) ?? said ?? stored ?? pointedAt ?? first,
+    kind: kinds[said?.name ?? ""] ?? "step",
+    label: said !== undefined ? wordsOf(said) : pointedAt?.op === "membership" ? nameWords(pointedAt) : null,
+    value: stored === undefined ? null : values.at(stored),
+    request,
+  };
+}
+
+/** A request that is answered in its own step has no bar, so its label tells the outcome, unless that is a plain ok. */
+function askedWords(request: RecordedEvent, { events }: Step, { keys }: Chosen): string {
+  const words = requestWords(request, keys.length > 1 || request.key !== keys[0]);
+  const reply = events.find((event) => isReply(event) && requestOf(event) === requestOf(request));
+  const outcome = reply === undefined ? "ok" : outcomeWords(reply);
+  return outcome === "ok" ? words : `${words}: ${outcome}`;
+}

@@ -1,0 +1,74 @@
+/** The arrows between the marks of a story, and the messages that did not arrive. */
+import type { NodeId } from "../../ids.ts";
+import { text } from "../../trace/detail.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { type History, naturalOrder } from "../../trace/history.ts";
+import { isWritten } from "../../trace/imported.ts";
+import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import type { Arrow, Mark, Stub, Value } from "./types.ts";
+import { heldAt, type Values } from "./values.ts";
+import { messageWords, readValues } from "./words.ts";
+import { writtenMessageWords } from "./written.ts";
+
+/** The messages that take a client's value to the replicas. */
+const ofWrite: ReadonlySet<string> = new Set(["FORWARD", "REPLICATE", "PROPOSE", "APPEND"]);
+
+export function carriedBy(send: RecordedEvent, values: Pick<Values, "written">): Value | null {
+  const request = requestOf(send);
+  return request !== undefined && ofWrite.has(send.name) ? (values.written.get(request) ?? null) : null;
+}
+
+/** `key`: the key that `values` are of. */
+export function arrowOf(
+  send: RecordedEvent,
+  from: Mark,
+  to: Mark,
+  values: Values,
+  key: string | null,
+): Arrow {
+  if (send.name === "READ_REPLY" && send.key === key) {
+    const held = heldAt(values, send);
+    const label = held.length === 0 || held.length > 2 ? null : held.map((value) => value.text).join(", ");
+    return { from, to, value: held.length === 1 ? held[0]! : null, label };
+  }
+  if (send.name === "FORWARD_REPLY" && send.op === "get" && send.key === key) {
+    const [read, ...others] = readValues(to.events.find(isReply) ?? send) ?? [];
+    const value =
+      heldAt(values, send).find(({ text: words }) => words === read && others.length === 0) ?? null;
+    return { from, to, value, label: value?.text ?? null };
+  }
+  const isCarried = to.kind !== "write" && send.op !== "consensus" && to.value !== null;
+  const value = isCarried ? to.value : carriedBy(send, values);
+  // A repair that changes nothing is not worth a word.
+  return { from, to, value, label: value === null && send.name !== "TELL" ? null : messageWords(send) };
+}
+
+/** The chosen sends of a mark that have no arrow, grouped by what became of them. */
+export function stubsOf(
+  history: History,
+  from: Mark,
+  sends: readonly RecordedEvent[],
+  values: Values,
+  until: number,
+): Stub[] {
+  const fates = sends.flatMap((send): { send: RecordedEvent; event: RecordedEvent; fate: Stub["fate"] }[] => {
+    if (send.message === undefined || send.peer === undefined) return [];
+    if (history.receives(send.message).some(({ at }) => at <= until)) return [];
+    const lost = history.lost(send.message);
+    if (lost === undefined || lost.at > until) return [{ send, event: send, fate: "under way" }];
+    return [{ send, event: lost, fate: text(lost.detail?.["reason"]) === "blocked" ? "cut" : "lost" }];
+  });
+  return [...Map.groupBy(fates, ({ fate }) => fate)].map(([fate, same]) => ({
+    from,
+    fate,
+    receivers: [...new Set(same.map(({ send }) => send.peer as NodeId))].sort(naturalOrder),
+    events: same.map(({ event }) => event),
+    value: carriedBy(same[0]!.send, values),
+    label: stubWords(history, same[0]!.send),
+  }));
+}
+
+function stubWords(history: History, send: RecordedEvent): string | null {
+  if (!isWritten(send)) return send.name === "TELL" ? messageWords(send) : null;
+  return writtenMessageWords(history, send);
+}

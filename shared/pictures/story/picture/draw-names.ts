@@ -1,0 +1,92 @@
+/** Draws the names of a story's lanes and clients. */
+import { toldApart } from "../../../text/told-apart.ts";
+import type { Row } from "./rows.ts";
+import type { Font, Shape } from "./shapes.ts";
+import { clientFont, type Frame, laneFont, type Sheet } from "./sheet.ts";
+
+/** The names cover whatever reaches beyond the left edge. */
+export function namesOf(sheet: Sheet): Shape[] {
+  const { em, plot, frame, rows } = sheet;
+  const cover = (left: number, right: number): Shape => ({
+    kind: "box",
+    box: { left, right, top: 0, bottom: frame.height },
+    fill: "surface",
+  });
+  const [firstBar] = [...rows.barY.values()].sort((a, b) => a - b);
+  const clients: Shape[] =
+    firstBar === undefined
+      ? []
+      : [
+          {
+            kind: "text",
+            at: [em * 1.5, firstBar],
+            text: "clients",
+            font: sheet.font(1.05, 450),
+            fill: "text-3",
+          },
+        ];
+  return [
+    cover(0, plot.left),
+    cover(plot.right + em * 0.6, frame.width),
+    ...clients,
+    ...rows.rows.flatMap((row) => nameOf(sheet, row)),
+  ];
+}
+
+function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
+  const { em, frame, plot } = sheet;
+  const isOne = nodes.length === 1;
+  const font = sheet.font(Math.min(1.1, sheet.rows.pitch / em / 1.1), isOne ? 600 : 450);
+  const text = fitted(name, font, plot.left - em * 3.6, frame);
+  const at = [em * 3.1, y] as const;
+  if (!isOne) return [{ kind: "text", at, text, font, fill: "text-3" }];
+  const target = { kind: "node", node: nodes[0]! } as const;
+  return [
+    {
+      kind: "circle",
+      centre: [em * 2.1, y],
+      radius: font.size * 0.42,
+      fill: sheet.story.tones.get(nodes[0]!)!,
+      target,
+    },
+    { kind: "text", at, text, font, fill: "text", target },
+  ];
+}
+
+function fitted(name: string, font: Font, room: number, { lanes, measure }: Frame): string {
+  const letters = Math.floor((Array.from(name).length * room) / measure(name, font));
+  return toldApart(
+    name,
+    lanes.map((lane) => lane.name),
+    letters,
+  );
+}
+
+/** On a slide the names are large. They take their room before any label does. */
+export function slideNamesOf({ em, rows, plot, frame, taken, thin }: Sheet): Shape[] {
+  const left = em * 1.8;
+  const named = (name: string, y: number, font: Font, fill: string): Shape => {
+    taken.push({ left, right: plot.left, top: y - font.size * 0.65, bottom: y + font.size * 0.65 });
+    return {
+      kind: "text",
+      at: [left, y],
+      text: fitted(name, font, plot.left - em * 2.7, frame),
+      font,
+      fill,
+    };
+  };
+  const rule: Shape = {
+    kind: "path",
+    points: [
+      [left, rows.top],
+      [plot.right, rows.top],
+    ],
+    stroke: "line",
+    width: thin * 0.6,
+  };
+  return [
+    ...(rows.top === 0 ? [] : [rule]),
+    ...(rows.clients ?? []).map(({ name, y }) => named(name, y, clientFont(em), "text-3")),
+    ...rows.rows.map(({ name, y }) => named(name, y, laneFont(em), "text")),
+  ];
+}

@@ -1,0 +1,174 @@
+/** The rows of a story's picture from top to bottom: the clients' bars, and below them the lanes. */
+import type { NodeId } from "../../../ids.ts";
+import type { Bar, Story, Stretch } from "../types.ts";
+
+/** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
+export interface Lane {
+  readonly name: string;
+  readonly nodes: readonly NodeId[];
+}
+
+export interface Row extends Lane {
+  readonly y: number;
+}
+
+export interface Rows {
+  readonly rows: readonly Row[];
+  readonly rowOf: ReadonlyMap<string, Row>;
+  /** The distance between two lanes. */
+  readonly pitch: number;
+  /** Where the lanes' part of the picture begins. */
+  readonly top: number;
+  readonly barHeight: number;
+  /** The middle of each bar that has a row. */
+  readonly barY: ReadonlyMap<Bar, number>;
+  /** The distance between the rows of spans within a lane, and the deepest row that has room. */
+  readonly spans?: { readonly step: number; readonly depthMax: number };
+  /** The rows of the clients on a slide. */
+  readonly clients?: readonly { readonly name: string; readonly y: number }[];
+}
+
+interface Sighted {
+  readonly from: number;
+  readonly to: number;
+}
+
+const barRowsMax = 3;
+/** In multiples of the font size. */
+const pitches = { most: 5.6, roomy: 3 };
+
+/** `from` and `to`: the part of the axis that is in sight. */
+export function rowsOf(
+  story: Story,
+  lanes: readonly Lane[],
+  height: number,
+  em: number,
+  { from, to }: Sighted,
+): Rows {
+  const barRows = packed(story.bars);
+  const count = Math.max(0, ...[...barRows.values()].map((row) => row + 1));
+  const barHeight = Math.min(em * 1.9, Math.max(em * 1.3, height / 16));
+  const top = count === 0 ? 0 : count * (barHeight + em * 0.3) + em * 0.5;
+  const barY = new Map(
+    [...barRows].map(([bar, row]) => [bar, em * 0.3 + row * (barHeight + em * 0.3) + barHeight / 2]),
+  );
+  // A label of two lines needs room above the first lane and below the last one.
+  const roomy = Math.min(em * 8.9, (height - top) * 0.36);
+  const isTight = (count: number) => (height - top - roomy) / Math.max(1, count - 1) < pitches.roomy * em;
+  const shown = isTight(lanes.length) ? withIdleFolded(story, lanes, { from, to }) : lanes;
+  const margins = isTight(shown.length) ? Math.min(roomy, em * 5.4) : roomy;
+  const room = height - top - margins;
+  const pitch = Math.min(pitches.most * em, room / Math.max(1, shown.length - 1));
+  const first = top + margins / 2 + (room - pitch * (shown.length - 1)) / 2;
+  const rows = shown.map((lane, index) => ({ ...lane, y: first + index * pitch }));
+  const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  return { rows, rowOf, pitch, top, barHeight, barY };
+}
+
+/** On a slide, the lanes take all the room below the clients. */
+export function slideRowsOf(
+  { bars }: Story,
+  { lanes, height, em }: { readonly lanes: readonly Lane[]; readonly height: number; readonly em: number },
+  names: readonly string[],
+): Rows {
+  const barHeight = Math.min(em * 2, height / 9);
+  const step = barHeight + Math.min(em * 0.7, height / 40);
+  const clients = names.map((name, index) => ({ name, y: em * 0.5 + index * step + barHeight / 2 }));
+  const top = names.length === 0 ? 0 : em * 0.6 + names.length * step;
+  // Labels of two lines need room above the first lane and below the last one.
+  const margin = Math.min(em * 4.2, Math.max(em * 2.3, (height - top) / (lanes.length + 1.2)));
+  const pitch = Math.min(
+    em * 8,
+    lanes.length < 2 ? height - top : (height - top - margin * 2) / (lanes.length - 1),
+  );
+  const first = (top + height - pitch * (lanes.length - 1)) / 2;
+  const rows = lanes.map((lane, index) => ({ ...lane, y: first + index * pitch }));
+  const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  const barY = new Map(
+    bars.flatMap((bar) =>
+      clients.filter(({ name }) => name === bar.client).map(({ y }) => [bar, y] as const),
+    ),
+  );
+  return { rows, rowOf, pitch, top, barHeight, barY, clients };
+}
+
+/** In multiples of the font size. */
+const spanRoom = { step: 1.75, stepLeast: 1.1, gap: 4.6, gapLeast: 1.7, margin: 2.2 };
+
+/** Gives each lane as much room as its spans need. Where all are too many, the deepest ones have only their marks. */
+export function withSpanRoom(rows: Rows, { spans }: Story, height: number, em: number): Rows {
+  if (spans.length === 0) return rows;
+  const depths = rows.rows.map(({ nodes }) =>
+    spans.reduce((most, { node, depth }) => (nodes.includes(node) ? Math.max(most, depth) : most), 0),
+  );
+  const [room, gaps] = [height - rows.top - spanRoom.margin * 2 * em, depths.length - 1];
+  const stepsTo = (most: number) => depths.reduce((sum, depth) => sum + Math.min(depth, most), 0);
+  let depthMax = Math.max(...depths);
+  while (depthMax > 0 && (stepsTo(depthMax) * spanRoom.stepLeast + gaps * spanRoom.gapLeast) * em > room)
+    depthMax -= 1;
+  const steps = stepsTo(depthMax);
+  // Between two lanes there should be room for a line of text besides their bars.
+  const step = Math.max(
+    spanRoom.stepLeast * em,
+    Math.min(spanRoom.step * em, room / Math.max(1, steps + gaps * 1.9)),
+  );
+  const pitch =
+    gaps === 0 ? spanRoom.gap * em : Math.min(spanRoom.gap * em * 1.5, (room - steps * step) / gaps);
+  let y = (rows.top + height - steps * step - gaps * pitch) / 2 - pitch;
+  const placed = rows.rows.map((row, index) => {
+    y += pitch + Math.min(depths[index - 1] ?? 0, depthMax) * step;
+    return { ...row, y };
+  });
+  const rowOf = new Map(placed.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  return { ...rows, rows: placed, rowOf, pitch, spans: { step: Math.min(step, pitch), depthMax } };
+}
+
+/** Bars that overlap in time get different rows. The mark of a request without a row still tells of it. */
+function packed(bars: readonly Bar[]): ReadonlyMap<Bar, number> {
+  const ends: number[] = [];
+  const rows = new Map<Bar, number>();
+  for (const bar of bars) {
+    const free = ends.findIndex((end) => end < bar.from);
+    const row = free === -1 ? ends.length : free;
+    if (row >= barRowsMax) continue;
+    ends[row] = bar.to ?? Infinity;
+    rows.set(bar, row);
+  }
+  return rows;
+}
+
+const foldedMin = 3;
+
+/** The nodes that have no part in what is in sight share one lane on each side of the latest partition. */
+export function withIdleFolded(story: Story, lanes: readonly Lane[], { from, to }: Sighted): readonly Lane[] {
+  const reaches = (part: Stretch) => part.from <= to && (part.to ?? Infinity) >= from;
+  const marks = [
+    ...story.marks.filter(({ x }) => from <= x && x <= to),
+    ...story.arrows
+      .filter((arrow) => reaches({ from: arrow.from.x, to: arrow.to.x }))
+      .flatMap((arrow) => [arrow.from, arrow.to]),
+  ];
+  const [bands, faults, stubs] = [
+    story.bands.filter(reaches),
+    story.faults.filter(reaches),
+    story.stubs.filter((stub) => marks.includes(stub.from)),
+  ];
+  const busy = new Set<string>([
+    ...[...marks, ...bands].map(({ node }) => node),
+    ...stubs.flatMap(({ receivers }) => receivers),
+    ...faults.flatMap((fault) =>
+      fault.kind === "partition" ? [] : fault.kind === "link" ? [fault.node, fault.peer] : fault.node,
+    ),
+  ]);
+  if (busy.size === 0) return lanes;
+  const groups = story.faults.findLast((fault) => fault.kind === "partition")?.groups ?? [];
+  const idle = lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));
+  const sides = Map.groupBy(idle, ({ nodes }) => groups.findIndex((group) => group.includes(nodes[0]!)));
+  return [...sides.values()]
+    .filter((side) => side.length >= foldedMin)
+    .reduce((rest, side) => {
+      const nodes = side.flatMap((lane) => lane.nodes);
+      const folded = { name: `${nodes.length} others`, nodes };
+      return rest.flatMap((lane) => (lane === side.at(-1) ? [folded] : side.includes(lane) ? [] : [lane]));
+    }, lanes);
+}

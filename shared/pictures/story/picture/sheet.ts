@@ -1,0 +1,164 @@
+/** What the parts of a story's picture share while they draw: its geometry, its type, and the room that is taken. */
+import type { RequestId, TimeMs } from "../../../ids.ts";
+import type { Arrow, Bar, Mark, Story, Stretch, Stub } from "../types.ts";
+import type { Label } from "./labels.ts";
+import { type Lane, type Rows, rowsOf, slideRowsOf, withSpanRoom } from "./rows.ts";
+import type { Box, Font, Measure, Point, Shape } from "./shapes.ts";
+
+/** What the person asked about. It is drawn loud. */
+export interface Focus {
+  /** One selected mark, or two that are compared. */
+  readonly selected: readonly Mark[];
+  /** Marks of a proof or a search. */
+  readonly marked: ReadonlySet<Mark>;
+  /** The request whose way is drawn in full. */
+  readonly request: RequestId | null;
+  /** Whether the light cones of the selected marks are drawn. */
+  readonly hasCones: boolean;
+  /** The cones of the one selected mark that rest on guesses of an import. */
+  readonly guessedCones?: readonly ("past" | "future")[] | undefined;
+  readonly slide?: SlideFocus;
+}
+
+export type Stressed = Mark | Arrow | Stub | Bar;
+
+/** What the author of a slide points at. */
+interface SlideFocus {
+  /** The parts that are loud, with their colours. Null when the author points at nothing. */
+  readonly stress: ReadonlyMap<Stressed, string> | null;
+  readonly clocks: ReadonlyMap<Mark, string>;
+  readonly cone: Mark | null;
+  /** Two marks whose relation is drawn. */
+  readonly pair: readonly [Mark, Mark] | null;
+  /** The end of one request, and the beginning of a later one. */
+  readonly next: readonly [Mark, Mark] | null;
+  /** The last mark of each lane before a cut. */
+  readonly cut: readonly Mark[] | null;
+  /** Whether the cut is drawn without saying if it is consistent. */
+  readonly hidesVerdict: boolean;
+}
+
+export interface Frame {
+  readonly width: number;
+  readonly height: number;
+  /** The font size in pixels. Everything grows with it. */
+  readonly em: number;
+  /** From top to bottom. Nodes that are not here are hidden. */
+  readonly lanes: readonly Lane[];
+  /** The place on the axis at the left edge, and the pixels for one unit of the axis. */
+  readonly left: number;
+  readonly unit: number;
+  readonly measure: Measure;
+  readonly notes?: readonly {
+    readonly id: string;
+    readonly at: TimeMs;
+    readonly event?: number | undefined;
+    readonly text: string;
+  }[];
+  /** A moment that is marked by a line. */
+  readonly cursor?: TimeMs | null;
+  /** On a slide, each client has a row, no lane is folded, and no text is smaller than `sizeMin`. */
+  readonly slide?: { readonly clients: readonly string[]; readonly sizeMin: number };
+  /** A diagram for paper is drawn like a slide, but it brings its own geometry, and draws the names and edges itself. */
+  readonly paper?: {
+    readonly plot: Box;
+    readonly rows: Rows;
+    readonly px: (x: number) => number;
+    readonly drawEdges: (sheet: Sheet) => Shape[];
+  };
+}
+
+/** The type of the names on a slide. */
+export const laneFont = (em: number): Font => ({ size: em * 1.35, weight: 700 });
+export const clientFont = (em: number): Font => ({ size: em * 1.05, weight: 450 });
+
+/** The part of the picture right of the lanes' names. */
+export function plotOf({ lanes, em, measure, width, height, slide }: Omit<Frame, "left" | "unit">): Box {
+  if (slide !== undefined) {
+    const names = [
+      ...lanes.map(({ name }) => measure(name, laneFont(em))),
+      ...slide.clients.map((name) => measure(name, clientFont(em))),
+    ];
+    const left = Math.min(width * 0.3, em * 2.8 + Math.max(em, ...names));
+    return { left, top: 0, right: width - em * 1.8, bottom: height };
+  }
+  const widest = Math.max(
+    em * 3.4,
+    ...lanes.map(({ name }) => measure(name, { size: em * 1.1, weight: 600 })),
+  );
+  return { left: Math.min(width * 0.3, widest + em * 4.3), top: 0, right: width - em * 1.5, bottom: height };
+}
+
+/** Later layers cover earlier ones. */
+const layers = ["ground", "lanes", "bands", "faint", "loud", "rings", "marks"] as const;
+
+export class Sheet {
+  readonly story: Story;
+  readonly frame: Frame;
+  readonly focus: Focus;
+  readonly rows: Rows;
+  readonly em: number;
+  /** The part right of the lanes' names. */
+  readonly plot: Box;
+  /** Half the height of a band. */
+  readonly half: number;
+  /** The width of a thin line. */
+  readonly thin: number;
+  readonly layers = Object.fromEntries(layers.map((name) => [name, [] as Shape[]])) as Record<
+    (typeof layers)[number],
+    Shape[]
+  >;
+  readonly labels: Label[] = [];
+  readonly taken: Box[] = [];
+  readonly lines: (readonly [Point, Point])[] = [];
+  /** By the place of a mark, the row of its span. */
+  readonly #depths: ReadonlyMap<number, number>;
+
+  constructor(story: Story, frame: Frame, focus: Focus) {
+    [this.story, this.frame, this.focus, this.em] = [story, frame, focus, frame.em];
+    this.plot = frame.paper?.plot ?? plotOf(frame);
+    const sighted = { from: frame.left, to: frame.left + (this.plot.right - this.plot.left) / frame.unit };
+    const rows =
+      frame.slide === undefined
+        ? rowsOf(story, frame.lanes, frame.height, frame.em, sighted)
+        : slideRowsOf(story, frame, frame.slide.clients);
+    this.rows = frame.paper?.rows ?? withSpanRoom(rows, story, frame.height, frame.em);
+    this.#depths = new Map(story.spans.flatMap(({ marks, depth }) => marks.map(({ x }) => [x, depth])));
+    this.half = Math.min(frame.em * 0.88, this.rows.pitch * 0.4);
+    this.thin = Math.max(1.25, frame.em * 0.11);
+  }
+
+  px(x: number): number {
+    return this.frame.paper?.px(x) ?? this.plot.left + (x - this.frame.left) * this.frame.unit;
+  }
+
+  /** Null when the mark's lane is hidden. */
+  pointOf({ node, x }: Pick<Mark, "node" | "x">): Point | null {
+    const row = this.rows.rowOf.get(node);
+    const { step = 0, depthMax = 0 } = this.rows.spans ?? {};
+    const depth = Math.min(this.#depths.get(x) ?? 0, depthMax);
+    return row === undefined ? null : [this.px(x), row.y + depth * step];
+  }
+
+  /** The part of a stretch that is in sight, in pixels; null when there is none. */
+  spanOf({ from, to }: Stretch): readonly [left: number, right: number] | null {
+    const [left, right] = [
+      Math.max(this.plot.left, this.px(from)),
+      Math.min(this.plot.right, this.px(to ?? Infinity)),
+    ];
+    return left < right ? [left, right] : null;
+  }
+
+  sees(x: number): boolean {
+    return this.px(x) >= this.plot.left && this.px(x) <= this.plot.right;
+  }
+
+  /** `scale` is in multiples of the font size. */
+  font(scale: number, weight = 500): Font {
+    return { size: Math.max(this.frame.slide?.sizeMin ?? 0, this.em * scale), weight };
+  }
+
+  get inOrder(): Shape[][] {
+    return layers.map((name) => this.layers[name]);
+  }
+}

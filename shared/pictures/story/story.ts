@@ -1,0 +1,111 @@
+/**
+ * Builds the story of a session from its events (see types.ts).
+ *
+ * Guarantees: each arrow is a recorded message, and each band is what its node reported to hold. If one mark leads to
+ * another along lanes and arrows, its events happened before those of the other. The clocks count exactly these ways,
+ * so no two marks have the same clock.
+ */
+import type { NodeId } from "../../ids.ts";
+import type { History } from "../../trace/history.ts";
+import { isWritten } from "../../trace/imported.ts";
+import { orderLanes } from "../../trace/sides.ts";
+import { laneName } from "../../trace/sketched.ts";
+import { arrange } from "./arrange.ts";
+import { placeOf } from "./axis.ts";
+import { barsOf } from "./bars.ts";
+import { type Chosen, nodesOf } from "./choose.ts";
+import { faultsOf, type TimedFault } from "./faults.ts";
+import { roleBands, valueBands } from "./lanes.ts";
+import { sendOf, type Step, stepsOf } from "./marks.ts";
+import { type Meaning, meaningOf } from "./meaning.ts";
+import { arrowOf, stubsOf } from "./messages.ts";
+import { isForeign } from "./steps.ts";
+import { nodeTone } from "./tones.ts";
+import type { Fault, Mark, Story, Stub } from "./types.ts";
+import { noValues, valuesOf } from "./values.ts";
+import { spanBarsOf, writtenArrow } from "./written.ts";
+
+/** `reword` may change what a step means, before the step gets the room that its words need. */
+export function storyOf(
+  history: History,
+  chosen: Chosen,
+  reword = (meaning: Meaning, _step: Step) => meaning,
+): Story {
+  const key = chosen.keys[0] ?? null;
+  const values = key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom);
+  const steps = stepsOf(history, chosen);
+  const timed = faultsOf(history, chosen).filter(({ fault }) => {
+    const event = history.event(fault.event);
+    return event === undefined || chosen.hides?.(event) !== true;
+  });
+  const nodes = nodesOf(history, chosen);
+  const order = bySides(nodes, timed);
+  const { byStep, edges, columns } = arrange(history, {
+    steps,
+    faults: timed,
+    order,
+    meaningOf: (step) => reword(meaningOf(history, step, chosen, values), step),
+  });
+  const marks = [...byStep.values()];
+  const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));
+
+  const faults = timed.map(({ fault, begin, end }): Fault => {
+    const [from, to] = [
+      edges.get(begin)!,
+      end === null ? null : (edges.get(end) ?? placeOf(columns, end.at)),
+    ];
+    const start =
+      fault.kind === "down" &&
+      marks.find(({ node, kind, x }) => node === fault.node && kind === "start" && x > from);
+    return { ...fault, from, to: start && to !== null ? start.x : to };
+  });
+  const arrows = steps.flatMap((step) => {
+    if (step.sender === undefined) return [];
+    const [send, from, to] = [sendOf(history, step.events[0]!)!, byStep.get(step.sender)!, byStep.get(step)!];
+    return isWritten(send) ? writtenArrow(history, send, from, to) : arrowOf(send, from, to, values, key);
+  });
+  const stubs = steps.flatMap((step): Stub[] => {
+    const sends = step.chosen.filter(({ type }) => type === "send");
+    return stubsOf(history, byStep.get(step)!, sends, values, chosen.until ?? Infinity);
+  });
+  for (const { from, events } of stubs) for (const { id } of events) markOf.set(id, from);
+
+  const deathAfter = ({ node, x }: Mark) =>
+    faults.find((fault) => fault.kind === "down" && fault.node === node && fault.from > x)?.from ?? null;
+  const isAboutRaft =
+    values.isStrong === true || marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
+  const placeOnLane = (at: number, node: NodeId) =>
+    marks.find((mark) => mark.node === node && mark.lead.at === at)?.x ??
+    (at < chosen.from ? -Infinity : placeOf(columns, at));
+  return {
+    key,
+    nodes,
+    order,
+    nameOf: (node) => laneName(history, node),
+    tones: new Map(nodes.map((node) => [node, nodeTone(node, history.lanes)])),
+    marks,
+    markOf,
+    arrows,
+    stubs,
+    bars: barsOf(marks, values, deathAfter),
+    spans: isForeign(history) ? spanBarsOf(history, marks) : [],
+    bands: valueBands(
+      values,
+      faults,
+      chosen.to,
+      ({ id, at }) => markOf.get(id)?.x ?? (at < chosen.from ? -Infinity : placeOf(columns, at)),
+    ),
+    roles: isAboutRaft ? roleBands(history, key, nodes, chosen, placeOnLane) : [],
+    faults,
+    columns,
+    hasEarlier: chosen.hasEarlier || history.wholeFrom !== null,
+    hasLater: chosen.hasLater,
+  };
+}
+
+/** The sides of the latest partition keep the order of their first nodes, so that lanes move only where they must. */
+function bySides(nodes: readonly NodeId[], timed: readonly TimedFault[]): readonly NodeId[] {
+  const groups = timed.map(({ fault }) => fault).findLast((fault) => fault.kind === "partition")?.groups;
+  const firstOf = (group: readonly NodeId[]) => nodes.findIndex((node) => group.includes(node));
+  return orderLanes(nodes, groups?.toSorted((a, b) => firstOf(a) - firstOf(b)) ?? null);
+}

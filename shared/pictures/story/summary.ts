@@ -1,0 +1,20 @@
+/** Says how a story ends, for people who cannot see its picture. */
+import { listed } from "../../text/listed.ts";
+import type { Story } from "./types.ts";
+
+export function summaryOf({ key, bands, faults, marks, nameOf }: Story): string {
+  const failed = [...new Set(marks.filter(({ kind }) => kind === "failure").map(({ node }) => nameOf(node)))];
+  const held = bands
+    .filter(({ to }) => to === null)
+    .map(({ node, values }) => `${node} holds ${listed(values.map(({ text }) => text))}`);
+  const lasting = faults
+    .filter(({ to }) => to === null)
+    .map((fault) =>
+      fault.kind === "partition" || fault.kind === "link" ? fault.text : `${fault.node} ${fault.text}`,
+    );
+  return [
+    ...(held.length === 0 ? [] : [`Of ${key ?? "the key"}, ${listed(held)}.`]),
+    ...(lasting.length === 0 ? [] : [`Faults: ${listed(lasting)}.`]),
+    ...(failed.length === 0 ? [] : [`Failures at ${listed(failed)}.`]),
+  ].join(" ");
+}

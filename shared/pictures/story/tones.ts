@@ -1,0 +1,46 @@
+/**
+ * The colours of nodes and values, as names of the window's tokens. All views use these rules, so that a node and a
+ * value each have one colour everywhere.
+ */
+import type { KeyCopies } from "../../trace/store/copies.ts";
+
+export const nodeTones = [
+  "node-1",
+  "node-2",
+  "node-3",
+  "node-4",
+  "node-5",
+  "node-6",
+  "node-7",
+  "node-8",
+] as const;
+export type NodeTone = (typeof nodeTones)[number];
+
+const newTones = ["value-1", "value-2", "value-3", "value-4"] as const;
+export type ValueTone = (typeof newTones)[number] | "value-old";
+
+/** A name that ends in a number keeps its colour when other nodes come and go. Others go by their place in `lanes`. */
+export function nodeTone(node: string, lanes: readonly string[]): NodeTone {
+  const number = Number(/^node-(\d+)$/.exec(node)?.[1] ?? 0);
+  const index = number > 0 ? number - 1 : Math.max(0, lanes.indexOf(node));
+  return nodeTones[index % nodeTones.length]!;
+}
+
+/**
+ * The colour of each version of a key, by its dot. The newest versions have a colour each, in the order of their
+ * writes, and so have the versions that last-write-wins discarded for them. Replaced versions are grey, and so are
+ * the earlier ones where there are more versions than colours.
+ */
+export function valueTones({ writes, newest, losses }: KeyCopies): (dot: string) => ValueTone {
+  const discarded = losses.filter(({ by }) => newest.includes(by)).map(({ dot }) => dot);
+  const loud = [...new Set([...newest, ...discarded])]
+    .sort((a, b) => (writes.get(a)?.at ?? 0) - (writes.get(b)?.at ?? 0))
+    .slice(-newTones.length);
+  return (dot) => (loud.includes(dot) ? newTones[loud.indexOf(dot)]! : "value-old");
+}
+
+/** These versions get the colours one after the other, and all others are old. */
+export const tonesInTurn =
+  (ids: readonly string[]) =>
+  (id: string): ValueTone =>
+    ids.includes(id) ? (`value-${(ids.indexOf(id) % 4) + 1}` as ValueTone) : "value-old";

@@ -1,0 +1,168 @@
+/**
+ * The story of a session: what happened to the data, in as few signs as possible. It leaves things out and never
+ * invents one. Each part names the recorded events that it stands for.
+ *
+ * `x` is a place on the story's own axis (axis.ts). The picture (picture/) turns it into pixels.
+ */
+import type { VectorClock } from "../../clock/vector-clock.ts";
+import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import type { NodeTone, ValueTone } from "./tones.ts";
+
+/** One version of the followed key, in the user's words. */
+export interface Value {
+  /** Its dot, or for a strong key its index in the Raft log. */
+  readonly id: string;
+  readonly text: string;
+  readonly tone: ValueTone;
+  readonly isTombstone?: true;
+}
+
+export type MarkKind = "write" | "read" | "join" | "start" | "discard" | "failure" | "step";
+
+/** One step of one node: what it received, what it did about that, and what it sent. */
+export interface Mark {
+  readonly node: NodeId;
+  /** In program order. Only the first one can be a receive. */
+  readonly events: readonly RecordedEvent[];
+  /** The event that a click selects. */
+  readonly lead: RecordedEvent;
+  readonly kind: MarkKind;
+  /** Null when the arrows and bands say all there is to say. */
+  readonly label: string | null;
+  /** A second line under the label. */
+  readonly note?: string;
+  /** True where a span begins or ends. A picture that draws the span's bar needs no label. */
+  readonly isSpanEdge?: true;
+  /** Why it may not follow the mark before it in its lane, if an import has guessed that. */
+  readonly guess?: string;
+  /** The version that was written, stored or read here. */
+  readonly value: Value | null;
+  readonly request: RequestId | null;
+  /** For each node, how many of its marks lead here along lanes and arrows, this one included. */
+  readonly clock: VectorClock;
+  readonly x: number;
+}
+
+interface Sent {
+  readonly from: Mark;
+  /** The version that it carries. */
+  readonly value: Value | null;
+  readonly label: string | null;
+  /** True when somebody has written the label. Then it is all that is said about the message. */
+  readonly isNamed?: true;
+}
+
+export interface Arrow extends Sent {
+  readonly to: Mark;
+  /** What it is to the spans at its ends. */
+  readonly role?: "call" | "answer";
+  /** Why an import drew it, although the file does not prove it. */
+  readonly guess?: string;
+}
+
+/** Messages of one step that have not arrived, all for the same reason. */
+export interface Stub extends Sent {
+  readonly receivers: readonly NodeId[];
+  readonly fate: "cut" | "lost" | "under way";
+  /** Their losses, or their sends while they are under way. */
+  readonly events: readonly RecordedEvent[];
+}
+
+/** A part of the axis. `to` is null while it lasts. */
+export interface Stretch {
+  readonly from: number;
+  readonly to: number | null;
+}
+
+/** A client's request, from the step that took it to the step that answered it. */
+export interface Bar extends Stretch {
+  readonly request: RequestId;
+  /** Events do not name clients, but a lesson does. */
+  readonly client?: string;
+  readonly asked: Mark;
+  readonly answered: Mark | null;
+  readonly outcome: "ok" | "failed" | "open";
+  readonly text: string;
+  /** How many replicas had answered when the client was, if that is known: "2 of 3 copies". */
+  readonly quorum: string | null;
+  readonly value: Value | null;
+}
+
+/** A span of an imported trace. */
+export interface SpanBar extends Stretch {
+  readonly node: NodeId;
+  /** Its start, its own events and its end, as far as they are drawn. */
+  readonly marks: readonly Mark[];
+  /** Its row within the lane, from 0. */
+  readonly depth: number;
+  readonly name: string;
+  /** Null while it is open. */
+  readonly duration: string | null;
+  readonly outcome: "ok" | "failed" | "no answer" | "open";
+  /** Words for an end that is not plain: "failed: card refused". */
+  readonly ending: string | null;
+  /** Whether it failed in the words of a span below it. */
+  readonly repeatsFailure: boolean;
+  /** Given where the arrow of its call lies outside of the picture, which cannot tell then. */
+  readonly isCall?: boolean;
+}
+
+/** What a node held of the followed key. Concurrent versions are several values. */
+export interface ValueBand extends Stretch {
+  readonly node: NodeId;
+  readonly values: readonly Value[];
+  readonly since: TimeMs;
+}
+
+export interface RoleBand extends Stretch {
+  readonly node: NodeId;
+  readonly text: string;
+  readonly isLeader: boolean;
+}
+
+export type Fault = Stretch & { readonly event: number; readonly text: string } & (
+    | {
+        readonly kind: "partition";
+        readonly groups: readonly (readonly NodeId[])[];
+        /** Ordered pairs "a>b". */
+        readonly cut: readonly string[];
+      }
+    | { readonly kind: "down" | "paused" | "node"; readonly node: NodeId }
+    /** A fault of the links from this node to others. */
+    | { readonly kind: "link"; readonly node: NodeId; readonly peer: NodeId; readonly isBlocked: boolean }
+  );
+
+/** A place on the axis at which something is drawn, and its time. */
+export interface Column {
+  readonly x: number;
+  readonly at: TimeMs;
+  readonly id: number;
+}
+
+export interface Story {
+  /** The key whose values the lanes show. */
+  readonly key: Key | null;
+  /** The nodes in natural order, or that of their sketch or trace, without those that were removed before the story begins. */
+  readonly nodes: readonly NodeId[];
+  /** The same from top to bottom, sorted by the sides of the latest partition. */
+  readonly order: readonly NodeId[];
+  /** The name of a lane. Only in a sketch or an import does it differ from the id of its node. */
+  readonly nameOf: (node: NodeId) => string;
+  readonly tones: ReadonlyMap<NodeId, NodeTone>;
+  /** From left to right: a cause comes before its effects. */
+  readonly marks: readonly Mark[];
+  /** By the id of each event that a mark stands for. */
+  readonly markOf: ReadonlyMap<number, Mark>;
+  readonly arrows: readonly Arrow[];
+  readonly stubs: readonly Stub[];
+  readonly bars: readonly Bar[];
+  readonly spans: readonly SpanBar[];
+  readonly bands: readonly ValueBand[];
+  readonly roles: readonly RoleBand[];
+  readonly faults: readonly Fault[];
+  readonly columns: readonly Column[];
+  /** Whether the history has more of this story before its first mark, and after its last one. */
+  readonly hasEarlier: boolean;
+  readonly hasLater: boolean;
+}

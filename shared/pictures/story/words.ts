@@ -1,0 +1,142 @@
+/** The words of a story. They are those of the user: "write milk", "read: v0", "timed out". */
+import { listed } from "../../text/listed.ts";
+import { number, text, texts } from "../../trace/detail.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+
+const valueMax = 18;
+const labelMax = 32;
+
+export const shortened = (words: string, most: number): string => {
+  const line = words.replaceAll(/\s+/g, " ");
+  return line.length > most ? `${line.slice(0, most - 1).toWellFormed()}…` : line;
+};
+
+/**
+ * Null is a value that the session does not have, because its request was not recorded. `most`, here and below, is for
+ * a picture that has room for more letters than the window.
+ */
+export const valueWords = (value: string | null, most = valueMax): string =>
+  value === null ? "a value" : value.trim() === "" ? "“”" : shortened(value, most);
+
+/** "node-5", "nodes 1, 3" or "A, C". */
+export function nodeWords(nodes: readonly string[]): string {
+  if (nodes.length > 5) return `${nodes.length} nodes`;
+  const isNumbered = nodes.length > 1 && nodes.every((node) => /^node-\d+$/.test(node));
+  return isNumbered
+    ? `nodes ${nodes.map((node) => node.slice("node-".length)).join(", ")}`
+    : nodes.join(", ");
+}
+
+/** What a client asked for. `hasKey`: the story has several keys, so the words name this one. */
+export function requestWords(
+  { name, op, key, detail }: RecordedEvent,
+  hasKey: boolean,
+  most?: number,
+): string {
+  if (name === "raft-request") return shortened(text(detail?.["text"]) ?? "request", most ?? labelMax);
+  const about = hasKey ? ` ${shortened(key ?? "", most ?? valueMax)}` : "";
+  if (op !== "put") return `${op === "get" ? "read" : op}${about}`;
+  const value = text(detail?.["value"]) ?? text(detail?.["digest"]);
+  if (value === null) return `write${about}`;
+  return `write${hasKey ? `${about} =` : ""} ${valueWords(value, most)}`;
+}
+
+const errors: Readonly<Record<string, string>> = { timeout: "timed out", quorum_not_met: "no quorum" };
+
+/** The values that a reply brought to a reader. Null when it is not the successful reply to a read. */
+export function readValues({ op, detail }: RecordedEvent, most?: number): readonly string[] | null {
+  const values = detail?.["values"] ?? detail?.["digests"];
+  return op === "get" && detail?.["ok"] === true && values !== undefined
+    ? texts(values).map((value) => valueWords(value, most))
+    : null;
+}
+
+/** What the client was told. */
+export function outcomeWords(reply: RecordedEvent, most?: number): string {
+  if (reply.detail?.["ok"] !== true) {
+    const error = text(reply.detail?.["error"]) ?? "failed";
+    return errors[error] ?? error.replaceAll("_", " ");
+  }
+  const values = readValues(reply, most);
+  if (values === null) return "ok";
+  return values.length === 0 ? "nothing" : values.length > 3 ? `${values.length} values` : listed(values);
+}
+
+export function quorumWords(request: RecordedEvent, reply: RecordedEvent): string | null {
+  const [owners, answered] = [texts(request.detail?.["replicas"]), texts(reply.detail?.["answered"])];
+  return owners.length === 0 || answered.length === 0
+    ? null
+    : `${answered.length} of ${owners.length} copies`;
+}
+
+/** The words for an event that is not a request; null when it needs none. */
+export function eventWords(event: RecordedEvent, most?: number): string | null {
+  const { name, detail } = event;
+  const said = shortened(text(detail?.["text"]) ?? "", most ?? labelMax);
+  switch (name) {
+    case "start":
+      return detail?.["clock"] === "lost" ? "restarted without its clock" : "restarted";
+    case "discarded":
+      return `${valueWords(text(detail?.["value"]), most)} discarded`;
+    case "hint-kept":
+      return `hint for ${text(detail?.["target"]) ?? "an owner"}`;
+    case "hints-dropped":
+      return "hint dropped";
+    case "reaped":
+      return "tombstone dropped";
+    case "repeated":
+      return "retry recognised";
+    case "event":
+      return said;
+    case "broadcast":
+      return `broadcast ${said}`;
+    case "held":
+      return `holds back ${said}`;
+    case "delivered":
+      return `deliver ${said}`;
+    case "minted":
+      return `gives out ${text(detail?.["id"]) ?? "a number"}`;
+    case "reducer":
+      return `${text(detail?.["module"]) ?? "?"}.${text(detail?.["reducer"]) ?? "?"}`;
+    case "snapshot-cut":
+      return `cut for snapshot ${number(detail?.["epoch"]) ?? ""}`;
+    default:
+      return null;
+  }
+}
+
+/** The words for a change of belief; null for another event. */
+export function beliefWords({ name, detail }: RecordedEvent): string | null {
+  if (name === "refute") return "says it is alive";
+  if (name !== "member") return null;
+  const [about, status] = [text(detail?.["about"]) ?? "a node", text(detail?.["status"]) ?? "changed"];
+  return status === "suspect" ? `suspects ${about}` : `thinks ${about} is ${status}`;
+}
+
+/** The name of an event that has no words of its own, such as gossip. */
+export const nameWords = ({ name }: RecordedEvent): string => shortened(name, labelMax);
+
+const carriers: Readonly<Record<string, string>> = {
+  HINTS: "hinted handoff",
+  REPAIR: "anti-entropy",
+  REPAIRED: "anti-entropy",
+  HANDOVER: "handover",
+  SNAPSHOT: "snapshot",
+};
+
+const errands: Readonly<Record<string, string>> = {
+  FORWARD: "forward",
+  READ: "ask",
+  REPLICATE_ACK: "ack",
+  APPEND_ACK: "ack",
+};
+
+/** A word for a message that carries no value. It is shown for the request that somebody looks at. */
+export const errandWords = ({ name }: RecordedEvent): string | null => errands[name] ?? null;
+
+/** The words along a message; null for the plain way of a request. */
+export function messageWords({ name, op, detail }: RecordedEvent): string | null {
+  if (name === "TELL") return shortened(text(detail?.["text"]) ?? "", labelMax);
+  if (name === "REPLICATE" && op === "get") return "read repair";
+  return carriers[name] ?? null;
+}

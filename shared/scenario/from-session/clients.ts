@@ -1,0 +1,215 @@
+/** Turns the requests of clients and operators into steps, each with the answer that was seen. */
+import type { NodeId } from "../../ids.ts";
+import type { Quorum } from "../../store/replication/types.ts";
+import { quorumOf } from "../quorum.ts";
+import type { Action, Scenario } from "../schema.ts";
+import { isStrong } from "../strong.ts";
+import { isRecord, text, texts } from "../../trace/detail.ts";
+import type { Detail, RecordedEvent } from "../../trace/event.ts";
+import { answerSeen } from "./outcomes.ts";
+import { type Request, sourceOf, valueOf } from "./requests.ts";
+import type { TimedStep, Warn } from "./types.ts";
+
+const nameLengthMax = 30;
+
+export class Clients {
+  readonly #warn: Warn;
+  readonly #cluster: Scenario["cluster"];
+  readonly #hasOptions: boolean;
+  readonly #names = new Map<Request, string>();
+  readonly #taken = new Set<string>();
+  #sessions = 0;
+
+  /** `hasOptions`: the session has recorded the options of its requests. */
+  constructor(cluster: Scenario["cluster"], hasOptions: boolean, warn: Warn) {
+    this.#cluster = cluster;
+    this.#hasOptions = hasOptions;
+    this.#warn = warn;
+  }
+
+  /** Puts, gets and deletes. */
+  dataSteps(requests: readonly Request[]): TimedStep[] {
+    return requests.flatMap((request) => {
+      const { op, node, key, at, detail, reply, answeredAt } = request;
+      const error = text(reply?.["error"]);
+      if (error === "bad_quorum" || error === "bad_context") {
+        this.#warn(`The ${op} of ${key} at ${node} was refused with ${error}, and is left out.`, at);
+        return [];
+      }
+      if (detail["digest"] !== undefined)
+        this.#warn(
+          `The value of ${key} was too long to be recorded. Its beginning and digest stand in for it.`,
+          at,
+        );
+      const as = this.#name(nameOf(request));
+      const fields = { ...(op === "put" && { value: valueOf(request) }), ...this.#options(request) };
+      const action = { name: op, value: { node, key, ...fields, ...this.#context(request), as } } as Action;
+      this.#names.set(request, as);
+      const step = {
+        at,
+        actions: [action],
+        request: { answeredAt, keys: [key] },
+        expect: answerSeen(as, reply),
+      };
+      return this.#withLateCopies(request, requests, step);
+    });
+  }
+
+  /** Transactions, orders for Raft, and the acts of the application that the lessons use. */
+  otherSteps(events: readonly RecordedEvent[]): TimedStep[] {
+    const replies = new Map(
+      events.filter(({ name }) => name === "raft-reply").map((reply) => [reply.detail?.["request"], reply]),
+    );
+    return events.flatMap((event): TimedStep[] => {
+      const { node, name, at, detail = {} } = event;
+      const act = actOf(event);
+      if (act !== null) return [{ at, actions: [act] }];
+      if (name === "reducer")
+        this.#warn(`A scenario cannot call the reducer ${text(detail["reducer"])}: that is left out.`, at);
+      if (name !== "raft-request" && name !== "ordered") return [];
+      const action = text(detail["action"]);
+      if (action === null) {
+        this.#warn(`The strong request "${text(detail["text"])}" at ${node} is left out.`, at);
+        return [];
+      }
+      const { group = 0, ...options } = recordOf(detail, "options");
+      const value = { node, ...options, ...(group !== 0 && { group }) };
+      if (name === "ordered") return [{ at, actions: [{ name: action, value } as Action] }];
+      const [as, reply] = [this.#name(action), replies.get(detail["request"])];
+      const actions = [{ name: action, value: { ...value, as } } as Action];
+      const request = { answeredAt: reply?.at ?? Infinity };
+      return [{ at, actions, request, expect: answerSeen(as, reply?.detail ?? null) }];
+    });
+  }
+
+  #name(words: string): string {
+    let name = words;
+    for (let count = 2; this.#taken.has(name); count++) name = `${words} (${count})`;
+    this.#taken.add(name);
+    return name;
+  }
+
+  #options(request: Request): Detail {
+    if (!this.#hasOptions) return guessedOptions(request, quorumOf(this.#cluster));
+    const { session, forward, wait, ...named } = recordOf(request.detail, "options");
+    const options = withoutUsual(named, request, this.#cluster);
+    for (const [name, value] of Object.entries({ forward, wait })) {
+      if (value === undefined) continue;
+      this.#warn(
+        `A scenario has no option "${name}": the ${request.op} of ${request.key} goes without it.`,
+        request.at,
+      );
+    }
+    if (options["consistency"] !== "causal") return options;
+    // The client of a scenario keeps its session, so a request without one needs a new client.
+    if (session !== true || this.#sessions === 0) this.#sessions += 1;
+    return { ...options, client: `session-${this.#sessions}` };
+  }
+
+  #context({ op, key, at, detail }: Request): Detail {
+    if (detail["context"] === undefined) return {};
+    const context = texts(detail["context"]);
+    if (context.length === 0) return { context: "blind" };
+    const earlier = [...this.#names.keys()].filter(
+      (other) => other.key === key && other.answeredAt <= at && other.reply?.["ok"] === true,
+    );
+    const source = sourceOf(context, earlier);
+    if (source !== undefined) return { context: this.#names.get(source)! };
+    this.#warn(`The context of the ${op} of ${key} is not that of an earlier step, and is left out.`, at);
+    return {};
+  }
+
+  /**
+   * In slow motion a person is faster than a message: a replica may answer the next request before it has the copy of
+   * this write. A rule holds that copy back for as long.
+   */
+  #withLateCopies(write: Request, requests: readonly Request[], step: TimedStep): TimedStep[] {
+    const [first, ...others] = write.copies;
+    const rules: Action[] = [];
+    const ends: TimedStep[] = [];
+    for (const { node, at } of others) {
+      const overtakes = (other: Request) =>
+        other.key === write.key &&
+        other.at > write.answeredAt &&
+        other.answeredAt < at &&
+        texts(other.reply?.["answered"]).includes(node);
+      if (!requests.some(overtakes)) continue;
+      const name = `${this.#names.get(write)} to ${node}`.slice(-100);
+      const match = { message: "REPLICATE", from: first!.node, to: node, key: write.key };
+      rules.push({ name: "rule", value: { do: "hold", ...match, name } });
+      ends.push({ at, actions: [{ name: "end-rule", value: name }] });
+    }
+    return [{ ...step, actions: [...rules, ...step.actions] }, ...ends];
+  }
+}
+
+const recordOf = (detail: Detail, field: string): Detail => (isRecord(detail[field]) ? detail[field] : {});
+
+/** "write milk", "read cart", "delete cart". */
+function nameOf(request: Request): string {
+  const { op, key } = request;
+  const value = valueOf(request).trim();
+  const subject = op === "put" && value !== "" && value.length <= nameLengthMax ? value : key;
+  const verb = { put: "write", get: "read", delete: "delete" }[op];
+  return `${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
+}
+
+/** Leaves out the options that change nothing: those that repeat the cluster's settings, and the R of a plain write. */
+function withoutUsual(options: Detail, { op, key }: Request, cluster: Scenario["cluster"]): Detail {
+  const quorum = quorumOf(cluster);
+  const { consistency = "eventual", sloppy = false } = cluster.replication ?? {};
+  const usual: Record<string, unknown> = { sloppy };
+  if (consistency === "eventual") usual["consistency"] = consistency;
+  else if (isStrong({ key }, cluster)) usual["consistency"] = "strong";
+  // With another N, the cluster's R and W may not be possible.
+  if ((options["n"] ?? quorum.n) === quorum.n) {
+    const reads = op === "get" || "token" in options || options["consistency"] === "causal";
+    Object.assign(usual, quorum, !reads && { r: options["r"] });
+  }
+  return Object.fromEntries(Object.entries(options).filter(([name, value]) => value !== usual[name]));
+}
+
+/** A request succeeds as soon as it has its quorum, so the number of answers by then is its R or W. */
+function guessedOptions({ op, detail, reply }: Request, quorum: Quorum): Detail {
+  const { consistency, token } = detail;
+  if (consistency !== undefined) return { consistency, ...(token !== undefined && { token }) };
+  const name = op === "get" ? "r" : "w";
+  const answers = reply?.["ok"] === true ? texts(reply["answered"]).length : 0;
+  return answers === 0 || answers === quorum[name] || answers > quorum.n ? {} : { [name]: answers };
+}
+
+function actOf({ node, name, peer, detail = {} }: RecordedEvent): Action | null {
+  const said = { node, text: text(detail["text"]) ?? "" };
+  switch (name) {
+    case "event":
+      return { name: "local", value: said };
+    case "TELL":
+      return { name: "tell", value: { ...said, to: peer as NodeId } };
+    case "broadcast":
+      return { name, value: { ...said, order: detail["order"] } } as Action;
+    case "minted":
+      return { name: "mint", value: { node } };
+    default:
+      return null;
+  }
+}
+
+/**
+ * The comparisons of Merkle trees that somebody asked for, and the periodic ones that repaired one of `keys`. A
+ * scenario makes both on command, because a periodic one comes at another time in each run.
+ */
+export function compareSteps(events: readonly RecordedEvent[], keys: ReadonlySet<string>): TimedStep[] {
+  const repairs = events.filter(
+    ({ name, detail }) => name === "exchange-ended" && texts(detail?.["keys"]).some((key) => keys.has(key)),
+  );
+  const repairing = new Set(repairs.map(exchangeOf));
+  return events
+    .filter(({ name }) => name === "exchange")
+    .filter((event) => event.detail?.["reason"] === "command" || repairing.has(exchangeOf(event)))
+    .map(({ node, at, detail }) => ({
+      at,
+      actions: [{ name: "compare", value: { node, with: text(detail?.["peer"]) as NodeId } }],
+    }));
+}
+
+const exchangeOf = ({ node, life, detail }: RecordedEvent) => `${node} ${life} ${text(detail?.["exchange"])}`;

@@ -1,0 +1,68 @@
+/** The outcomes that were seen in a session, as expectations. */
+import type { NodeId } from "../../ids.ts";
+import type { Expectation } from "../schema.ts";
+import { text, texts } from "../../trace/detail.ts";
+import type { Detail, RecordedEvent } from "../../trace/event.ts";
+import { type Requests, valueOf } from "./requests.ts";
+
+/** Which of these errors a client gets depends on whether its node has noticed the fault yet. */
+const ofTiming: ReadonlySet<string> = new Set([
+  "quorum_not_met",
+  "timed_out",
+  "unavailable",
+  "leaving",
+  "not_leader",
+  "not_yet",
+]);
+/** The end is described for this many keys, so that the file stays readable. */
+const keysMax = 5;
+
+/** `reply`: the detail of the answer to the request named `as`, or null when none came. */
+export function answerSeen(as: string, reply: Detail | null): Expectation[] {
+  if (reply === null) return [];
+  if (reply["ok"] !== true) {
+    const error = text(reply["error"]);
+    const isTiming = error === null || ofTiming.has(error);
+    return [{ operations: isTiming ? { as, outcome: "ok", count: 0 } : { as, error, count: 1 } }];
+  }
+  const read = reply["values"] ?? reply["digests"];
+  return [
+    { operations: { as, ...(read === undefined ? { outcome: "ok" } : { values: texts(read) }), count: 1 } },
+  ];
+}
+
+/** What the running nodes held at the end, for the keys that were written last. `isPlain`: the key keeps siblings. */
+export function statesSeen(
+  { all, held }: Requests,
+  running: readonly NodeId[],
+  isPlain: (key: string) => boolean,
+): Expectation[] {
+  const writes = all.filter(({ op, copies }) => op !== "get" && copies.length > 0);
+  const values = new Map(
+    writes.map((write) => [
+      text(write.copies[0]!.detail?.["dot"]),
+      write.op === "put" ? [valueOf(write)] : [],
+    ]),
+  );
+  const keys = [...new Set(writes.map(({ key }) => key).toReversed())].filter(isPlain).slice(0, keysMax);
+  return keys.toReversed().flatMap((key) =>
+    running.flatMap((node) => {
+      const dots = held.get(key)?.get(node);
+      if (dots?.every((dot) => values.has(dot)) !== true) return [];
+      return { state: { node, key, values: dots.flatMap((dot) => values.get(dot)!) } };
+    }),
+  );
+}
+
+/** One expectation for each node that another one took for dead, among those for which `isWanted` is true. */
+export function deathsSeen(
+  events: readonly RecordedEvent[],
+  isWanted: (node: NodeId) => boolean,
+): Expectation[] {
+  const dead = events.filter(({ name, detail }) => name === "member" && detail?.["status"] === "dead");
+  const nodes = new Set(dead.flatMap(({ detail }) => (text(detail?.["about"]) as NodeId | null) ?? []));
+  return [...nodes]
+    .filter(isWanted)
+    .toSorted()
+    .map((about) => ({ event: { name: "member", about, status: "dead" } }));
+}

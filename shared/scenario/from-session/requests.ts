@@ -1,0 +1,79 @@
+/** Finds the puts, gets and deletes among the events, each with its answer and with what the replicas held then. */
+import type { NodeId, TimeMs } from "../../ids.ts";
+import { text, texts } from "../../trace/detail.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+
+export interface Request {
+  readonly op: "put" | "get" | "delete";
+  readonly node: NodeId;
+  readonly key: string;
+  readonly at: TimeMs;
+  readonly detail: Detail;
+  /** Null when the answer never came. */
+  reply: Detail | null;
+  answeredAt: TimeMs;
+  /** The versions that the context of the answer covers. */
+  dots: readonly string[];
+  /** The "stored" events of a write's version; the first is that of its coordinator. */
+  readonly copies: RecordedEvent[];
+  /** Whether the replicas held different versions when the answer left. */
+  wasDivergent: boolean;
+}
+
+export interface Requests {
+  readonly all: readonly Request[];
+  /** By key and node: the versions at the end. It knows only of writes since the ring or a disk was last changed. */
+  readonly held: ReadonlyMap<string, ReadonlyMap<NodeId, readonly string[]>>;
+}
+
+/** After these acts of the lab, keys move or vanish without an event for each. */
+const moving: ReadonlySet<string> = new Set(["node-added", "node-removed", "stop", "wipe", "old-disk"]);
+
+export function requestsOf(events: readonly RecordedEvent[]): Requests {
+  const byId = new Map<string | undefined, Request>();
+  const known = new Map<string, Map<NodeId, readonly string[]>>();
+  const held = new Map<string, Map<NodeId, readonly string[]>>();
+  for (const event of events) {
+    const { node, op, name, key, at, detail = {} } = event;
+    if (node === labLane && moving.has(name)) held.clear();
+    if (key === undefined || (op !== "put" && op !== "get" && op !== "delete")) continue;
+    const request = byId.get(event.request);
+    if (name === "request" && event.request !== undefined) {
+      const unanswered = { reply: null, answeredAt: Infinity, dots: [], wasDivergent: false };
+      byId.set(event.request, { op, node, key, at, detail, copies: [], ...unanswered });
+    } else if (name === "stored" || name === "overtaken") {
+      for (const table of [known, held])
+        table.set(key, (table.get(key) ?? new Map<NodeId, string[]>()).set(node, texts(detail["dots"])));
+      if (name === "stored" && request?.op !== "get") request?.copies.push(event);
+    } else if (name === "reply" && request?.node === node) {
+      const dotsAt = (nodes: readonly string[]) =>
+        nodes.map((each) => known.get(key)?.get(each as NodeId) ?? []);
+      const own = request.copies.flatMap((copy) => text(copy.detail?.["dot"]) ?? []).slice(0, 1);
+      request.reply = detail;
+      request.answeredAt = at;
+      request.dots = op === "get" ? [...new Set(dotsAt(texts(detail["answered"])).flat())] : own;
+      request.wasDivergent = differ(dotsAt(texts(request.detail["replicas"])));
+    }
+  }
+  return { all: [...byId.values()], held };
+}
+
+export const differ = (holdings: readonly (readonly string[])[]): boolean =>
+  new Set(holdings.map((dots) => dots.toSorted().join())).size > 1;
+
+/** The value of a put. A long one is recorded only as its beginning and a digest, which stand in for it. */
+export const valueOf = ({ detail }: Request): string => text(detail["value"]) ?? text(detail["digest"]) ?? "";
+
+/** The earlier request whose answer gave this context; undefined when none of them can have. */
+export function sourceOf(context: readonly string[], earlier: readonly Request[]): Request | undefined {
+  const counters = new Map(context.map(partsOf));
+  const isCovered = (dot: string) => partsOf(dot)[1] <= (counters.get(partsOf(dot)[0]) ?? 0);
+  const matches = ({ dots }: Request) => dots.filter((dot) => context.includes(dot)).length;
+  const possible = earlier.filter((request) => matches(request) > 0 && request.dots.every(isCovered));
+  return possible.toSorted((a, b) => matches(a) - matches(b)).at(-1);
+}
+
+function partsOf(dot: string): readonly [node: string, counter: number] {
+  const colon = dot.lastIndexOf(":");
+  return [dot.slice(0, colon), Number(dot.slice(colon + 1))];
+}

@@ -1,0 +1,101 @@
+/** Says in a title and a sentence how two events are related. */
+import type { TimeMs } from "../../ids.ts";
+import type { Causality, Relation } from "../causality.ts";
+import { copiesAt } from "../store/copies.ts";
+import type { RecordedEvent } from "../event.ts";
+import type { History } from "../history.ts";
+import { isWritten } from "../imported.ts";
+import { modelAt } from "../model.ts";
+import { laneName } from "../sketched.ts";
+import { whyApart } from "./apart.ts";
+import { guessesAmong, surestWay } from "./guesses.ts";
+
+export interface Named {
+  readonly event: RecordedEvent;
+  /** What the picture calls it. */
+  readonly name: string;
+}
+
+export interface PairWords {
+  readonly title: string;
+  readonly sentence: string;
+  /** Says that messages which are not drawn order the two; null when none do. */
+  readonly caveat: string | null;
+}
+
+const isWrite = ({ name, op }: RecordedEvent): boolean => name === "request" && op !== "get";
+
+/**
+ * `shown`: how the first stands to the second by the messages that are drawn. `causality` knows all messages. `at` is
+ * the moment that is looked at.
+ */
+export function pairWords(
+  history: History,
+  causality: Causality,
+  [a, b]: readonly [Named, Named],
+  shown: Relation,
+  at: TimeMs | null,
+): PairWords {
+  if (shown === "same")
+    return {
+      title: "One step",
+      sentence: `${laneName(history, a.event.node)} did both in one step.`,
+      caveat: null,
+    };
+  if (shown !== "concurrent") return orderWords(history, causality, shown === "before" ? [a, b] : [b, a]);
+  const isOrdered = causality.relation(a.event.id, b.event.id) !== "concurrent";
+  const areWrites = isWrite(a.event) && isWrite(b.event);
+  const reason = whyApart(history, a.event, b.event) ?? "No arrows lead from one to the other";
+  const outcome = areWrites ? outcomeOf(history, a.event, b.event, at) : "";
+  return {
+    title: areWrites ? "Two concurrent writes" : "Two concurrent events",
+    sentence: `${reason}${isOrdered && !outcome ? "" : ", so neither knew of the other"}.${outcome}`,
+    caveat: isOrdered
+      ? `Messages that are left out here, such as ${isWritten(a.event) ? "those of other traces" : "gossip"}, do lead from one to the other.`
+      : null,
+  };
+}
+
+function orderWords(
+  history: History,
+  causality: Causality,
+  [first, last]: readonly [Named, Named],
+): PairWords {
+  const [from, to] = [laneName(history, first.event.node), laneName(history, last.event.node)];
+  const [guess, ...more] = guessesAmong(
+    history,
+    surestWay(history, causality, first.event, last.event) ?? [],
+  );
+  if (guess !== undefined)
+    return {
+      title: "Ordered only by a guess",
+      sentence: `The file does not prove that “${first.name}” at ${from} happened before “${last.name}” at ${to}. ${guess.words}`,
+      caveat: more.length === 0 ? null : `The path needs ${more.length + 1} guesses in all.`,
+    };
+  const sentence =
+    first.event.node === last.event.node
+      ? `${from} did both: first “${first.name}”, then “${last.name}”.`
+      : `Messages lead from “${first.name}” at ${from} to “${last.name}” at ${to}, so the second could know of the first.`;
+  return { title: "One happened before the other", sentence, caveat: null };
+}
+
+/** What becomes of two writes, as far as the session shows it. */
+function outcomeOf(history: History, a: RecordedEvent, b: RecordedEvent, at: TimeMs | null): string {
+  const { key } = a;
+  if (key === undefined || key !== b.key) return "";
+  const { writes, newest, copies, losses } = copiesAt(history, key, at);
+  const dots = [...writes.values()]
+    .filter(({ request }) => request === a.id || request === b.id)
+    .map(({ dot }) => dot);
+  if (losses.some(({ dot, by }) => dots.includes(dot) && dots.includes(by)))
+    return " Last write wins kept only one of them.";
+  if (dots.length !== 2 || !dots.every((dot) => newest.includes(dot))) return "";
+  const { cluster, partition } = modelAt(history, at);
+  // Other strategies choose one of the versions, or merge them.
+  if (Object.keys(cluster?.conflicts ?? {}).some((prefix) => key.startsWith(prefix))) return "";
+  if (copies.some(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot))))
+    return ` Now ${key} holds both values.`;
+  return partition === null
+    ? ` When the copies meet, ${key} will hold both values.`
+    : ` After healing, ${key} will hold both values.`;
+}

@@ -1,0 +1,184 @@
+/**
+ * The shortest causal path between two events, or the proof that there is none.
+ *
+ * Shortest means: with the fewest messages. Steps along a lane cost nothing, so after k messages it is enough to know
+ * the earliest event reached in each lane. Each round reads only the part of a lane that the round before has added.
+ *
+ * That there is no path from a to b is proved by the edge of b's past in a's lane: it lies before a.
+ */
+import type { NodeId } from "../../ids.ts";
+import { plural } from "../../checks/words.ts";
+import { duration } from "../../text/time.ts";
+import type { Causality } from "../causality.ts";
+import { carriesData } from "../data-messages.ts";
+import { labLane, type RecordedEvent } from "../event.ts";
+import { type History, programOrder } from "../history.ts";
+import { guessedMessage, isWritten, traceOf } from "../imported.ts";
+import { laneName, writtenName } from "../sketched.ts";
+import { isTimed } from "../times.ts";
+import { writtenWords } from "../written.ts";
+import { type Explanation, type Inquiry, placeOf, say, type Sentence } from "./explanation.ts";
+import { guessesAmong, surestWay } from "./guesses.ts";
+
+interface Hop {
+  readonly send: RecordedEvent;
+  readonly receive: RecordedEvent;
+}
+
+interface Reached {
+  readonly event: RecordedEvent;
+  readonly hops: readonly Hop[];
+}
+
+/** The messages of a shortest path; null when there is no path. `order` must count the same messages as `isCause`. */
+export function shortestPath(
+  history: History,
+  order: Causality,
+  [from, to]: readonly [RecordedEvent, RecordedEvent],
+  isCause: (receive: RecordedEvent) => boolean = () => true,
+): readonly Hop[] | null {
+  if (order.relation(from.id, to.id) !== "before") return null;
+  /** In each lane, the end of the part that is in the past of `to` and has not been read. */
+  const ends = new Map<NodeId, number>();
+  for (const [node, { lastPast }] of order.cone(to.id))
+    if (lastPast !== null) ends.set(node, placeOf(history, lastPast) + 1);
+  let front = new Map<NodeId, Reached>([[from.node, { event: from, hops: [] }]]);
+  while (front.size > 0 && !front.has(to.node)) {
+    const next = new Map<NodeId, Reached>();
+    for (const [node, { event, hops }] of front) {
+      const start = placeOf(history, event);
+      const unread = history.lane(node).slice(start, ends.get(node));
+      ends.set(node, Math.min(start, ends.get(node) ?? 0));
+      for (const send of unread) {
+        if (send.type !== "send" || send.message === undefined) continue;
+        for (const receive of history.receives(send.message)) {
+          const best = next.get(receive.node);
+          if (!isCause(receive) || (best !== undefined && programOrder(best.event, receive) < 0)) continue;
+          if (placeOf(history, receive) < (ends.get(receive.node) ?? 0))
+            next.set(receive.node, { event: receive, hops: [...hops, { send, receive }] });
+        }
+      }
+    }
+    front = next;
+  }
+  return front.get(to.node)?.hops ?? null;
+}
+
+/** With `dataOrder`, the order by messages that carry data, only those messages count. */
+export function explainPath(
+  inquiry: Inquiry,
+  one: RecordedEvent,
+  other: RecordedEvent,
+  dataOrder: Causality | null = null,
+): Explanation {
+  const order = dataOrder ?? inquiry.causality;
+  const { history } = inquiry;
+  const question = `Is there a causal path between ${nounOf(history, one)} and ${nounOf(history, other)}?`;
+  if (one.id === other.id)
+    return { question, answer: "They are the same event.", sentences: [inquiry.tell(one)] };
+  const [from, to] = order.relation(one.id, other.id) === "after" ? [other, one] : [one, other];
+  const shortest = shortestPath(history, order, [from, to], dataOrder === null ? undefined : carriesData);
+  if (shortest === null) return { question, ...noPath(inquiry, order, from, to) };
+  const links = surestWay(history, order, from, to);
+  const hops =
+    links
+      ?.filter(({ isMessage }) => isMessage)
+      .map(({ cause, effect }) => ({ send: cause, receive: effect })) ?? shortest;
+  const guesses = guessesAmong(history, links ?? []);
+  const lanes = [from, ...hops.map(({ receive }) => receive)].map(({ node }) => laneName(history, node));
+  const path =
+    links === null
+      ? "The shortest path"
+      : guesses.length === 0
+        ? "A path without guesses"
+        : "The path with the fewest guesses";
+  const way =
+    hops.length === 0
+      ? `Both are in the lane of ${lanes[0]}, so it takes no message.`
+      : `${path} takes ${plural(hops.length, "message")}${dataOrder === null || links !== null ? "" : " with data"}: ${lanes.join(" → ")}.`;
+  const [first, last] = [nounOf(history, from), nounOf(history, to)];
+  const verdict =
+    guesses.length === 0
+      ? `Yes: ${first} happened before ${last}.`
+      : `Only if the import has guessed right: the file does not prove that ${first} happened before ${last}.`;
+  return {
+    question,
+    answer: `${verdict} ${way}`,
+    sentences: [
+      ...(hops[0]?.send.id === from.id ? [] : [inquiry.tell(from)]),
+      ...hops.map((hop) => hopSentence(history, hop)),
+      ...(hops.at(-1)?.receive.id === to.id ? [] : [inquiry.tell(to)]),
+      ...guesses,
+    ],
+    ...(guesses.length > 0 && { guesses }),
+  };
+}
+
+const nouns: ReadonlyMap<string, string> = new Map([
+  ["send", "sending"],
+  ["receive", "arrival"],
+  ["lost", "loss"],
+]);
+
+/** An event as the subject of a sentence: "the put of cart at node-1". */
+function nounOf(history: History, event: RecordedEvent): string {
+  const { type, op, key } = event;
+  if (event.node === labLane) return "the lab's action";
+  const [name, node] = [nameOf(history, event), laneName(history, event.node)];
+  if (isWritten(event)) return `${name} at ${node}`;
+  if (type !== "local") return `the ${nouns.get(type)} of ${name} at ${node}`;
+  if (name === "request" && key !== undefined) return `the ${op} of ${key} at ${node}`;
+  if (name === "stored" && key !== undefined) return `the storing of ${key} at ${node}`;
+  return `the ${name === "reply" ? "answer" : "event"} at ${node}`;
+}
+
+/** Inside a sentence of the lab, the words of others are quoted. */
+function nameOf(history: History, event: RecordedEvent): string {
+  if (isWritten(event)) return `“${writtenWords(event)}”`;
+  const sketched = event.type === "local" ? null : writtenName(history, event);
+  return sketched === null ? event.name : sketched === "" ? "a message" : `“${sketched}”`;
+}
+
+function hopSentence(history: History, { send, receive }: Hop): Sentence {
+  const [from, to] = [laneName(history, send.node), laneName(history, receive.node)];
+  const delay = isTimed(history, send, receive) ? ` ${duration(receive.at - send.at)} later` : "";
+  const words =
+    isWritten(send) && send.name !== receive.name
+      ? `From ${nounOf(history, send)}, ${guessedMessage(receive) === null ? "a" : "a guessed"} message led to ${nounOf(history, receive)}${delay}.`
+      : `${from} sent ${nameOf(history, send)}${send.key === undefined ? "" : ` for key ${send.key}`}, and ${to} received it${delay}.`;
+  return say(words, send, receive);
+}
+
+function noPath(
+  inquiry: Inquiry,
+  order: Causality,
+  a: RecordedEvent,
+  b: RecordedEvent,
+): Omit<Explanation, "question"> {
+  const { history } = inquiry;
+  const both = [inquiry.tell(a), inquiry.tell(b)];
+  if (a.node === labLane || b.node === labLane)
+    return {
+      answer: "No: the lab acts from outside the cluster, so no message connects it with a node.",
+      sentences: both,
+    };
+  const answer =
+    inquiry.causality.relation(a.id, b.id) === "concurrent"
+      ? `No: they are concurrent. ${traceOf(a) === null ? "Neither could have known of the other." : "No traced message leads from one to the other."}`
+      : "Not by messages that carry data. Other messages, such as gossip, do connect them.";
+  const news = order === inquiry.causality ? "news" : "data";
+  const unknownTo = (event: RecordedEvent, observer: RecordedEvent): Sentence => {
+    if (event.type === "lost") return say("No node can see the loss of a message.");
+    const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
+    const since = history.wholeFrom === null ? "" : " in this part of the session";
+    const [who, whose] = [laneName(history, observer.node), laneName(history, event.node)];
+    if (edge === null)
+      return say(`By then, ${who} had no ${news} from ${whose}${since}, not even through others.`);
+    const gap = isTimed(history, event, edge) ? `${duration(event.at - edge.at)} ` : "";
+    return say(
+      `By then, the latest ${news} that ${who} had from ${whose} was its ${nameOf(history, edge)}, sent ${gap}before ${nounOf(history, event)}.`,
+      edge,
+    );
+  };
+  return { answer, sentences: [...both, unknownTo(a, b), unknownTo(b, a)] };
+}

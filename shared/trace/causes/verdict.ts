@@ -1,0 +1,57 @@
+/** Explains the verdict of a checker, or on an expectation of a scenario, with the events that it rests on. */
+import { checkModel, models } from "../../checks/check-model.ts";
+import { SessionHistory } from "../../checks/session-history.ts";
+import type { Limits } from "../../checks/types.ts";
+import { asNodeId } from "../../ids.ts";
+import { timeOrder } from "../history.ts";
+import type { Explanation, Inquiry } from "./explanation.ts";
+
+export interface Judged {
+  readonly words: string;
+  readonly verdict: "holds" | "violated" | "unknown";
+  readonly found: string;
+  readonly proof: readonly number[];
+}
+
+const questions = {
+  holds: "Why does this hold",
+  violated: "Why is this violated",
+  unknown: "Why is this undecided",
+} as const;
+
+export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof }: Judged): Explanation {
+  const events = [...new Set(proof)].flatMap((id) => inquiry.history.event(id) ?? []).sort(timeOrder);
+  return {
+    question: `${questions[verdict]}: ${words}?`,
+    answer: found,
+    sentences: events.map((event) => inquiry.tell(event)),
+  };
+}
+
+/** Checks what the clients of a session were told. Throws, with `name` in the message, when that cannot be checked. */
+export function explainCheck(
+  inquiry: Inquiry,
+  name: string,
+  model: keyof typeof models,
+  limits: Limits,
+): Explanation {
+  const { history } = inquiry;
+  const reader = new SessionHistory(name);
+  for (const event of history.all) reader.add(event);
+  const { verdict, summary, counterExample } = checkModel(
+    model,
+    reader.finish(models[model].needsSessions),
+    limits,
+  );
+  const leftOut = reader.leftOut.map((key) => `The values of ${key} were not recorded.`);
+  return explainVerdict(inquiry, {
+    words: `the history is valid under the model ${model}`,
+    verdict:
+      verdict === "invalid" ? "violated" : verdict === "valid" && leftOut.length === 0 ? "holds" : "unknown",
+    found: [summary, ...(counterExample?.why ?? []), ...leftOut].join(" "),
+    proof: (counterExample?.events ?? []).flatMap(
+      ({ node, life, seq }) =>
+        history.lane(asNodeId(node)).find((each) => each.life === life && each.seq === seq)?.id ?? [],
+    ),
+  });
+}

@@ -1,0 +1,70 @@
+/**
+ * How far the newest news about a member has spread: that it is alive, suspected, dead or gone, and which nodes heard
+ * of it when.
+ *
+ * Of two claims, the one with the higher incarnation is newer; with equal incarnations, the worse status is. SWIM
+ * decides in the same way (Das et al. 2002, section 4.2). A node that believes an older claim has not heard the news
+ * yet.
+ */
+import type { NodeId, TimeMs } from "../../ids.ts";
+import { number, text, texts } from "../detail.ts";
+import type { RecordedEvent } from "../event.ts";
+import type { History } from "../history.ts";
+import type { MemberStatus } from "../names.ts";
+import { eventsOfMember } from "../subjects.ts";
+
+export interface News {
+  readonly about: NodeId;
+  readonly status: MemberStatus;
+  /** The nodes that have heard it, in this order, without the member itself. */
+  readonly heard: readonly { readonly node: NodeId; readonly at: TimeMs }[];
+}
+
+const severity: Readonly<Record<MemberStatus, number>> = { alive: 0, suspect: 1, dead: 2, left: 3 };
+
+interface Claim {
+  readonly status: MemberStatus;
+  readonly incarnation: number;
+}
+
+function claimOf({ detail }: RecordedEvent): Claim {
+  return {
+    status: (text(detail?.["status"]) ?? "alive") as MemberStatus,
+    incarnation: number(detail?.["incarnation"]) ?? 0,
+  };
+}
+
+const compare = (a: Claim, b: Claim) =>
+  a.incarnation - b.incarnation || severity[a.status] - severity[b.status];
+
+/** Returns null while no node has said anything about the member. */
+export function newsOf(history: History, about: NodeId, at: TimeMs | null): News | null {
+  const told = eventsOfMember(history, about).filter(
+    (event) => event.node !== about && (at === null || event.at <= at),
+  );
+  let newest: Claim | null = null;
+  for (const event of told) {
+    const claim = claimOf(event);
+    if (newest === null || compare(claim, newest) > 0) newest = claim;
+  }
+  if (newest === null) return null;
+  const heard = new Map<NodeId, TimeMs>();
+  for (const event of told)
+    if (compare(claimOf(event), newest) === 0 && !heard.has(event.node)) heard.set(event.node, event.at);
+  return { about, status: newest.status, heard: [...heard].map(([node, since]) => ({ node, at: since })) };
+}
+
+/** Whether a message of the membership protocol says that this node has this status. */
+export const carries = ({ detail }: RecordedEvent, about: string, status: string): boolean =>
+  [...texts(detail?.["rumours"]), ...texts(detail?.["members"])].some((claim) =>
+    claim.startsWith(`${about} ${status} `),
+  );
+
+/** The node whose message led to this "member" event; null when the node found it out itself. */
+export function tellerOf(history: History, event: RecordedEvent): NodeId | null {
+  const lane = history.lane(event.node);
+  const before = lane.slice(0, lane.indexOf(event)).findLast(({ type }) => type !== "local");
+  if (before?.type !== "receive") return null;
+  const about = text(event.detail?.["about"]) ?? "";
+  return carries(before, about, claimOf(event).status) ? (before.peer ?? null) : null;
+}

@@ -1,0 +1,91 @@
+/** The spans of time in which each node was a leader, a candidate or a pre-candidate, by its own belief. */
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import type { RecordedEvent } from "../../event.ts";
+import { Following, type History, insertSorted, timeOrder } from "../../history.ts";
+import { isDown, turnOf } from "../../processes.ts";
+import { numberIn, type RaftRole, roleIn } from "./state.ts";
+
+interface RoleSpan {
+  readonly group: number;
+  readonly role: RaftRole;
+  readonly term: number;
+  readonly from: TimeMs;
+  to: TimeMs | null;
+}
+
+export const changesRole = ({ name }: RecordedEvent): boolean =>
+  name === "raft-role" || name === "raft-violation";
+
+function spansOf(events: readonly RecordedEvent[]): RoleSpan[] {
+  const spans: RoleSpan[] = [];
+  const open = new Map<number, RoleSpan>();
+  for (const event of events) {
+    const [group, role, term] = [numberIn(event, "group"), roleIn(event), numberIn(event, "term")];
+    if (open.get(group)?.role === role && open.get(group)?.term === term) continue;
+    for (const span of open.values()) {
+      if (changesRole(event) && span.group !== group) continue;
+      span.to = event.at;
+      open.delete(span.group);
+    }
+    if (role === "follower") continue;
+    spans.push({ group, role, term, from: event.at, to: null });
+    open.set(group, spans.at(-1)!);
+  }
+  return spans;
+}
+
+class Roles {
+  hasGroups = false;
+  readonly #following: Following;
+  /** For each node: its changes of role and the ends of its processes, in the order of time. */
+  readonly #events = new Map<NodeId, RecordedEvent[]>();
+  readonly #spans = new Map<NodeId, readonly RoleSpan[]>();
+
+  constructor(history: History) {
+    const again = () => {
+      this.#events.clear();
+      this.#spans.clear();
+      for (const event of history.told) this.#take(event);
+    };
+    const later = (event: RecordedEvent) => {
+      if (!history.isTold(event)) this.#take(event);
+    };
+    this.#following = new Following(history, { again, later, earlier: (events) => events.forEach(later) });
+    again();
+  }
+
+  of(node: NodeId): readonly RoleSpan[] {
+    this.#following.catchUp();
+    if (!this.#spans.has(node)) this.#spans.set(node, spansOf(this.#events.get(node) ?? []));
+    return this.#spans.get(node)!;
+  }
+
+  #take(event: RecordedEvent): void {
+    const turn = turnOf(event, () => undefined);
+    const node = turn !== null && isDown(turn.status) ? turn.node : changesRole(event) ? event.node : null;
+    if (node === null) return;
+    if (!this.#events.has(node)) this.#events.set(node, []);
+    insertSorted(this.#events.get(node)!, event, timeOrder);
+    this.#spans.delete(node);
+    this.hasGroups ||= numberIn(event, "group") > 0;
+  }
+}
+
+const known = new WeakMap<History, Roles>();
+
+/** `hasGroups`: the cluster has more than one group. */
+export function roleSpans(
+  history: History,
+  node: NodeId,
+): { spans: readonly Readonly<RoleSpan>[]; hasGroups: boolean } {
+  let roles = known.get(history);
+  if (roles === undefined) known.set(history, (roles = new Roles(history)));
+  return { spans: roles.of(node), hasGroups: roles.hasGroups };
+}
+
+/** Whether the node that started at this moment found entries of Raft on its disk. */
+export const startsWithLog = (history: History, node: NodeId, at: TimeMs): boolean =>
+  history
+    .lane(node)
+    .slice(...history.span(node, at, at))
+    .some((event) => event.name === "raft-log" && numberIn(event, "last") > 0);

@@ -1,0 +1,161 @@
+/** Diagrams for paper, read back from their SVG: they show no order that the session does not have. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as fc from "fast-check";
+import { expect, it } from "vitest";
+import type { SessionPart } from "../../../../shared/contract/transfer.ts";
+import { storyOfPart } from "../../../../shared/formats/export/story.ts";
+import type { DiagramSource } from "../../../../shared/pictures/handouts/diagram/diagram.ts";
+import { diagramHandoutOf } from "../../../../shared/pictures/handouts/handout.ts";
+import type { Press } from "../../../../shared/pictures/handouts/press.ts";
+import { Causality } from "../../../../shared/trace/causality.ts";
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { History } from "../../../../shared/trace/history.ts";
+import { played } from "../../trace/causes/played.ts";
+import { lesson, sample } from "../../formats/export/sessions.ts";
+import { readDiagram, type Reading, type Sign } from "./reader.ts";
+
+const press: Press = {
+  style: readFileSync(join(import.meta.dirname, "../../../../renderer/base/tokens.css"), "utf8"),
+  rasterise: () => Promise.reject(new Error("An SVG needs no pixels.")),
+  otherScripts: { fontWith: () => null },
+};
+
+const sourceOf = (history: History, part: SessionPart = {}): DiagramSource => ({
+  title: "Test",
+  history,
+  part,
+  isWanted: ({ at, key }) =>
+    at - history.first >= (part.from ?? 0) &&
+    at - history.first <= (part.to ?? Infinity) &&
+    (part.key === undefined || key === part.key),
+});
+
+async function read(source: DiagramSource, widthCm?: number, takesSeveral = true) {
+  const wish = { format: "svg", name: "x", widthCm, takesSeveral } as const;
+  const { files, notes } = await diagramHandoutOf(source, wish, press);
+  const reading = readDiagram(
+    files.map(({ content }) => content as string),
+    source.history.lanes,
+  );
+  return { ...reading, notes, pages: files.length, text: reading.words.map(({ text }) => text).join(" ") };
+}
+
+/** The story only names the signs: the third one on a lane stands for the events of the lane's third step or death. */
+function eventsOfSigns(source: DiagramSource, signs: readonly Sign[]) {
+  const { story, from } = storyOfPart(source, { eventsMax: Infinity });
+  const deaths = story.faults.flatMap((fault) => {
+    const event = source.history.event(fault.event)!;
+    const isSeen = fault.kind === "down" && Number.isFinite(fault.from) && event.at >= from;
+    return isSeen ? { node: fault.node, x: fault.from, events: [event] } : [];
+  });
+  const steps = [...story.marks, ...deaths].sort((a, b) => a.x - b.x);
+  expect(signs.map(({ lane }) => lane)).toEqual(steps.map(({ node }) => node));
+  const events = new Map(
+    signs.map((sign, index): [Sign, readonly RecordedEvent[]] => [sign, steps[index]!.events]),
+  );
+  return { events, arrows: story.arrows.length };
+}
+
+/** A reader takes a sign for later than those to its left, and for an effect of those that lanes and arrows lead from. */
+function wrongOrders(source: DiagramSource, { signs, messages }: Reading, truth: Causality): string[] {
+  const { events, arrows } = eventsOfSigns(source, signs);
+  const first = (sign: Sign) => events.get(sign)![0]!;
+  const wrong: string[] = [];
+  for (const [index, sign] of signs.entries()) {
+    const own = first(sign);
+    if (index > 0 && first(signs[index - 1]!).at > own.at) wrong.push(`${own.id} stands too far right`);
+    const before = signs
+      .slice(0, index)
+      .findLast((other) => first(other).node === sign.lane && other.lane === sign.lane);
+    if (before && own.node === sign.lane && truth.relation(first(before).id, own.id) !== "before")
+      wrong.push(`${own.id} does not follow ${first(before).id} in its lane`);
+  }
+  for (const [from, to] of messages) {
+    const { type, message, id } = first(to);
+    if (type !== "receive" || !events.get(from)!.includes(source.history.send(message!)!))
+      wrong.push(`no message leads from ${first(from).id} to ${id}`);
+  }
+  // The number of a message that spans rows may have found no room, which the caption says.
+  if (messages.length < arrows * 0.9)
+    wrong.push(`only ${messages.length} of ${arrows} messages can be followed`);
+  return wrong;
+}
+
+it.each(["storm-kv", "storm-requests", "storm-operators", "storm-raft", "storm-broadcast"])(
+  "%s: a reader finds only true orders, and no word covers another",
+  async (name) => {
+    const look = fc.record({ start: fc.nat(), hasKey: fc.boolean(), widthCm: fc.constantFrom(8.5, 12, 16) });
+    let messages = 0;
+    await fc.assert(
+      fc.asyncProperty(fc.integer({ min: 1, max: 1e6 }), fc.tuple(look, look), async (seed, looks) => {
+        const { history } = played(name, seed);
+        const truth = new Causality(history);
+        const requests = history.all.filter((event) => ["request", "broadcast"].includes(event.name));
+        for (const { start, hasKey, widthCm } of looks) {
+          const index = start % Math.max(1, requests.length - 12);
+          const [from, to] = [requests[index]!, requests[index + 12] ?? requests.at(-1)!];
+          const span = { from: from.at - history.first, to: to.at - history.first };
+          const source = sourceOf(history, { ...span, ...(hasKey && from.key && { key: from.key }) });
+          const reading = await read(source, widthCm);
+          expect([...wrongOrders(source, reading, truth), ...reading.flaws]).toEqual([]);
+          messages += reading.messages.length;
+        }
+      }),
+      { numRuns: 1 },
+    );
+    expect(messages).toBeGreaterThan(0);
+  },
+);
+
+it("draws a slow message from where it was sent, in the window's words, and says what it leaves out", async () => {
+  const source = { ...lesson("02-reply-before-question"), title: "Test" };
+  const reading = await read(source);
+  const { signs, messages, text, flaws } = reading;
+  expect([...wrongOrders(source, reading, new Causality(source.history)), ...flaws]).toEqual([]);
+  expect(messages.find(([, to]) => to === signs.at(-1))![0]).toBe(signs[0]);
+  for (const words of [
+    "broadcast Lunch at noon?",
+    "deliver Yes!",
+    "hold BROADCAST from A to C",
+    "Left out: ",
+    "(b) B replies to everybody.",
+  ])
+    expect(text).toContain(words);
+});
+
+it.each([
+  [
+    "crossing-writes.jsonl",
+    "ann bob bob ann",
+    [
+      [0, 2],
+      [1, 3],
+    ],
+  ],
+  // The fourth sign is the death of A, which its last message outlives.
+  [
+    "ack-then-kill.yaml",
+    "A B A A C",
+    [
+      [0, 1],
+      [0, 4],
+      [1, 2],
+    ],
+  ],
+])("in %s, each arrow begins where its message was sent", async (name, lanes, arrows) => {
+  const { signs, messages, flaws } = await read({ ...sample(name), title: name });
+  expect([signs.map(({ lane }) => lane).join(" "), flaws]).toEqual([lanes, []]);
+  expect(new Set(messages.map((ends) => ends.map((sign) => signs.indexOf(sign))))).toEqual(new Set(arrows));
+});
+
+it("goes on over pages, or ends with the first one and says so", async () => {
+  const source = sourceOf(played("storm-kv").history, { to: 400 });
+  const [all, one] = [await read(source), await read(source, undefined, false)];
+  expect(all.pages).toBeGreaterThan(1);
+  expect(all.text).toContain(`Page 2 of ${all.pages}.`);
+  expect(all.text).not.toContain("cut here");
+  expect([one.pages, one.flaws]).toEqual([1, []]);
+  expect(one.text).toMatch(/The diagram is cut here: \d+ more steps from .* on do not fit\./);
+  expect(one.notes).toEqual([expect.stringContaining("or PDF for several pages")]);
+});

@@ -1,0 +1,58 @@
+import { expect, it } from "vitest";
+import { whyApart } from "../../../../shared/trace/causes/apart.ts";
+import { recorded, TraceBuilder } from "../events.ts";
+
+/** A and B each write; A's copy is on its way to B in between. */
+function apart(before: (trace: TraceBuilder) => void, between: (trace: TraceBuilder) => void = () => {}) {
+  const trace = new TraceBuilder();
+  before(trace);
+  const a = trace.local("A", "stored", { op: "put" });
+  trace.send("A", "B", "copy", { op: "put" });
+  between(trace);
+  const b = trace.local("B", "stored", { op: "put" });
+  const { history } = recorded(trace.events);
+  expect(whyApart(history, b, a)).toBe(whyApart(history, a, b));
+  return whyApart(history, a, b);
+}
+
+const cut = (trace: TraceBuilder) => trace.lab("partition", { groups: [["A"], ["B"]], cut: ["A>B", "B>A"] });
+const link = (from: string, to: string, settings: Record<string, boolean>) => (trace: TraceBuilder) =>
+  trace.lab("link", { from, to, settings });
+
+it("names each kind of fault that stood between two events", () => {
+  expect([
+    apart(cut),
+    apart(
+      () => {},
+      (trace) => [cut(trace), trace.lost("copy", "blocked")],
+    ),
+    apart(
+      (trace) => trace.lab("kill", { node: "B" }),
+      (trace) => trace.restart("B", "keep"),
+    ),
+    apart((trace) => trace.lab("pause", { node: "B" })),
+    apart(link("A", "B", { blocked: true })),
+    apart(link("A", "B", { clogged: true })),
+    apart(
+      () => {},
+      (trace) => trace.lost("copy", "loss"),
+    ),
+  ]).toEqual([
+    "The network was cut between them",
+    "The network was cut between them",
+    "B was down when A could have told it",
+    "B was paused when A could have told it",
+    "The link from A to B was blocked",
+    "The link from A to B held the message up",
+    "The message from A to B was lost",
+  ]);
+});
+
+it("blames no fault that had ended, or that stood elsewhere", () => {
+  expect([
+    apart(() => {}),
+    apart((trace) => [cut(trace), trace.lab("heal", {})]),
+    apart(link("B", "A", { blocked: true })),
+    apart((trace) => trace.lab("kill", { node: "C" })),
+  ]).toEqual([null, null, null, null]);
+});
