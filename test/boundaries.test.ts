@@ -252,7 +252,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/storage",
     "main/terminal/notices.ts",
     "main/worker/control.ts",
-    "main/worker/frames.ts",
+    "main/worker/peers/frames.ts",
   ],
   "main/transfer": ["shared", "main/files", "main/lab"],
   "main/scenario": ["shared", "main/files", "main/storage", "main/lab", "main/transfer"],

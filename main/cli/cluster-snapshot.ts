@@ -10,7 +10,7 @@ import {
 } from "../../shared/contract/snapshots.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { bytesText } from "../../shared/text/size.ts";
-import { SnapshotClient } from "../lab/snapshots/client.ts";
+import { SnapshotClient } from "../lab/store/snapshots/client.ts";
 import { SnapshotFolder } from "../storage/cluster-snapshots/folder.ts";
 import { summaryOf } from "../storage/cluster-snapshots/manifest.ts";
 import { isDirectory } from "../storage/directory-contents.ts";

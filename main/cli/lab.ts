@@ -30,7 +30,7 @@ import {
 import { connect } from "../client/main.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { type Lab, openLab } from "../lab/lab.ts";
-import { type CallLab, openFiles } from "../lab/open-files.ts";
+import { type CallLab, openFiles } from "../sessions/open-files.ts";
 import { startLoadSchema } from "../../shared/lab/load.ts";
 import { usualLoad } from "../../shared/lab/network/pacer.ts";
 import { studio } from "../studio/studio.ts";

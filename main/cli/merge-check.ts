@@ -1,7 +1,7 @@
 /** `lightcone merge-check`: tests whether a merge function may be used, with the same trials as a starting node. */
 import { Command } from "commander";
-import { checkLaws } from "../worker/merges/laws.ts";
-import { MergeFunction } from "../worker/merges/merge-function.ts";
+import { checkLaws } from "../worker/store/merges/laws.ts";
+import { MergeFunction } from "../worker/store/merges/merge-function.ts";
 import { print } from "../terminal/print.ts";
 import { refuse } from "./refuse.ts";
 

@@ -12,7 +12,7 @@ import { operations, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { lineOf } from "../../shared/text/escape.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
-import { Sessions } from "../lab/sessions.ts";
+import { Sessions } from "../sessions/sessions.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
 import { refuse } from "./refuse.ts";

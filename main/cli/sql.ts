@@ -1,7 +1,7 @@
 /** `lightcone sql`: a read-only SQL query over a session. */
 import { Command } from "commander";
-import { assertSqlite, columns as eventColumns } from "../lab/session-proof.ts";
-import { withRows } from "../lab/sql/read.ts";
+import { assertSqlite, columns as eventColumns } from "../sessions/session-proof.ts";
+import { withRows } from "../sessions/sql/read.ts";
 import { print, printJson } from "../terminal/print.ts";
 import { sessionPath } from "./session-path.ts";
 import { refuse } from "./refuse.ts";

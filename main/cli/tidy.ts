@@ -15,7 +15,7 @@ import { parseDuration } from "../../shared/text/duration.ts";
 import { bytesText, parseBytes } from "../../shared/text/size.ts";
 import { connect } from "../client/main.ts";
 import { DataDir, defaultDataDir } from "../lab/data-dir.ts";
-import { Sessions } from "../lab/sessions.ts";
+import { Sessions } from "../sessions/sessions.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { announcedLab } from "../web/running.ts";
 import { parsed } from "./typed-values.ts";

@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { app, type BrowserWindow, ipcMain } from "electron";
 import type { OpenedNews } from "../../shared/contract/bridge.ts";
 import type { LabService } from "../../shared/contract/server.ts";
-import { openFiles } from "../lab/open-files.ts";
+import { openFiles } from "../sessions/open-files.ts";
 import { channels } from "./channels.ts";
 import { type Ending, startAgain } from "./ending.ts";
 import { reportFailure } from "./failure.ts";

@@ -2,7 +2,7 @@
 import { app, shell } from "electron";
 import { LabError } from "../../shared/contract/errors.ts";
 import { connect } from "../client/main.ts";
-import { openFiles } from "../lab/open-files.ts";
+import { openFiles } from "../sessions/open-files.ts";
 import { addressShowing } from "../web/running.ts";
 import { messageOf, reportFailure } from "./failure.ts";
 import { logAndTell } from "./log.ts";

@@ -16,8 +16,8 @@ import { Cluster, type ClusterOptions } from "./cluster.ts";
 import type { ClusterRecord, Roster } from "./cluster-record.ts";
 import type { Clusters } from "./clusters.ts";
 import type { DataDir } from "./data-dir.ts";
-import { newSessionId, type Sessions } from "./sessions.ts";
-import { newSecret } from "./supervisor.ts";
+import { newSessionId, type Sessions } from "../sessions/sessions.ts";
+import { newSecret } from "./processes/supervisor.ts";
 
 export interface WantedCluster {
   readonly nodes: number;

@@ -21,13 +21,13 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { readTraceAfter } from "../storage/trace-blobs.ts";
 import type { Roster } from "./cluster-record.ts";
 import type { DataDir } from "./data-dir.ts";
-import { DiskFaults } from "./disk-faults.ts";
+import { DiskFaults } from "./store/disk-faults.ts";
 import { NodeFaults } from "./faults.ts";
-import type { ManagedNode } from "./managed-node.ts";
-import { HttpNodeClient } from "./node-client.ts";
-import { Recorder } from "./recorder.ts";
-import type { Sessions } from "./sessions.ts";
-import { type ClusterSettings, Supervisor } from "./supervisor.ts";
+import type { ManagedNode } from "./processes/managed-node.ts";
+import { HttpNodeClient } from "./store/node-client.ts";
+import { Recorder } from "../sessions/recorder.ts";
+import type { Sessions } from "../sessions/sessions.ts";
+import { type ClusterSettings, Supervisor } from "./processes/supervisor.ts";
 
 const beatMs = 1_000;
 /** A cluster that is not ready by then is shown as it is: somebody may want to see why. */

@@ -7,11 +7,11 @@ import { clusterHandlers } from "../../shared/lab/commands.ts";
 import { userPath } from "../files/path.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Clusters } from "./clusters.ts";
-import { diskHandlers } from "./disk-commands.ts";
-import type { Sessions } from "./sessions.ts";
-import { snapshotHandlers } from "./snapshots/commands.ts";
+import { diskHandlers } from "./store/disk-commands.ts";
+import type { Sessions } from "../sessions/sessions.ts";
+import { snapshotHandlers } from "./store/snapshots/commands.ts";
 import type { Studio } from "./studio.ts";
-import type { SqlQueries } from "./sql/queries.ts";
+import type { SqlQueries } from "../sessions/sql/queries.ts";
 import type { Transfers } from "./transfers.ts";
 
 /** What commands work on. `cluster` is the running one. */

@@ -15,10 +15,10 @@ import {
 } from "../../shared/lab/node-checks.ts";
 import type { LabFaults, StoreChange } from "../../shared/lab/types.ts";
 import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
-import type { ManagedNode } from "./managed-node.ts";
-import { loseClock, wipe } from "./node-files.ts";
-import type { Recorder } from "./recorder.ts";
-import type { Supervisor } from "./supervisor.ts";
+import type { ManagedNode } from "./processes/managed-node.ts";
+import { loseClock, wipe } from "./store/node-files.ts";
+import type { Recorder } from "../sessions/recorder.ts";
+import type { Supervisor } from "./processes/supervisor.ts";
 
 export class NodeFaults implements LabFaults {
   readonly #supervisor: Supervisor;

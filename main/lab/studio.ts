@@ -6,7 +6,7 @@ import type { CommandParams, CommandResults } from "../../shared/contract/contra
 import { LabError } from "../../shared/contract/errors.ts";
 import type { StudioResults, StudioState } from "../../shared/contract/studio.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { Sessions } from "./sessions.ts";
+import type { Sessions } from "../sessions/sessions.ts";
 
 type StudioHandlers = {
   readonly [Name in keyof StudioResults]: (

@@ -22,8 +22,8 @@ import {
 import { fileNameOf } from "../../shared/text/escape.ts";
 import { assertInstalled } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
-import { nodeProgram } from "./process-host.ts";
-import type { CheckedSession } from "./session-check.ts";
+import { nodeProgram } from "./processes/process-host.ts";
+import type { CheckedSession } from "../sessions/session-check.ts";
 
 export type TransferJob =
   | { readonly kind: "check"; readonly session: string; readonly version: string }

@@ -12,7 +12,7 @@ import {
   harmless,
   strongAnswered,
 } from "../../shared/scenario/client-answers.ts";
-import { answerSchema, dataExchange } from "../lab/data.ts";
+import { answerSchema, dataExchange } from "../lab/store/data.ts";
 import { errorSchema, exchange, type Exchange, type ExchangeTarget } from "../lab/exchange.ts";
 
 const clock = z.record(z.string(), z.number());

@@ -11,7 +11,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import type { FaultAction } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { Cluster } from "../lab/cluster.ts";
-import type { ManagedNode } from "../lab/managed-node.ts";
+import type { ManagedNode } from "../lab/processes/managed-node.ts";
 
 type ValueOf<Name extends FaultAction["name"]> = Extract<FaultAction, { readonly name: Name }>["value"];
 type DiskChange = ValueOf<"disk">;

@@ -8,8 +8,8 @@ import {
   type SpeedState,
   throughputClients,
 } from "../../shared/contract/speed.ts";
-import { sendData } from "../lab/data.ts";
-import { loopback } from "../lab/ports.ts";
+import { sendData } from "../lab/store/data.ts";
+import { loopback } from "../lab/processes/ports.ts";
 import { httpRequest, type LoadResult, runLoad } from "./http-load.ts";
 import { withPlainCluster } from "./plain-cluster.ts";
 

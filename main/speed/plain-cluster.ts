@@ -9,10 +9,10 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { ackLevels } from "../../shared/store/replication/quorum.ts";
 import { assertInstalled } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
-import { Guard } from "../lab/guard.ts";
-import { holdPorts, loopback } from "../lab/ports.ts";
-import { nodeProgram } from "../lab/process-host.ts";
-import { newSecret } from "../lab/supervisor.ts";
+import { Guard } from "../lab/processes/guard.ts";
+import { holdPorts, loopback } from "../lab/processes/ports.ts";
+import { nodeProgram } from "../lab/processes/process-host.ts";
+import { newSecret } from "../lab/processes/supervisor.ts";
 import { withoutNotices } from "../terminal/notices.ts";
 
 const copiesIn = (nodes: number): number => Math.min(3, nodes);

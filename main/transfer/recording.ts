@@ -3,8 +3,8 @@ import type { Annotations } from "../../shared/contract/annotations.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import { SessionFile, type SessionMeta } from "../lab/session-file.ts";
-import { newSessionId } from "../lab/sessions.ts";
+import { SessionFile, type SessionMeta } from "../sessions/session-file.ts";
+import { newSessionId } from "../sessions/sessions.ts";
 
 export interface Recording {
   readonly meta: Omit<SessionMeta, "id">;

@@ -5,7 +5,7 @@
 import { Socket } from "node:net";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import type { LabToNode, NodeToLab } from "./control.ts";
-import { encodeFrame, FrameDecoder } from "./frames.ts";
+import { encodeFrame, FrameDecoder } from "./peers/frames.ts";
 import type { TraceSink } from "./trace-stream.ts";
 
 export interface ControlLineOwner {

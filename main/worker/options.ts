@@ -28,7 +28,7 @@ import { nameMeant, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";
 import { userPath } from "../files/path.ts";
 import { readText, TextError, typedText } from "../files/text.ts";
-import { isLoopback, parseAddress } from "./address.ts";
+import { isLoopback, parseAddress } from "./peers/address.ts";
 
 /** An option with a mistake; `message` says what is wrong and what to type instead. */
 export class OptionsError extends Error {}

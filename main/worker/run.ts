@@ -22,12 +22,12 @@ import { tellNotice } from "../terminal/notices.ts";
 import { print, tell } from "../terminal/print.ts";
 import type { LabToNode } from "./control.ts";
 import { ControlLine } from "./control-line.ts";
-import { MergeFileError } from "./merges/merge-function.ts";
+import { MergeFileError } from "./store/merges/merge-function.ts";
 import { onInterrupts } from "./interrupts.ts";
-import { NamesakeError } from "./namesake.ts";
+import { NamesakeError } from "./peers/namesake.ts";
 import { startNode, type RunningNode } from "./node.ts";
 import type { NodeOptions } from "./options.ts";
-import { ListenError } from "./server.ts";
+import { ListenError } from "./http/server.ts";
 import { TraceStream } from "./trace-stream.ts";
 
 const leavePollMs = 10;

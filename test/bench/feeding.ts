@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { type CommandContext, createHandlers } from "../../main/lab/commands.ts";
-import { Sessions } from "../../main/lab/sessions.ts";
+import { Sessions } from "../../main/sessions/sessions.ts";
 import { startWebHost } from "../../main/web/host.ts";
 import type { LabService } from "../../shared/contract/server.ts";
 import { stateOf } from "../renderer/fake-lab.ts";

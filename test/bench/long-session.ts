@@ -2,8 +2,8 @@
 import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { SessionFile } from "../../main/lab/session-file.ts";
-import { Sessions } from "../../main/lab/sessions.ts";
+import { SessionFile } from "../../main/sessions/session-file.ts";
+import { Sessions } from "../../main/sessions/sessions.ts";
 import { asKey, asMessageId, asNodeId, asRequestId, type TimeMs } from "../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../shared/trace/event.ts";
 

@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Recorder } from "../../main/lab/recorder.ts";
-import { SessionFile } from "../../main/lab/session-file.ts";
+import { Recorder } from "../../main/sessions/recorder.ts";
+import { SessionFile } from "../../main/sessions/session-file.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../shared/ids.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import { report } from "./report.ts";

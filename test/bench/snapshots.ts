@@ -1,6 +1,6 @@
 /** The time to take a snapshot of three nodes, and to restore it into two empty ones. */
 import { join } from "node:path";
-import { SnapshotClient } from "../../main/lab/snapshots/client.ts";
+import { SnapshotClient } from "../../main/lab/store/snapshots/client.ts";
 import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
 import { SnapshotFolder } from "../../main/storage/cluster-snapshots/folder.ts";
 import { isRestoring } from "../../shared/contract/snapshots.ts";

@@ -40,7 +40,7 @@ const ways: readonly Way[] = [
       "main/electron/window.ts": "a file that the product wrote",
       "main/electron/manual.ts": "files of the project",
       "main/electron/locate.ts": "files of the package electron",
-      "main/lab/process-host.ts": "a file of the system",
+      "main/lab/processes/process-host.ts": "a file of the system",
       "main/site/plugins.ts": "a file of the project",
       "renderer/base/bytes.ts": "the window's place for it",
       "renderer/site/packing.ts": "texts that the product packed",

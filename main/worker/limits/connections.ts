@@ -8,8 +8,8 @@
  */
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
-import { peerPath } from "../handshake.ts";
-import { errorBody, statusOf } from "../http.ts";
+import { peerPath } from "../peers/handshake.ts";
+import { errorBody, statusOf } from "../http/http.ts";
 
 /** Each connection may also hold a small body in memory. */
 const connectionsMax = 10_000;

@@ -1,5 +1,5 @@
 /** Metrics of memory, uploads and connections, each beside its limit, for `/metrics`. */
-import { counter, gauge, type Metric } from "../metrics.ts";
+import { counter, gauge, type Metric } from "../http/metrics.ts";
 import type { ConnectionLimit } from "./connections.ts";
 import type { DataLimit } from "./data-limit.ts";
 import { heapBytesMax } from "./heap.ts";

@@ -3,7 +3,7 @@
  * answered, because its value is in memory that long. Small bodies do not count, so slow uploads cannot lock them out.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { HttpError } from "../http.ts";
+import { HttpError } from "../http/http.ts";
 import { heapBytesMax, mebibyte, sizeText } from "./heap.ts";
 
 const smallBytesMax = 64 * 1024;

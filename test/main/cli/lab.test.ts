@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import type { Readable } from "node:stream";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { eventually, isRunning } from "../lab/running-lab.ts";
-import { sessionFileIn } from "../lab/session-file-in.ts";
+import { sessionFileIn } from "../sessions/session-file-in.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 import { oldNode } from "../../old-node.ts";
 

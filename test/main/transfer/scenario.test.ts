@@ -1,7 +1,7 @@
 /** A session of real nodes, saved as a scenario and played again. */
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { SessionFile } from "../../../main/lab/session-file.ts";
+import { SessionFile } from "../../../main/sessions/session-file.ts";
 import { scenarioOf } from "../../../main/transfer/scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { RunningLab } from "../lab/running-lab.ts";
@@ -60,7 +60,9 @@ it("real nodes record how clients asked, whichever way they took", async () => {
 });
 
 it("a session of 0.1.0 is saved too", async () => {
-  const { expect: expected, notes } = await saved(join(import.meta.dirname, "../lab/old/0.1.0.lightcone"));
+  const { expect: expected, notes } = await saved(
+    join(import.meta.dirname, "../sessions/old/0.1.0.lightcone"),
+  );
   expect(expected).toContainEqual({ operations: { as: "read cart", values: ["milk"], count: 1 } });
   expect(notes).toEqual([expect.stringContaining("Version 0.1.0 did not record the options")]);
 });

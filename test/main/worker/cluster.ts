@@ -7,10 +7,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { holdPorts } from "../../../main/lab/ports.ts";
+import { holdPorts } from "../../../main/lab/processes/ports.ts";
 import { withoutNotices } from "../../../main/terminal/notices.ts";
 import type { LabToNode, NodeToLab } from "../../../main/worker/control.ts";
-import { encodeFrame, FrameDecoder } from "../../../main/worker/frames.ts";
+import { encodeFrame, FrameDecoder } from "../../../main/worker/peers/frames.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { workerEntry } from "../../entries.ts";
 

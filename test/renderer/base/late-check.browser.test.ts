@@ -1,7 +1,7 @@
 /** A long session from another lab in the real window. */
 import Database from "better-sqlite3";
 import { expect, it } from "vitest";
-import { Sessions } from "../../../main/lab/sessions.ts";
+import { Sessions } from "../../../main/sessions/sessions.ts";
 import { longSessionBytes } from "../../../shared/contract/transfer.ts";
 import { Traffic } from "../../bench/long-session.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { addressShowing } from "../../../main/web/running.ts";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
-import { sessionFileIn } from "../../main/lab/session-file-in.ts";
+import { sessionFileIn } from "../../main/sessions/session-file-in.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
 import { useRealWindow } from "./real-window.ts";
 import { statusInCluster, undoOffered } from "./ways.ts";

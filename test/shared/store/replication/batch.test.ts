@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { Packr } from "msgpackr";
 import { describe, expect, it } from "vitest";
-import { frameBytesMax } from "../../../../main/worker/frames.ts";
+import { frameBytesMax } from "../../../../main/worker/peers/frames.ts";
 import { absentKey, type KeyState, type Version } from "../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type Key } from "../../../../shared/ids.ts";
 import {

@@ -1,0 +1,310 @@
+/**
+ * One node as the lab manages it: its port and data directory, which stay, and its process, which may change.
+ *
+ * The status follows what the operating system reports, not what was requested: a node is "killed" when its process has
+ * ended by SIGKILL, whoever sent it. `intent` only tells an expected end from an unexpected one.
+ *
+ * Guarantee: when an end is reported, everything that the node had written to its trace is recorded before the `exited`
+ * event. So the lane of a killed node ends where its life ended.
+ */
+import { LabError } from "../../../shared/contract/errors.ts";
+import type { ClockStoreKind, NodeState, NodeStatus } from "../../../shared/contract/state.ts";
+import type { LiveDiskFault, StorageSettings } from "../../../shared/contract/storage.ts";
+import { withDiskFault } from "../../../shared/lab/disk-faults.ts";
+import { pidToStop } from "../../../shared/lab/node-checks.ts";
+import type { LabToNode, NodeToLab } from "../../worker/control.ts";
+import type { NodeCommand, NodeExit, NodeProcess, ProcessHost } from "./process-host.ts";
+import { loopback } from "./ports.ts";
+
+/** A starting node that is silent for this long has failed. */
+const startMs = 15_000;
+const stopMs = 10_000;
+const killMs = 5_000;
+/** A node whose event loop does not react for this long is not waited for. */
+const fenceMs = 2_000;
+
+export interface NodePlace {
+  readonly id: string;
+  readonly port: number;
+  readonly dataDir: string;
+  readonly clockStore: ClockStoreKind;
+  readonly storage: StorageSettings;
+}
+
+/** Callbacks for everything that happens to a node. */
+export interface NodeOwner {
+  readonly host: ProcessHost;
+  onSpawned(node: ManagedNode): void;
+  onMessage(node: ManagedNode, message: NodeToLab): void;
+  onReady(node: ManagedNode, life: number, pid: number): void;
+  /** Called before the status changes. `expected` is false when the lab did not ask for the end. */
+  onExit(node: ManagedNode, exit: NodeExit, expected: boolean): void;
+  onChange(): void;
+}
+
+export class ManagedNode {
+  readonly id: string;
+  readonly port: number;
+  readonly address: string;
+  readonly dataDir: string;
+  /** Storage settings for the next process. */
+  clockStore: ClockStoreKind;
+  storage: StorageSettings;
+  /** Faults that apply from the start of each future process. */
+  lastingFaults: readonly LiveDiskFault[] = [];
+  life: number | null = null;
+  readonly #owner: NodeOwner;
+  #status: NodeStatus = "stopped";
+  #error: string | null = null;
+  #process: NodeProcess | null = null;
+  #intent: "kill" | "stop" | null = null;
+  #lastFailure: string | null = null;
+  #heardAt = 0;
+  #ended: Promise<void> = Promise.resolve();
+  #readyOrEnded: (() => void) | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+  #diskFaults: readonly LiveDiskFault[] = [];
+  #fences = 0;
+  readonly #fenced = new Map<number, () => void>();
+
+  constructor(place: NodePlace, owner: NodeOwner) {
+    this.id = place.id;
+    this.port = place.port;
+    this.address = `${loopback}:${place.port}`;
+    this.dataDir = place.dataDir;
+    this.clockStore = place.clockStore;
+    this.storage = place.storage;
+    this.#owner = owner;
+  }
+
+  get status(): NodeStatus {
+    return this.#status;
+  }
+
+  get pid(): number | null {
+    return this.#process?.pid ?? null;
+  }
+
+  /** Faults of the running process's disk since the last time they were healed, oldest first. */
+  get diskFaults(): readonly LiveDiskFault[] {
+    return this.#diskFaults;
+  }
+
+  get state(): NodeState {
+    return {
+      id: this.id,
+      address: this.address,
+      pid: this.pid,
+      life: this.life,
+      status: this.#status,
+      clockStore: this.clockStore,
+      storage: this.storage,
+      dataDir: this.dataDir,
+      error: this.#error,
+    };
+  }
+
+  /** Runs one act at a time. A kill does not wait in this queue. */
+  inTurn<Result>(act: () => Promise<Result>): Promise<Result> {
+    const turn = this.#queue.then(act, act);
+    this.#queue = turn.catch(() => undefined);
+    return turn;
+  }
+
+  send(message: LabToNode): void {
+    this.#process?.send(message);
+  }
+
+  /**
+   * Resolves when all earlier messages are in force, when the process has ended, or when it has not answered for a
+   * while.
+   */
+  async fence(): Promise<void> {
+    this.#fences += 1;
+    const number = this.#fences;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#fenced.set(number, resolve);
+    this.send({ kind: "fence", number });
+    await within(fenceMs, Promise.race([promise, this.#ended]));
+    this.#fenced.delete(number);
+  }
+
+  /** Resolves when the node serves; rejects with the node's own message when it does not. */
+  async start(command: NodeCommand): Promise<void> {
+    if (this.#process !== null) throw new LabError("wrong_state", `${this.id} is running already.`);
+    this.#intent = null;
+    this.#lastFailure = null;
+    this.#error = null;
+    this.life = null;
+    this.#diskFaults = this.lastingFaults;
+    const { promise, resolve: ended } = Promise.withResolvers<void>();
+    this.#ended = promise;
+    const readyOrEnded = new Promise<void>((resolve) => (this.#readyOrEnded = resolve));
+    this.#setStatus("starting");
+    this.#process = this.#owner.host.start(
+      command,
+      (message) => this.#onMessage(message),
+      (exit) => {
+        this.#onExit(exit);
+        ended();
+      },
+    );
+    this.#owner.onSpawned(this);
+    if (!(await this.#whileHeard(startMs, readyOrEnded))) {
+      this.#lastFailure ??= `${this.id} was not ready within ${startMs / 1000} s.`;
+      this.#process?.signal("SIGKILL");
+      await within(killMs, this.#ended);
+    }
+    if (this.#process === null) {
+      throw new LabError("node_failed", this.#error ?? `${this.id} was ended while it was starting.`);
+    }
+  }
+
+  /** Waits for `done`; returns false after a silence of `ms`. Reading a large log, or a leave, may take long. */
+  async #whileHeard(ms: number, done: Promise<void>): Promise<boolean> {
+    this.#heardAt = performance.now();
+    for (let left = ms; left > 0; left = ms - (performance.now() - this.#heardAt)) {
+      if (await within(left, done)) return true;
+    }
+    return false;
+  }
+
+  async kill(): Promise<void> {
+    this.#running();
+    this.#intent = "kill";
+    this.#process?.signal("SIGKILL");
+    await this.#mustEnd(killMs);
+  }
+
+  /**
+   * The node leaves the cluster, flushes and ends. Without `leave` the others will take it for dead. A leave may take any
+   * time, so `ms` limits only its silence. Rejects with the node's own message when the leave fails.
+   */
+  async stop(leave: boolean, ms = stopMs): Promise<void> {
+    this.#running();
+    pidToStop(this);
+    this.#intent = "stop";
+    this.#setStatus("stopping");
+    this.send({ kind: "stop", leave });
+    if (!leave) return this.#mustEnd(ms);
+    if (!(await this.#whileHeard(ms, this.#ended))) throw this.#notEnded(ms);
+    if (this.#error !== null) throw new LabError("node_failed", this.#error);
+  }
+
+  async pause(): Promise<void> {
+    const process = this.#running();
+    if (this.#status !== "running")
+      throw new LabError("wrong_state", `${this.id} is ${this.#status}, not running.`);
+    await process.freeze();
+    if (this.#process === process) this.#setStatus("paused");
+  }
+
+  /** Pauses the process while `act` runs, if there is one. */
+  async held<Result>(act: () => Result): Promise<Result> {
+    const process = this.#status === "running" ? this.#process : null;
+    await process?.freeze();
+    try {
+      return act();
+    } finally {
+      await process?.thaw();
+    }
+  }
+
+  /** Resolves when the fault is in force; for a power cut, when the process has ended. */
+  async breakDisk(fault: LiveDiskFault): Promise<void> {
+    this.#running();
+    if (fault.kind === "power-cut") this.#intent = "kill";
+    this.#diskFaults = withDiskFault(this.#diskFaults, fault);
+    this.send({ kind: "disk", fault });
+    if (fault.kind === "power-cut") await this.#mustEnd(killMs);
+    else await this.fence();
+  }
+
+  async resume(): Promise<void> {
+    const process = this.#running();
+    if (this.#status !== "paused") throw new LabError("wrong_state", `${this.id} is not paused.`);
+    await process.thaw();
+    if (this.#process === process) this.#setStatus("running");
+  }
+
+  /** Whether somebody else has stopped or continued the process since the last look; null when nothing has changed. */
+  async lookAround(): Promise<"paused" | "running" | null> {
+    const process = this.#process;
+    if (process === null || (this.#status !== "running" && this.#status !== "paused")) return null;
+    const isFrozen = await process.isFrozen();
+    const seen = isFrozen ? "paused" : "running";
+    if (isFrozen === null || this.#process !== process || seen === this.#status) return null;
+    this.#setStatus(seen);
+    return seen;
+  }
+
+  /** True when the process has ended within the time. */
+  ended(ms: number): Promise<boolean> {
+    return within(ms, this.#ended);
+  }
+
+  #running(): NodeProcess {
+    if (this.#process === null) {
+      throw new LabError("wrong_state", `${this.id} is not running (${this.#status}): restart it first.`);
+    }
+    return this.#process;
+  }
+
+  async #mustEnd(ms: number): Promise<void> {
+    if (!(await this.ended(ms))) throw this.#notEnded(ms);
+  }
+
+  #notEnded(ms: number): LabError {
+    return new LabError(
+      "timed_out",
+      `${this.id} has not ended within ${ms / 1000} s: wait, or kill it.`,
+      false,
+    );
+  }
+
+  #onMessage(message: NodeToLab): void {
+    this.#heardAt = performance.now();
+    if (message.kind === "ready") {
+      this.life = message.life;
+      if (this.#status === "starting") this.#setStatus("running");
+      this.#owner.onReady(this, message.life, message.pid);
+      this.#readyOrEnded?.();
+    } else if (message.kind === "fence") {
+      this.#fenced.get(message.number)?.();
+    } else if (message.kind === "failed") {
+      this.#lastFailure = message.message;
+    }
+    this.#owner.onMessage(this, message);
+  }
+
+  #onExit(exit: NodeExit): void {
+    const wasStarting = this.#status === "starting";
+    this.#process = null;
+    this.#owner.onExit(this, exit, this.#intent !== null);
+    this.#diskFaults = [];
+    if (exit.signal === "SIGKILL" && this.#lastFailure === null) this.#setStatus("killed");
+    else if (exit.code === 0 && !wasStarting) this.#setStatus("stopped");
+    else {
+      const how = exit.signal === null ? `with exit code ${exit.code}` : `by ${exit.signal}`;
+      this.#error = this.#lastFailure ?? (exit.lastWords || `${this.id} ended ${how} without saying why.`);
+      this.#setStatus("failed");
+    }
+    this.#readyOrEnded?.();
+  }
+
+  #setStatus(status: NodeStatus): void {
+    this.#status = status;
+    this.#owner.onChange();
+  }
+}
+
+/** True when the promise settled in time. */
+async function within(ms: number, promise: Promise<unknown>): Promise<boolean> {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<boolean>((resolve) => (timer = setTimeout(() => resolve(false), ms)));
+  try {
+    return await Promise.race([promise.then(() => true), late]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * Finds loopback ports for nodes. They are chosen once and kept over restarts.
+ *
+ * Listening on port 0 would be the obvious way, but the system also uses that range for outgoing connections. While a
+ * node is down, a connection of another node may then occupy its port, so that it cannot start again; or a peer that
+ * keeps trying to reach the dead node may even connect to itself. So ports are taken from below that range.
+ *
+ * Nobody listens on a port between its choice and the start of its node, or while the node is down, and another lab
+ * might choose it then. So the UDP port with the same number is held as long as the node has its place. It is only a
+ * sign for other labs, and nothing is ever sent on it.
+ */
+import { randomInt } from "node:crypto";
+import { createSocket, type Socket } from "node:dgram";
+import { createServer } from "node:net";
+import { LabError } from "../../../shared/contract/errors.ts";
+
+export const loopback = "127.0.0.1";
+const lowest = 10_000;
+/** Linux begins its range at 32768, other systems later. */
+const highest = 32_000;
+const attemptsMax = 200;
+
+/** No other lab gets this port until it is released or this process ends. */
+export interface HeldPort {
+  readonly port: number;
+  release(): void;
+}
+
+/** Ports on which nobody listens. Rejects with LabError when there are too few. */
+export async function holdPorts(count: number): Promise<HeldPort[]> {
+  const held: HeldPort[] = [];
+  for (let attempt = 0; held.length < count; attempt += 1) {
+    if (attempt > attemptsMax + count) {
+      for (const each of held) each.release();
+      throw new LabError(
+        "port_in_use",
+        "No free ports were found on this machine: close some programs and try again.",
+      );
+    }
+    const port = await holdPort(randomInt(lowest, highest));
+    if (port !== null) held.push(port);
+  }
+  return held;
+}
+
+/** The ports that nodes had before, each replaced by another one if it is in use. */
+export async function holdPortsAgain(ports: readonly number[]): Promise<HeldPort[]> {
+  const again = await Promise.all(ports.map(holdPort));
+  const others = await holdPorts(again.filter((port) => port === null).length);
+  return again.map((port) => port ?? others.pop()!);
+}
+
+async function holdPort(port: number): Promise<HeldPort | null> {
+  const sign = await putUpSign(port);
+  if (sign === null) return null;
+  if (await isFree(port)) return { port, release: () => void sign.close() };
+  sign.close();
+  return null;
+}
+
+/** Returns null when another lab holds the UDP port. */
+function putUpSign(port: number): Promise<Pick<Socket, "close"> | null> {
+  return new Promise((resolve) => {
+    const sign = createSocket("udp4");
+    sign.once("error", ({ code }: NodeJS.ErrnoException) => {
+      sign.close();
+      // If the system does not allow this at all, the port is used without a sign.
+      resolve(code === "EADDRINUSE" ? null : { close: () => sign });
+    });
+    sign.bind({ port, address: loopback, exclusive: true }, () => {
+      sign.unref();
+      resolve(sign);
+    });
+  });
+}
+
+function isFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer();
+    server.once("error", () => resolve(false));
+    server.listen({ port, host: loopback, exclusive: true }, () => server.close(() => resolve(true)));
+  });
+}

@@ -1,0 +1,214 @@
+/**
+ * Starts nodes as real operating-system processes, and hides the differences between systems.
+ *
+ * It uses `child_process` and not Electron's `utilityProcess`: only a real child takes SIGKILL and SIGSTOP, and reports
+ * the signal that ended it. In Electron the same binary runs as plain Node when the environment of the child, and only
+ * that, has the variable ELECTRON_RUN_AS_NODE.
+ *
+ * A node has its own process group, so that Ctrl+C in the terminal reaches only the lab. File descriptor 3 is its
+ * connection to the lab. When the lab ends in any way, that connection closes, and the node ends itself.
+ *
+ * Windows differs in three ways. A connection that works in both directions must be "overlapped": with a plain pipe,
+ * data from the node waits until the lab writes. There is no SIGSTOP, so the node is asked to pause, and answers when
+ * it does. And a process that was ended from outside, or that ended itself at once, reports no signal, but exit code 1.
+ */
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFile } from "node:fs/promises";
+import type { Duplex } from "node:stream";
+import { setTimeout as wait } from "node:timers/promises";
+import { promisify } from "node:util";
+import { problemOfInstallation } from "../../files/installation.ts";
+import { withoutNotices } from "../../terminal/notices.ts";
+import type { LabToNode, NodeToLab } from "../../worker/control.ts";
+import { encodeFrame, FrameDecoder, FrameError } from "../../worker/peers/frames.ts";
+
+export interface NodeCommand {
+  /** The worker's entry file. */
+  readonly entry: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+}
+
+export interface NodeExit {
+  readonly code: number | null;
+  readonly signal: string | null;
+  /** The reason for the end, as far as standard error shows it; otherwise "". */
+  readonly lastWords: string;
+}
+
+export interface NodeProcess {
+  readonly pid: number | null;
+  send(message: LabToNode): void;
+  signal(signal: "SIGKILL" | "SIGTERM"): void;
+  /** Pauses the process until `thaw`. Resolves when it is paused. */
+  freeze(): Promise<void>;
+  thaw(): Promise<void>;
+  /** Null where the system cannot tell this cheaply. */
+  isFrozen(): Promise<boolean | null>;
+}
+
+export interface ProcessHost {
+  /** `onExit` is called once, after the last message of the process. */
+  start(
+    command: NodeCommand,
+    onMessage: (message: NodeToLab) => void,
+    onExit: (exit: NodeExit) => void,
+  ): NodeProcess;
+}
+
+const controlFd = 3;
+const lastWordsMax = 4096;
+const freezeMs = 5_000;
+
+/** `platform` is this machine's; a test may pass another. */
+export const childProcessHost = (platform: string = process.platform): ProcessHost => ({
+  start(command, onMessage, onExit) {
+    const hasSignals = platform !== "win32";
+    const child = spawnNode(command, platform);
+    if (child instanceof Promise) {
+      void child.then((lastWords) => onExit({ code: null, signal: null, lastWords }));
+      return noProcess;
+    }
+    let paused: (() => void) | undefined;
+    let stderr = "";
+    child.stderr?.setEncoding("utf8");
+    child.stderr?.on("data", (text: string) => (stderr = withoutNotices(stderr + text).slice(-lastWordsMax)));
+
+    child.once("close", (code, signal) => {
+      paused?.();
+      const lastWords = lastWordsOf(stderr);
+      // A node that ends with code 1 by itself prints a reason.
+      const wasKilled = !hasSignals && code === 1 && signal === null && lastWords === "";
+      onExit(wasKilled ? { code: null, signal: "SIGKILL", lastWords } : { code, signal, lastWords });
+    });
+    child.once("error", (error) => (stderr += `\n${error.message}`));
+
+    const line = child.stdio[controlFd] as Duplex | null | undefined;
+    const frames = new FrameDecoder();
+    line?.on("data", (bytes: Buffer) => {
+      try {
+        for (const frame of frames.push(bytes)) {
+          const message = frame as NodeToLab;
+          if (message.kind === "frozen") paused?.();
+          else onMessage(message);
+        }
+      } catch (error) {
+        if (!(error instanceof FrameError)) throw error;
+        stderr += `\n${error.message}`;
+        line.destroy();
+        child.kill("SIGKILL");
+      }
+    });
+    // When this connection breaks, the process is ending, and its exit is reported separately.
+    line?.on("error", () => undefined);
+
+    const send = (message: LabToNode) => {
+      if (line?.writable === true) line.write(encodeFrame(message));
+    };
+    const pid = child.pid ?? null;
+    return {
+      pid,
+      send,
+      signal: (signal) => void child.kill(signal),
+      async freeze() {
+        if (hasSignals) {
+          child.kill("SIGSTOP");
+          await untilFrozen(pid, true);
+          return;
+        }
+        const hasPaused = new Promise<void>((resolve) => (paused = resolve));
+        send({ kind: "freeze" });
+        await Promise.race([hasPaused, wait(freezeMs, undefined, { ref: false })]);
+      },
+      async thaw() {
+        if (!hasSignals) return send({ kind: "thaw" });
+        child.kill("SIGCONT");
+        await untilFrozen(pid, false);
+      },
+      isFrozen: () => isFrozen(pid),
+    };
+  },
+});
+
+/** The process; or, when there is none, a promise of the reason. The system reports some failures at once, others later. */
+function spawnNode({ entry, args, env }: NodeCommand, platform: string): ChildProcess | Promise<string> {
+  const program = nodeProgram(platform);
+  const problem = problemOfInstallation(entry, program);
+  if (problem !== null) return Promise.resolve(problem);
+  try {
+    const child = spawn(program, [entry, ...args, `--control-fd=${controlFd}`], {
+      stdio: ["ignore", "ignore", "pipe", "overlapped"],
+      detached: platform !== "win32",
+      windowsHide: true,
+      env: {
+        ...process.env,
+        ...env,
+        ...(process.versions["electron"] !== undefined && { ELECTRON_RUN_AS_NODE: "1" }),
+      },
+    });
+    return child.pid === undefined ? once(child, "error").then(([error]) => reasonOf(error)) : child;
+  } catch (error) {
+    return Promise.resolve(reasonOf(error));
+  }
+}
+
+const reasonOf = (error: unknown) => `Its process cannot be started: ${(error as Error).message}`;
+
+const noProcess: NodeProcess = {
+  pid: null,
+  send() {},
+  signal() {},
+  async freeze() {},
+  async thaw() {},
+  isFrozen: async () => null,
+};
+
+/**
+ * The program that runs as Node. Under Electron on macOS it is the application's helper, as for Electron's own `fork`:
+ * the system shows an icon in the Dock for each process of the application itself. Where Electron runs as Node,
+ * the helper's path is the empty string.
+ */
+export function nodeProgram(platform: string): string {
+  const { helperExecPath } = process as { readonly helperExecPath?: string };
+  return (platform === "darwin" ? helperExecPath : undefined) || process.execPath;
+}
+
+/** The message of a crash, which stands above its stack; otherwise the last line. */
+function lastWordsOf(stderr: string): string {
+  const lines = stderr.split("\n").map((line) => line.trim());
+  const spoken = lines.filter((line) => line !== "" && !line.startsWith("Node.js v"));
+  return spoken.findLast((line) => /^\S*Error\b/.test(line)) ?? spoken.at(-1) ?? "";
+}
+
+/** Waits until the system confirms the new state, because a signal takes effect a moment after it was sent. */
+async function untilFrozen(pid: number | null, wanted: boolean): Promise<void> {
+  const deadline = performance.now() + freezeMs;
+  for (;;) {
+    const frozen = (await isFrozen(pid)) ?? (await isStopped(pid));
+    if (frozen === null || frozen === wanted || performance.now() > deadline) return;
+    await wait(5);
+  }
+}
+
+/** On Linux: whether the state letter after the command name in /proc/<pid>/stat is T (stopped). */
+async function isFrozen(pid: number | null): Promise<boolean | null> {
+  if (process.platform !== "linux" || pid === null) return null;
+  try {
+    const stat = await readFile(`/proc/${pid}/stat`, "utf8");
+    return stat.charAt(stat.lastIndexOf(")") + 2) === "T";
+  } catch {
+    return null;
+  }
+}
+
+/** On macOS: the same from `ps`, which takes some milliseconds. */
+export async function isStopped(pid: number | null): Promise<boolean | null> {
+  if (pid === null) return null;
+  try {
+    const { stdout } = await promisify(execFile)("ps", ["-o", "state=", "-p", String(pid)]);
+    return stdout.trim().startsWith("T");
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,383 @@
+/**
+ * Manages the processes of a cluster: starts them, talks to them, and ends them.
+ *
+ * All nodes are started at once. Each gets the addresses of all others as seeds, so the first one that is up is found
+ * by the next, and five nodes form a cluster in the time that one takes to start. Ports are chosen once and kept over
+ * restarts, because the other nodes know a node by its address.
+ *
+ * A node gets its link settings when its process is created, so that they are waiting for it, and again when it serves.
+ * So no message can cross a partition while a node starts.
+ */
+import { randomBytes } from "node:crypto";
+import { LabError } from "../../../shared/contract/errors.ts";
+import {
+  type ClockStoreKind,
+  type LinkSettings,
+  type NodeState,
+  type NodeStatus,
+} from "../../../shared/contract/state.ts";
+import { storageDefaults, type StorageSettings } from "../../../shared/contract/storage.ts";
+import { asNodeId } from "../../../shared/ids.ts";
+import { nodeIn } from "../../../shared/lab/node-checks.ts";
+import type { MembershipConfig, Preset } from "../../../shared/store/membership/types.ts";
+import type { ReplicationSettings } from "../../../shared/store/replication/settings.ts";
+import type { Quorum } from "../../../shared/store/replication/types.ts";
+import { sharedTime } from "../../time.ts";
+import type { LabToNode, NodeToLab } from "../../worker/control.ts";
+import type { Roster } from "../cluster-record.ts";
+import { Guard } from "./guard.ts";
+import type { LinkTable } from "../../../shared/lab/network/links.ts";
+import { ManagedNode, type NodeOwner, type NodePlace } from "./managed-node.ts";
+import { newestLife } from "../store/node-files.ts";
+import { type HeldPort, holdPorts, holdPortsAgain, loopback } from "./ports.ts";
+import { problemOfFolders } from "../../files/folder-names.ts";
+import { childProcessHost, type NodeCommand, type NodeExit } from "./process-host.ts";
+import type { Recorder } from "../../sessions/recorder.ts";
+import type { RuleTable } from "../../../shared/lab/network/rule-table.ts";
+import type { StoragePlace } from "../store/storage-files.ts";
+
+export interface ClusterSettings {
+  readonly name: string;
+  readonly preset: Preset;
+  readonly quorum: Quorum;
+  readonly virtualNodes: number;
+  readonly clockStore: ClockStoreKind;
+  /** Settings that differ from the usual ones. */
+  readonly storage?: Partial<StorageSettings>;
+  readonly workerEntry: string;
+  /** Settings that only scenarios change; each has its usual value when absent. */
+  readonly gossip?: boolean;
+  /** Single values of the preset. */
+  readonly membership?: Partial<MembershipConfig>;
+  readonly requestTimeoutMs?: number;
+  /** Settings of replication that differ from the usual ones. */
+  readonly replication?: Partial<ReplicationSettings>;
+  /** Files of the custom merge functions, by name. */
+  readonly merges?: Readonly<Record<string, string>>;
+  /** Secret with which nodes authenticate each other; a new one when absent. */
+  readonly secret?: string;
+  /** A folder that is useless after this process was killed, and is deleted then. */
+  readonly scratch?: string;
+  /** Initial settings of every link. */
+  readonly link?: Partial<LinkSettings>;
+}
+
+export interface SupervisorOptions {
+  readonly settings: ClusterSettings;
+  readonly links: LinkTable;
+  readonly rules: RuleTable;
+  readonly recorder: Recorder;
+  /** A new process exists and can receive messages, but does not serve yet. */
+  readonly onSpawned: () => void;
+  readonly dataDirOf: (node: string) => string;
+  readonly onChange: () => void;
+  /** Called before a change of the cluster's nodes or of their settings takes effect. */
+  readonly onRoster: (roster: Roster) => void;
+  /**
+   * Called with a sentence when a process has ended unexpectedly. `isBroken`: its disk had been broken on purpose,
+   * which may be the reason.
+   */
+  readonly onUnexpectedEnd: (sentence: string, isBroken: boolean) => void;
+}
+
+/** How long a node may flush when the whole cluster ends. */
+const closeMs = 1_500;
+
+interface Change {
+  readonly quorum: Partial<Quorum>;
+  readonly virtualNodes?: number;
+}
+
+interface Wall {
+  readonly offset: number;
+  readonly driftPpm: number;
+  /** When it was set, by the clock of this process. */
+  readonly setAt: number;
+}
+
+export const newSecret = () => randomBytes(24).toString("base64url");
+
+export class Supervisor implements NodeOwner {
+  readonly host = childProcessHost();
+  readonly #options: SupervisorOptions;
+  readonly #nodes = new Map<string, ManagedNode>();
+  /** Ports of the nodes, kept while they are down. */
+  readonly #ports = new Map<string, HeldPort>();
+  readonly #guard: Guard;
+  readonly #secret: string;
+  /** Wrong wall clocks, which stay wrong over restarts. */
+  readonly #walls = new Map<string, Wall>();
+  /** Settings that replace the cluster's own when a node starts: by node id, or null for all nodes. */
+  readonly #changes = new Map<string | null, Change>();
+  /** Number of the last node that was made. Numbers are not used twice. */
+  #number = 0;
+  #removed: readonly string[] = [];
+  /** The roster as it was last reported. */
+  #roster = "";
+  /** After this, an act that waited for its turn must not start a process: nobody would end it. */
+  #isClosed = false;
+  #hasServed = false;
+
+  constructor(options: SupervisorOptions) {
+    this.#options = options;
+    this.#guard = new Guard(options.settings.scratch ?? null);
+    this.#secret = options.settings.secret ?? newSecret();
+  }
+
+  list(): NodeState[] {
+    return [...this.#nodes.values()].map((node) => node.state);
+  }
+
+  all(): ManagedNode[] {
+    return [...this.#nodes.values()];
+  }
+
+  has(id: string): boolean {
+    return this.#nodes.has(id);
+  }
+
+  /** Undefined for a node that does not belong to the cluster (any more). */
+  statusOf(id: string): NodeStatus | undefined {
+    return this.#nodes.get(id)?.status;
+  }
+
+  get(id: string): ManagedNode {
+    return nodeIn(this.#nodes, id);
+  }
+
+  /** Where and how the node stores its data. */
+  placeOf({ id, dataDir, pid, storage, clockStore }: ManagedNode): StoragePlace {
+    const owner = { node: asNodeId(id), cluster: this.#options.settings.name };
+    return { dataDir, isRunning: pid !== null, owner, storage, clockStore };
+  }
+
+  /** Adds new nodes, with these names or this many, without starting them. */
+  async addNodes(wanted: number | readonly string[]): Promise<ManagedNode[]> {
+    const names =
+      typeof wanted === "number"
+        ? Array.from({ length: wanted }, () => `node-${(this.#number += 1)}`)
+        : wanted;
+    const taken = names.find((name) => this.#nodes.has(name));
+    if (taken !== undefined) throw new LabError("bad_input", `There is a node "${taken}" already.`);
+    const problem = problemOfFolders([...this.#nodes.keys(), ...names]);
+    if (problem !== null) throw new LabError("bad_input", `${problem}.`);
+    const ports = await holdPorts(names.length);
+    const { clockStore } = this.#options.settings;
+    const storage = { ...storageDefaults, ...this.#options.settings.storage };
+    return this.#place(
+      names.map((id) => ({ id, clockStore, storage })),
+      ports,
+    );
+  }
+
+  /** Adds the nodes of an earlier lab, on their old ports if those are free. */
+  async restoreNodes({ nodes, removed, lastNumber }: Roster): Promise<ManagedNode[]> {
+    this.#number = lastNumber;
+    this.#removed = removed;
+    return this.#place(nodes, await holdPortsAgain(nodes.map(({ port }) => port)));
+  }
+
+  #place(
+    wanted: readonly Pick<NodePlace, "id" | "clockStore" | "storage">[],
+    ports: readonly HeldPort[],
+  ): ManagedNode[] {
+    const added = wanted.map(({ id, clockStore, storage }, index) => {
+      const { port } = ports[index]!;
+      this.#ports.set(id, ports[index]!);
+      const dataDir = this.#options.dataDirOf(id);
+      return new ManagedNode({ id, port, dataDir, clockStore, storage }, this);
+    });
+    for (const node of added) this.#nodes.set(node.id, node);
+    this.#nodesChanged();
+    return added;
+  }
+
+  forget(id: string): void {
+    this.#removed = [...new Set([...this.#removed, id])];
+    this.#nodes.delete(id);
+    this.#walls.delete(id);
+    this.#ports.get(id)?.release();
+    this.#ports.delete(id);
+    this.#nodesChanged();
+  }
+
+  /** Resolves when the node serves; rejects with LabError when it does not. */
+  async start(node: ManagedNode): Promise<void> {
+    if (this.#isClosed) {
+      throw new LabError("wrong_state", `${node.id} was not started: its cluster has ended.`);
+    }
+    this.#tellRoster();
+    await node.start(this.#commandFor(node));
+    this.#hasServed = true;
+  }
+
+  /** Sends a message to every running node. */
+  tellAll(message: LabToNode): void {
+    for (const node of this.#nodes.values()) node.send(message);
+  }
+
+  /** Sends the link settings to every node again. */
+  sendLinks(): void {
+    for (const node of this.#nodes.values()) this.#sendLinksOf(node);
+  }
+
+  /** Sends the message rules to every node again. */
+  sendRules(): void {
+    for (const node of this.#nodes.values()) this.#sendRulesOf(node);
+  }
+
+  /** Makes the node's wall clock wrong from now on, also in later processes. */
+  setWall(id: string, offset: number, driftPpm: number): void {
+    const node = this.get(id);
+    this.#walls.set(id, { offset, driftPpm, setAt: performance.now() });
+    this.#sendWallOf(node);
+  }
+
+  /** Resolves when all earlier messages to the running nodes are in force. A paused node gets them when it goes on. */
+  async fence(): Promise<void> {
+    const running = this.all().filter(({ status }) => status === "running");
+    await Promise.all(running.map((node) => node.fence()));
+  }
+
+  /** Ends every process: after flushing if possible, otherwise by a kill. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    // A process that survives even SIGKILL, because it waits for its disk, must not stop the others from ending.
+    await Promise.allSettled(
+      this.all().map(async (node) => {
+        if (node.pid === null) return;
+        if (node.status === "running") await node.stop(false, closeMs).catch(() => undefined);
+        if (node.pid !== null) await node.kill();
+      }),
+    );
+    for (const port of this.#ports.values()) port.release();
+    this.#ports.clear();
+    this.#guard.close();
+  }
+
+  onSpawned(node: ManagedNode): void {
+    this.#watch();
+    this.#options.links.senderStarted(node.id);
+    this.#sendLinksOf(node);
+    if (!this.#options.rules.isEmpty) this.#sendRulesOf(node);
+    this.#sendWallOf(node);
+    this.#options.onSpawned();
+  }
+
+  onReady(node: ManagedNode, life: number, pid: number): void {
+    const { id, clockStore } = node;
+    this.#sendLinksOf(node);
+    // Nodes that were down when another node was taken out are told now.
+    for (const gone of this.#removed) if (!this.#nodes.has(gone)) node.send({ kind: "evict", node: gone });
+    this.#options.recorder.lab("node-started", { node: id, pid, life, clockStore });
+  }
+
+  onMessage(node: ManagedNode, message: NodeToLab): void {
+    if (message.kind === "events") this.#options.recorder.accept(message.events);
+    if (message.kind === "links") this.#options.links.count(node.id, message.counts);
+    if (message.kind === "seen") this.#options.rules.count(node.id, message.seen);
+  }
+
+  onExit(node: ManagedNode, exit: NodeExit, expected: boolean): void {
+    const { recorder } = this.#options;
+    const life = node.life ?? newestLife(node.dataDir);
+    if (life !== null) recorder.catchUp(node.id, life);
+    recorder.lab("exited", { node: node.id, code: exit.code, signal: exit.signal, expected });
+    if (!expected) this.#options.onUnexpectedEnd(sentenceOf(node, exit), node.diskFaults.length > 0);
+    this.#watch();
+  }
+
+  onChange(): void {
+    this.#options.onChange();
+  }
+
+  /** The settings apply from the next start of the nodes on. `id` null means all nodes. */
+  startWith(id: string | null, change: Change): void {
+    const { quorum, ...others } = this.#changes.get(id) ?? { quorum: {} };
+    if (id === null) this.#changes.clear();
+    this.#changes.set(id, { ...others, ...change, quorum: { ...quorum, ...change.quorum } });
+  }
+
+  #nodesChanged(): void {
+    this.#tellRoster();
+    this.#options.links.setNodes([...this.#nodes.keys()]);
+    this.#options.onChange();
+  }
+
+  #tellRoster(): void {
+    const nodes = this.all().map(({ id, port, clockStore, storage }) => ({ id, port, clockStore, storage }));
+    const roster: Roster = { nodes, removed: [...this.#removed], lastNumber: this.#number };
+    const text = JSON.stringify(roster);
+    if (text === this.#roster) return;
+    this.#roster = text;
+    this.#options.onRoster(roster);
+  }
+
+  #sendLinksOf(node: ManagedNode): void {
+    node.send({ kind: "links", links: this.#options.links.outgoing(node.id) });
+  }
+
+  #sendRulesOf(node: ManagedNode): void {
+    node.send({ kind: "rules", ...this.#options.rules.of(node.id) });
+  }
+
+  #sendWallOf(node: ManagedNode): void {
+    const wall = this.#walls.get(node.id);
+    if (wall === undefined) return;
+    const { offset, driftPpm, setAt } = wall;
+    const drifted = ((performance.now() - setAt) * driftPpm) / 1e6;
+    node.send({ kind: "wall", offset: offset + drifted, driftPpm });
+  }
+
+  #watch(): void {
+    this.#guard.watch(this.all().flatMap((node) => node.pid ?? []));
+  }
+
+  #commandFor(node: ManagedNode): NodeCommand {
+    const { name, preset, workerEntry, ...rare } = this.#options.settings;
+    const changes = [this.#changes.get(null), this.#changes.get(node.id)];
+    const quorum = Object.assign({}, rare.quorum, ...changes.map((change) => change?.quorum)) as Quorum;
+    const virtualNodes =
+      changes.findLast((change) => change?.virtualNodes)?.virtualNodes ?? rare.virtualNodes;
+    const { gossip = true, membership, requestTimeoutMs, replication, merges = {} } = rare;
+    const seeds = this.all().filter((other) => other !== node);
+    return {
+      entry: workerEntry,
+      args: [
+        `--node-id=${node.id}`,
+        `--host=${loopback}`,
+        `--port=${node.port}`,
+        `--data-dir=${node.dataDir}`,
+        ...seeds.map((seed) => `--seed-node=${seed.address}`),
+        ...(this.#hasServed ? ["--existing-cluster"] : []),
+        `--preset=${preset}`,
+        `--n=${quorum.n}`,
+        `--r=${quorum.r}`,
+        `--w=${quorum.w}`,
+        `--virtual-nodes=${virtualNodes}`,
+        `--clock-store=${node.clockStore}`,
+        ...storageFlags(node.storage),
+        ...node.lastingFaults.map((fault) => `--disk-fault=${JSON.stringify(fault)}`),
+        `--cluster=${name}`,
+        `--gossip=${gossip}`,
+        ...(quorum.r + quorum.w > quorum.n ? [] : ["--allow-stale-reads"]),
+        ...(membership === undefined ? [] : [`--membership=${JSON.stringify(membership)}`]),
+        ...(replication === undefined ? [] : [`--replication=${JSON.stringify(replication)}`]),
+        ...Object.entries(merges).map(([name, path]) => `--merge=${name}=${path}`),
+        ...(requestTimeoutMs === undefined ? [] : [`--request-timeout=${requestTimeoutMs}`]),
+      ],
+      env: { ...sharedTime, LIGHTCONE_SECRET: this.#secret },
+    };
+  }
+}
+
+const storageFlags = (storage: StorageSettings) =>
+  (Object.keys(storageDefaults) as (keyof StorageSettings)[])
+    .filter((name) => storage[name] !== storageDefaults[name])
+    .map((name) => `--${name}=${storage[name]}`);
+
+function sentenceOf({ id }: ManagedNode, { code, signal, lastWords }: NodeExit): string {
+  if (signal !== null) return `${id} was ended by ${signal} from outside the lab.`;
+  if (code === 0) return `${id} ended by itself or was asked to from outside the lab.`;
+  return `${id} has failed: ${lastWords || `exit code ${code}`}`;
+}

@@ -1,0 +1,67 @@
+/** The commands for a node's storage: to look at it, and to break it on purpose. */
+import type { Handlers } from "../../../shared/contract/handlers.ts";
+import { LabError } from "../../../shared/contract/errors.ts";
+import { type NodeStorage, type StorageView, storageViewSchema } from "../../../shared/contract/storage.ts";
+import type { Cluster } from "../cluster.ts";
+import type { CommandContext } from "../commands.ts";
+import { listCopies } from "./disk-copies.ts";
+import { exchange, type ExchangeTarget } from "../exchange.ts";
+import { readRecords } from "./log-records.ts";
+import { readSetAside, readStorage } from "./storage-files.ts";
+
+const done: Record<string, never> = {};
+
+export function diskHandlers({ cluster }: CommandContext) {
+  return {
+    "node.storage": ({ node }) => storageOf(cluster(), node),
+    "node.records": ({ node: id, file, after, limit }) => {
+      const { dataDir, pid } = cluster().supervisor.get(id);
+      return readRecords({ dataDir, isRunning: pid !== null, file }, after ?? null, limit);
+    },
+    "disk.damage": async ({ node, damage }) => {
+      const { disks, undo } = cluster();
+      const { stands, undo: putRight } = await disks.damage(node, damage);
+      undo.push({
+        words: `Put ${damage.file} of ${node} right`,
+        now: `${damage.file} of ${node} is as it was`,
+        stands,
+        undo: putRight,
+      });
+      return done;
+    },
+    "disk.copy": async ({ node, label }) => ({ label: await cluster().disks.copy(node, label) }),
+    "disk.putBack": async ({ node, label }) => {
+      const { disks, undo, supervisor } = cluster();
+      const takeBack = await disks.putBack(node, label);
+      const { life } = supervisor.get(node);
+      undo.push({
+        words: `Give ${node} its newest disk back`,
+        now: `${node} has its newest disk back`,
+        // Once a process has run on the old disk, it is no longer the disk that was restored.
+        stands: () => {
+          const now = supervisor.has(node) ? supervisor.get(node) : null;
+          return now !== null && now.pid === null && now.life === life;
+        },
+        undo: takeBack,
+      });
+      return done;
+    },
+  } satisfies Partial<Handlers>;
+}
+
+/** A running node describes its storage itself. */
+async function storageOf({ supervisor }: Cluster, id: string): Promise<NodeStorage> {
+  const node = supervisor.get(id);
+  const place = supervisor.placeOf(node);
+  const copies = listCopies(node.dataDir);
+  if (node.status !== "running") return { ...readStorage(place), copies };
+  // Tables that were set aside belong to no store, so the node does not report them.
+  return { ...(await askForStorage(node)), setAside: readSetAside(place), copies };
+}
+
+async function askForStorage(node: ExchangeTarget): Promise<StorageView> {
+  const body = await exchange(node, { method: "GET", path: "/api/v1/storage" });
+  const view = storageViewSchema.safeParse(body);
+  if (view.success) return view.data;
+  throw new LabError("internal", `${node.id} told of its storage what this lab does not understand.`);
+}

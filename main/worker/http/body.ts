@@ -1,0 +1,152 @@
+/**
+ * Reads the bodies of requests: up to a limit, unpacked and decoded.
+ *
+ * Programs, editors and shells encode text in several ways. A body is decoded as it says (by its byte order mark,
+ * `Content-Encoding` and `charset`). If it cannot be read for certain, it is refused with a message that names the
+ * reason, and never guessed at.
+ */
+import { isAscii } from "node:buffer";
+import type { IncomingMessage } from "node:http";
+import { gunzipSync } from "node:zlib";
+import { decodeText, TextError } from "../../files/text.ts";
+import { HttpError, type RequestHead } from "./http.ts";
+import { uploads } from "../limits/uploads.ts";
+
+/**
+ * After a body was refused, how long the rest of it is read and thrown away, so that the client sees the answer before
+ * the connection is cut.
+ */
+const discardMs = 2_000;
+
+/** Length of the body as the request announces it. */
+export const announcedBytes = ({ headers }: IncomingMessage) => Number(headers["content-length"] ?? 0);
+
+/** Throws HttpError. */
+function textOf(request: RequestHead, bytes: Buffer): string {
+  const { charset, mark } = charsetOf(request);
+  if (charset !== null && !isAscii(bytes)) {
+    throw new HttpError("unsupported_encoding", `The body is said to be in ${charset}: send it in UTF-8.`);
+  }
+  try {
+    return decodeText(
+      mark === null || bytes.indexOf(mark) === 0 ? bytes : Buffer.concat([mark, bytes]),
+      "The body",
+    );
+  } catch (error) {
+    if (error instanceof TextError) throw new HttpError("bad_input", error.message);
+    throw error;
+  }
+}
+
+/**
+ * Reads the body as JSON; undefined when there is none. `expected` says what the body must look like. `bytesMax`
+ * limits both the bytes that are sent and the bytes that they unpack to. Throws HttpError.
+ */
+export async function readJson(
+  request: IncomingMessage,
+  bytesMax: number,
+  expected: string,
+): Promise<unknown> {
+  const isPacked = isGzip(request);
+  const sent = await readBytes(request, bytesMax);
+  const bytes = isPacked && sent.length > 0 ? unpack(sent, bytesMax) : sent;
+  const refusal = uploads.reserve(request, bytes.length);
+  if (refusal !== null) throw refusal;
+  return decodeJson(request, bytes, expected);
+}
+
+/** Like `readJson`, for a body that has arrived and is not packed. */
+export function decodeJson(request: RequestHead, bytes: Buffer, expected: string): unknown {
+  if (bytes.length === 0) return undefined;
+  const text = textOf(request, bytes);
+  if (text.trim() === "") return undefined;
+  try {
+    return JSON.parse(text) as unknown;
+  } catch {
+    throw new HttpError("bad_input", expected);
+  }
+}
+
+/**
+ * Refuses a body above the limit, or beyond the budget of all uploads: before reading it, or, if the request did not
+ * announce its length, while reading.
+ */
+export function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
+  const refusalAt = (bytes: number) => {
+    const refusal = bytes > bytesMax ? overLimit(bytesMax) : uploads.reserve(request, bytes);
+    if (refusal !== null) discard(request);
+    return refusal;
+  };
+  const early = refusalAt(announcedBytes(request));
+  if (early !== null) return Promise.reject(early);
+  return new Promise((resolve, reject) => {
+    let chunks: Buffer[] = [];
+    let size = 0;
+    const take = (chunk: Buffer) => {
+      size += chunk.length;
+      chunks.push(chunk);
+      const refusal = refusalAt(size);
+      if (refusal === null) return;
+      chunks = [];
+      request.off("data", take);
+      reject(refusal);
+    };
+    request.on("data", take);
+    request.on("end", () => resolve(chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)));
+    request.on("error", reject);
+    request.on("close", () => {
+      if (!request.complete) reject(new HttpError("bad_input", "The request ended before its body did."));
+    });
+  });
+}
+
+const overLimit = (bytesMax: number) =>
+  new HttpError("too_large", `The body is over the limit of ${bytesMax} bytes.`);
+
+function discard(request: IncomingMessage): void {
+  const timer = setTimeout(() => request.destroy(), discardMs);
+  timer.unref();
+  request.once("close", () => clearTimeout(timer));
+  request.resume();
+}
+
+/** Throws HttpError for a content encoding other than gzip. */
+function isGzip(request: IncomingMessage): boolean {
+  const coding = request.headers["content-encoding"]?.trim().toLowerCase() ?? "";
+  if (coding === "" || coding === "identity") return false;
+  if (coding === "gzip" || coding === "x-gzip") return true;
+  discard(request);
+  throw new HttpError(
+    "unsupported_encoding",
+    `The body is packed as ${coding}: send it as it is, or with Content-Encoding: gzip.`,
+    ["Accept-Encoding", "gzip, identity"],
+  );
+}
+
+function unpack(bytes: Buffer, bytesMax: number): Buffer {
+  try {
+    return gunzipSync(bytes, { maxOutputLength: bytesMax });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE") throw overLimit(bytesMax);
+    throw new HttpError(
+      "bad_input",
+      "The body is said to be packed with gzip and cannot be unpacked: it is cut short, damaged, or not packed.",
+    );
+  }
+}
+
+/** Byte order marks, for texts in UTF-16 whose charset names the byte order instead. */
+const marks: Readonly<Record<string, Buffer>> = {
+  "utf-16le": Buffer.from([0xff, 0xfe]),
+  "utf-16be": Buffer.from([0xfe, 0xff]),
+};
+
+/** `charset` is one that can only be read where it agrees with UTF-8; null for all others. */
+function charsetOf({ headers }: RequestHead): { charset: string | null; mark: Buffer | null } {
+  const [, named] = /;\s*charset\s*=\s*"?([^\s";]+)/i.exec(headers["content-type"] ?? "") ?? [];
+  if (named === undefined) return { charset: null, mark: null };
+  const charset = named.toLowerCase();
+  const mark = Object.hasOwn(marks, charset) ? marks[charset]! : null;
+  const isRead = mark !== null || ["utf-8", "utf8", "utf-16"].includes(charset);
+  return { charset: isRead ? null : charset, mark };
+}

@@ -1,0 +1,244 @@
+/**
+ * The node's HTTP side: a guard, and the two ways to answer.
+ *
+ * The guard keeps pages of other web sites away from the node. A browser always says where a page came from (Origin). A
+ * page that has pointed its own name to this machine is recognised by that name (Host). Programs such as curl send no
+ * Origin and are not affected.
+ */
+import type { IncomingMessage } from "node:http";
+import { isIP } from "node:net";
+import type { Duplex } from "node:stream";
+import { hostsNamedBy, isFrom, readAuthority } from "../../http/addressed.ts";
+import { allowing } from "../../http/methods.ts";
+import { isLoopback } from "../peers/address.ts";
+
+/** What is known of a request before its body is read. */
+export type RequestHead = Pick<IncomingMessage, "method" | "url" | "headers" | "socket">;
+
+/** What a request asks for. */
+export interface Target {
+  readonly path: string;
+  /** The part after the question mark. */
+  readonly query: string;
+}
+
+/** The part of a ServerResponse that an answer in one piece needs. */
+export interface Responder {
+  readonly destroyed: boolean;
+  writeHead(status: number, headers: string[]): unknown;
+  end(body: string | Buffer, encoding: "utf8"): unknown;
+}
+
+export type ErrorCode =
+  | "bad_input"
+  | "bad_quorum"
+  | "bad_context"
+  | "forbidden"
+  | "not_found"
+  | "refused"
+  | "no_such_member"
+  | "method_not_allowed"
+  | "request_timeout"
+  | "too_large"
+  | "unsupported_encoding"
+  | "upgrade_required"
+  | "not_implemented"
+  | "quorum_not_met"
+  | "unavailable"
+  | "leaving"
+  | "replaying"
+  | "timed_out"
+  | "not_leader"
+  | "compare_failed"
+  | "not_yet"
+  | "session_too_large"
+  | "bad_value"
+  | "busy"
+  | "out_of_memory"
+  | "internal";
+
+export const statusOf: Readonly<Record<ErrorCode, number>> = {
+  bad_input: 400,
+  bad_quorum: 400,
+  bad_context: 400,
+  forbidden: 403,
+  not_found: 404,
+  no_such_member: 404,
+  method_not_allowed: 405,
+  request_timeout: 408,
+  refused: 409,
+  too_large: 413,
+  unsupported_encoding: 415,
+  upgrade_required: 426,
+  internal: 500,
+  not_implemented: 501,
+  quorum_not_met: 503,
+  unavailable: 503,
+  leaving: 503,
+  replaying: 503,
+  timed_out: 504,
+  not_leader: 421,
+  compare_failed: 412,
+  not_yet: 503,
+  session_too_large: 400,
+  bad_value: 400,
+  busy: 503,
+  out_of_memory: 507,
+};
+
+/** An answer that is an error: `message` is one sentence that says what to do. */
+export class HttpError extends Error {
+  readonly code: ErrorCode;
+  readonly headers: readonly string[];
+  /** The code that the client sees; it may be more specific than the one that determines the status. */
+  readonly shown: string;
+  /** False when the request may have had an effect. */
+  readonly definite: boolean;
+  constructor(
+    code: ErrorCode,
+    message: string,
+    headers: readonly string[] = [],
+    shown: string = code,
+    definite = true,
+  ) {
+    super(message);
+    this.name = "HttpError";
+    this.code = code;
+    this.headers = headers;
+    this.shown = shown;
+    this.definite = definite;
+  }
+}
+
+export const notAllowed = (message: string, methods: readonly string[]) =>
+  new HttpError("method_not_allowed", message, ["Allow", allowing(methods)]);
+
+/** `definite` means that the operation certainly had no effect. */
+export const errorBody = (code: string, message: string, definite = true) => ({
+  error: { code, message: shortened(message, messageCharsMax), definite },
+});
+
+/** A message may quote the request, which can have megabytes. */
+const messageCharsMax = 2_000;
+
+/** Leaves out the middle of a longer text. */
+export const shortened = (text: string, charsMax: number): string =>
+  text.length <= charsMax
+    ? text
+    : `${text.slice(0, charsMax / 2)}…${text.slice(-charsMax / 2)}`.toWellFormed();
+
+export function sendJson(
+  response: Responder,
+  status: number,
+  body: unknown,
+  headers: readonly string[] = [],
+): void {
+  send(response, status, "application/json; charset=utf-8", `${JSON.stringify(body)}\n`, headers);
+}
+
+/** A longer text is sent as bytes, so that it waits for a slow client outside the heap. */
+const textCharsMax = 64 * 1024;
+
+/** Sends head and body in one write, when the body is a short text. Does nothing when the client has gone. */
+export function send(
+  response: Responder,
+  status: number,
+  contentType: string,
+  content: string | Buffer,
+  headers: readonly string[] = [],
+): void {
+  if (response.destroyed) return;
+  const body = typeof content === "string" && content.length > textCharsMax ? Buffer.from(content) : content;
+  response.writeHead(status, [
+    "Content-Type",
+    contentType,
+    "Content-Length",
+    String(Buffer.byteLength(body)),
+    "Cache-Control",
+    "no-store",
+    "X-Content-Type-Options",
+    "nosniff",
+    ...headers,
+  ]);
+  response.end(body, "utf8");
+}
+
+export function sendError(response: Responder, error: unknown): void {
+  if (error instanceof HttpError) {
+    sendJson(
+      response,
+      statusOf[error.code],
+      errorBody(error.shown, error.message, error.definite),
+      error.headers,
+    );
+  } else {
+    sendJson(
+      response,
+      500,
+      errorBody("internal", `The node failed at this request: ${String(error)}`, false),
+    );
+  }
+}
+
+/** Answers with an error where there is no response to send it with, and closes the connection. */
+export function refuseConnection(socket: Duplex, error: unknown): void {
+  const code = error instanceof HttpError ? error.code : "internal";
+  const body = JSON.stringify(errorBody(code, error instanceof Error ? error.message : String(error)));
+  if (socket.writable) {
+    socket.write(
+      `HTTP/1.1 ${statusOf[code]} Refused\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\nConnection: close\r\n\r\n${body}`,
+    );
+  }
+  closeConnection(socket);
+}
+
+/** Closing at once would reset the connection of a client that still sends, and it might lose the last answer. */
+const lingerMs = 2_000;
+
+/** Ends the node's side now, and closes the connection soon, whatever the client does. */
+export function closeConnection(socket: Duplex): void {
+  const timer = setTimeout(() => socket.destroy(), lingerMs).unref();
+  socket.once("close", () => clearTimeout(timer)).end();
+}
+
+/** Decides who may speak HTTP to the node. */
+export class Guard {
+  readonly #isPublic: boolean;
+  readonly #hosts: Set<string>;
+
+  /** `hosts` are further names of the node, besides those of this machine. */
+  constructor(isPublic: boolean, hosts: readonly string[]) {
+    this.#isPublic = isPublic;
+    this.#hosts = new Set(hosts.map((host) => readAuthority(host)?.name ?? host));
+  }
+
+  /** Throws HttpError "forbidden". */
+  check(request: RequestHead): void {
+    const { origin } = request.headers;
+    if (!this.#isPublic && !isLoopback(request.socket.remoteAddress ?? "")) {
+      throw new HttpError(
+        "forbidden",
+        "This node answers HTTP from its own machine only; start it with --http-public to open it.",
+      );
+    }
+    const hosts = hostsNamedBy(request);
+    const stranger = this.#isPublic ? undefined : hosts.find((host) => !this.#isKnown(host));
+    if (stranger !== undefined) {
+      throw new HttpError(
+        "forbidden",
+        `This node is not called ${stranger}; use its address. A proxy must send that address as the Host header (nginx: proxy_set_header Host localhost).`,
+      );
+    }
+    if (origin !== undefined && !(hosts.length > 0 && hosts.every((host) => isFrom(origin, host)))) {
+      throw new HttpError("forbidden", `A page from ${origin} may not use this node.`);
+    }
+  }
+
+  #isKnown(host: string): boolean {
+    if (this.#hosts.has(host)) return true;
+    const name = readAuthority(host)?.name;
+    const known = name !== undefined && (this.#hosts.has(name) || isLoopback(name) || isIP(name) !== 0);
+    if (known && this.#hosts.size < 1_000) this.#hosts.add(host);
+    return known;
+  }
+}

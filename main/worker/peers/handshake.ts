@@ -1,0 +1,158 @@
+/**
+ * How two nodes prove to each other that they belong to the same cluster, without the secret crossing the wire.
+ *
+ *   dialer                                acceptor
+ *     HELLO      who I am, nonce    →
+ *                                   ←       CHALLENGE  who I am, nonce
+ *     PROOF      HMAC(secret, …)    →
+ *                                   ←       WELCOME    HMAC(secret, …)     (or REFUSED at any point, with the reason)
+ *
+ * Each proof covers both nonces, both names, the cluster, the protocol version and the role, so it can neither be
+ * replayed on another connection nor reflected back. The dialer proves itself first, so a stranger who only connects
+ * gets nothing on which to test passwords. The messages that follow are neither encrypted nor signed: across an
+ * untrusted network, put the cluster into a private one.
+ *
+ * Source: the challenge-response scheme of ISO/IEC 9798-4 (mutual authentication with a keyed check function).
+ */
+import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
+import { z } from "zod";
+import { isNodeId, type NodeId } from "../../../shared/ids.ts";
+import { protocolVersion } from "../../../shared/store/replica/types.ts";
+import { type Agreement, agreement, disagreement } from "../../../shared/store/replication/agreement.ts";
+import { forms } from "../store/compact/forms.ts";
+
+/** The token of the HTTP upgrade that opens a peer connection. */
+export const peerUpgrade = "lightcone";
+export const peerPath = "/peer";
+/** Both sides give up a handshake that takes longer. */
+export const handshakeTimeoutMs = 2_000;
+/** Frames before the proof are small. */
+export const handshakeFrameBytesMax = 4096;
+
+/** How a node introduces itself. `instance` tells a node that has dialled itself from another node of the same name. */
+export interface Identity {
+  readonly node: NodeId;
+  readonly address: string;
+  readonly cluster: string;
+  readonly instance: string;
+  readonly agreement?: Agreement | undefined;
+}
+
+const nonce = z.string().regex(/^[0-9a-f]{64}$/);
+const identity = {
+  node: z.string().refine(isNodeId),
+  address: z.string().min(1).max(300),
+  cluster: z.string().min(1).max(100),
+  instance: z.string().min(1).max(100),
+  agreement: agreement.optional(),
+};
+/** Parsed first, before all fields that may differ between versions. */
+const versioned = z.object({ protocol: z.number().int() });
+const introduction = z.object({
+  protocol: z.literal(protocolVersion),
+  nonce,
+  /** How many forms of compact messages the node can read. Not `forms`: earlier releases mean another encoding by that. */
+  jsonForms: z.number().int().default(0),
+  /** Whether the node confirms what it receives (./incoming). Earlier releases do not. */
+  confirms: z.boolean().default(false),
+  ...identity,
+});
+const proof = z.object({ proof: z.string().regex(/^[0-9a-f]{64}$/) });
+const refusal = z.object({ refused: z.string().max(1000), instance: z.string().max(100).optional() });
+
+/** HELLO and CHALLENGE have the same shape. */
+export type Introduction = z.infer<typeof introduction>;
+
+export class HandshakeError extends Error {
+  /** Whether the other side gave this reason; then it is not told again. */
+  readonly byPeer: boolean;
+  /** `instance` of the other side, if it is known. */
+  readonly instance: string | undefined;
+  constructor(reason: string, byPeer = false, instance?: string) {
+    super(reason);
+    this.name = "HandshakeError";
+    this.byPeer = byPeer;
+    this.instance = instance;
+  }
+}
+
+/** The reason that two processes of one name give each other. */
+export const sameName = (node: NodeId) => `it calls itself ${node}, and so does this node`;
+
+export const wasMyself = "this node reached itself";
+
+export function introduce(me: Identity): Introduction {
+  return {
+    protocol: protocolVersion,
+    nonce: randomBytes(32).toString("hex"),
+    jsonForms: forms.length,
+    confirms: true,
+    ...me,
+  };
+}
+
+export const refuse = (reason: string, { instance }: Identity) => ({ refused: reason, instance });
+
+/** Checks a HELLO or CHALLENGE. Throws HandshakeError with the reason; both sides read it, so it names both. */
+export function readIntroduction(frame: unknown, me: Identity): Introduction {
+  throwIfRefused(frame);
+  const version = versioned.safeParse(frame);
+  if (!version.success) throw new HandshakeError("it does not speak the protocol of Lightcone nodes");
+  if (version.data.protocol !== protocolVersion) {
+    throw new HandshakeError(
+      `protocol version ${version.data.protocol} does not match version ${protocolVersion} of ${me.node}; run the same Lightcone on both`,
+    );
+  }
+  const parsed = introduction.safeParse(frame);
+  if (!parsed.success) throw new HandshakeError("its introduction is malformed");
+  const other = parsed.data;
+  if (other.cluster !== me.cluster) {
+    throw new HandshakeError(
+      `${other.node} belongs to cluster "${other.cluster}" and ${me.node} to cluster "${me.cluster}"`,
+    );
+  }
+  const differs = other.node === me.node ? null : disagreement(other, me);
+  if (differs !== null) throw new HandshakeError(differs);
+  if (other.node === me.node) {
+    const reason = other.instance === me.instance ? wasMyself : sameName(me.node);
+    throw new HandshakeError(reason, false, other.instance);
+  }
+  return other;
+}
+
+/** The frame with which `role` proves that it knows the secret. */
+export function prove(
+  secret: string,
+  role: "dialer" | "acceptor",
+  hello: Introduction,
+  challenge: Introduction,
+) {
+  const transcript = [role, ...fields(hello), ...fields(challenge)];
+  return { proof: createHmac("sha256", secret).update(JSON.stringify(transcript)).digest("hex") };
+}
+
+/** Throws HandshakeError unless the frame is exactly the expected proof. */
+export function checkProof(frame: unknown, expected: { readonly proof: string }): void {
+  throwIfRefused(frame);
+  const parsed = proof.safeParse(frame);
+  if (
+    !parsed.success ||
+    !timingSafeEqual(Buffer.from(parsed.data.proof, "hex"), Buffer.from(expected.proof, "hex"))
+  ) {
+    throw new HandshakeError("it does not know the cluster's secret");
+  }
+}
+
+function throwIfRefused(frame: unknown): void {
+  const parsed = refusal.safeParse(frame);
+  if (parsed.success) throw new HandshakeError(parsed.data.refused, true, parsed.data.instance);
+}
+
+const fields = (side: Introduction) => [
+  side.protocol,
+  side.cluster,
+  side.node,
+  side.address,
+  side.instance,
+  side.nonce,
+];

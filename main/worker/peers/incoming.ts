@@ -1,0 +1,124 @@
+/**
+ * The accepting side of a peer connection. Nothing is trusted before the handshake is over; after it, only messages
+ * from the node that proved its name are accepted.
+ *
+ * Whatever arrives is confirmed within a second, by one byte, so that the dialer can tell a connection that leads
+ * nowhere any more (./outgoing). Dialers of earlier releases ignore these bytes.
+ */
+import { Socket } from "node:net";
+import type { Duplex } from "node:stream";
+import type { Envelope } from "../../../shared/store/replica/types.ts";
+import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
+import { readEnvelopes } from "../store/compact/envelopes.ts";
+import { ItemReader } from "../store/compact/items.ts";
+import { encodeFrame, FrameDecoder } from "./frames.ts";
+import {
+  checkProof,
+  HandshakeError,
+  handshakeFrameBytesMax,
+  handshakeTimeoutMs,
+  type Identity,
+  introduce,
+  type Introduction,
+  peerUpgrade,
+  prove,
+  readIntroduction,
+  refuse,
+  wasMyself,
+} from "./handshake.ts";
+
+export interface IncomingOwner {
+  readonly identity: Identity;
+  readonly secret: string;
+  received(envelope: Envelope): void;
+  stranger(from: string, reason: string): void;
+  /** The dialer has proved that it is this process. */
+  welcomed?(dialer: Identity): void;
+}
+
+/** How long a refused stranger has to close the connection before it is cut. */
+const closeGraceMs = 500;
+const confirmAfterMs = 1_000;
+/** After this long without traffic, the operating system checks that the dialer's machine still exists. */
+const keepAliveMs = 30_000;
+const upgradeResponse = `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`;
+
+/** Serves one peer connection until it closes. `remote` is the address of the peer, `head` what it has sent already. */
+export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: IncomingOwner): void {
+  const me = owner.identity;
+  const challenge = introduce(me);
+  let decoder = new FrameDecoder(handshakeFrameBytesMax);
+  const items = new ItemReader();
+  let hello: Introduction | null = null;
+  let proved: string | null = null;
+  let confirming: NodeJS.Timeout | undefined;
+
+  const turnAway = (reason: string) => {
+    clearTimeout(timeout);
+    if (reason !== wasMyself) owner.stranger(hello === null ? remote : `${hello.node} at ${remote}`, reason);
+    socket.end(encodeFrame(refuse(reason, me)));
+    socket.removeListener("data", onData);
+    socket.resume();
+    setTimeout(() => socket.destroy(), closeGraceMs).unref();
+  };
+  const timeout = setTimeout(() => turnAway("it did not finish the handshake in time"), handshakeTimeoutMs);
+
+  const onFrame = (frame: unknown) => {
+    if (proved !== null) {
+      for (const envelope of Array.isArray(frame) ? readEnvelopes(items, frame) : [frame]) {
+        if (!isEnvelopeOf(envelope, proved))
+          throw new HandshakeError("it sent a malformed message, or one of another node");
+        owner.received(envelope);
+      }
+    } else if (hello === null) {
+      hello = readIntroduction(frame, me);
+      socket.write(encodeFrame(challenge));
+    } else {
+      checkProof(frame, prove(owner.secret, "dialer", hello, challenge));
+      clearTimeout(timeout);
+      socket.write(encodeFrame(prove(owner.secret, "acceptor", hello, challenge)));
+      if (decoder.pendingBytes > 0) throw new HandshakeError("it sent messages before it was welcome");
+      proved = hello.node;
+      decoder = new FrameDecoder();
+      owner.welcomed?.(hello);
+    }
+  };
+  const confirm = () => {
+    confirming = undefined;
+    if (socket.writable) socket.write(".");
+  };
+  const onData = (chunk: Buffer) => {
+    if (proved !== null) confirming ??= setTimeout(confirm, confirmAfterMs).unref();
+    try {
+      for (const frame of decoder.push(chunk)) onFrame(frame);
+    } catch (error) {
+      // The reason becomes part of a sentence, so it loses its full stop.
+      turnAway((error instanceof Error ? error.message : String(error)).replace(/\.$/, ""));
+    }
+  };
+  socket.on("error", () => socket.destroy());
+  socket.on("end", () => socket.end());
+  socket.on("close", () => clearTimeout(timeout));
+  if (socket instanceof Socket) socket.setKeepAlive(true, keepAliveMs);
+  socket.write(upgradeResponse);
+  if (head.length > 0) onData(head);
+  socket.on("data", onData);
+}
+
+/**
+ * Checks the fields that every handler relies on, and that the sender is the node that proved its name. Peers run the
+ * same version, so types cover the rest.
+ */
+function isEnvelopeOf(frame: unknown, node: string): frame is Envelope {
+  if (typeof frame !== "object" || frame === null) return false;
+  const { id, from, address, clock, body } = frame as Record<string, unknown>;
+  return (
+    from === node &&
+    typeof id === "string" &&
+    typeof address === "string" &&
+    isVectorClock(clock) &&
+    typeof body === "object" &&
+    body !== null &&
+    typeof (body as { kind?: unknown }).kind === "string"
+  );
+}

@@ -1,0 +1,346 @@
+/**
+ * One connection to one peer's address. It is dialled when there is something to send, goes through the handshake, and
+ * is dialled again when it breaks.
+ *
+ * A message handed to a connection leaves at once, waits for the handshake, or fails; it never waits for ever. When a
+ * peer refuses, is gone, turns out to be another node, or stops reading, its messages fail, and the owner hears
+ * `unreachable` once per turn, with the messages that never left. Messages that were written before a peer died may
+ * have arrived or not, as on any network. Those that the operating system had accepted are lost without notice.
+ *
+ * A machine that vanishes resets no connection, and the operating system keeps trying for a quarter of an hour. So a
+ * connection is dropped when the peer confirms nothing, when another node answers under its name, and when the owner
+ * knows better. Each dial looks the name up again.
+ */
+import { connect, type Socket } from "node:net";
+import type { MessageId, NodeId } from "../../../shared/ids.ts";
+import type { OutgoingMessage } from "../../../shared/store/replica/types.ts";
+import { parseAddress } from "./address.ts";
+import { writeEnvelope } from "../store/compact/envelopes.ts";
+import { ItemWriter } from "../store/compact/items.ts";
+import { encodeFrame, encodeJsonFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
+import {
+  checkProof,
+  HandshakeError,
+  handshakeFrameBytesMax,
+  handshakeTimeoutMs,
+  type Identity,
+  introduce,
+  type Introduction,
+  peerPath,
+  peerUpgrade,
+  prove,
+  readIntroduction,
+} from "./handshake.ts";
+
+export interface OutgoingOwner {
+  readonly identity: Identity;
+  readonly secret: string;
+  /** The peer has proved its identity, as `node`. */
+  connected(connection: Outgoing, node: NodeId): void;
+  /**
+   * These messages, and those that wait elsewhere for the handshake, will not arrive. `unreachable` follows, except for
+   * a message that is too large for a frame.
+   */
+  failed(connection: Outgoing, messages: readonly OutgoingMessage[]): void;
+  /**
+   * Called at most once per turn and node, even when nothing was waiting. `undelivered` messages were certainly not
+   * sent. `node` is their receiver: another node, which is well, may have taken over the address.
+   */
+  unreachable(connection: Outgoing, node: NodeId | null, undelivered: readonly MessageId[]): void;
+  /** The handshake failed with this error; a HandshakeError gives the reason. */
+  refused(connection: Outgoing, error: unknown): void;
+  wrote(bytes: number): void;
+}
+
+/** Number of bytes that may wait for a peer that does not read. */
+const queuedBytesMax = 16 * 1024 * 1024;
+/** Number of messages that may wait for a handshake. */
+const queuedMessagesMax = 10_000;
+/** After a failed dial, messages fail at once for this long, so that a busy node does not dial thousands of times. */
+const redialPauseMs = 50;
+/** How long a peer may take to confirm that something has arrived. */
+const confirmTimeoutMs = 5_000;
+const responseHeadBytesMax = 4096;
+
+const troubles: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "nothing listens there",
+  ENOTFOUND: "there is no host of that name",
+  EAI_AGAIN: "the name of the host cannot be looked up",
+  EHOSTUNREACH: "there is no route to that host",
+  ENETUNREACH: "there is no route to that host",
+  ETIMEDOUT: "it does not answer",
+  ECONNRESET: "it closed the connection",
+};
+
+type State = "idle" | "dialling" | "ready";
+
+export class Outgoing {
+  readonly address: string;
+  /** The node that last answered here; null when unknown. */
+  node: NodeId | null = null;
+  /** Why the last attempt to reach the address failed. */
+  trouble = "it does not answer";
+  readonly #owner: OutgoingOwner;
+  /** The process at the other end; null unless the connection is ready. */
+  #peer: Introduction | null = null;
+  /** Runs while something that was written is not confirmed. */
+  #unconfirmed: NodeJS.Timeout | undefined;
+  #state: State = "idle";
+  #socket: Socket | null = null;
+  #queue: OutgoingMessage[] = [];
+  /** Written but not yet taken by the operating system. */
+  #unflushed: OutgoingMessage[] = [];
+  /** Frames that this turn will send. */
+  #frames: Buffer[] = [];
+  /** Compact messages that follow those frames. Each connection begins without known names. */
+  #items = new ItemWriter();
+  /** How many forms of compact messages the peer can read. */
+  #forms = 0;
+  #redialAt = 0;
+  /** Messages that never left, by receiver, reported at the end of the turn; null when there is nothing to report. */
+  #undelivered: Map<NodeId | null, MessageId[]> | null = null;
+
+  constructor(address: string, owner: OutgoingOwner) {
+    this.address = address;
+    this.#owner = owner;
+  }
+
+  send(message: OutgoingMessage): void {
+    if (this.#state === "ready") {
+      this.#write(message);
+    } else if (this.#queue.length >= queuedMessagesMax) {
+      this.#fail([message]);
+    } else {
+      this.#queue.push(message);
+      this.dial();
+    }
+  }
+
+  /** Sends everything of this turn in one system call. */
+  flush(): void {
+    this.#frameItems();
+    const frames = this.#frames;
+    if (frames.length === 0 || this.#socket === null) return;
+    this.#frames = [];
+    this.#socket.write(frames.length === 1 ? frames[0]! : Buffer.concat(frames));
+    if (this.#socket.writableLength === 0) this.#unflushed = [];
+    if (this.#unconfirmed === undefined && this.#peer?.confirms) this.#awaitConfirmation(this.#socket);
+  }
+
+  /** The process at the other end; undefined unless the connection is open. */
+  get instance(): string | undefined {
+    return this.#peer?.instance;
+  }
+
+  /** Ends an open connection, so that the next message dials again. That says nothing about the peer. */
+  drop(): void {
+    if (this.#state !== "ready") return;
+    this.#socket!.destroy();
+    this.#owner.failed(this, this.#reset());
+  }
+
+  /** Does nothing when the connection is open or being opened. When it may not be opened now, waiting messages fail. */
+  dial(): void {
+    if (this.#state !== "idle") return;
+    const target = parseAddress(this.address);
+    if (target === null || performance.now() < this.#redialAt) {
+      this.#fail(this.#queue.splice(0));
+      return;
+    }
+    this.#state = "dialling";
+    const socket = connect({ ...target, noDelay: true });
+    this.#socket = socket;
+    const timeout = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
+    this.trouble = "it does not answer";
+    socket.on("error", ({ code, message }: NodeJS.ErrnoException) => {
+      this.trouble = troubles[code ?? ""] ?? message;
+      socket.destroy();
+    });
+    socket.on("close", () => {
+      clearTimeout(timeout);
+      if (this.#socket === socket) this.#end();
+    });
+    socket.on("drain", () => (this.#unflushed = []));
+    socket.once("connect", () => {
+      socket.write(
+        `GET ${peerPath} HTTP/1.1\r\nHost: ${this.address}\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`,
+      );
+      this.#shakeHands(socket, () => clearTimeout(timeout));
+    });
+  }
+
+  /** Drops the connection and the messages that wait. */
+  close(): void {
+    const socket = this.#socket;
+    this.#reset();
+    // Data that was written still leaves, because a graceful leave ends with messages.
+    socket?.destroySoon();
+  }
+
+  #awaitConfirmation(socket: Socket): void {
+    const giveUp = () => {
+      if (this.#unconfirmed === timer) socket.destroy();
+    };
+    // This process may have stood still itself, so it first reads what has arrived.
+    const timer = setTimeout(() => setImmediate(giveUp), confirmTimeoutMs).unref();
+    this.#unconfirmed = timer;
+  }
+
+  #stopWaiting(): void {
+    clearTimeout(this.#unconfirmed);
+    this.#unconfirmed = undefined;
+  }
+
+  #shakeHands(socket: Socket, done: () => void): void {
+    const me = this.#owner.identity;
+    const hello = introduce(me);
+    const decoder = new FrameDecoder(handshakeFrameBytesMax);
+    let head: Buffer | null = Buffer.alloc(0);
+    let challenge: Introduction | null = null;
+    const onFrame = (frame: unknown) => {
+      if (challenge === null) {
+        challenge = readIntroduction(frame, me);
+        socket.write(encodeFrame(prove(this.#owner.secret, "dialer", hello, challenge)));
+        return;
+      }
+      checkProof(frame, prove(this.#owner.secret, "acceptor", hello, challenge));
+      socket.removeListener("data", onData);
+      // From now on, the peer sends only confirmations.
+      socket.on("data", () => this.#stopWaiting());
+      done();
+      this.#items = new ItemWriter();
+      this.#forms = challenge.jsonForms;
+      this.#peer = challenge;
+      this.#ready(challenge.node);
+    };
+    const onData = (chunk: Buffer) => {
+      try {
+        let rest = chunk;
+        if (head !== null) {
+          const answer = readResponseHead((head = Buffer.concat([head, chunk])));
+          if (answer === null) return;
+          head = null;
+          socket.write(encodeFrame(hello));
+          rest = answer;
+        }
+        for (const frame of decoder.push(rest)) onFrame(frame);
+      } catch (error) {
+        this.trouble = error instanceof Error ? error.message : String(error);
+        this.#owner.refused(this, error);
+        socket.destroy();
+      }
+    };
+    socket.on("data", onData);
+  }
+
+  #ready(node: NodeId): void {
+    this.#state = "ready";
+    this.node = node;
+    this.#owner.connected(this, node);
+    for (const message of this.#queue.splice(0)) this.#write(message);
+    this.flush();
+  }
+
+  #write(message: OutgoingMessage): void {
+    const socket = this.#socket!;
+    const { node } = message.to;
+    if (node !== null && node !== this.node) return this.#misdirected(message, socket);
+    if (socket.writableLength > queuedBytesMax) {
+      this.trouble = "it does not read";
+      this.#fail([message]);
+      return;
+    }
+    if (this.#items.isFull) this.#frameItems();
+    if (!writeEnvelope(this.#items, message.envelope, this.#forms)) {
+      const frame = frameOf(message);
+      // The message is at fault and not the peer, so the peer must not be suspected for it.
+      if (frame === null) return this.#owner.failed(this, [message]);
+      this.#frameItems();
+      this.#add(frame);
+    }
+    this.#unflushed.push(message);
+  }
+
+  /** Another node answers here. Unless this is its own address, the name may soon lead to the right one. */
+  #misdirected(message: OutgoingMessage, socket: Socket): void {
+    this.trouble = `${this.node} answers there`;
+    this.#fail([message]);
+    if (this.#peer!.address === this.address) return;
+    this.#redialAt = performance.now() + redialPauseMs;
+    setImmediate(() => {
+      if (this.#socket === socket) this.drop();
+    });
+  }
+
+  #frameItems(): void {
+    if (this.#items.items.length > 0) this.#add(encodeJsonFrame(this.#items.take()));
+  }
+
+  #add(frame: Buffer): void {
+    this.#frames.push(frame);
+    this.#owner.wrote(frame.length);
+  }
+
+  #end(): void {
+    const never = this.#queue;
+    if (this.#state === "dialling") this.#redialAt = performance.now() + redialPauseMs;
+    this.#owner.failed(this, this.#reset());
+    this.#fail(never);
+  }
+
+  /** Returns the messages that were written, and may have left or not. */
+  #reset(): readonly OutgoingMessage[] {
+    const perhaps = this.#unflushed;
+    this.#stopWaiting();
+    this.#peer = null;
+    this.#state = "idle";
+    this.#socket = null;
+    this.#frames = [];
+    this.#items.take();
+    this.#queue = [];
+    this.#unflushed = [];
+    return perhaps;
+  }
+
+  /** Reports messages that will never leave. */
+  #fail(messages: readonly OutgoingMessage[]): void {
+    this.#owner.failed(this, messages);
+    const isFirst = this.#undelivered === null;
+    const undelivered = (this.#undelivered ??= new Map<NodeId | null, MessageId[]>());
+    if (messages.length === 0 && isFirst) undelivered.set(this.node, []);
+    for (const { to, envelope } of messages) {
+      const node = to.node ?? this.node;
+      const ids = undelivered.get(node);
+      if (ids === undefined) undelivered.set(node, [envelope.id]);
+      else ids.push(envelope.id);
+    }
+    if (!isFirst) return;
+    setImmediate(() => {
+      this.#undelivered = null;
+      for (const [node, ids] of undelivered) this.#owner.unreachable(this, node, ids);
+    });
+  }
+}
+
+/** Returns null for a message that is too large for a frame: many large siblings of one key, for example. */
+function frameOf(message: OutgoingMessage): Buffer | null {
+  try {
+    return encodeShortFrame(message.envelope);
+  } catch (error) {
+    if (error instanceof FrameError) return null;
+    throw error;
+  }
+}
+
+/**
+ * Returns what follows the head of an upgrade response; null while the head is incomplete. Throws when it is not an
+ * upgrade.
+ */
+function readResponseHead(bytes: Buffer): Buffer | null {
+  const end = bytes.indexOf("\r\n\r\n");
+  if (end === -1 && bytes.length < responseHeadBytesMax) return null;
+  if (!bytes.toString("latin1", 0, 12).startsWith("HTTP/1.1 101")) {
+    throw new HandshakeError("what answers there is not a Lightcone node");
+  }
+  return bytes.subarray(end + 4);
+}

@@ -1,0 +1,259 @@
+/**
+ * The node's side of the network. Messages of the core pass the lab's message rules, then the faults of their link,
+ * then the one connection to their address. Messages of peers arrive here too.
+ *
+ * Each node dials a connection of its own for sending, and only listens on those that it accepts. Two connections per
+ * pair cost little, and no pair has to agree on which of two simultaneous dials survives.
+ *
+ * A link's fault is known by the receiver's name, but a seed only by its address. So a message to a bare address waits
+ * for the handshake, which names the receiver, and only then passes the link: a cut also stops joins.
+ */
+import type { Duplex } from "node:stream";
+import type { LinkCounts, LinkSettings } from "../../../shared/contract/state.ts";
+import type { MessageId, NodeId } from "../../../shared/ids.ts";
+import type { Destination } from "../../../shared/store/membership/types.ts";
+import { aboutMessage } from "../../../shared/store/replica/describe.ts";
+import type { Envelope, OutgoingMessage } from "../../../shared/store/replica/types.ts";
+import type { ActiveRule } from "../../../shared/lab/network/rules.ts";
+import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.ts";
+import { acceptPeer } from "./incoming.ts";
+import { isOlder } from "./namesake.ts";
+import type { Travel } from "../../../shared/lab/network/pacer.ts";
+import { Links, type LossReason } from "./links.ts";
+import { Outgoing } from "./outgoing.ts";
+import { OutgoingRules } from "./rules.ts";
+
+export interface PeersOwner {
+  readonly identity: Identity;
+  readonly secret: string;
+  received(envelope: Envelope): void;
+  /** `undelivered` messages certainly never left. */
+  unreachable(to: Destination, undelivered: readonly MessageId[]): void;
+  /** `rule` is the name of the rule that dropped the message, if it has one. */
+  lost(
+    envelope: Envelope,
+    to: Destination,
+    reason: LossReason | "rule" | "unreachable",
+    rule?: string | null,
+  ): void;
+  /** How many messages of this node have matched each counting rule, by the rule's id. */
+  counted(seen: Readonly<Record<number, number>>): void;
+  stranger(from: string, reason: string): void;
+  /** An attempt to reach this destination has failed. `answered`: a node answers at this address now. */
+  silent(to: Destination, why: string): void;
+  answered(address: string, node: NodeId): void;
+  /** A peer refused this node; `reason` is for people to read. */
+  refused(address: string, reason: string): void;
+  /** Another process with this node's name answers at this address. */
+  namesake(address: string, isOlder: boolean): void;
+}
+
+/** A stranger that keeps connecting is reported at most this often. */
+const strangerRepeatMs = 5_000;
+
+export class Peers {
+  readonly counts = {
+    bytesSent: 0,
+    messagesSent: new Map<string, number>(),
+    messagesReceived: new Map<string, number>(),
+  };
+  readonly #owner: PeersOwner;
+  readonly #connections = new Map<string, Outgoing>();
+  /** Messages to a bare address wait here until the handshake tells which node it is. */
+  readonly #unnamed = new Map<string, OutgoingMessage[]>();
+  readonly #accepted = new Set<Duplex>();
+  readonly #rules: OutgoingRules<OutgoingMessage>;
+  readonly #links: Links<OutgoingMessage>;
+  readonly #touched = new Set<Outgoing>();
+  /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
+  readonly #own = new Set<string>();
+  readonly #said = new Map<string, number>();
+  #closed = false;
+
+  constructor(owner: PeersOwner, chance: () => number) {
+    this.#owner = owner;
+    const after = (ms: number, action: () => void) => {
+      const timer = setTimeout(() => {
+        action();
+        this.flush();
+      }, ms);
+      return () => clearTimeout(timer);
+    };
+    this.#rules = new OutgoingRules<OutgoingMessage>({
+      node: owner.identity.node,
+      after,
+      describe: ({ envelope: { body } }) => ({ kind: body.kind, key: aboutMessage(body).key }),
+      pass: (to, message) => this.#links.send(to, message),
+      dropped: (_, { to, envelope }, rule) => owner.lost(envelope, to, "rule", rule),
+      counted: (seen) => owner.counted(seen),
+    });
+    this.#links = new Links<OutgoingMessage>({
+      now: () => performance.now(),
+      after,
+      random: chance,
+      deliver: (_, message) => this.#write(message),
+      lost: (_, { to, envelope }, reason) => owner.lost(envelope, to, reason),
+    });
+  }
+
+  /** Takes the message over. It leaves with the next `flush`. */
+  send(message: OutgoingMessage): void {
+    const { to } = message;
+    if (this.#isOwn(to)) {
+      setImmediate(() => this.#owner.received(message.envelope));
+      return;
+    }
+    count(this.counts.messagesSent, message.envelope.body.kind);
+    const connection = this.#connection(to.address);
+    const node = to.node ?? connection.node;
+    if (node !== null) {
+      this.#rules.send(node, message);
+      return;
+    }
+    const waiting = this.#unnamed.get(to.address);
+    if (waiting === undefined) this.#unnamed.set(to.address, [message]);
+    else waiting.push(message);
+    connection.dial();
+  }
+
+  flush(): void {
+    for (const connection of this.#touched) connection.flush();
+    this.#touched.clear();
+  }
+
+  /** Takes over a connection that asked the HTTP server for an upgrade to a peer connection. */
+  accept(socket: Duplex, head: Buffer, remote: string): void {
+    this.#accepted.add(socket);
+    socket.once("close", () => this.#accepted.delete(socket));
+    acceptPeer(socket, head, remote, {
+      identity: this.#owner.identity,
+      secret: this.#owner.secret,
+      received: (envelope) => {
+        count(this.counts.messagesReceived, envelope.body.kind);
+        this.#owner.received(envelope);
+      },
+      welcomed: ({ node, instance }) => {
+        // A connection to another process of this node is from before its restart.
+        for (const connection of this.#connections.values()) {
+          if (connection.node === node && connection.instance !== instance) connection.drop();
+        }
+      },
+      stranger: (from, reason) => {
+        if (this.#isNews(`${remote.replace(/:\d+$/, "")} ${reason}`)) this.#owner.stranger(from, reason);
+      },
+    });
+  }
+
+  /** The node is dead, and may come back on another machine under the same name. */
+  dropConnectionsTo(node: NodeId): void {
+    // Not within the caller's step, because lost messages are events too.
+    setImmediate(() => {
+      for (const connection of this.#connections.values()) if (connection.node === node) connection.drop();
+    });
+  }
+
+  setLinks(settings: Readonly<Record<string, LinkSettings>>): void {
+    this.#links.apply(settings);
+    this.flush();
+  }
+
+  setTravel(travel: Travel | null): void {
+    this.#links.travel = travel;
+  }
+
+  setRules(rules: readonly ActiveRule[], clogged: readonly string[]): void {
+    this.#rules.apply(rules, clogged);
+    this.flush();
+  }
+
+  linkCounts(): Record<string, LinkCounts> {
+    return this.#links.counts();
+  }
+
+  /** Written messages still leave; nothing is reported any more. */
+  close(): void {
+    this.#closed = true;
+    this.flush();
+    this.#rules.close();
+    this.#links.close();
+    for (const connection of this.#connections.values()) connection.close();
+    for (const socket of this.#accepted) socket.destroy();
+  }
+
+  #isOwn({ address, node }: Destination): boolean {
+    return (node === null || node === this.#owner.identity.node) && this.#own.has(address);
+  }
+
+  #connection(address: string): Outgoing {
+    let connection = this.#connections.get(address);
+    if (connection === undefined) {
+      connection = new Outgoing(address, {
+        identity: this.#owner.identity,
+        secret: this.#owner.secret,
+        connected: (connection, node) => this.#connected(connection, node),
+        failed: (connection, messages) => this.#failed(connection, messages),
+        unreachable: (connection, node, undelivered) => {
+          if (this.#closed || this.#isOwn({ address, node })) return;
+          // A connection that is open to this node again has only been too slow, or was broken for a moment.
+          if (connection.instance === undefined || connection.node !== node)
+            this.#owner.silent({ address, node }, connection.trouble);
+          this.#owner.unreachable({ address, node }, undelivered);
+        },
+        refused: ({ address }, error) => this.#refused(address, error),
+        wrote: (bytes) => (this.counts.bytesSent += bytes),
+      });
+      this.#connections.set(address, connection);
+    }
+    return connection;
+  }
+
+  #write(message: OutgoingMessage): void {
+    const connection = this.#connection(message.to.address);
+    connection.send(message);
+    this.#touched.add(connection);
+  }
+
+  #connected({ address }: Outgoing, node: NodeId): void {
+    this.#own.delete(address);
+    this.#owner.answered(address, node);
+    const waiting = this.#unnamed.get(address) ?? [];
+    this.#unnamed.delete(address);
+    for (const { envelope } of waiting) this.#rules.send(node, { to: { node, address }, envelope });
+    this.flush();
+  }
+
+  #failed({ address }: Outgoing, messages: readonly OutgoingMessage[]): void {
+    const unnamed = this.#unnamed.get(address) ?? [];
+    this.#unnamed.delete(address);
+    if (this.#closed) return;
+    for (const { envelope, to } of [...messages, ...unnamed]) {
+      if (this.#isOwn(to)) this.#owner.received(envelope);
+      else this.#owner.lost(envelope, to, "unreachable");
+    }
+  }
+
+  #refused(address: string, error: unknown): void {
+    const reason = error instanceof Error ? error.message : String(error);
+    const byPeer = error instanceof HandshakeError && error.byPeer;
+    if (reason === wasMyself) this.#own.add(address);
+    const { node, instance } = this.#owner.identity;
+    if (!this.#closed && reason === wasMyself) this.#owner.answered(address, node);
+    if (!this.#closed && reason === sameName(node))
+      this.#owner.namesake(address, isOlder(error as HandshakeError, instance));
+    if (this.#closed || reason === wasMyself || !this.#isNews(`${address} ${reason}`)) return;
+    if (byPeer) this.#owner.refused(address, reason);
+    else this.#owner.stranger(address, reason);
+  }
+
+  #isNews(what: string): boolean {
+    const now = performance.now();
+    if (now - (this.#said.get(what) ?? -strangerRepeatMs) < strangerRepeatMs) return false;
+    if (this.#said.size > 1_000) this.#said.clear();
+    this.#said.set(what, now);
+    return true;
+  }
+}
+
+function count(counts: Map<string, number>, kind: string): void {
+  counts.set(kind, (counts.get(kind) ?? 0) + 1);
+}

@@ -1,0 +1,68 @@
+/**
+ * The fast path: answers plain requests for keys without Node's HTTP server.
+ *
+ * That server makes two streams and a dozen events for each request, which takes longer than the replication of a put.
+ * So each connection begins here, and stays as long as its requests are plain and correct. At the first other request
+ * it goes to Node's server for good. Both ways share the guard, the checks of a request and the text of its answer, so
+ * a client cannot tell them apart.
+ */
+import type { Server } from "node:http";
+import type { Socket } from "node:net";
+import { decodeJson } from "../../http/body.ts";
+import type { DataRequest } from "../../../../shared/store/replica/asked-detail.ts";
+import { parseDataRequest } from "../data-request.ts";
+import { runData } from "../data-routes.ts";
+import { type Guard, sendError } from "../../http/http.ts";
+import { type Service, targetOf } from "../routes.ts";
+import { Connection, type ConnectionOwner } from "./connection.ts";
+
+type Served = Pick<Service, "data" | "awake">;
+
+/** Takes the new connections of the server. The returned function closes those that are still on the fast path. */
+export function addFastPath(server: Server, service: Served, guard: Guard): () => void {
+  const listeners = server.listeners("connection") as ((socket: Socket) => void)[];
+  const sockets = new Set<Socket>();
+  /** A connection is announced again after each offer to upgrade that was ignored (../../../http/upgrades). */
+  const handedOver = new WeakSet<Socket>();
+  const serve = (socket: Socket) => listeners.forEach((listener) => listener.call(server, socket));
+  const owner: ConnectionOwner = {
+    idleMs: server.keepAliveTimeout,
+    arrivalMs: server.requestTimeout,
+    take(socket, { method, url, headers }, body, responder) {
+      if (service.awake() !== undefined) return false;
+      const request = { method, url, headers, socket };
+      let asked: DataRequest;
+      try {
+        guard.check(request);
+        const json = method === "GET" ? undefined : decodeJson(request, body, "");
+        asked = parseDataRequest(targetOf(request), request, json, service.data);
+      } catch {
+        return false; // Node's server meets the same error, and answers it.
+      }
+      try {
+        runData(service.data, asked, responder);
+      } catch (error) {
+        sendError(responder, error);
+        // An answer that still comes must not be taken for that of the next request.
+        socket.destroySoon();
+      }
+      return true;
+    },
+    handOver(socket) {
+      sockets.delete(socket);
+      handedOver.add(socket);
+      serve(socket);
+      socket.resume();
+    },
+    refuse: (socket, code) => server.emit("clientError", Object.assign(new Error(code), { code }), socket),
+  };
+  server.removeAllListeners("connection").on("connection", (socket: Socket) => {
+    if (handedOver.has(socket)) return serve(socket);
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket));
+    void new Connection(socket, owner);
+  });
+  return () => {
+    for (const socket of sockets) socket.destroy();
+  };
+}

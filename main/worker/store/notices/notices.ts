@@ -1,0 +1,79 @@
+/**
+ * Decides what a running node says: one line for each event of ./event-lines, and one for each new thing that it waits
+ * for.
+ *
+ * A link that flaps must not flood the log. So each subject gets a few lines a minute. Of further lines, only the last
+ * is printed, when the minute is over: the log always ends with what is true now.
+ */
+import type { Replica } from "../../../../shared/store/replica/replica.ts";
+import type { Emitted } from "../../../../shared/store/replica/types.ts";
+import { inFull } from "../../http/probes.ts";
+import { lineOfEvent } from "./event-lines.ts";
+
+const windowMs = 60_000;
+const linesPerWindow = 8;
+/** Every start is not ready for a moment. That is worth a line only when it lasts. */
+const patienceMs = 5_000;
+
+interface Window {
+  readonly until: number;
+  count: number;
+  last: string;
+}
+
+type Watched = Pick<Replica, "waitsFor" | "obstacles">;
+
+export class Notices {
+  readonly #node: string;
+  readonly #tell: (sentence: string) => void;
+  readonly #windows = new Map<string, Window>();
+  /** The waits that were printed, with the time at which each was last seen. */
+  readonly #waits = new Map<string, number>();
+  #notReadySince: number | null = null;
+  #hasSaidNotReady = false;
+
+  constructor(node: string, tell: (sentence: string) => void) {
+    this.#node = node;
+    this.#tell = tell;
+  }
+
+  observe(event: Emitted, now: number): void {
+    const line = lineOfEvent(event, this.#node);
+    if (line === null) return;
+    const { subject, text } = line;
+    if (subject === undefined) return this.#tell(text);
+    let window = this.#windows.get(subject);
+    if (window === undefined)
+      this.#windows.set(subject, (window = { until: now + windowMs, count: 0, last: "" }));
+    if (text === window.last) return;
+    window.last = text;
+    window.count += 1;
+    if (window.count <= linesPerWindow) this.#tell(text);
+  }
+
+  /** To be called a few times a second. */
+  look({ waitsFor, obstacles }: Watched, now: number): void {
+    this.endWindows(now);
+    this.#notReadySince = obstacles.length === 0 ? null : (this.#notReadySince ?? now);
+    const isLate = now - (this.#notReadySince ?? now) >= patienceMs;
+    const reasons = isLate
+      ? obstacles.map((obstacle) => `${this.#node} is not ready. ${inFull(obstacle)}`)
+      : [];
+    for (const sentence of [...waitsFor, ...reasons]) {
+      if (!this.#waits.has(sentence)) this.#tell(sentence);
+      this.#waits.set(sentence, now);
+    }
+    for (const [sentence, seenAt] of this.#waits) if (now - seenAt >= windowMs) this.#waits.delete(sentence);
+    if (this.#hasSaidNotReady && obstacles.length === 0) this.#tell(`${this.#node} is ready.`);
+    this.#hasSaidNotReady = isLate;
+  }
+
+  /** Prints the lines that were held back in windows that are over at this time. */
+  endWindows(now: number): void {
+    for (const [subject, { until, count, last }] of this.#windows) {
+      if (now < until) continue;
+      this.#windows.delete(subject);
+      if (count > linesPerWindow) this.#tell(`${last} (The last of ${count} changes within a minute.)`);
+    }
+  }
+}

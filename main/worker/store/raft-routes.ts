@@ -1,0 +1,152 @@
+/** `POST /api/v1/transaction`, and the operator's routes under `/api/v1/raft`. */
+import type { IncomingMessage } from "node:http";
+import { z } from "zod";
+import { isNodeId, keyBytesMax, type NodeId, type RequestId, valueBytesMax } from "../../../shared/ids.ts";
+import type { StrongAsk } from "../../../shared/store/replica/types.ts";
+import type { CallOutcome } from "../../../shared/store/tables/runtime.ts";
+import type { Step, TransactionResult } from "../../../shared/store/strong/operations.ts";
+import { readJson } from "../http/body.ts";
+import { callError } from "./call-errors.ts";
+import { bodyBytesMax, tokenOf } from "./data-request.ts";
+import { HttpError } from "../http/http.ts";
+import type { Answer } from "../pending.ts";
+import { raftStatus } from "./raft-view.ts";
+import type { Subject } from "./views.ts";
+
+export type RunStrong = (asked: StrongAsk, token: string | undefined, answer: Answer<CallOutcome>) => void;
+
+interface RaftService {
+  readonly subject: Subject;
+  readonly strong: RunStrong;
+}
+
+type Route = (service: RaftService, query: URLSearchParams, request: IncomingMessage) => unknown;
+
+const stepsMax = 128;
+
+const text = (bytesMax: number) =>
+  z
+    .string()
+    .refine((given) => Buffer.byteLength(given) <= bytesMax, `has more than ${bytesMax} bytes of UTF-8`);
+const key = text(keyBytesMax).min(1);
+const value = text(valueBytesMax);
+const node = z.custom<NodeId>((given) => typeof given === "string" && isNodeId(given), "must be a node id");
+const group = z.int().min(0).default(0);
+
+const step = z
+  .union(
+    [z.strictObject({ get: key }), z.strictObject({ put: key, value }), z.strictObject({ delete: key })],
+    'must be {"get": key}, {"put": key, "value": text} or {"delete": key}',
+  )
+  .transform((given): Step => {
+    if ("put" in given) return { kind: "put", key: given.put, value: given.value };
+    return "get" in given ? { kind: "get", key: given.get } : { kind: "delete", key: given.delete };
+  });
+const comparison = z.union(
+  [z.strictObject({ key, value: value.nullable() }), z.strictObject({ key, version: z.int().min(0) })],
+  'must have "key", and either "value" or "version"',
+);
+const steps = z.array(step).max(stepsMax).default([]);
+const transactionBody = z.strictObject({
+  compare: z.array(comparison).max(stepsMax).default([]),
+  success: steps,
+  failure: steps,
+});
+
+/** Rejects with HttpError. */
+export function askStrong(
+  run: RunStrong,
+  asked: StrongAsk,
+  token?: string,
+): Promise<Extract<CallOutcome, { ok: true }> & { readonly id: RequestId }> {
+  return new Promise((resolve, reject) =>
+    run(asked, token, (outcome, id) =>
+      outcome.ok ? resolve({ ...outcome, id }) : reject(callError(outcome.error)),
+    ),
+  );
+}
+
+export async function readBody<Body>(
+  request: IncomingMessage,
+  schema: z.ZodType<Body>,
+  example: string,
+): Promise<Body> {
+  const expected = `The body must be like ${example}.`;
+  const parsed = schema.safeParse((await readJson(request, bodyBytesMax, expected)) ?? {});
+  if (parsed.success) return parsed.data;
+  const { path, message } = parsed.error.issues[0]!;
+  throw new HttpError(
+    "bad_input",
+    `${expected} ${path.length === 0 ? "" : `${path.join(".")}: `}${message}.`,
+  );
+}
+
+const transaction: Route = async ({ strong }, _query, request) => {
+  const example = `{"compare": [{"key": "a", "value": "1"}], "success": [{"put": "b", "value": "2"}], "failure": [{"get": "a"}]}`;
+  const body = await readBody(request, transactionBody, example);
+  const { result, index, repeated, id } = await askStrong(
+    strong,
+    { kind: "transaction", ...body },
+    tokenOf(request),
+  );
+  return { ...(result as TransactionResult), index, repeated, request_id: id };
+};
+
+const takeOver: Route = async ({ subject, strong }) => {
+  const { result } = await askStrong(strong, { kind: "take-over" });
+  return { node_id: subject.node, rows_taken_over: result };
+};
+
+/** A route that steers Raft, and answers with the state after that. */
+function steering<Body>(schema: z.ZodType<Body>, example: string, asked: (body: Body) => StrongAsk): Route {
+  return async ({ subject, strong }, _query, request) => {
+    await askStrong(strong, asked(await readBody(request, schema, example)));
+    return raftStatus(subject);
+  };
+}
+
+const recoverBody = z.strictObject({ accept_data_loss: z.boolean().default(false) });
+
+/** Without consent, the error says what a recovery would do. */
+const recover: Route = async ({ subject, strong }, _query, request) => {
+  const body = await readBody(request, recoverBody, `{"accept_data_loss": true}`);
+  if (body.accept_data_loss) {
+    const { result } = await askStrong(strong, { kind: "recover" });
+    return { ...raftStatus(subject), recovery: result };
+  }
+  const plan = await new Promise<string>((resolve) =>
+    strong({ kind: "recover", isDryRun: true }, undefined, (outcome) =>
+      resolve(outcome.ok ? (outcome.result as string) : outcome.error.message),
+    ),
+  );
+  throw new HttpError(
+    "bad_input",
+    `This was a dry run. To recover, send {"accept_data_loss": true}: strong writes that no node in reach has will be lost. The result would be: ${plan}`,
+  );
+};
+
+export const raftRoutes: Readonly<Record<string, Readonly<Record<string, Route>>>> = {
+  "/api/v1/transaction": { POST: transaction },
+  "/api/v1/raft": { GET: ({ subject }) => raftStatus(subject) },
+  "/api/v1/raft/transfer": {
+    POST: steering(z.strictObject({ group, to: node }), `{"to": "node-2"}`, (body) => ({
+      kind: "transfer",
+      ...body,
+    })),
+  },
+  "/api/v1/raft/voters": {
+    POST: steering(
+      z.strictObject({ group, nodes: z.array(node).min(1).max(9).nullable() }),
+      `{"nodes": ["node-1", "node-2", "node-3"]}, or {"nodes": null} to let the cluster choose`,
+      (body) => ({ kind: "voters", ...body }),
+    ),
+  },
+  "/api/v1/raft/campaign": {
+    POST: steering(z.strictObject({ group }), `{"group": 0}, or empty`, (body) => ({
+      kind: "campaign",
+      ...body,
+    })),
+  },
+  "/api/v1/raft/recover": { POST: recover },
+  "/api/v1/raft/take-over": { POST: takeOver },
+};

@@ -1,0 +1,102 @@
+/** Everything that the HTTP API needs from a node, bound to the node's parts. */
+import { isStrongKey } from "../../../shared/store/replication/strong-settings.ts";
+import type { OperationOutcome } from "../../../shared/store/replication/types.ts";
+import type { Schema } from "../../../shared/node/tables/schema.ts";
+import type { Host } from "../host.ts";
+import { limitMetrics, type Limits } from "../limits/metrics.ts";
+import { OperationMetrics, renderNodeMetrics, type ReplicationMetrics } from "./node-metrics.ts";
+import type { NodeStorage } from "../node-storage.ts";
+import type { Peers } from "../peers/peers.ts";
+import { raftMetrics } from "./raft-metrics.ts";
+import type { Service } from "./routes.ts";
+import type { Seeds } from "../peers/seeds.ts";
+import { storageMetrics } from "./storage-metrics.ts";
+import { storageService } from "./storage-view.ts";
+import { Tokens } from "./tokens.ts";
+import { statusesOf, type Subject } from "./views.ts";
+
+export interface ServiceParts {
+  readonly subject: Subject;
+  readonly host: Host;
+  readonly peers: Peers;
+  readonly seeds: Seeds;
+  readonly storage: NodeStorage;
+  readonly limits: Limits;
+  readonly schema: Schema;
+  readonly snapshots: Service["snapshots"];
+  readonly replication: ReplicationMetrics;
+  readonly show: Service["data"]["show"];
+  /** POST /gossip/leave. */
+  leave(): void;
+}
+
+export function serviceOf(parts: ServiceParts): Service {
+  const { subject, host, peers, seeds, storage, schema, replication, show } = parts;
+  const operations = new OperationMetrics();
+  const { options, replica } = subject;
+  const { store } = storage;
+  const isAlone = () => replica.members().length === 1;
+  return {
+    subject,
+    data: {
+      tokens: new Tokens(options.cluster, options.secret),
+      replicas: options.n,
+      isStrong: (key) => isStrongKey(options.replication.consistency ?? "eventual", key),
+      run: (request, reply) => {
+        const start = performance.now();
+        host.request(request, (outcome, id) => {
+          operations.observe(request.op, outcome, performance.now() - start);
+          reply(isAlone() ? explained(outcome, seeds) : outcome, id);
+        });
+      },
+      show,
+    },
+    act: (act, answer) => host.act(act, answer),
+    call: (call, answer) => host.call(call, answer),
+    strong: (asked, token, answer) => host.strong(asked, token, answer),
+    tables: {
+      tables: store.tables,
+      get position() {
+        return store.log.last;
+      },
+      modules: schema.modules,
+    },
+    storage: storageService(subject, host, storage),
+    snapshots: parts.snapshots,
+    join: (address) => {
+      seeds.add(address);
+      host.input({ kind: "join", addresses: [address] });
+    },
+    leave: () => parts.leave(),
+    evict: (node) => host.input({ kind: "evict", node }),
+    compare: (peer) => host.compare(peer),
+    awake: () => host.awake(),
+    metrics: () =>
+      renderNodeMetrics(
+        operations,
+        replication,
+        [...storageMetrics(storage), ...raftMetrics(replica.strong.groups), ...limitMetrics(parts.limits)],
+        {
+          ...store.counts,
+          ...host.counts,
+          ...peers.counts,
+          members: statusesOf(subject),
+          links: peers.linkCounts(),
+          keys: replica.keys.size,
+          conflicts: replica.conflicts().length,
+          hints: replica.hints().map(({ target, keys }) => [target, keys]),
+          rumours: replica.rumours().length,
+          localHealth: replica.localHealth,
+          incarnation: replica.incarnation,
+        },
+      ),
+  };
+}
+
+/** Adds an explanation when too few nodes are there and a seed address does not answer. */
+function explained(outcome: OperationOutcome, { trouble }: Seeds): OperationOutcome {
+  if (outcome.ok || trouble === "") return outcome;
+  const { error } = outcome;
+  const isForWantOfNodes = error.code === "quorum_not_met" || error.code === "unavailable";
+  return isForWantOfNodes ? { ok: false, error: { ...error, message: error.message + trouble } } : outcome;
+}

@@ -1,0 +1,65 @@
+/** How long the lab waits for a node that starts. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { ManagedNode } from "../../../../main/lab/processes/managed-node.ts";
+import type { ProcessHost } from "../../../../main/lab/processes/process-host.ts";
+import type { NodeToLab } from "../../../../main/worker/control.ts";
+import { storageDefaults } from "../../../../shared/contract/storage.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+function starting() {
+  let tell: ((message: NodeToLab) => void) | undefined;
+  const host: ProcessHost = {
+    start(_command, onMessage, onExit) {
+      tell = onMessage;
+      return {
+        pid: 1,
+        send: () => {},
+        signal: (signal) => onExit({ code: null, signal, lastWords: "" }),
+        freeze: async () => {},
+        thaw: async () => {},
+        isFrozen: async () => false,
+      };
+    },
+  };
+  const place = {
+    id: "node-1",
+    port: 1,
+    dataDir: "d",
+    clockStore: "sqlite",
+    storage: storageDefaults,
+  } as const;
+  const node = new ManagedNode(place, {
+    host,
+    onSpawned: () => {},
+    onMessage: () => {},
+    onReady: () => {},
+    onExit: () => {},
+    onChange: () => {},
+  });
+  const end = node.start({ entry: "", args: [], env: {} }).then(
+    () => "ready",
+    (error: Error) => error.message,
+  );
+  return { node, end, tell: (message: NodeToLab) => tell?.(message) };
+}
+
+it("is over after a long silence", async () => {
+  const { node, end } = starting();
+  await vi.advanceTimersByTimeAsync(14_900);
+  expect(node.status).toBe("starting");
+  await vi.advanceTimersByTimeAsync(200);
+  expect(await end).toMatch(/was not ready within 15 s/);
+});
+
+it("goes on as long as the node says that it is at work", async () => {
+  const { node, end, tell } = starting();
+  for (let second = 0; second < 60; second++) {
+    await vi.advanceTimersByTimeAsync(1_000);
+    tell({ kind: "starting" });
+  }
+  expect(node.status).toBe("starting");
+  tell({ kind: "ready", life: 1, pid: 1 });
+  expect(await end).toBe("ready");
+});

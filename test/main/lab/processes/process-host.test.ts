@@ -1,0 +1,122 @@
+/** Real processes behind the lab's few verbs: by this machine's own ways, and by those of Windows, which work here too. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
+import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import {
+  childProcessHost,
+  isStopped,
+  type NodeExit,
+  type NodeProcess,
+} from "../../../../main/lab/processes/process-host.ts";
+import type { NodeToLab } from "../../../../main/worker/control.ts";
+import { workerEntry } from "../../../entries.ts";
+import { eventually } from "../running-lab.ts";
+import { temporaryDir } from "../temporary.ts";
+
+let running: NodeProcess | undefined;
+afterEach(() => running?.signal("SIGKILL"));
+
+function start(platform: string, entry: string, args: readonly string[] = []) {
+  const messages: NodeToLab[] = [];
+  const { promise: exit, resolve } = Promise.withResolvers<NodeExit>();
+  const process = childProcessHost(platform).start(
+    { entry, args, env: {} },
+    (message) => void messages.push(message),
+    resolve,
+  );
+  running = process;
+  return { process, messages, exit };
+}
+
+/** A program of one line. */
+function program(text: string): string {
+  const path = join(temporaryDir(), "program.mjs");
+  writeFileSync(path, text);
+  return path;
+}
+
+describe("how a process has ended", () => {
+  const cases = [
+    ["linux", "process.exit(1)", { code: 1, signal: null }],
+    [
+      "linux",
+      'process.kill(process.pid, "SIGKILL"); setInterval(() => {}, 1000)',
+      { code: null, signal: "SIGKILL" },
+    ],
+    ["win32", "process.exit(1)", { code: null, signal: "SIGKILL" }],
+    ["win32", "process.exit(3)", { code: 3, signal: null }],
+    ["win32", 'console.error("The disk is full."); process.exit(1)', { code: 1, signal: null }],
+  ] as const;
+
+  // Windows has no signal to report, whatever it is asked as.
+  it.each(cases.filter(([platform]) => platform === "win32" || process.platform !== "win32"))(
+    "on %s, by %s",
+    async (platform, text, expected) => {
+      expect(await start(platform, program(text)).exit).toMatchObject(expected);
+    },
+  );
+});
+
+it.skipIf(process.platform === "win32")("on macOS the application's helper runs the nodes", async () => {
+  const helper = join(temporaryDir(), "helper");
+  writeFileSync(helper, "#!/bin/sh\necho 'The helper.' >&2\nexit 3\n", { mode: 0o755 });
+  Object.defineProperty(process, "helperExecPath", { value: helper, configurable: true });
+  onTestFinished(() => void Reflect.deleteProperty(process, "helperExecPath"));
+  const entry = program("process.exit(0)");
+  expect(await start("darwin", entry).exit).toMatchObject({ code: 3, lastWords: "The helper." });
+  expect(await start("linux", entry).exit).toMatchObject({ code: 0 });
+});
+
+it("on macOS a command of the application, which is told of no helper, runs the nodes itself", async () => {
+  Object.defineProperty(process, "helperExecPath", { value: "", configurable: true });
+  onTestFinished(() => void Reflect.deleteProperty(process, "helperExecPath"));
+  expect(await start("darwin", program("process.exit(0)")).exit).toMatchObject({ code: 0 });
+});
+
+describe("a process that cannot be started ends with the reason", () => {
+  it("when the system refuses at once", async () => {
+    const { lastWords } = await start(process.platform, program(""), ["a\0b"]).exit;
+    expect(lastWords).toMatch(/^Its process cannot be started: .*null bytes/);
+  });
+
+  it.skipIf(process.platform === "win32")("when the program may not be run", async () => {
+    Object.defineProperty(process, "helperExecPath", { value: program(""), configurable: true });
+    onTestFinished(() => void Reflect.deleteProperty(process, "helperExecPath"));
+    const { lastWords } = await start("darwin", program("")).exit;
+    expect(lastWords).toMatch(/^Its process cannot be started: .*EACCES/);
+  });
+
+  it("when Lightcone's files are gone", async () => {
+    const { lastWords } = await start(process.platform, join(temporaryDir(), "worker.js")).exit;
+    expect(lastWords).toMatch(
+      /^Lightcone was moved, updated or deleted while it ran \(.*worker\.js is missing\)/,
+    );
+  });
+});
+
+describe.each([...new Set(["win32", process.platform])])(
+  "a node that is paused by the ways of %s",
+  (platform) => {
+    it("does nothing from then on, until it is resumed", async () => {
+      const dataDir = temporaryDir();
+      const args = ["--node-id=node-1", `--data-dir=${dataDir}`, "--port=0", "--gossip=false"];
+      const { process, messages } = start(platform, workerEntry, args);
+      await eventually(() => expect(messages.map(({ kind }) => kind)).toContain("ready"));
+      await process.freeze();
+      const before = messages.length;
+      process.send({ kind: "fence", number: 7 });
+      await wait(300);
+      expect(messages).toHaveLength(before);
+      await process.thaw();
+      await eventually(() => expect(messages).toContainEqual({ kind: "fence", number: 7 }));
+    });
+  },
+);
+
+it.skipIf(process.platform === "win32")("a stopped process is known by ps, too", async () => {
+  const { process } = start("linux", program("setInterval(() => {}, 1000)"));
+  expect(await isStopped(process.pid)).toBe(false);
+  await process.freeze();
+  expect(await isStopped(process.pid)).toBe(true);
+});

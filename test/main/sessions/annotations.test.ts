@@ -1,0 +1,65 @@
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeEach, describe, expect, it } from "vitest";
+import { Sessions } from "../../../main/sessions/sessions.ts";
+import { noAnnotations, parseAnnotations } from "../../../shared/contract/annotations.ts";
+import { eventsOf } from "../lab/events.ts";
+import { temporaryDir } from "../lab/temporary.ts";
+
+const note = { id: "a", at: 9, event: 2, text: "<b>Here</b>" };
+let dir: string;
+let sessions: Sessions;
+beforeEach(() => {
+  dir = temporaryDir();
+  sessions = new Sessions(dir, "0.0.0");
+  return () => sessions.close();
+});
+
+function record(): { id: string; path: string } {
+  const file = sessions.begin("Now");
+  file.append(eventsOf("node-1", 7, 1, 5));
+  return file.info();
+}
+
+describe("annotations", () => {
+  it("stay with a session that is kept, exported and imported", async () => {
+    const lanes = { ...noAnnotations.lanes, hidden: ["node-1"] };
+    sessions.annotate(record().id, { note, lanes });
+    const { id } = await sessions.save("Kept");
+    const bookmark = { id: "b", at: 8, text: "" };
+    sessions.annotate(id, { note: bookmark });
+    const imported = sessions.import(await sessions.export(id, join(temporaryDir(), "out")));
+    expect(imported.note).toBeUndefined();
+    expect(sessions.annotations(imported.id)).toMatchObject({ notes: [bookmark, note], lanes });
+    expect(sessions.annotate(imported.id, { remove: "b" }).notes).toEqual([note]);
+  });
+
+  it("can be added to a session of 0.1.0", () => {
+    copyFileSync(join(import.meta.dirname, "old", "0.1.0.lightcone"), join(dir, "old.lightcone"));
+    const before = sessions.page("old", 0, 100);
+    expect(sessions.annotations("old")).toEqual(noAnnotations);
+    sessions.annotate("old", { note });
+    sessions.close();
+    expect(sessions.annotations("old").notes).toEqual([note]);
+    expect(sessions.page("old", 0, 100)).toEqual(before);
+  });
+
+  it("are not taken for damage, and do not hide it", () => {
+    const { id, path } = record();
+    sessions.close();
+    sessions.annotate(id, { note });
+    sessions.close();
+    expect(sessions.open(id).note).toBeUndefined();
+    sessions.close();
+    writeFileSync(path, readFileSync(path, "latin1").replace("cart:ada", "cart:adb"), "latin1");
+    sessions.annotate(id, { remove: "a" });
+    sessions.close();
+    expect(sessions.open(id).note).toMatch(/^It is not as it was closed/);
+  });
+
+  it("are read as far as they are valid", () => {
+    expect(parseAnnotations("{")).toEqual(noAnnotations);
+    const stored = JSON.stringify({ notes: [{ at: "soon" }, note], lanes: 3 });
+    expect(parseAnnotations(stored)).toEqual({ ...noAnnotations, notes: [note] });
+  });
+});
