@@ -1,7 +1,7 @@
-import { connectElectron } from "./base/connect.electron.ts";
-import { desktopFiles } from "./base/files.electron.ts";
+import { connectElectron } from "./base/host/connect.electron.ts";
+import { desktopFiles } from "./base/host/files.electron.ts";
 import { showToast } from "./base/toasts.ts";
-import { serveMenuBar } from "./shell/menu-bar.ts";
+import { serveMenuBar } from "./shell/menus/menu-bar.ts";
 import { refuse, startWindow } from "./shell/start.tsx";
 import { showImported } from "./transfer/import.ts";
 

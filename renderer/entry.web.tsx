@@ -1,6 +1,6 @@
-import { connectWeb, takeToken } from "./base/connect.web.ts";
-import { webFiles } from "./base/files.web.ts";
-import { pageStorage } from "./base/page-storage.ts";
+import { connectWeb, takeToken } from "./base/host/connect.web.ts";
+import { webFiles } from "./base/host/files.web.ts";
+import { pageStorage } from "./base/host/page-storage.ts";
 import { labStore } from "./base/store.ts";
 import { refuse, startWindow } from "./shell/start.tsx";
 import { showImported } from "./transfer/import.ts";

@@ -35,7 +35,7 @@ Every checksum is compared, and nothing is changed. The node may be running.
 
 An unfinished last write (a torn tail) is not damage: it was never acknowledged, and the next start cuts it off.
 What each kind of damage means and how to go on stands in the recovery guide:
-${join(import.meta.dirname, "..", "..", "assets", "guides", "recovery.md")}
+${join(import.meta.dirname, "../../docs/recovery.md")}
 
 Examples:
   lightcone validate data/node-1

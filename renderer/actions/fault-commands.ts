@@ -1,5 +1,5 @@
 /** The actions of actions.ts as commands: by key for the selected target, and by name in the palette. */
-import { editToUndo, undoEdit } from "../base/annotations.ts";
+import { editToUndo, undoEdit } from "../base/session/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";

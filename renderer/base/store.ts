@@ -13,7 +13,7 @@ import { Causality } from "../../shared/trace/causality.ts";
 import { carriesData } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
 import { isSimulatedLab } from "../../shared/trace/simulated.ts";
-import type { Files } from "./files.ts";
+import type { Files } from "./host/files.ts";
 import type { Place, ViewId } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
 import { showToast } from "./toasts.ts";

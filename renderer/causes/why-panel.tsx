@@ -7,7 +7,7 @@ import { labLane } from "../../shared/trace/event.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { timeWords } from "../../shared/trace/times.ts";
 import { useNodeColours } from "../base/colours.ts";
-import { isImported, useHasTimes } from "../base/imported.ts";
+import { isImported, useHasTimes } from "../base/session/imported.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { inSlices } from "../base/slices.ts";
 import { isGoingOn, labStore, useLab } from "../base/store.ts";

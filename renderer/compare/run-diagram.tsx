@@ -8,7 +8,7 @@ import { Button } from "../base/ui/button.tsx";
 import { openSession } from "../scenarios/open.ts";
 import { Diagram } from "../timeline/diagram.tsx";
 import type { TimelineHandle, TimelineSelection } from "../timeline/types.ts";
-import { useTokens } from "../timeline/use-tokens.ts";
+import { useTokens } from "../timeline/paint/use-tokens.ts";
 import styles from "./compare.module.css";
 import { closeComparison, type Shown, useComparing, walkedOf } from "./comparing.ts";
 

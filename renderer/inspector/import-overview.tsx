@@ -9,7 +9,7 @@ import { laneName } from "../../shared/trace/sketched.ts";
 import { hasTimes } from "../../shared/trace/times.ts";
 import { durationOfTrace, spansOf, type Trace, tracesOf } from "../../shared/trace/traces.ts";
 import { traceName, writtenHappening } from "../../shared/trace/written.ts";
-import { followTrace, useFollowedTrace, useImportVersion } from "../base/imported.ts";
+import { followTrace, useFollowedTrace, useImportVersion } from "../base/session/imported.ts";
 import { showEvent } from "../base/show-event.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

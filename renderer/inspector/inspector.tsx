@@ -1,7 +1,7 @@
 /** Explains the selection in a sentence, offers what can be done with it, and folds the rest away. */
 import { MousePointerClick } from "lucide-react";
 import { asNodeId } from "../../shared/ids.ts";
-import { isImported } from "../base/imported.ts";
+import { isImported } from "../base/session/imported.ts";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { SelectedEvent } from "./selected-event.tsx";

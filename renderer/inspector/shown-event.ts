@@ -6,7 +6,7 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
-import { shortName } from "../timeline/paint-labels.ts";
+import { shortName } from "../timeline/paint/paint-labels.ts";
 import { shownTimeline } from "../timeline/shown.ts";
 
 export interface ShownEvent {

@@ -17,7 +17,7 @@ import {
   type PageAbout,
 } from "../../shared/formats/html-page/blocks.ts";
 import { type Columns, fromColumns } from "../../shared/formats/html-page/columns.ts";
-import { pageStorage } from "../base/page-storage.ts";
+import { pageStorage } from "../base/host/page-storage.ts";
 import { showToast } from "../base/toasts.ts";
 
 type Answers = {

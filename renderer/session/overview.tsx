@@ -7,7 +7,7 @@ import { bands } from "../../shared/trace/bands.ts";
 import { countBetween, type Density } from "../../shared/trace/density.ts";
 import { failuresIn } from "../../shared/trace/highlights.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { useAnnotations } from "../base/annotations.ts";
+import { useAnnotations } from "../base/session/annotations.ts";
 import { useLab } from "../base/store.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
 import { useDensity } from "../base/use-density.ts";

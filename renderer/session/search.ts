@@ -4,7 +4,7 @@ import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { everything, matcherOf } from "../../shared/trace/matcher.ts";
 import { isCausal, type QueryScope } from "../../shared/trace/query.ts";
-import { scopeOf } from "../base/searching.ts";
+import { scopeOf } from "../base/session/searching.ts";
 import { showEvent } from "../base/show-event.ts";
 
 /**

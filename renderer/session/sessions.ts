@@ -1,7 +1,7 @@
 import { create } from "zustand";
 import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { confirm } from "../base/ask.ts";
-import { saveAndTell } from "../base/save.ts";
+import { saveAndTell } from "../base/host/save.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { bytesText, dateText } from "../base/words.ts";
 

@@ -1,6 +1,6 @@
 import { Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
 import type { ReactNode } from "react";
-import { useHasTimes } from "../base/imported.ts";
+import { useHasTimes } from "../base/session/imported.ts";
 import { isGoingOn, isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";

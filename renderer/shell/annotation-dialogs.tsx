@@ -6,13 +6,13 @@ import {
 } from "../../shared/contract/annotations.ts";
 import { elapsed } from "../../shared/text/time.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { annotate, useAnnotations } from "../base/annotations.ts";
+import { annotate, useAnnotations } from "../base/session/annotations.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, Input, TextArea } from "../base/ui/field.tsx";
-import { selectedLane } from "../timeline/lane-commands.ts";
-import { grouped, groupOf } from "../timeline/lanes.ts";
+import { selectedLane } from "../timeline/lanes/lane-commands.ts";
+import { grouped, groupOf } from "../timeline/lanes/lanes.ts";
 import { useDraft } from "../timeline/notes.ts";
 import styles from "./dialogs.module.css";
 

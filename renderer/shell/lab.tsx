@@ -1,6 +1,6 @@
 /** The layout of the lab: its bar, the timeline, the views below it and the inspector beside them. */
 import type { ReactNode } from "react";
-import { isImported } from "../base/imported.ts";
+import { isImported } from "../base/session/imported.ts";
 import { lacksCluster, useLab } from "../base/store.ts";
 import { LabBar } from "../controls/lab-bar.tsx";
 import { useContents } from "./contents.ts";

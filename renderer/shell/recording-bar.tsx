@@ -1,7 +1,7 @@
 /** Stands in the place of the lab's controls while a recording is shown, and leads back to them. */
 import { History } from "lucide-react";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import { useLateNotes } from "../base/late-check.ts";
+import { useLateNotes } from "../base/session/late-check.ts";
 import { runCommand } from "../base/commands.ts";
 import { isSimulated, lacksCluster, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

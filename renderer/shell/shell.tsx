@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { watchAnnotations } from "../base/annotations.ts";
+import { watchAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";

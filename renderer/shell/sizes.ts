@@ -1,6 +1,6 @@
 /** The borders of the lab that can be moved, by dragging or by a command. */
 import type { WindowCommand } from "../base/commands.ts";
-import { isImported } from "../base/imported.ts";
+import { isImported } from "../base/session/imported.ts";
 import type { LabStore } from "../base/store.ts";
 
 /** The part below or right of each border. "view" is the one that was opened, "views" are the usual ones, and "log" is that of an import. */

@@ -1,5 +1,5 @@
 import { FilterX } from "lucide-react";
-import { isImported, useHasTimes, useShownAxis } from "../base/imported.ts";
+import { isImported, useHasTimes, useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";
 import { type Detail, details } from "../base/prefs.ts";
 import { useLab } from "../base/store.ts";

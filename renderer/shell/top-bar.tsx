@@ -12,10 +12,10 @@ import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { useContents } from "./contents.ts";
 import { CopyLink } from "./copy-link.tsx";
 import { Notices } from "./notices.tsx";
-import { SearchField } from "./search-field.tsx";
+import { SearchField } from "./search/search-field.tsx";
 import styles from "./top-bar.module.css";
 import { placeTitles } from "./view-commands.ts";
-import { windowMenu } from "./window-menu.ts";
+import { windowMenu } from "./menus/window-menu.ts";
 
 function PlaceLinks() {
   const open = useLab((state) => state.place);

@@ -2,7 +2,7 @@
 import { parseSketch } from "../../shared/pictures/sketch/parse.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { textOf } from "../base/bytes.ts";
-import { saveFile } from "../base/save.ts";
+import { saveFile } from "../base/host/save.ts";
 import { showToast } from "../base/toasts.ts";
 import { importFiles, pickFiles } from "../transfer/import.ts";
 import { type KeptSketch, setSketchText } from "./store.ts";

@@ -8,7 +8,7 @@ import { sketchDeck } from "../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, type SketchRun } from "../../shared/pictures/slides/sketch/diagram.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { fetchExport, sendImport } from "../base/transfer.ts";
+import { fetchExport, sendImport } from "../base/host/transfer.ts";
 import { openDeck } from "../slides/open.ts";
 import { save } from "../transfer/export.ts";
 import { saveSlides } from "../transfer/slides.ts";

@@ -1,7 +1,7 @@
 /** The text of the sketch. The browser keeps it over a reload, together with the sketches that it replaced. */
 import { z } from "zod";
 import { create } from "zustand";
-import { pageStorage } from "../base/page-storage.ts";
+import { pageStorage } from "../base/host/page-storage.ts";
 import { showToast } from "../base/toasts.ts";
 
 const keptSchema = z.object({

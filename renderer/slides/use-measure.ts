@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from "react";
 import type { Measure } from "../../shared/pictures/story/picture/shapes.ts";
 import { measureIn } from "../timeline/story/shapes.tsx";
-import { useTokens } from "../timeline/use-tokens.ts";
+import { useTokens } from "../timeline/paint/use-tokens.ts";
 
 let areFontsLoaded = false;
 

@@ -1,7 +1,7 @@
 /** Folds chains of like events: neighbours in a lane with the same type, operation and name become one mark. */
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Cluster } from "./clusters.ts";
-import type { Track } from "./tracks.ts";
+import type { Track } from "./lanes/tracks.ts";
 
 const isLike = (a: RecordedEvent, b: RecordedEvent): boolean =>
   a.name === b.name && a.type === b.type && a.op === b.op;

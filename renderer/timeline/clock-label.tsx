@@ -1,7 +1,7 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { clockParts } from "./paint-labels.ts";
+import { clockParts } from "./paint/paint-labels.ts";
 import styles from "./timeline.module.css";
 
 interface ClockLabelProps {

@@ -3,9 +3,9 @@
  * columns.
  */
 import { operations, type Operation } from "../../shared/trace/event.ts";
-import { pxOf, valueAt } from "./view.ts";
+import { pxOf, valueAt } from "./navigation/view.ts";
 import type { View } from "./types.ts";
-import type { Track } from "./tracks.ts";
+import type { Track } from "./lanes/tracks.ts";
 
 /** Neighbouring events that are drawn as one mark: indexes start ≤ i < end of the track, between two places in px. */
 export interface Cluster {

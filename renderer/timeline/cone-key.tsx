@@ -1,4 +1,4 @@
-import { isImported, useGuessedCones } from "../base/imported.ts";
+import { isImported, useGuessedCones } from "../base/session/imported.ts";
 import { useLab } from "../base/store.ts";
 import styles from "./timeline.module.css";
 

@@ -9,7 +9,7 @@ import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
-import type { Tracks } from "./tracks.ts";
+import type { Tracks } from "./lanes/tracks.ts";
 
 export interface Counting {
   readonly history: History;

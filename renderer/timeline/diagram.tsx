@@ -8,12 +8,12 @@ import { evenScale, type Scale } from "../../shared/trace/waits.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { walkSentence } from "../../shared/trace/causes/walk.ts";
 import { Engine, type EngineInput } from "./engine.ts";
-import { attachGestures, type Edits, type Hands } from "./gestures.ts";
+import { attachGestures, type Edits, type Hands } from "./navigation/gestures.ts";
 import { Signs } from "./legend.tsx";
 import { measureOf } from "./measure.ts";
-import { besideOf, nearestIn, stepFrom } from "./navigate.ts";
+import { besideOf, nearestIn, stepFrom } from "./navigation/navigate.ts";
 import styles from "./timeline.module.css";
-import type { TimelineTokens } from "./tokens.ts";
+import type { TimelineTokens } from "./paint/tokens.ts";
 import { type ShowHover, Tooltip } from "./tooltip.tsx";
 import type { AxisKind, TimelineFilter, TimelineHandle, TimelineSelection, TimelineTarget } from "./types.ts";
 

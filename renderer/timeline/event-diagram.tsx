@@ -2,19 +2,19 @@
 import { type Ref, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { labLane } from "../../shared/trace/event.ts";
-import { useAnnotations } from "../base/annotations.ts";
-import { useShownAxis } from "../base/imported.ts";
+import { useAnnotations } from "../base/session/annotations.ts";
+import { useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";
 import { conesOf, isGoingOn, labStore, type LabStore, showsMembership, useLab } from "../base/store.ts";
 import { useDensity } from "../base/use-density.ts";
 import { ConeKey } from "./cone-key.tsx";
 import { Diagram } from "./diagram.tsx";
-import type { Edits } from "./gestures.ts";
+import type { Edits } from "./navigation/gestures.ts";
 import { Legend } from "./legend.tsx";
 import styles from "./timeline.module.css";
 import type { TimelineHandle, TimelineTarget } from "./types.ts";
-import { useScale } from "./use-scale.ts";
-import { useTokens } from "./use-tokens.ts";
+import { useScale } from "./navigation/use-scale.ts";
+import { useTokens } from "./paint/use-tokens.ts";
 
 /** What each level of the timeline is given. */
 export interface LevelProps {

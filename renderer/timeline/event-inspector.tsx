@@ -6,7 +6,7 @@ import { ClockLabel } from "./clock-label.tsx";
 import { reasonOf, sentenceOf } from "../../shared/trace/sentences.ts";
 import styles from "../base/ui/inspector.module.css";
 import { Fact, Link } from "../base/ui/event-parts.tsx";
-import { shortName } from "./paint-labels.ts";
+import { shortName } from "./paint/paint-labels.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { groupedCount, duration, elapsed, timeOfDay } from "../base/words.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";

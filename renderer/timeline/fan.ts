@@ -8,7 +8,7 @@
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { Cluster } from "./clusters.ts";
-import type { Track } from "./tracks.ts";
+import type { Track } from "./lanes/tracks.ts";
 
 export interface Fanned extends Cluster {
   /** True when the event stands beside its true place. */

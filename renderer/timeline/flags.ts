@@ -7,7 +7,7 @@ import { stepText } from "../base/words.ts";
 import { diskFlag } from "../../shared/trace/disk-words.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
 import type { SceneInput } from "./scene.ts";
-import { pxOf } from "./view.ts";
+import { pxOf } from "./navigation/view.ts";
 
 export interface Flag {
   readonly x: number;

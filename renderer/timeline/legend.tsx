@@ -1,5 +1,5 @@
 import type { Operation } from "../../shared/trace/event.ts";
-import { isImported } from "../base/imported.ts";
+import { isImported } from "../base/session/imported.ts";
 import { useLab } from "../base/store.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./timeline.module.css";

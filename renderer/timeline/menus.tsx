@@ -1,13 +1,13 @@
 import { Ellipsis } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { laneName } from "../../shared/trace/sketched.ts";
-import { useAnnotations } from "../base/annotations.ts";
+import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { plural } from "../base/words.ts";
-import { toggleHidden } from "./lane-commands.ts";
+import { toggleHidden } from "./lanes/lane-commands.ts";
 import { goToNote, noteTitle } from "./notes.ts";
 
 const items = (...ids: readonly string[]): MenuEntry[] =>

@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import type { Note } from "../../shared/contract/annotations.ts";
 import { elapsed } from "../../shared/text/time.ts";
-import { annotate, redoEdit, useAnnotations } from "../base/annotations.ts";
+import { annotate, redoEdit, useAnnotations } from "../base/session/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { isGoingOn, labStore, type LabStore } from "../base/store.ts";
 import { shownTimeline } from "./shown.ts";

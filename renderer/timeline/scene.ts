@@ -10,10 +10,10 @@ import { foldChains } from "./chains.ts";
 import { type Cluster, type Column, columnPx, leadingOp, lodOf } from "./clusters.ts";
 import { fanMaxMs, fanOut } from "./fan.ts";
 import { type Flag, flagsOf } from "./flags.ts";
-import { cutBetween, type Layout, type PartitionBand, type Row } from "./layout.ts";
-import type { Track, Tracks } from "./tracks.ts";
+import { cutBetween, type Layout, type PartitionBand, type Row } from "./lanes/layout.ts";
+import type { Track, Tracks } from "./lanes/tracks.ts";
 import type { TimelineSelection, View } from "./types.ts";
-import { pxOf, spanOf } from "./view.ts";
+import { pxOf, spanOf } from "./navigation/view.ts";
 
 /** The relation of a mark to the selected event; "none" when no event is selected. */
 export type Standing = "past" | "self" | "future" | "concurrent" | "none";

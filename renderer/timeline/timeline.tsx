@@ -1,15 +1,15 @@
 /** The timeline at the chosen level of detail. The window's keys move it. */
 import { useEffect, useState } from "react";
-import { useAnnotations } from "../base/annotations.ts";
+import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
-import { useFollowedTrace } from "../base/imported.ts";
+import { useFollowedTrace } from "../base/session/imported.ts";
 import { labStore, type LabStore, useLab } from "../base/store.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
 import { entriesFor } from "./context-menu.ts";
 import { EventDiagram } from "./event-diagram.tsx";
-import type { Edits } from "./gestures.ts";
-import { laneCommands, moveLane, toggleGroup } from "./lane-commands.ts";
+import type { Edits } from "./navigation/gestures.ts";
+import { laneCommands, moveLane, toggleGroup } from "./lanes/lane-commands.ts";
 import { commandOfNote, noteCommands, openNote } from "./notes.ts";
 import { ReadingNotices } from "./reading-notices.tsx";
 import { shownTimeline as handle } from "./shown.ts";

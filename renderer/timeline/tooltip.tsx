@@ -7,7 +7,7 @@ import { ClockLabel } from "./clock-label.tsx";
 import { mixOf } from "./clusters.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { isTimed } from "../../shared/trace/times.ts";
-import { eventOf, type Hit } from "./hit.ts";
+import { eventOf, type Hit } from "./navigation/hit.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { elapsed } from "../base/words.ts";
 import styles from "./timeline.module.css";

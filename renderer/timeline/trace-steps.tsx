@@ -10,7 +10,7 @@ import {
   traceBeside,
   useFollowedTrace,
   useImportVersion,
-} from "../base/imported.ts";
+} from "../base/session/imported.ts";
 import { labStore, type LabStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { groupedCount } from "../base/words.ts";

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import type { History } from "../../shared/trace/history.ts";
 import { everything } from "../../shared/trace/matcher.ts";
-import { EventFilter } from "../base/event-filter.ts";
+import { EventFilter } from "../base/session/event-filter.ts";
 import { conesOf, useLab } from "../base/store.ts";
 
 /** Events that are searched in one frame. */

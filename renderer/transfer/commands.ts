@@ -4,7 +4,7 @@ import { isInstalledFormat } from "../../shared/formats/export/formats.ts";
 import { allFormats, type FormatName, slideFormats } from "../../shared/pictures/handouts/formats.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { isSessionInFront, type LabStore } from "../base/store.ts";
-import { openTransferDialog } from "../base/transfer-dialog.ts";
+import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { importFiles, pickFiles } from "./import.ts";
 import { savePicture } from "./picture.ts";
 import { saveScenario } from "./scenario.ts";

@@ -7,13 +7,13 @@ import { pngOf } from "../../shared/pictures/handouts/png.ts";
 import type { Sheet } from "../../shared/pictures/handouts/sheet.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
-import { useAnnotations } from "../base/annotations.ts";
+import { useAnnotations } from "../base/session/annotations.ts";
 import { labStore } from "../base/store.ts";
 import style from "../base/tokens.css?raw";
-import { arranged } from "../timeline/lanes.ts";
+import { arranged } from "../timeline/lanes/lanes.ts";
 import { lanesOf } from "../timeline/story/scene.ts";
 import { measureIn } from "../timeline/story/shapes.tsx";
-import { readTokens } from "../timeline/tokens.ts";
+import { readTokens } from "../timeline/paint/tokens.ts";
 import { sessionName } from "./export.ts";
 import { rasterise } from "./rasterise.ts";
 

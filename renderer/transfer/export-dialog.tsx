@@ -13,7 +13,7 @@ import {
   slideFormats,
 } from "../../shared/pictures/handouts/formats.ts";
 import { labStore, showsMembership } from "../base/store.ts";
-import { closeTransferDialog as close, type ExportRequest } from "../base/transfer-dialog.ts";
+import { closeTransferDialog as close, type ExportRequest } from "../base/host/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";

@@ -2,10 +2,10 @@
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { allFormats, type FormatName } from "../../shared/pictures/handouts/formats.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
-import { saveFile } from "../base/save.ts";
+import { saveFile } from "../base/host/save.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { fetchExport } from "../base/transfer.ts";
+import { fetchExport } from "../base/host/transfer.ts";
 import { shownView } from "./view.ts";
 
 export type Delivery = (file: Blob, name: string) => void | Promise<void>;

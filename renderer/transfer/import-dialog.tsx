@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { closeTransferDialog as close, type ImportRequest } from "../base/transfer-dialog.ts";
+import { closeTransferDialog as close, type ImportRequest } from "../base/host/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, Input, TextArea } from "../base/ui/field.tsx";

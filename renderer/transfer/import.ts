@@ -4,8 +4,8 @@ import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { openTransferDialog } from "../base/transfer-dialog.ts";
-import { sendImport } from "../base/transfer.ts";
+import { openTransferDialog } from "../base/host/transfer-dialog.ts";
+import { sendImport } from "../base/host/transfer.ts";
 import { playIfScenario } from "./scenario.ts";
 
 export const importable = ({ isSite }: LabStore): string =>

@@ -4,7 +4,7 @@ import { elapsed } from "../../shared/text/time.ts";
 import { traceOf } from "../../shared/trace/imported.ts";
 import { isCausal, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
-import { scopeOf } from "../base/searching.ts";
+import { scopeOf } from "../base/session/searching.ts";
 import type { LabStore } from "../base/store.ts";
 import { plural } from "../base/words.ts";
 import { shownTimeline } from "../timeline/shown.ts";

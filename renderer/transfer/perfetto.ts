@@ -3,8 +3,8 @@
  * to tab, and is not uploaded. Where that is not possible, the file is saved instead.
  */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
-import { pageStorage } from "../base/page-storage.ts";
-import { saveFile } from "../base/save.ts";
+import { pageStorage } from "../base/host/page-storage.ts";
+import { saveFile } from "../base/host/save.ts";
 import { exportSession } from "./export.ts";
 
 const addressKey = "lightcone.perfetto";

@@ -8,7 +8,7 @@ import { labStore, sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { shownTimeline } from "../timeline/shown.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
-import { readTokens } from "../timeline/tokens.ts";
+import { readTokens } from "../timeline/paint/tokens.ts";
 import type { TimelineCanvas, TimelineHandle } from "../timeline/types.ts";
 import { shownDiagram } from "./diagram.ts";
 import { exportName, save } from "./export.ts";

@@ -3,7 +3,7 @@ import { pieceBytes } from "../../shared/contract/transfer.ts";
 import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { labStore } from "../base/store.ts";
 import { closeToast, showToast, useToasts } from "../base/toasts.ts";
-import { pieceOf } from "../base/transfer.ts";
+import { pieceOf } from "../base/host/transfer.ts";
 import { startRun } from "../scenarios/studio.ts";
 import { exportSession, save } from "./export.ts";
 

@@ -1,12 +1,12 @@
 import { useEffect, useState } from "react";
 import { labStore } from "../base/store.ts";
-import { closeTransferDialog, useTransferDialog } from "../base/transfer-dialog.ts";
+import { closeTransferDialog, useTransferDialog } from "../base/host/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { ExportDialog } from "./export-dialog.tsx";
 import { ImportDialog } from "./import-dialog.tsx";
 import { importable, importFiles } from "./import.ts";
 import styles from "./transfer.module.css";
-import { endTransfer, useTransfers } from "../base/transfer.ts";
+import { endTransfer, useTransfers } from "../base/host/transfer.ts";
 
 /** Imports the files that are dropped anywhere on the window. Returns true while files are held over it. */
 function useDrop(): boolean {

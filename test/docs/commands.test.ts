@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lightconeProgram } from "../../main/cli/program.ts";
 import { defaultDataDir } from "../../main/lab/data-dir.ts";
-import { shellLines, textOfFile, wordsOf } from "../guides/guide.ts";
+import { shellLines, textOfFile, wordsOf } from "./guides/guide.ts";
 import { eventually, freePort } from "../main/worker/cluster.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -93,7 +93,7 @@ describe("what is pasted", () => {
     const ended = once(first!, "exit");
     first!.kill("SIGINT");
     await ended;
-    const lines = shellLines(textOfFile("assets/guides/recovery.md"));
+    const lines = shellLines(textOfFile("docs/recovery.md"));
     const readers = lines.filter((line) => /^lightcone (?!node )/.test(line) && !line.includes("set-aside"));
     expect(readers.length).toBeGreaterThan(6);
     for (const line of readers) run(line);

@@ -10,7 +10,7 @@ import { conflictStrategies } from "../../shared/clock/strategies.ts";
 import { membershipSchema } from "../../shared/store/membership/settings.ts";
 import { replicationDefaults, settingsSchema } from "../../shared/store/replication/settings.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
-import { codeBlocks, shellLines, textOfFile } from "../guides/guide.ts";
+import { codeBlocks, shellLines, textOfFile } from "./guides/guide.ts";
 
 const page = textOfFile("docs/configuration.md") + textOfFile("docs/conflicts.md");
 

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { wordsOf } from "../guides/guide.ts";
+import { wordsOf } from "./guides/guide.ts";
 import { eventually, TestCluster, type TestNode } from "../main/worker/cluster.ts";
 import { skipped } from "../skipped.ts";
 

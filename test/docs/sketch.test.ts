@@ -1,6 +1,6 @@
 /** The sketches and questions of the manual are read as it says. */
 import { describe, expect, it } from "vitest";
-import { textOfFile } from "../guides/guide.ts";
+import { textOfFile } from "./guides/guide.ts";
 import { crossing, problems, sketchOf } from "../shared/pictures/sketch/sketches.ts";
 
 const page = textOfFile("docs/sketch.md");

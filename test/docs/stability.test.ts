@@ -6,7 +6,7 @@ import { sourceSchema } from "../../shared/contract/source.ts";
 import { pageVersion } from "../../shared/formats/html-page/blocks.ts";
 import { protocolVersion } from "../../shared/store/replica/types.ts";
 import { traceVersion } from "../../shared/trace/event.ts";
-import { textOfFile } from "../guides/guide.ts";
+import { textOfFile } from "./guides/guide.ts";
 
 it("docs/stability.md has the present number of each format", () => {
   const rows = textOfFile("docs/stability.md").matchAll(/^\| ([^|]+) \| (\d+) \|/gm);

@@ -21,7 +21,7 @@ import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { eventually } from "../eventually.ts";
 import { temporaryDir } from "../main/lab/temporary.ts";
-import { codeBlocks, textOfFile } from "../guides/guide.ts";
+import { codeBlocks, textOfFile } from "../docs/guides/guide.ts";
 import { oldNode } from "../old-node.ts";
 import { skipped } from "../skipped.ts";
 

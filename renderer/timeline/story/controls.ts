@@ -4,7 +4,7 @@ import { type Direction, markFrom, markNear } from "../../../shared/pictures/sto
 import { latest, moved, type View } from "../../../shared/pictures/story/picture/view.ts";
 import type { Mark } from "../../../shared/pictures/story/types.ts";
 import { noteGesture } from "../../base/gesture-rest.ts";
-import { isImported } from "../../base/imported.ts";
+import { isImported } from "../../base/session/imported.ts";
 import { isGoingOn, labStore } from "../../base/store.ts";
 import type { TimelineHandle } from "../types.ts";
 import { type Scene, spanOf } from "./scene.ts";

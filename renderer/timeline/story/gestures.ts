@@ -1,8 +1,8 @@
 /** The hands on the story level: click, Shift+click, drag, wheel and keys. */
 import type { Target } from "../../../shared/pictures/story/picture/shapes.ts";
-import { useAnnotations } from "../../base/annotations.ts";
+import { useAnnotations } from "../../base/session/annotations.ts";
 import { labStore } from "../../base/store.ts";
-import type { Edits } from "../gestures.ts";
+import type { Edits } from "../navigation/gestures.ts";
 import type { TimelineTarget } from "../types.ts";
 import { move, onKey, type Stage } from "./controls.ts";
 import { momentAt } from "./scene.ts";

@@ -11,7 +11,7 @@ import { type Room, type Sight, sightOf, type View } from "../../../shared/pictu
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { lettersWide } from "../../../shared/text/told-apart.ts";
 import type { Size } from "../../base/ui/use-size.ts";
-import { arranged, groupOf } from "../lanes.ts";
+import { arranged, groupOf } from "../lanes/lanes.ts";
 
 export interface Scene {
   readonly story: Story;

@@ -8,7 +8,7 @@ import {
   type Measure,
   type Shape,
 } from "../../../shared/pictures/story/picture/shapes.ts";
-import type { TimelineTokens } from "../tokens.ts";
+import type { TimelineTokens } from "../paint/tokens.ts";
 
 const colourOf = (token: string | undefined) => (token === undefined ? "none" : `var(--lc-${token})`);
 const round = (value: number) => Math.round(value * 10) / 10;

@@ -14,19 +14,19 @@ import { summaryOf } from "../../../shared/pictures/story/summary.ts";
 import { firstSight } from "../../../shared/trace/highlights.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { timeWords } from "../../../shared/trace/times.ts";
-import { useAnnotations } from "../../base/annotations.ts";
+import { useAnnotations } from "../../base/session/annotations.ts";
 import {
   followedTrace,
   isImported,
   useFollowedTrace,
   useGuessedCones,
   useImportVersion,
-} from "../../base/imported.ts";
+} from "../../base/session/imported.ts";
 import { isGoingOn, labStore, useLab } from "../../base/store.ts";
 import { Aloud } from "../../base/ui/aloud.tsx";
 import { useSize } from "../../base/ui/use-size.ts";
 import type { LevelProps } from "../event-diagram.tsx";
-import { useTokens } from "../use-tokens.ts";
+import { useTokens } from "../paint/use-tokens.ts";
 import { handleOf, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
 import { importTypeSizeOf, type Scene, sceneOf, spanOf, typeSizeOf } from "./scene.ts";

@@ -11,7 +11,7 @@ import type { History } from "../../../shared/trace/history.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";
 import { type Trace, traceAround } from "../../../shared/trace/traces.ts";
 import { useFollowedKey } from "../../base/followed-key.ts";
-import { useFollowedTrace } from "../../base/imported.ts";
+import { useFollowedTrace } from "../../base/session/imported.ts";
 import { usePointed } from "../../base/pointed.ts";
 import { isGoingOn, labStore, type LabStore, useLab } from "../../base/store.ts";
 import { useKeyPast } from "../../base/use-key-past.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { cliEntry } from "../../entries.ts";
-import { shellLines, textOfFile, wordsOf } from "../../guides/guide.ts";
+import { shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lightcone-causes-"));
 cpSync(join(import.meta.dirname, "../../../assets/scenarios"), join(cwd, "assets/scenarios"), {

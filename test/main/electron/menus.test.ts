@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { studio } from "../../../main/studio/studio.ts";
 import type { LabStore } from "../../../renderer/base/store.ts";
-import { menuLayout, type Spot } from "../../../renderer/shell/menu-layout.ts";
+import { menuLayout, type Spot } from "../../../renderer/shell/menus/menu-layout.ts";
 import { launchBrowser } from "../../browser.ts";
 import { workerEntry } from "../../entries.ts";
 import { liveSign } from "../../renderer/shell/ways.ts";

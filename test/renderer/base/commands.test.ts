@@ -13,7 +13,7 @@ import { faultCommands, faultsOfNode } from "../../../renderer/actions/fault-com
 import { sessionCommands } from "../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../renderer/shell/view-commands.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
-import { laneCommands } from "../../../renderer/timeline/lane-commands.ts";
+import { laneCommands } from "../../../renderer/timeline/lanes/lane-commands.ts";
 import { noteCommands } from "../../../renderer/timeline/notes.ts";
 
 const all = [

@@ -1,6 +1,6 @@
 /** From the start of a run to its outcome, over a scripted connection. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { type SessionLoop, startSessionLoop } from "../../../renderer/base/session-loop.ts";
+import { type SessionLoop, startSessionLoop } from "../../../renderer/base/session/session-loop.ts";
 import { labStore } from "../../../renderer/base/store.ts";
 import {
   goTo,

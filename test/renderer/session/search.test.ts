@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { startSessionLoop } from "../../../renderer/base/session-loop.ts";
+import { startSessionLoop } from "../../../renderer/base/session/session-loop.ts";
 import { labStore } from "../../../renderer/base/store.ts";
 import { nextMatch, selectMatch } from "../../../renderer/session/search.ts";
 import type { CommandResults } from "../../../shared/contract/contract.ts";

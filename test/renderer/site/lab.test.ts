@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { Feed } from "../../../renderer/base/feed.ts";
+import { Feed } from "../../../renderer/base/session/feed.ts";
 import { SiteLab } from "../../../renderer/site/lab.ts";
 import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 import { eventOf } from "../fake-lab.ts";

@@ -1,7 +1,7 @@
 /** The ways into the player and through a path, over a scripted connection with simulated runs. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { isEnabled, registerCommands, runCommand } from "../../../renderer/base/commands.ts";
-import { startSessionLoop } from "../../../renderer/base/session-loop.ts";
+import { startSessionLoop } from "../../../renderer/base/session/session-loop.ts";
 import { labStore } from "../../../renderer/base/store.ts";
 import { useStudio, watchRuns } from "../../../renderer/scenarios/studio.ts";
 import { slideCommands } from "../../../renderer/slides/commands.ts";

@@ -1,6 +1,6 @@
 /** Notes, lanes and the ruler in the whole window, over a real lab. */
 import { beforeEach, expect, it } from "vitest";
-import { layoutLanes } from "../../../renderer/timeline/layout.ts";
+import { layoutLanes } from "../../../renderer/timeline/lanes/layout.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 import { undoOffered } from "../shell/ways.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { countedClock } from "../../../renderer/timeline/counted-clock.ts";
-import { Tracks } from "../../../renderer/timeline/tracks.ts";
+import { Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { carriesData } from "../../../shared/trace/data-messages.ts";

@@ -7,7 +7,7 @@ import react from "@vitejs/plugin-react";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { build, preview, type PreviewServer } from "vite";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { layoutLanes } from "../../../renderer/timeline/layout.ts";
+import { layoutLanes } from "../../../renderer/timeline/lanes/layout.ts";
 import { launchBrowser } from "../../browser.ts";
 import type { Harness } from "./harness.tsx";
 import { TraceBuilder } from "../../shared/trace/events.ts";

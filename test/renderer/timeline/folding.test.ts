@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { foldChains } from "../../../renderer/timeline/chains.ts";
 import { Thinning } from "../../../renderer/timeline/thinning.ts";
-import { Track, Tracks } from "../../../renderer/timeline/tracks.ts";
+import { Track, Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { History } from "../../../shared/trace/history.ts";

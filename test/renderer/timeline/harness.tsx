@@ -8,7 +8,7 @@ import { createRoot } from "react-dom/client";
 import { Diagram } from "../../../renderer/timeline/diagram.tsx";
 import { EventDetails, EventHeader } from "../../../renderer/timeline/event-inspector.tsx";
 import type { AxisKind, TimelineHandle, TimelineSelection } from "../../../renderer/timeline/types.ts";
-import { useTokens } from "../../../renderer/timeline/use-tokens.ts";
+import { useTokens } from "../../../renderer/timeline/paint/use-tokens.ts";
 import { asMessageId } from "../../../shared/ids.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { History } from "../../../shared/trace/history.ts";

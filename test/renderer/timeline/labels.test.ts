@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
-import { shortName, stampOf } from "../../../renderer/timeline/paint-labels.ts";
+import { shortName, stampOf } from "../../../renderer/timeline/paint/paint-labels.ts";
 import { asKey } from "../../../shared/ids.ts";
 import type { Detail, RecordedEvent } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { eventOf, distanceToSegment, hitAt } from "../../../renderer/timeline/hit.ts";
-import { cutBetween, layoutLanes, partitionIn, rowAt } from "../../../renderer/timeline/layout.ts";
+import { eventOf, distanceToSegment, hitAt } from "../../../renderer/timeline/navigation/hit.ts";
+import { cutBetween, layoutLanes, partitionIn, rowAt } from "../../../renderer/timeline/lanes/layout.ts";
 import { orderLanes } from "../../../shared/trace/sides.ts";
-import { besideOf, stepFrom, viewAround } from "../../../renderer/timeline/navigate.ts";
-import { clockParts, shortName } from "../../../renderer/timeline/paint-labels.ts";
+import { besideOf, stepFrom, viewAround } from "../../../renderer/timeline/navigation/navigate.ts";
+import { clockParts, shortName } from "../../../renderer/timeline/paint/paint-labels.ts";
 import { type Scene, sceneOf, standingOf } from "../../../renderer/timeline/scene.ts";
-import { Tracks } from "../../../renderer/timeline/tracks.ts";
+import { Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import type { AxisKind, TimelineSelection, View } from "../../../renderer/timeline/types.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { bands } from "../../../shared/trace/bands.ts";

@@ -1,0 +1,20 @@
+/** Texts for the progress of reading. A live session is read from its end, first the present and then the past. */
+import { type LabStore, useLab } from "../store.ts";
+import { agoText, elapsed } from "../words.ts";
+
+/** How much of the session has been read, "2:07 of 27:30"; null when nothing more is being read. */
+function pastOf({ history, loading }: LabStore): string | null {
+  const { first, last, wholeFrom } = history;
+  if (wholeFrom === null || loading === null) return null;
+  return `${elapsed(last - wholeFrom, 1_000)} of ${elapsed(last - first, 1_000)}`;
+}
+
+export const usePast = (): string | null => useLab(pastOf);
+
+/** A shorter delay is not noticeable. */
+const noticedMs = 2_000;
+
+/** The delay of the live view behind the lab, "55 s"; null when there is none. */
+export function behindText({ mode, rates }: LabStore): string | null {
+  return mode.kind === "live" && rates.behindMs >= noticedMs ? agoText(rates.behindMs) : null;
+}

@@ -1,0 +1,198 @@
+/**
+ * Lets the window look at any part of a long session, although the page holds only one part of it.
+ *
+ * Of the live session, the page holds the newest part. When somebody looks at an older one, the events around it are
+ * read, and shown instead. The cursor is then always set, so that the panels show that time too. Without a cursor, the
+ * present is shown. A long recorded session is opened at its beginning.
+ */
+import { create } from "zustand";
+import type { SessionInfo } from "../../../shared/contract/state.ts";
+import type { TimeMs } from "../../../shared/ids.ts";
+import type { Feed, FeedSink, FeedSource, SessionFeed } from "./feed.ts";
+import type { Reading } from "./reading.ts";
+import { labStore, type LabStore } from "../store.ts";
+import { StretchFeed } from "./stretch-feed.ts";
+
+/** What is read and shown at the moment. */
+export interface Readings {
+  readonly live: () => Reading<Feed> | null;
+  readonly shown: () => Reading | null;
+  readonly begin: (session: string, makeFeed: (source: FeedSource, sink: FeedSink) => SessionFeed) => Reading;
+  /** Shows another part of the same session. What is selected stays, and so does the view. */
+  readonly exchange: (reading: Reading, changes?: Partial<Pick<LabStore, "cursor" | "following">>) => void;
+}
+
+interface Place {
+  readonly from: TimeMs;
+  readonly to: TimeMs;
+}
+
+const middleOf = ({ from, to }: Place): TimeMs => (from + to) / 2;
+
+/** While another part of the session is being read: the function that cancels it. */
+export const useComingPart = create<{ readonly cancel: (() => void) | null }>()(() => ({ cancel: null }));
+
+export class Stretches {
+  readonly #readings: Readings;
+  /** The number of events that are read before and after a moment. */
+  readonly #reach: number;
+  /** The recorded session that is shown in parts, and when it ends. */
+  #recorded: { readonly id: string; readonly events: number; readonly end: TimeMs } | null = null;
+  /** What somebody looked at last, while the view did not follow the present. */
+  #looked: Place | null = null;
+  /** The part that is read because of that, until its first events are here. */
+  #coming: { readonly reading: Reading; readonly at: TimeMs } | null = null;
+
+  constructor(readings: Readings, reach: number) {
+    this.#readings = readings;
+    this.#reach = reach;
+  }
+
+  /** Begins to read a long recorded session. `end`: the time of its last event. */
+  open({ id, events }: SessionInfo, end: TimeMs): Reading {
+    this.#recorded = { id, events, end };
+    return this.#begin(id, 0);
+  }
+
+  get isPartComing(): boolean {
+    return this.#coming !== null;
+  }
+
+  lookAt(from: TimeMs, to: TimeMs): void {
+    // While the cursor waits at the edge for its part, the view follows it there. That is not a new wish.
+    if (from < to && this.#coming !== null && this.#looked?.from === this.#looked?.to) return;
+    // A view may reach back before the session began.
+    const { first } = labStore.getState().history;
+    this.#looked = { from: Math.max(from, first), to: Math.max(to, first) };
+    const [live, shown] = [this.#live, this.#readings.shown()];
+    const session = this.#recorded?.id ?? live?.session;
+    if (session === undefined || shown === null) return;
+    const at = middleOf(this.#looked);
+    if (shown.history.holds(at)) this.#cancel();
+    if (this.#coming !== null || this.#isEnough(shown, this.#looked)) return;
+    if (live?.history.holds(at) === true) return this.#readings.exchange(live, this.#cursorIn(this.#looked));
+    const reading = this.#begin(session, at);
+    // The rest of the part that is being left would only delay the new one.
+    if (shown !== live) shown.feed.stop();
+    this.#coming = { reading, at };
+    useComingPart.setState({ cancel: () => this.#cancel() });
+    void reading.feed.read();
+  }
+
+  /** If this reading was to show another part, gives it up and returns the function that tries again. */
+  failed(reading: Reading): (() => void) | null {
+    if (this.#coming?.reading !== reading) return null;
+    const { from, to } = this.#looked!;
+    this.#cancel();
+    return () => {
+      if (this.#readings.shown()?.session === reading.session) this.lookAt(from, to);
+    };
+  }
+
+  #cancel(): void {
+    if (this.#coming === null) return;
+    this.#coming.reading.feed.stop();
+    this.#endWait();
+    const shown = this.#readings.shown();
+    if (shown?.isSettled === false) void shown.feed.read();
+  }
+
+  #endWait(): void {
+    useComingPart.setState({ cancel: null });
+    this.#coming = null;
+  }
+
+  /** Processes what has arrived since the last frame. */
+  takeIn(): void {
+    const coming = this.#coming;
+    coming?.reading.takeIn();
+    if (coming !== null && coming.reading.history.size > 0) this.#arrive(coming.reading, coming.at);
+    else if (coming?.reading.loading === null) this.#cancel();
+    this.#sayEnd();
+    const live = this.#readings.live();
+    if (live?.isTooLong === true) void this.#shorten(live);
+    this.#deselect();
+  }
+
+  /** Must be called when the cursor was removed: shows the present, or the end of a recording. */
+  leave(): void {
+    this.#cancel();
+    const { history, setCursor } = labStore.getState();
+    const live = this.#live;
+    if (live !== null && this.#readings.shown() !== live) this.#readings.exchange(live);
+    else if (this.#recorded !== null && history.size > 0) setCursor(this.#recorded.end);
+  }
+
+  /** Forgets what was asked for, because another session is shown. */
+  forget(): void {
+    this.#cancel();
+    this.#looked = this.#recorded = null;
+  }
+
+  /** The live session, if it is the one that is shown. */
+  get #live(): Reading<Feed> | null {
+    return labStore.getState().mode.kind === "live" ? this.#readings.live() : null;
+  }
+
+  #begin(session: string, at: TimeMs): Reading {
+    const reach = this.#reach;
+    return this.#readings.begin(session, (source, sink) => new StretchFeed(source, sink, at, reach));
+  }
+
+  /** Tells the part that is shown how the session goes on. */
+  #sayEnd(): void {
+    const [live, shown] = [this.#live, this.#readings.shown()];
+    if (shown === null || shown.history.size === 0) return;
+    if (live !== null && shown !== live) shown.history.goesOnUntil(live.history.last);
+    if (this.#recorded === null) return;
+    const { events, end } = this.#recorded;
+    shown.history.goesOnUntil(shown.history.all.at(-1)!.id < events ? end : null);
+    if (labStore.getState().cursor !== null) return;
+    // Before the first answer to a client there would be nothing to see.
+    labStore
+      .getState()
+      .setCursor(shown.history.all.find(({ name }) => name === "reply")?.at ?? shown.history.first);
+  }
+
+  /** An event that is not in the part that is shown cannot be selected. */
+  #deselect(): void {
+    const { history, loading, select, selection } = labStore.getState();
+    if (selection?.kind !== "event" || !history.isPart || loading !== null) return;
+    if (history.event(selection.id) === undefined) select(null);
+  }
+
+  /** Whether nothing needs to be read for this view, or nothing that would fit into the memory. */
+  #isEnough({ history, loading }: Reading, { from, to }: Place): boolean {
+    if (history.size === 0 || history.holds(middleOf({ from, to }))) return true;
+    // The past that is still being read may fill the view.
+    if (from < to && loading !== null) return true;
+    const held = (history.wholeTo ?? history.last) - (history.wholeFrom ?? history.first);
+    return (to - from) * (history.size / held) > 2 * this.#reach;
+  }
+
+  /** The cursor, if it is in view, or else the middle of the view. */
+  #cursorIn(place: Place): Pick<LabStore, "cursor" | "following"> {
+    const { cursor } = labStore.getState();
+    const isInside = cursor !== null && cursor >= place.from && cursor <= place.to;
+    return { cursor: isInside ? cursor : middleOf(place), following: false };
+  }
+
+  #arrive(reading: Reading, at: TimeMs): void {
+    const looked = this.#looked!;
+    this.#endWait();
+    this.#readings.exchange(reading, this.#cursorIn(looked));
+    this.#sayEnd();
+    if (middleOf(looked) !== at) this.lookAt(looked.from, looked.to);
+  }
+
+  /** The older half of a long session leaves the page's memory. */
+  async #shorten(live: Reading): Promise<void> {
+    const isDone = await live.shorten();
+    if (!isDone || this.#live !== live || this.#readings.shown() !== live) return;
+    const { cursor, following } = labStore.getState();
+    const at = cursor ?? (following || this.#looked === null ? null : middleOf(this.#looked));
+    // What somebody looks at stays, until it has been read separately.
+    if (at === null || live.history.holds(at)) this.#readings.exchange(live);
+    else this.lookAt(this.#looked?.from ?? at, this.#looked?.to ?? at);
+  }
+}

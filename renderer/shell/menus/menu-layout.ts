@@ -1,0 +1,194 @@
+/** Where each command stands in the menu bar of the desktop shell. All else about it comes from its declaration. */
+import type { MenuName } from "../../../shared/contract/bridge.ts";
+import { viewIds } from "../../base/places.ts";
+import type { LabStore } from "../../base/store.ts";
+
+/**
+ * The id of a command, with a label where its title would not fit; "-" for a line; or a submenu. In an id, "*" stands
+ * for any text, and so for all commands that match.
+ */
+export type Spot = string | { readonly id: string; readonly label: string } | Submenu;
+
+interface Submenu {
+  readonly label: string;
+  readonly spots: readonly Spot[];
+}
+
+const submenu = (label: string, ...spots: readonly Spot[]): Submenu => ({ label, spots });
+const named = (id: string, label: string): Spot => ({ id, label });
+
+const sessionFile: readonly Spot[] = [
+  "session.save",
+  "session.export",
+  "-",
+  "session.import",
+  "import.pattern",
+  "export",
+  submenu("Export as", "export.*", "-", "picture.*", "-", "perfetto"),
+];
+
+const sketchFile: readonly Spot[] = [
+  "sketch.new",
+  named("sketch.open", "Open a sketch…"),
+  "sketch.save",
+  "-",
+  "session.import",
+  "import.pattern",
+  submenu("Export as", "sketch.slides.*", "-", "sketch.picture.*", "-", "sketch.export.*"),
+];
+
+const view: readonly Spot[] = [
+  named("palette", "Command palette…"),
+  "-",
+  "place.*",
+  "session.back-to-live",
+  "-",
+  submenu("Show", ...viewIds.map((id) => `show.${id}`), "show.why"),
+  submenu(
+    "Layout",
+    named("panel.views", "Views below the timeline"),
+    named("panel.cluster", "Cluster"),
+    named("panel.inspector", "Inspector"),
+    "-",
+    named("full", "Enlarge or shrink"),
+    "size.*",
+  ),
+  submenu("Theme", "theme.*"),
+  "selection.clear",
+];
+
+/** `node` is the selected one. Commands with its name exist for every node, and the palette has them all. */
+const cluster = (node: string | null): readonly Spot[] => [
+  "cluster.new",
+  "cluster.resume",
+  "-",
+  "data.write",
+  "data.read",
+  "load.toggle",
+  submenu("Rate of the load", "load.rate.*"),
+  submenu("Pace", "pace.*"),
+  "-",
+  "node.add",
+  submenu("Select a node", "select.*"),
+  "node.kill",
+  "node.pause",
+  "node.restart",
+  submenu(
+    "More for the node",
+    "node.stop",
+    "node.restart-without-clock",
+    "node.wipe",
+    "node.remove",
+    ...(node === null ? [] : [`node.*.${node}`, "-", `disk.*.${node}`, `show.storage.${node}`]),
+  ),
+  "-",
+  submenu(
+    "Network",
+    "fault.cut",
+    "partition.halves",
+    "partition.majorities-ring",
+    ...(node === null ? [] : [`partition.*.${node}`]),
+    "-",
+    "node.reconnect",
+    named("link.reconnect", "Reconnect the selected link"),
+    "partition.heal-cuts",
+  ),
+  "fault.heal",
+  "partition.heal-all",
+  "-",
+  submenu(
+    "Raft",
+    "raft.kill-leader",
+    "raft.isolate-leader",
+    "raft.unpin",
+    ...(node === null ? [] : ["-", `raft.*.${node}`]),
+  ),
+  "snapshot.take",
+  "snapshots",
+  "speed",
+];
+
+const timeline: readonly Spot[] = [
+  "search",
+  "why",
+  "path.from",
+  "path.to",
+  named("show.sql", "Query with SQL"),
+  "-",
+  submenu("Detail", "detail.*", "-", named("membership", "Membership chatter")),
+  submenu("Axis", "axis.*", "-", "fold.idle", "fold.chains"),
+  submenu(
+    "Move",
+    ...["zoom-in", "zoom-out", "back", "on", "fit"].map((name) => `timeline.${name}`),
+    "-",
+    ...["cause", "effect", "previous", "next", "marked", "from-cursor"].map((name) => `timeline.${name}`),
+  ),
+  submenu(
+    "Lanes",
+    ...["up", "down", "pin", "hide", "collapse"].map((name) => `lane.${name}`),
+    "-",
+    ...["group", "show", "fit", "reset"].map((name) => `lanes.${name}`),
+  ),
+  submenu("Notes", "note", "note.bookmark", "note.next", "note.previous"),
+  "-",
+  named("timeline.follow", "Follow the present"),
+  "replay.toggle",
+  "replay.beginning",
+  "replay.now",
+  "-",
+  "compare.*",
+];
+
+const lessons: readonly Spot[] = [
+  named("place.lessons", "All lessons"),
+  "scenario.run",
+  "hunt.run",
+  "-",
+  "step.next",
+  "step.previous",
+  "-",
+  submenu("Three things to try", "card.*"),
+];
+
+const sketch: readonly Spot[] = [
+  "place.sketch",
+  "-",
+  "sketch.example",
+  "sketch.exercise",
+  "sketch.record",
+  "-",
+  "sketch.lane",
+  submenu("Clocks", "sketch.clocks.*"),
+  "sketch.deselect",
+];
+
+const present: readonly Spot[] = [
+  "slide.notes",
+  named("lecture.blank", "Blank the screen"),
+  "slide.full",
+  "-",
+  ...["next", "previous", "first", "last", "event.next", "event.previous"].map((name) => `slide.${name}`),
+  "-",
+  named("slide.explain", "Explanation"),
+  "slide.explore",
+  "slide.back",
+  "slide.real",
+  "slide.escape",
+];
+
+/** Saving, exporting, undoing and presenting mean what is in front: the sketch, or else the session. */
+export function menuLayout({ place, slides, selection }: LabStore): Record<MenuName, readonly Spot[]> {
+  const isSketch = place === "sketch";
+  const start = isSketch && slides !== "shown" ? "sketch.present" : named("lecture", "Lecture mode");
+  return {
+    File: [named("session.open", "Recordings"), "tidy", "-", ...(isSketch ? sketchFile : sessionFile)],
+    Edit: isSketch ? ["sketch.undo", "sketch.redo"] : ["undo", "redo"],
+    View: view,
+    Cluster: cluster(selection?.kind === "node" ? selection.node : null),
+    Timeline: timeline,
+    Lessons: lessons,
+    Sketch: sketch,
+    Present: [start, ...present],
+    Help: ["keys", "cards"],
+  };
+}

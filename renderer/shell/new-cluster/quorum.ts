@@ -1,0 +1,21 @@
+/** Notes about the quorum of a new cluster, while it is typed. */
+import { problemOf } from "../../../shared/store/replication/quorum.ts";
+import type { Quorum } from "../../../shared/store/replication/types.ts";
+import { plural } from "../../base/words.ts";
+
+/** Why the lab would refuse these settings, or null. */
+export function clusterProblem(nodes: number, quorum: Quorum): string | null {
+  if (!Number.isInteger(nodes) || nodes < 1 || nodes > 32) return "A cluster here has 1 to 32 nodes.";
+  return problemOf(quorum, Number.POSITIVE_INFINITY);
+}
+
+/** The consequences of the quorum. N may be higher than the number of nodes, because nodes can be added. */
+export function quorumHint(nodes: number, { n, r, w }: Quorum): string {
+  const needed = Math.max(r, w);
+  if (needed > nodes)
+    return `${r > nodes ? "Reads" : "Writes"} wait for ${needed} replicas: with ${plural(nodes, "node")} they fail until you add more.`;
+  if (n > nodes) return `With ${plural(nodes, "node")} there are ${nodes} of ${n} copies until you add more.`;
+  return r + w > n
+    ? "R + W is larger than N: a read meets the last acknowledged write."
+    : "R + W is not larger than N: a read may miss an acknowledged write.";
+}

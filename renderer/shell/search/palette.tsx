@@ -1,0 +1,62 @@
+import { Command } from "cmdk";
+import { Search } from "lucide-react";
+import { useMemo } from "react";
+import { commandGroups, runCommand } from "../../base/commands.ts";
+import { labStore } from "../../base/store.ts";
+import { Dialog } from "../../base/ui/dialog.tsx";
+import { Kbd } from "../../base/ui/kbd.tsx";
+import { useLessonCommands } from "../../slides/lesson-commands.ts";
+import { fitOf, offersNow } from "./offers.ts";
+import styles from "./palette.module.css";
+
+const close = () => labStore.getState().openOverlay(null);
+
+/** Finds commands by typing. It lists all that can run now. */
+export function Palette() {
+  const lessons = useLessonCommands();
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- The commands of the lessons arrive a moment later.
+  const offers = useMemo(offersNow, [lessons]);
+  const byId = new Map(offers.map((offer) => [offer.command.id, offer]));
+  const run = (id: string) => {
+    close();
+    runCommand(id);
+  };
+  const fit = (id: string, typed: string) => {
+    const offer = byId.get(id);
+    return offer === undefined ? 0 : fitOf(offer, typed);
+  };
+  return (
+    <Dialog title="Command palette" bare onClose={close}>
+      <Command className={styles["palette"]} label="Command palette" filter={fit} loop>
+        <div className={styles["head"]}>
+          <Search aria-hidden />
+          <Command.Input className={styles["input"]} data-focus placeholder="Type a command" />
+        </div>
+        <Command.List className={styles["list"]}>
+          <Command.Empty className={styles["empty"]}>
+            No command matches. Try “cut”, “theme” or “node”.
+          </Command.Empty>
+          {commandGroups.map((group) => {
+            const inGroup = offers.filter(({ command }) => command.group === group);
+            if (inGroup.length === 0) return null;
+            return (
+              <Command.Group key={group} heading={group} className={styles["group"]}>
+                {inGroup.map(({ command, title }) => (
+                  <Command.Item
+                    key={command.id}
+                    value={command.id}
+                    className={styles["item"]}
+                    onSelect={() => run(command.id)}
+                  >
+                    {title}
+                    {command.keys?.[0] !== undefined && <Kbd keys={command.keys[0]} />}
+                  </Command.Item>
+                ))}
+              </Command.Group>
+            );
+          })}
+        </Command.List>
+      </Command>
+    </Dialog>
+  );
+}

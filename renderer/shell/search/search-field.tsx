@@ -1,0 +1,148 @@
+/** One field for events and commands. What is typed marks events at once; the arrow keys choose a command instead. */
+import { X } from "lucide-react";
+import { type KeyboardEvent, useId, useState } from "react";
+import { findCommand, runCommand } from "../../base/commands.ts";
+import { typeSearch } from "../../base/session/searching.ts";
+import { labStore, useLab } from "../../base/store.ts";
+import { IconButton } from "../../base/ui/button.tsx";
+import { Kbd } from "../../base/ui/kbd.tsx";
+import { groupedCount } from "../../base/words.ts";
+import { selectMatch } from "../../session/search.ts";
+import { useMatches } from "../../timeline/use-matches.ts";
+import { fitOf, type Offer, offersNow } from "./offers.ts";
+import styles from "./search-field.module.css";
+import { SearchHelp } from "./search-help.tsx";
+
+/** The number of events that match the search, and the position of the selected one, counted from the newest. */
+function Found({ search }: { readonly search: string }) {
+  const matches = useMatches(
+    useLab((state) => state.history),
+    search,
+  );
+  const selected = useLab(({ selection }) => (selection?.kind === "event" ? selection.id : null));
+  const place = selected !== null && matches.has(selected) ? [...matches].toReversed().indexOf(selected) : -1;
+  return (
+    <output className={styles["found"]}>
+      {place === -1
+        ? groupedCount(matches.size)
+        : `${groupedCount(place + 1)} of ${groupedCount(matches.size)}`}
+    </output>
+  );
+}
+
+const listedMax = 5;
+
+function bestOf(offers: readonly Offer[], typed: string): readonly Offer[] {
+  if (typed.trim() === "") return [{ command: findCommand("palette")!, title: "All commands…" }];
+  return offers
+    .map((offer) => ({ offer, fit: fitOf(offer, typed) }))
+    .filter(({ fit }) => fit > 0)
+    .sort((a, b) => b.fit - a.fit)
+    .slice(0, listedMax)
+    .map(({ offer }) => offer);
+}
+
+function leave(): void {
+  labStore.getState().setSearch("");
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+function run({ command }: Offer): void {
+  leave();
+  runCommand(command.id);
+}
+
+export function SearchField() {
+  const search = useLab((state) => state.search);
+  const listId = useId();
+  /** Null while nothing is shown below the field. */
+  const [offers, setOffers] = useState<readonly Offer[] | null>(null);
+  /** No command is chosen until an arrow key says so, because Enter on a search for "kill" must not kill. */
+  const [chosen, setChosen] = useState(-1);
+  const listed = offers === null ? [] : bestOf(offers, search);
+  const onKeyDown = (event: KeyboardEvent) => {
+    const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
+    const offer = listed[chosen];
+    if (step !== 0) {
+      event.preventDefault();
+      if (offers === null) setOffers(offersNow());
+      setChosen(Math.max(-1, Math.min(listed.length - 1, chosen + step)));
+    } else if (event.key === "Escape") leave();
+    else if (event.key === "Enter" && offer !== undefined) {
+      // Otherwise the same stroke would press a button of the dialog that the command opens.
+      event.preventDefault();
+      run(offer);
+    } else if (event.key === "Enter") {
+      setOffers(null);
+      labStore.getState().openPlace("lab");
+      // Enter goes to the newest match first and then back in time.
+      selectMatch(event.shiftKey ? 1 : -1);
+    }
+  };
+  return (
+    <search className={styles["search"]}>
+      <input
+        data-search
+        type="text"
+        role="combobox"
+        aria-label="Search or command"
+        aria-expanded={listed.length > 0}
+        aria-controls={listId}
+        aria-activedescendant={listed[chosen] && `${listId}-${chosen}`}
+        placeholder="Search or command"
+        autoComplete="off"
+        spellCheck={false}
+        value={search}
+        onFocus={() => setOffers(offersNow())}
+        onBlur={() => {
+          setOffers(null);
+          setChosen(-1);
+        }}
+        onChange={(event) => {
+          typeSearch(event.target.value);
+          setOffers(offers ?? offersNow());
+          setChosen(-1);
+        }}
+        onKeyDown={onKeyDown}
+      />
+      {search !== "" && <Found search={search} />}
+      {search !== "" && <IconButton icon={X} label="Clear the search" onClick={leave} />}
+      <div className={styles["below"]}>
+        {listed.length > 0 && <Commands id={listId} listed={listed} chosen={chosen} onRun={run} />}
+        {(offers !== null || search !== "") && <SearchHelp />}
+      </div>
+    </search>
+  );
+}
+
+function Commands(props: {
+  readonly id: string;
+  readonly listed: readonly Offer[];
+  readonly chosen: number;
+  readonly onRun: (offer: Offer) => void;
+}) {
+  return (
+    // A <select> cannot leave the focus in the field.
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+    <div id={props.id} role="listbox" aria-label="Commands">
+      {props.listed.map((offer, index) => (
+        <button
+          key={offer.command.id}
+          id={`${props.id}-${index}`}
+          type="button"
+          // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+          role="option"
+          tabIndex={-1}
+          aria-selected={index === props.chosen}
+          className={styles["option"]}
+          // The list closes when the field loses the focus, which would be before the click.
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => props.onRun(offer)}
+        >
+          {offer.title}
+          {offer.command.keys?.[0] !== undefined && <Kbd keys={offer.command.keys[0]} />}
+        </button>
+      ))}
+    </div>
+  );
+}

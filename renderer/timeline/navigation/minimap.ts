@@ -1,0 +1,180 @@
+/** The whole session in one strip: the number of events over time, faults, search results and the part in view. */
+import { columnPx } from "../clusters.ts";
+import { pxOf, spanOf } from "./view.ts";
+import type { Band } from "../../../shared/trace/bands.ts";
+import { type Operation, operations } from "../../../shared/trace/event.ts";
+import type { TimeMs } from "../../../shared/ids.ts";
+import { failuresIn } from "../../../shared/trace/highlights.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import { paintCrosses } from "../paint/paint-failures.ts";
+import { paintUnread, type Unread, unreadColumns } from "../paint/paint-unread.ts";
+import type { TimelineTokens } from "../paint/tokens.ts";
+import type { Tracks } from "../lanes/tracks.ts";
+import type { View } from "../types.ts";
+import { paintBookmark } from "../paint/paint-notes.ts";
+
+export interface MinimapPicture {
+  readonly ctx: CanvasRenderingContext2D;
+  readonly width: number;
+  readonly height: number;
+  readonly tokens: TimelineTokens;
+  readonly history: History;
+  readonly tracks: Tracks;
+  readonly bands: readonly Band[];
+  readonly matches: ReadonlySet<number>;
+  readonly unread: Unread;
+  /** The places of notes and bookmarks on the axis. */
+  readonly notes: readonly number[];
+  /** The present. Nothing after it is drawn. */
+  readonly now: TimeMs;
+  /** The whole axis, and the part in view. */
+  readonly whole: View;
+  readonly view: View;
+}
+
+export interface DensityColumn {
+  readonly x: number;
+  readonly total: number;
+  readonly mix: readonly (readonly [Operation, number])[];
+}
+
+/** The number of events in each column of the strip, over all lanes. */
+export function densityOf(tracks: Tracks, whole: View, width: number): readonly DensityColumn[] {
+  const columns: DensityColumn[] = [];
+  const step = (spanOf(whole) / width) * columnPx;
+  const all = [...tracks.all()];
+  const ops = operations.filter((op) => all.some((track) => track.countOf(op, 0, track.shown) > 0));
+  const count = Math.ceil(width / columnPx);
+  const counts = ops.map(() => new Int32Array(count));
+  for (const track of all)
+    for (let column = 0, start = track.indexAt(whole.from); column < count && start < track.shown; column++) {
+      const to = whole.from + (column + 1) * step;
+      if (track.xs[start]! >= to) continue;
+      const end = track.indexAt(to);
+      for (let op = 0; op < ops.length; op++) counts[op]![column]! += track.countOf(ops[op]!, start, end);
+      start = end;
+    }
+  for (let column = 0; column < count; column++) {
+    const mix = ops
+      .map((op, index) => [op, counts[index]![column]!] as const)
+      .filter((share) => share[1] > 0);
+    const total = mix.reduce((sum, share) => sum + share[1], 0);
+    if (total > 0) columns.push({ x: column * columnPx, total, mix });
+  }
+  return columns;
+}
+
+/** While events arrive or the cursor moves, the backdrop is painted again only this often. */
+const backdropMs = 500;
+
+/** Keeps the backdrop of the strip on a canvas of its own, so that moving the view costs next to nothing. */
+export class Minimap {
+  readonly #backdrop = document.createElement("canvas");
+  #paintedAt = Number.NEGATIVE_INFINITY;
+  /** True when something besides the view has changed since the backdrop was painted. */
+  isStale = true;
+
+  paint(picture: MinimapPicture, time: number, isMoving: boolean): void {
+    const { ctx, width, height } = picture;
+    if (!isMoving || (this.isStale && time - this.#paintedAt >= backdropMs)) {
+      [this.#backdrop.width, this.#backdrop.height] = [ctx.canvas.width, ctx.canvas.height];
+      const own = this.#backdrop.getContext("2d")!;
+      own.setTransform(ctx.getTransform());
+      paintBackdrop({ ...picture, ctx: own });
+      [this.isStale, this.#paintedAt] = [false, time];
+    }
+    ctx.drawImage(this.#backdrop, 0, 0, width, height);
+    paintViewport(picture);
+    const { notes, tokens, whole } = picture;
+    ctx.fillStyle = tokens.warning;
+    for (const place of notes) paintBookmark(ctx, pxOf(whole, width, place), 0, tokens.size * 0.85);
+  }
+}
+
+function paintBackdrop(picture: MinimapPicture): void {
+  const { ctx, width, height, tokens, tracks, unread, whole } = picture;
+  ctx.fillStyle = tokens.surface2;
+  ctx.fillRect(0, 0, width, height);
+  const bandTop = height - Math.max(5, tokens.size * 0.5);
+  const px = (place: number) => ((place - whole.from) / spanOf(whole)) * width;
+  for (const { from, to } of unread.parts)
+    paintUnread(ctx, tokens, { left: px(from), right: Math.min(width, px(to)), top: 0, bottom: height });
+  paintFaults(picture, bandTop);
+  const nodes = picture.history.lanes;
+  const columns = [...densityOf(tracks, whole, width), ...unreadColumns(unread, tracks, nodes, whole, width)];
+  const most = Math.max(1, ...columns.map((column) => column.total));
+  const room = bandTop - 5;
+  for (const column of columns) {
+    const top = Math.max(1.5, Math.sqrt(column.total / most) * room);
+    let y = bandTop - 1;
+    for (const [op, count] of column.mix) {
+      const part = (count / column.total) * top;
+      ctx.fillStyle = tokens[op];
+      ctx.globalAlpha = op === "internal" || op === "membership" ? 0.45 : 0.85;
+      ctx.fillRect(column.x, y - part, columnPx - 0.6, part);
+      y -= part;
+    }
+  }
+  ctx.globalAlpha = 1;
+  paintMatches(picture);
+  const failures = failuresIn(picture.history).filter(({ at }) => at <= picture.now);
+  const points = failures.map((event) => [px(tracks.xOf(event)), height / 2] as const);
+  paintCrosses(ctx, tokens, points, tokens.size * 0.32);
+}
+
+/** Paints partitions over the full height, and faults of single nodes as marks at the bottom. */
+function paintFaults(
+  { bands, ctx, height, history, now, tokens, tracks, whole, width }: MinimapPicture,
+  top: number,
+): void {
+  const [lane] = history.lanes;
+  for (const band of bands) {
+    const node = "node" in band ? band.node : lane;
+    if (node === undefined) continue;
+    const px = (at: number) => ((tracks.xOfTime(node, at) - whole.from) / spanOf(whole)) * width;
+    const left = px(band.from);
+    const right = Math.max(left + 2, px(band.to ?? now));
+    if (band.kind === "partition") {
+      ctx.fillStyle = tokens.cut;
+      ctx.globalAlpha = 0.2;
+      ctx.fillRect(left, 0, right - left, height);
+      ctx.globalAlpha = 0.8;
+      ctx.fillRect(left, 0, right - left, 3);
+      ctx.globalAlpha = 1;
+    } else {
+      ctx.fillStyle =
+        band.kind === "down" ? tokens.dead : band.kind === "paused" ? tokens.suspect : tokens.warning;
+      if (band.kind === "restart") ctx.fillStyle = band.clock === "restored" ? tokens.ok : tokens.warning;
+      ctx.globalAlpha = 0.85;
+      ctx.fillRect(left, top, right - left, height - top);
+      ctx.globalAlpha = 1;
+    }
+  }
+}
+
+function paintMatches(picture: MinimapPicture): void {
+  const { ctx, history, matches, now, tokens, tracks, whole, width } = picture;
+  ctx.fillStyle = tokens.accent;
+  const painted = new Set<number>();
+  for (const id of matches) {
+    const event = history.event(id);
+    if (event === undefined || event.at > now) continue;
+    const x = Math.round(
+      pxOf(whole, width, tracks.axis === 1 ? tracks.scale.placeOf(event.at) : tracks.xOf(event)),
+    );
+    if (painted.size < painted.add(x).size) ctx.fillRect(x - 1, 0, 2, 6);
+  }
+}
+
+function paintViewport({ ctx, height, tokens, view, whole, width }: MinimapPicture): void {
+  const left = Math.max(0, ((view.from - whole.from) / spanOf(whole)) * width);
+  const right = Math.min(width, Math.max(left + 6, ((view.to - whole.from) / spanOf(whole)) * width));
+  ctx.fillStyle = tokens.bg;
+  ctx.globalAlpha = 0.55;
+  ctx.fillRect(0, 0, left, height);
+  ctx.fillRect(right, 0, width - right, height);
+  ctx.globalAlpha = 1;
+  ctx.strokeStyle = tokens.accent;
+  ctx.lineWidth = tokens.stroke;
+  ctx.strokeRect(left + 0.75, 0.75, Math.max(4, right - left - 1.5), height - 1.5);
+}

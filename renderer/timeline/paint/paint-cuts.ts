@@ -1,0 +1,64 @@
+/** Paints the cut of each cluster snapshot: a line that crosses every lane where that node cut. */
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { Picture } from "./paint.ts";
+import { pxOf } from "../navigation/view.ts";
+
+interface Crossing {
+  readonly x: number;
+  readonly y: number;
+  /** False when the lane above has no cut, so that the line has a gap there. */
+  readonly isJoined: boolean;
+}
+
+export function paintCuts(picture: Picture): void {
+  const { ctx, layout, scene, tokens } = picture;
+  if (scene.cuts.size === 0) return;
+  const reach = layout.lane * 0.3;
+  ctx.save();
+  ctx.strokeStyle = ctx.fillStyle = tokens.accent;
+  ctx.lineWidth = tokens.stroke * 1.8;
+  ctx.lineJoin = "round";
+  ctx.font = `650 ${tokens.size * 0.9}px ${tokens.font}`;
+  ctx.textAlign = "left";
+  ctx.textBaseline = "top";
+  let free = layout.gutter;
+  for (const [epoch, cut] of [...scene.cuts].sort(([a], [b]) => a - b)) {
+    const crossings = crossingsOf(picture, cut);
+    ctx.beginPath();
+    for (const [index, { x, y, isJoined }] of crossings.entries()) {
+      if (!isJoined) ctx.moveTo(x, y - reach);
+      ctx.lineTo(x, y);
+      if (crossings[index + 1]?.isJoined !== true) ctx.lineTo(x, y + reach);
+    }
+    ctx.stroke();
+    const named = crossings.find(({ x }) => x >= free && x < layout.width);
+    if (named === undefined) continue;
+    const words = `snapshot ${epoch}`;
+    const { width } = ctx.measureText(words);
+    const left = Math.min(named.x + tokens.size * 0.4, layout.width - width);
+    ctx.fillText(words, left, Math.max(layout.top, named.y - reach - tokens.size * 0.6));
+    free = left + width;
+  }
+  ctx.restore();
+}
+
+function crossingsOf(picture: Picture, cut: ReadonlyMap<string, RecordedEvent>): Crossing[] {
+  const { layout, now } = picture;
+  const events = layout.rows
+    .map(({ node }) => cut.get(node))
+    .map((event) => (event && event.at <= now ? event : null));
+  return events.flatMap((event, index) =>
+    event === null
+      ? []
+      : { x: placeOf(picture, event), y: layout.rows[index]!.y, isJoined: Boolean(events[index - 1]) },
+  );
+}
+
+/** A cut that a message caused passes just left of its mark, so that the message is seen to arrive after the cut. */
+function placeOf({ layout, radius, scene, tracks, view }: Picture, event: RecordedEvent): number {
+  const x = layout.gutter + pxOf(view, layout.width - layout.gutter, tracks.xOf(event));
+  if (x < layout.gutter || x > layout.width) return x;
+  const mark = scene.marks.find(({ track, start }) => track.events[start] === event);
+  if (mark === undefined) return x;
+  return event.detail?.["from"] === null ? mark.x1 : mark.x1 - radius * 1.6;
+}

@@ -1,0 +1,169 @@
+/** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
+import { nodeTone } from "../../../shared/pictures/story/tones.ts";
+import { toldApart } from "../../../shared/text/told-apart.ts";
+import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
+import { sideOf } from "../../../shared/trace/sides.ts";
+import { laneName } from "../../../shared/trace/sketched.ts";
+import { cutToFit } from "./paint-notes.ts";
+import type { Picture } from "./paint.ts";
+
+export function paintGutter(picture: Picture): void {
+  const { bands, ctx, layout, now, tokens, tracks, view } = picture;
+  ctx.fillStyle = tokens.surface;
+  ctx.fillRect(0, layout.axisBottom, layout.gutter, layout.height);
+  ctx.fillStyle = tokens.surface2;
+  ctx.fillRect(0, 0, layout.gutter, layout.axisBottom - 1);
+  ctx.fillStyle = tokens.line;
+  ctx.fillRect(layout.gutter - 1, 0, 1, layout.height);
+  const partition = partitionIn(bands, tracks.timeAt(view.from), Math.min(now, tracks.timeAt(view.to)));
+  // Lanes may be thinner than the smallest readable text. Then only some of them are named.
+  const namedEvery = Math.ceil((tokens.size * 0.8) / layout.lane);
+  ctx.textBaseline = "middle";
+  for (const [index, row] of layout.rows.entries()) {
+    const above = layout.rows[index - 1];
+    if (above?.index === row.index) continue;
+    const isBelowPins = above?.isPinned === true && !row.isPinned;
+    ctx.fillStyle = isBelowPins ? tokens.text3 : tokens.line;
+    if (isBelowPins || (index > 0 && layout.lane > tokens.size * 2))
+      ctx.fillRect(0, Math.round(row.top), isBelowPins ? layout.width : layout.gutter, 1);
+    const side = partition === null ? -1 : sideOf(partition.groups, row.node);
+    if (side >= 0) {
+      ctx.fillStyle = tokens.cut;
+      ctx.globalAlpha = side % 2 === 0 ? 1 : 0.45;
+      ctx.fillRect(0, row.top, tokens.stroke * 2, layout.lane);
+      ctx.globalAlpha = 1;
+    }
+    if (row.isPinned) paintPin(picture, row);
+    if (row.group !== null) paintBracket(picture, row, above?.group !== row.group);
+    if (row.index % namedEvery === 0) paintName(picture, row);
+  }
+  paintScrollBar(picture);
+}
+
+function paintName(picture: Picture, row: Row): void {
+  const { ctx, history, layout, selection, tokens } = picture;
+  const em = tokens.size;
+  const mates =
+    row.group?.collapsed === true ? layout.rows.filter(({ index }) => index === row.index) : [row];
+  const isSelected = selection?.kind === "node" && mates.some(({ node }) => node === selection.node);
+  ctx.fillStyle = isSelected ? tokens.accent : tokens.text;
+  ctx.font = `600 ${Math.max(em * 0.75, Math.min(em, layout.lane * 0.7))}px ${tokens.font}`;
+  ctx.textAlign = "left";
+  const room = layout.names - em * 2.5;
+  ctx.fillText(
+    mates.length > 1 ? `${mates.length} nodes` : fittedName(picture, row, room),
+    em * 1.9,
+    row.y,
+    room,
+  );
+  if (mates.length > 1) return;
+  ctx.fillStyle = tokens.nodes[nodeTone(row.node, history.lanes)];
+  ctx.beginPath();
+  ctx.arc(em * 1.2, row.y, Math.min(em * 0.36, layout.lane * 0.35), 0, Math.PI * 2);
+  ctx.fill();
+  paintStatus(picture, row.node, row.y + em * 1.25, row.stripeTop);
+  if (layout.lane > em * 2.7) paintOpinion(picture, row);
+}
+
+/** A name that is a little too long is set narrower. */
+function fittedName({ ctx, history }: Picture, { node }: Row, room: number): string {
+  const name = laneName(history, node);
+  const share = (room * 1.1) / ctx.measureText(name).width;
+  if (share >= 1) return name;
+  const names = history.lanes.map((lane) => laneName(history, lane));
+  return toldApart(name, names, Math.floor(Array.from(name).length * share));
+}
+
+function paintPin({ ctx, tokens }: Picture, { y }: Row): void {
+  const r = tokens.size * 0.2;
+  ctx.fillStyle = tokens.accent;
+  ctx.beginPath();
+  ctx.arc(r * 2.5, y - r, r, 0, Math.PI * 2);
+  ctx.fill();
+  ctx.fillRect(r * 2.5 - 0.5, y - r, 1, r * 3.2);
+}
+
+/** Paints a line along the lanes of a group, with the group's name beside the first one. */
+function paintBracket({ ctx, layout, tokens }: Picture, row: Row, isFirst: boolean): void {
+  const left = layout.names - tokens.size * 0.5;
+  const gap = isFirst ? 3 : 0;
+  ctx.fillStyle = tokens.text2;
+  ctx.fillRect(left, row.top + gap, tokens.stroke, layout.lane - gap);
+  if (!isFirst) return;
+  ctx.font = `550 ${tokens.size * 0.82}px ${tokens.font}`;
+  ctx.textAlign = "left";
+  ctx.fillText(cutToFit(ctx, row.group!.name, layout.gutter - layout.names - 2), layout.names, row.y);
+}
+
+function paintScrollBar({ ctx, layout, tokens }: Picture): void {
+  const { byNode, height, rows, scroll, scrollMax, top, width } = layout;
+  if (scrollMax === 0) return;
+  const room = height - top;
+  const thumb = (room * room) / (room + scrollMax);
+  ctx.fillStyle = tokens.surface2;
+  ctx.fillRect(width - scrollBarPx, top, scrollBarPx, room);
+  ctx.fillStyle = tokens.text3;
+  ctx.beginPath();
+  ctx.roundRect(
+    width - scrollBarPx + 2,
+    top + (scroll / scrollMax) * (room - thumb),
+    scrollBarPx - 4,
+    thumb,
+    3,
+  );
+  ctx.fill();
+  ctx.font = `500 ${tokens.size * 0.78}px ${tokens.font}`;
+  ctx.textAlign = "left";
+  ctx.fillText(`${rows.length} of ${byNode.size}`, tokens.size * 0.9, top - tokens.size * 0.8);
+}
+
+/** Writes the worst belief at the right end of the view beside the thin lines under a lane. */
+function paintOpinion(picture: Picture, row: Row): void {
+  const { beliefs, ctx, isWhole, lanes, layout, now, tokens, tracks, view } = picture;
+  const at = Math.min(now, tracks.timeAt(view.to));
+  const counts = { alive: 0, suspect: 0, dead: 0, left: 0 };
+  for (const observer of lanes) {
+    if (observer === row.node) continue;
+    const status = beliefs.of(row.node, observer).findLast((change) => change.at <= at)?.status ?? null;
+    if (status !== null) counts[status] += 1;
+  }
+  // A count alone would read as the name of a node.
+  const of = `of ${counts.alive + counts.suspect + counts.dead}`;
+  const words =
+    counts.dead > 0
+      ? `${counts.dead} ${of}: dead`
+      : counts.suspect > 0
+        ? `${counts.suspect} ${of}: suspect`
+        : counts.alive > 0 && isWhole
+          ? "seen alive"
+          : "";
+  const isBad = counts.dead + counts.suspect > 0;
+  ctx.font = `500 ${tokens.size * 0.72}px ${tokens.font}`;
+  ctx.fillStyle = counts.dead > 0 ? tokens.dead : isBad ? tokens.suspect : tokens.text3;
+  const y = Math.min((row.stripeTop + row.bottom) / 2, row.bottom - tokens.size * 0.5);
+  ctx.fillText(words, tokens.size * 0.9, y, layout.names - tokens.size * 1.2);
+}
+
+/** Writes the state of a node below its name, at the right end of the view, unless it is simply running. */
+function paintStatus(
+  { bands, ctx, now, tokens, tracks, view }: Picture,
+  node: string,
+  y: number,
+  limit: number,
+): void {
+  if (y + tokens.size * 0.4 > limit) return;
+  const at = Math.min(now, tracks.timeAt(view.to));
+  const state = bands.findLast(
+    (band) =>
+      (band.kind === "down" || band.kind === "paused") &&
+      band.node === node &&
+      band.from <= at &&
+      (band.to === null || band.to > at),
+  );
+  if (state === undefined) return;
+  const word = state.kind === "down" ? state.how : "paused";
+  ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
+  ctx.fillStyle =
+    word === "paused" ? tokens.suspect : word === "stopped" || word === "removed" ? tokens.left : tokens.dead;
+  ctx.fillText(word, tokens.size * 1.9, y);
+}

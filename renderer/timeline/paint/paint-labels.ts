@@ -1,0 +1,355 @@
+/**
+ * Writes text beside events if there is room: the name above, and the clock below with its changed counters in bold.
+ */
+import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
+import type { NodeId } from "../../../shared/ids.ts";
+import { numbers, text } from "../../../shared/trace/detail.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported.ts";
+import { valuesFound } from "../../../shared/trace/sentences.ts";
+import type { FaultStrip } from "./paint-faults.ts";
+import type { TextBox } from "./paint-losses.ts";
+import { notchText } from "./paint-lanes.ts";
+import type { Picture } from "./paint.ts";
+import type { Row } from "../lanes/layout.ts";
+import type { Mark } from "../scene.ts";
+import { pxOf } from "../navigation/view.ts";
+import { raftLabel } from "../../../shared/trace/store/raft/sentences.ts";
+import { ribbonsIn } from "./paint-roles.ts";
+import { startsWithLog } from "../../../shared/trace/store/raft/role-spans.ts";
+import { failedWords, writtenWords } from "../../../shared/trace/written.ts";
+
+export interface ClockPart {
+  readonly text: string;
+  readonly isChanged: boolean;
+}
+
+/**
+ * The clock ⟨3,0,1⟩ in the order of the lanes, as parts. A counter is changed when it differs from the previous clock
+ * in the lane.
+ */
+export function clockParts(
+  clock: VectorClock,
+  before: VectorClock | null,
+  lanes: readonly NodeId[],
+): readonly ClockPart[] {
+  const parts: ClockPart[] = [{ text: "⟨", isChanged: false }];
+  lanes.forEach((node, index) => {
+    if (index > 0) parts.push({ text: ",", isChanged: false });
+    const counter = clock[node] ?? 0;
+    parts.push({ text: String(counter), isChanged: counter !== (before?.[node] ?? 0) });
+  });
+  parts.push({ text: "⟩", isChanged: false });
+  return parts;
+}
+
+/** A clock with more counters would cover its neighbours. The inspector shows it. */
+const countersMax = 16;
+
+/** How many events back the previous clock is searched for. */
+const nearMax = 200;
+
+/** Texts of the application longer than this are cut off beside their sign. */
+const textMax = 24;
+const writtenMax = 48;
+
+/**
+ * The short name of an event. A request of a client is named by its operation, its reply by the values found, a message
+ * by its kind, and an event of the lessons' application by its text or number.
+ */
+export function shortName(event: RecordedEvent): string {
+  const { name, op, key, detail } = event;
+  if (isWritten(event)) return shortened(writtenWords(event), writtenMax);
+  if (name === "request" && key !== undefined) {
+    const value = op === "put" ? text(detail?.["value"]) : null;
+    return value === null ? `${op} ${key}` : `${op} ${key} = ${shortened(value)}`;
+  }
+  const error = name === "reply" ? text(detail?.["error"]) : null;
+  if (error !== null) return `reply ✕ ${error.replaceAll("_", " ")}`;
+  const ofRaft = raftLabel(event);
+  if (ofRaft !== null) return ofRaft;
+  const found = valuesFound(event);
+  if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
+  const said = text(detail?.["text"]) ?? (name === "minted" ? text(detail?.["id"]) : null);
+  if (said === null || op === "lab") return name;
+  return name === "event" || name === "raft-request" ? shortened(said) : `${name} ${shortened(said)}`;
+}
+
+const shortened = (words: string, most = textMax) =>
+  words.length > most ? `${words.slice(0, most - 1)}…` : words;
+
+/**
+ * The clock of an event. For events that the application stamped, it is the application's clock, which counts as in
+ * textbooks. Otherwise it is the node's clock. Null for a message that the application has received but not delivered
+ * yet.
+ */
+export function stampOf({ clock, detail, op }: RecordedEvent): VectorClock | null {
+  if (op !== "internal" || detail === undefined) return clock;
+  const vector = numbers(detail["vector"]);
+  if (Object.keys(vector).length > 0) return vector;
+  return text(detail["text"]) === null ? clock : null;
+}
+
+/** The text of a mark: above it the name, or below it the clock or the number of events. */
+interface Label {
+  readonly mark: Mark;
+  readonly parts: readonly ClockPart[];
+  readonly width: number;
+  readonly isMono: boolean;
+}
+
+/** Returns the room that the texts have taken. */
+export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): TextBox[] {
+  const taken: TextBox[] = [];
+  const { scene, layout } = picture;
+  const sparse = scene.hasWords;
+  // Lanes are rounded to whole pixels. With its own room, one lane could have labels while the others have none.
+  const roomAbove = Math.max(...layout.rows.map(({ y, top }) => y - top));
+  const roomBelow = Math.max(...layout.rows.map(({ y, stripeTop }) => stripeTop - y));
+  for (const [index, row] of layout.rows.entries()) {
+    if (layout.rows[index - 1]?.index === row.index) continue;
+    const claims = scene.marks
+      .filter((mark) => mark.row.index === row.index)
+      .map((mark) => ({ mark, claim: claimOf(mark) }))
+      .sort((a, b) => b.claim - a.claim);
+    const marks = claims.map(({ mark }) => mark);
+    // The ring around the selected event needs more room than a sign.
+    const clear = picture.radius * (marks[0]?.standing === "self" ? 2.3 : 1.35);
+    const above = new Shelves(picture, roomAbove, clear, -1, taken);
+    const below = new Shelves(picture, roomBelow, clear, 1, taken);
+    const label = (mark: Mark) => {
+      const isShown =
+        (sparse && (row.group?.collapsed !== true || claimOf(mark) > 0)) || mark.standing === "self";
+      const isAlone = isOneStep(mark) && mark.isChain !== true;
+      const named = isAlone || mark.isChain === true ? mark.track.events[mark.start] : toldIn(mark);
+      if (isShown && named !== undefined && !isExtraEnd(named))
+        above.put(nameLabel(picture, mark, named), true);
+      const clock = isAlone && isShown ? clockLabel(picture, mark) : null;
+      if (!isAlone) below.put(countLabel(picture, mark), false);
+      else if (clock !== null) below.put(clock, true);
+    };
+    for (const { text: words, left, right, isLeader } of ribbonsIn(picture, row))
+      if (right - left > picture.tokens.size * (isLeader ? 1 : 4))
+        above.putNotch({ text: words, left: left + 8, tone: "consensus" }, row);
+    for (const { row: faulty, text: words, left } of strips)
+      if (faulty.index === row.index) below.putNotch({ text: words, left: left + 8, tone: "cut" }, row);
+    const claiming = claims.filter(({ claim }) => claim > 0).length;
+    marks.slice(0, claiming).forEach(label);
+    for (const notch of notchesIn(picture, row)) above.putNotch(notch, row);
+    marks.slice(claiming).forEach(label);
+  }
+  return taken;
+}
+
+/** Among a few events that share a sign: the reply to a client or a failure, or else the request. */
+function toldIn({ track, start, end }: Mark): RecordedEvent | undefined {
+  const events = end - start <= togetherMax ? track.events.slice(start, end) : [];
+  return events.findLast(isAnswer) ?? events.find(isOfClient);
+}
+
+const isAnswer = (event: RecordedEvent): boolean => event.name === "reply" || failureOf(event) !== null;
+
+const togetherMax = 12;
+const isOfClient = ({ name }: RecordedEvent) => name === "request" || name === "reply" || name === "minted";
+
+/**
+ * The priority for the room beside a mark: first the selected event, then marked events, then requests and replies of
+ * clients.
+ */
+function claimOf(mark: Mark): number {
+  if (mark.standing === "self") return 3;
+  if (mark.isMatch) return 2;
+  return toldIn(mark) === undefined ? 0 : 1;
+}
+
+/** Text about the node itself: what it had kept at a restart, its role in Raft, or a lasting fault. */
+interface Notch {
+  readonly text: string;
+  readonly left: number;
+  readonly tone: "ok" | "warning" | "consensus" | "cut";
+}
+
+function notchesIn({ bands, history, layout, tokens, tracks, view }: Picture, row: Row): readonly Notch[] {
+  const plot = layout.width - layout.gutter;
+  return bands
+    .filter((band) => band.kind === "restart")
+    .filter((band) => band.node === row.node)
+    .map((band) => ({
+      text: notchText(band, startsWithLog(history, row.node, band.from)),
+      left: layout.gutter + pxOf(view, plot, tracks.xOfTime(row.node, band.from)) + tokens.size * 0.77,
+      tone: band.clock === "restored" ? "ok" : "warning",
+    }));
+}
+
+/**
+ * Rows of text above or below a lane. A label goes into the first row in which it does not overlap another, or is left
+ * out.
+ */
+class Shelves {
+  readonly #picture: Picture;
+  readonly #side: -1 | 1;
+  readonly #clear: number;
+  readonly #height: number;
+  readonly #taken: TextBox[];
+  readonly #shelves: { readonly left: number; readonly right: number }[][];
+
+  /** There is room for text up to `room` px from the lane. The signs take the first `clear` px. */
+  constructor(picture: Picture, room: number, clear: number, side: -1 | 1, taken: TextBox[]) {
+    this.#taken = taken;
+    this.#picture = picture;
+    this.#side = side;
+    this.#clear = clear;
+    this.#height = picture.tokens.size * 1.12;
+    const shelves = (room - clear) / this.#height;
+    // If there is not enough room for a whole row, one row may reach into the next lane.
+    const count = shelves > 0.65 ? Math.max(1, Math.min(3, Math.floor(shelves))) : 0;
+    this.#shelves = Array.from({ length: count }, () => []);
+  }
+
+  put(label: Label, mayClimb: boolean): void {
+    const { layout } = this.#picture;
+    const { x } = label.mark;
+    // The text of a mark that has left the view would seem to belong to the next one.
+    if (x < layout.gutter - this.#picture.radius) return;
+    // The text of a visible mark stays in view.
+    const most = x > layout.width ? Number.POSITIVE_INFINITY : layout.width - label.width - 4;
+    const left = Math.max(layout.gutter + 2, Math.min(x - label.width / 2, most));
+    const away = this.#take(left, left + label.width, label.mark.row, mayClimb);
+    if (away !== null) paintParts(this.#picture, label, left, label.mark.row.y + away);
+  }
+
+  putNotch({ text: words, left: start, tone }: Notch, row: Row): void {
+    const { ctx, layout, tokens } = this.#picture;
+    if (start > layout.width || start < 0) return;
+    ctx.font = `600 ${smallOf(this.#picture)}px ${tokens.font}`;
+    const { width } = ctx.measureText(words);
+    const left = Math.min(start, layout.width - width - 4);
+    const away = this.#take(left, left + width, row, true);
+    if (away === null) return;
+    ctx.textAlign = "left";
+    ctx.textBaseline = "middle";
+    ctx.lineJoin = "round";
+    ctx.lineWidth = tokens.stroke * 2.4;
+    ctx.strokeStyle = tokens.surface;
+    ctx.strokeText(words, left, row.y + away);
+    ctx.fillStyle = tokens[tone];
+    ctx.fillText(words, left, row.y + away);
+  }
+
+  /** Reserves room between two positions. Returns the distance from the lane, or null when there is no room. */
+  #take(left: number, right: number, row: Row, mayClimb: boolean): number | null {
+    const shelves = mayClimb ? this.#shelves : this.#shelves.slice(0, 1);
+    const level = shelves.findIndex((shelf) =>
+      shelf.every((other) => right + 5 < other.left || left - 5 > other.right),
+    );
+    if (level === -1) return null;
+    shelves[level]!.push({ left, right });
+    const away = this.#side * (this.#clear + this.#height * (level + 0.5));
+    this.#taken.push({ left, right, y: row.y + away });
+    return away;
+  }
+}
+
+const smallOf = ({ tokens }: Picture) => tokens.size * 0.8;
+
+function countLabel(picture: Picture, mark: Mark): Label {
+  const count = `×${mark.end - mark.start}`;
+  return {
+    mark,
+    parts: [{ text: count, isChanged: false }],
+    width: count.length * smallOf(picture) * 0.6,
+    isMono: true,
+  };
+}
+
+function nameLabel(picture: Picture, mark: Mark, event: RecordedEvent): Label {
+  const { ctx, tokens } = picture;
+  // The events of unique numbers stand close together, and the number alone is clear enough.
+  const said =
+    mark.isChain === true && !isWritten(event) ? event.name : shortName(event).replace(/^minted /, "");
+  const failure = failureOf(event);
+  const name = failure === null ? said : `${said}, ${shortened(failedWords(failure), writtenMax)}`;
+  ctx.font = `550 ${smallOf(picture)}px ${tokens.font}`;
+  return {
+    mark,
+    parts: [{ text: name, isChanged: false }],
+    width: ctx.measureText(name).width,
+    isMono: false,
+  };
+}
+
+/** Whether all events of the mark happened at one reading of the node's clock. In textbooks, that is one event. */
+export const isOneStep = ({ track, start, end }: Mark) => track.stepsOf(start + 1) === track.stepsOf(end);
+
+const monoLabel = (picture: Picture, mark: Mark, parts: readonly ClockPart[]): Label => {
+  const length = parts.reduce((sum, part) => sum + part.text.length, 0);
+  return { mark, parts, width: length * smallOf(picture) * 0.6, isMono: true };
+};
+
+/**
+ * The clock as text, counted over the drawn events. Stamps of the application and wrong node clocks are shown as they
+ * are.
+ */
+function clockLabel(picture: Picture, mark: Mark): Label | null {
+  const { countedOf, isWhole, lanes } = picture;
+  if (lanes.length > countersMax) return null;
+  const { events } = mark.track;
+  const last = mark.end - 1;
+  const event = events[last]!;
+  const stamp = stampOf(event);
+  // The application stamps events only in lessons about clocks.
+  if (stamp === null || !(isWhole || mark.standing === "self" || isOwn(event))) return null;
+  if (isOwn(event) || mark.isWarned)
+    return monoLabel(picture, mark, clockParts(stamp, stampBefore(events, last), lanes));
+  const before = events[mark.start - 1];
+  const counted = countedOf(event);
+  if (counted === null || Object.keys(counted).length === 0) return null;
+  const parts = clockParts(counted, before === undefined ? null : countedOf(before), lanes);
+  if (!isWhole || mark.standing !== "self" || event.clock === null) return monoLabel(picture, mark, parts);
+  const own = clockParts(event.clock, events[last - 1]?.clock ?? null, lanes);
+  return monoLabel(picture, mark, [...parts, { text: " node’s own ", isChanged: false }, ...own]);
+}
+
+const isOwn = (event: RecordedEvent) => stampOf(event) !== event.clock;
+
+/**
+ * The clock to compare with. For an event that the application stamped, it is the previous nearby stamp of the
+ * application.
+ */
+function stampBefore(events: readonly RecordedEvent[], index: number): VectorClock | null {
+  if (!isOwn(events[index]!)) return events[index - 1]?.clock ?? null;
+  for (let place = index - 1; place >= 0 && place > index - nearMax; place--) {
+    if (isOwn(events[place]!)) return stampOf(events[place]!);
+  }
+  return null;
+}
+
+/** Every character of the mono font is 0.6 em wide, bold or not. */
+function paintParts(picture: Picture, { isMono, mark, parts }: Label, left: number, y: number): void {
+  const { ctx, tokens } = picture;
+  const size = smallOf(picture);
+  ctx.textAlign = "left";
+  ctx.textBaseline = "middle";
+  ctx.lineJoin = "round";
+  ctx.lineWidth = tokens.stroke * 2.4;
+  ctx.strokeStyle = tokens.surface;
+  ctx.globalAlpha = mark.standing === "concurrent" && !mark.isMatch ? 0.5 : 1;
+  const each = (paint: (part: ClockPart, x: number) => void) => {
+    let x = left;
+    for (const part of parts) {
+      ctx.font = isMono
+        ? `${part.isChanged ? 800 : 450} ${size}px ${tokens.mono}`
+        : `550 ${size}px ${tokens.font}`;
+      paint(part, x);
+      x += part.text.length * size * 0.6;
+    }
+  };
+  // First draws borders in the background colour, so that the text is readable on lines. They come before all text,
+  // because they would cover neighbouring characters.
+  each((part, x) => ctx.strokeText(part.text, x, y));
+  each((part, x) => {
+    ctx.fillStyle = part.isChanged ? tokens.text : tokens.text2;
+    ctx.fillText(part.text, x, y);
+  });
+  ctx.globalAlpha = 1;
+}

@@ -1,0 +1,348 @@
+/**
+ * Paints the layers under the events: partitions, the light cone, beliefs, and the lanes with the states of their
+ * nodes.
+ */
+import type { NodeId } from "../../../shared/ids.ts";
+import type { Band } from "../../../shared/trace/bands.ts";
+import type { MemberStatus } from "../../../shared/trace/names.ts";
+import { paintSkull } from "../../base/ui/glyphs.ts";
+import { type PartitionBand, type Row } from "../lanes/layout.ts";
+import { areApart, sideOf } from "../../../shared/trace/sides.ts";
+import type { Picture } from "./paint.ts";
+import type { TimelineTokens } from "./tokens.ts";
+import { pxOf } from "../navigation/view.ts";
+
+type DownBand = Extract<Band, { kind: "down" }>;
+type RestartBand = Extract<Band, { kind: "restart" }>;
+
+/** Position in px of a moment in a lane. Null means now. */
+export function pxOfTime({ layout, view, tracks, now }: Picture, node: NodeId, at: number | null): number {
+  return layout.gutter + pxOf(view, layout.width - layout.gutter, tracks.xOfTime(node, at ?? now));
+}
+
+function stretch(picture: Picture, band: Band, node: NodeId): readonly [number, number] | null {
+  const { layout } = picture;
+  const left = pxOfTime(picture, node, band.from);
+  const right = band.to === null ? endOfLane(picture, node) : pxOfTime(picture, node, band.to);
+  if (right < layout.gutter || left > layout.width) return null;
+  return [Math.max(left, layout.gutter - 20), Math.min(Math.max(right, left + 2), layout.width + 20)];
+}
+
+/** Position in px where a lane ends now. On axes 2 and 3 that is after its last event. */
+export function endOfLane(picture: Picture, node: NodeId): number {
+  return pxOfTime(picture, node, null);
+}
+
+export function paintBands(picture: Picture): void {
+  for (const band of picture.bands) if (band.kind === "partition") paintPartition(picture, band);
+}
+
+function paintPartition(picture: Picture, band: PartitionBand): void {
+  const { ctx, layout, tokens } = picture;
+  let previous: { row: Row; span: readonly [number, number] } | null = null;
+  for (const row of layout.rows) {
+    if (previous?.row.index === row.index) continue;
+    const span = stretch(picture, band, row.node);
+    const side = sideOf(band.groups, row.node);
+    if (side === -1 && band.groups.length > 0) continue;
+    if (span !== null) {
+      ctx.globalAlpha = side % 2 === 0 ? 0.1 : 0.045;
+      ctx.fillStyle = tokens.cut;
+      ctx.fillRect(span[0], row.top, span[1] - span[0], row.bottom - row.top);
+      ctx.globalAlpha = 0.55;
+      ctx.fillRect(span[0], row.top, tokens.stroke, row.bottom - row.top);
+      if (band.to !== null)
+        ctx.fillRect(span[1] - tokens.stroke, row.top, tokens.stroke, row.bottom - row.top);
+      ctx.globalAlpha = 1;
+      if (previous !== null && areApart(band.groups, previous.row.node, row.node)) {
+        const left = Math.min(span[0], previous.span[0]);
+        paintCut(picture, left, Math.max(span[1], previous.span[1]), row.top);
+      }
+      previous = { row, span };
+    }
+  }
+}
+
+/** Paints the partition itself: a torn line between the sides. */
+function paintCut({ ctx, radius, tokens }: Picture, left: number, right: number, y: number): void {
+  const tooth = radius * 0.95;
+  ctx.strokeStyle = tokens.cut;
+  ctx.lineWidth = Math.min(tokens.stroke * 1.2, radius * 0.45);
+  ctx.lineJoin = "miter";
+  ctx.beginPath();
+  ctx.moveTo(left, y);
+  let up = true;
+  for (let x = left; x < right; x += tooth) {
+    ctx.lineTo(Math.min(x + tooth, right), y + (up ? -tooth : tooth) * 0.42);
+    up = !up;
+  }
+  ctx.stroke();
+}
+
+interface Stripe {
+  readonly status: MemberStatus;
+  readonly left: number;
+  right: number;
+}
+
+/**
+ * Paints one thin line per observer. Alive is a hair line, suspect is dashed and dead is thick, so that colour is not
+ * the only sign.
+ */
+export function paintStripes(picture: Picture): void {
+  const { layout, lanes } = picture;
+  const shown = lanes.filter((node) => layout.byNode.has(node));
+  for (const row of layout.rows) {
+    const observers = shown.filter((node) => node !== row.node);
+    if (!layout.hasAllStripes) paintWorst(picture, row, observers);
+    else
+      for (const [index, observer] of observers.entries())
+        for (const stripe of stripesOf(picture, row, observer)) paintStripe(picture, row, stripe, index);
+  }
+  picture.ctx.setLineDash([]);
+  picture.ctx.globalAlpha = 1;
+}
+
+/** The beliefs of one observer that are in view. */
+function stripesOf(picture: Picture, row: Row, observer: NodeId): Stripe[] {
+  const { beliefs, isWhole, layout, now } = picture;
+  const changes = beliefs.of(row.node, observer);
+  const stripes: Stripe[] = [];
+  for (let index = 0; index < changes.length; index++) {
+    const { at, status } = changes[index]!;
+    if (at > now) break;
+    const isDoubt = status === "suspect" || status === "dead";
+    if (status === null || !(isDoubt || (isWhole && layout.hasAllStripes))) continue;
+    const left = Math.max(layout.gutter - 10, pxOfTime(picture, row.node, at));
+    const right = Math.min(
+      layout.width + 10,
+      pxOfTime(picture, row.node, Math.min(now, changes[index + 1]?.at ?? now)),
+    );
+    if (right > left) stripes.push({ status, left, right });
+  }
+  return stripes;
+}
+
+function paintStripe(
+  { ctx, tokens }: Picture,
+  row: Row,
+  { status, left, right }: Stripe,
+  index: number,
+): void {
+  const y = row.stripeTop + (index + 0.5) * row.stripeStep;
+  ctx.strokeStyle = tokens[status];
+  ctx.globalAlpha = status === "alive" ? 0.4 : 1;
+  ctx.lineWidth = status === "alive" ? 1 : Math.max(1, row.stripeStep * 0.72);
+  ctx.setLineDash(status === "suspect" ? [4, 2.5] : status === "left" ? [1, 2] : []);
+  ctx.beginPath();
+  ctx.moveTo(left, y);
+  ctx.lineTo(right, y);
+  ctx.stroke();
+}
+
+/** Overlapping stripes are joined, or the dashes of many observers would add up to a solid line. */
+function paintWorst(picture: Picture, row: Row, observers: readonly NodeId[]): void {
+  const all = observers
+    .flatMap((observer) => stripesOf(picture, row, observer))
+    .sort((a, b) => a.left - b.left);
+  for (const status of ["suspect", "dead"]) {
+    const joined: Stripe[] = [];
+    for (const stripe of all.filter((each) => each.status === status)) {
+      const last = joined.at(-1);
+      if (last === undefined || last.right < stripe.left) joined.push(stripe);
+      else last.right = Math.max(last.right, stripe.right);
+    }
+    for (const stripe of joined) paintStripe(picture, row, stripe, 0);
+  }
+}
+
+export function paintLanes(picture: Picture): void {
+  const { ctx, layout, tokens, tracks, selection } = picture;
+  for (const row of layout.rows) {
+    const isSelected = selection?.kind === "node" && selection.node === row.node;
+    if (isSelected) {
+      ctx.fillStyle = tokens.accent;
+      ctx.globalAlpha = 0.09;
+      ctx.fillRect(layout.gutter, row.top, layout.width, row.bottom - row.top);
+      ctx.globalAlpha = 1;
+    }
+    const first = tracks.of(row.node)?.events[0];
+    const begin = first === undefined ? layout.width : pxOfTime(picture, row.node, first.at);
+    const shown = picture.ends?.find((end) => end.row === row)?.x ?? endOfLane(picture, row.node);
+    const end = first === undefined ? layout.width : shown;
+    // Lines that stand close together would outweigh the events on them.
+    const isClose = layout.lane < tokens.size * 2;
+    [ctx.lineWidth, ctx.globalAlpha] = isClose ? [1, 0.55] : [tokens.stroke, 1];
+    ctx.strokeStyle = tokens.text3;
+    strokeLane(picture, row, begin, end);
+    ctx.globalAlpha = 1;
+  }
+}
+
+/** Paints what happened to the processes over their lanes: killed, paused, started again. */
+export function paintStates(picture: Picture): void {
+  for (const row of picture.layout.rows)
+    for (const band of picture.bands)
+      if ("node" in band && band.node === row.node) paintState(picture, row, band);
+}
+
+/** Draws a stretch of a lane with the current pen. It has a gap wherever its node was down or paused. */
+export function strokeLane(picture: Picture, row: Row, begin: number, end: number): void {
+  const { ctx, layout } = picture;
+  const holes = picture.bands
+    .filter((band) => (band.kind === "down" || band.kind === "paused") && band.node === row.node)
+    .map((band) => stretch(picture, band, row.node))
+    .filter((span) => span !== null)
+    .sort((a, b) => a[0] - b[0]);
+  let x = Math.max(begin, layout.gutter - 10);
+  ctx.beginPath();
+  for (const [left, right] of [...holes, [end, end] as const]) {
+    const stop = Math.min(left, end, layout.width + 10);
+    if (stop > x) {
+      ctx.moveTo(x, row.y);
+      ctx.lineTo(stop, row.y);
+    }
+    x = Math.max(x, right);
+  }
+  ctx.stroke();
+}
+
+function paintState(picture: Picture, row: Row, band: Band): void {
+  const span = stretch(picture, band, row.node);
+  if (span === null) return;
+  if (band.kind === "paused") paintPause(picture, row, span);
+  else if (band.kind === "down") paintDown(picture, row, band, span);
+  else if (band.kind === "restart") paintNotch(picture, row, span[0], band);
+}
+
+function paintPause(
+  { ctx, layout, radius, tokens }: Picture,
+  row: Row,
+  [left, right]: readonly [number, number],
+): void {
+  const half = radius * 0.95;
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(left, row.y - half, right - left, half * 2);
+  ctx.clip();
+  ctx.strokeStyle = tokens.suspect;
+  ctx.lineWidth = tokens.stroke * 0.8;
+  ctx.beginPath();
+  const step = half * 1.1;
+  const start = Math.floor(left / step) * step - half * 2;
+  for (let x = start; x < right; x += step) {
+    ctx.moveTo(x, row.y + half);
+    ctx.lineTo(x + half * 2, row.y - half);
+  }
+  ctx.stroke();
+  ctx.restore();
+  ctx.strokeStyle = tokens.suspect;
+  ctx.lineWidth = tokens.stroke;
+  ctx.strokeRect(left, row.y - half, right - left, half * 2);
+  if (row.bottom - row.top >= tokens.size)
+    caption(
+      ctx,
+      tokens,
+      "paused",
+      Math.max(left, layout.gutter) + half,
+      right,
+      row.y + tokens.size * 0.3,
+      tokens.suspect,
+    );
+}
+
+/** The first place from `x` on that no mark of the lane covers. */
+function freeFrom({ radius, scene }: Picture, row: Row, x: number): number {
+  let free = x;
+  for (const mark of scene.marks) {
+    const isInTheWay = mark.row.node === row.node && mark.x - radius < free + radius * 3;
+    if (isInTheWay && mark.x2 + radius > free) free = mark.x2 + radius;
+  }
+  return free;
+}
+
+function paintDown(
+  picture: Picture,
+  row: Row,
+  band: DownBand,
+  [left, right]: readonly [number, number],
+): void {
+  const { ctx, tokens } = picture;
+  const isViolent = band.how === "killed" || band.how === "failed";
+  const r = picture.radius * 1.41;
+  ctx.fillStyle = tokens.dead;
+  ctx.globalAlpha = (isViolent ? 0.08 : 0.04) * (picture.layout.lane < tokens.size ? 5 : 1);
+  // A node that was removed is not missed.
+  if (band.how !== "removed") ctx.fillRect(left, row.top, right - left, row.bottom - row.top);
+  ctx.globalAlpha = 1;
+  ctx.strokeStyle = isViolent ? tokens.dead : tokens.left;
+  ctx.lineWidth = tokens.stroke;
+  ctx.beginPath();
+  ctx.moveTo(left, row.y - r);
+  ctx.lineTo(left, row.y + r);
+  ctx.stroke();
+  const start = freeFrom(picture, row, Math.max(left, picture.layout.gutter));
+  if (right - start < r * 2.6 || picture.layout.lane < tokens.size || row.group?.collapsed === true) return;
+  if (isViolent) paintSkull(ctx, start + r * 1.45, row.y, r, tokens.dead, tokens.surface);
+  const x = isViolent ? start + r * 2.8 : start + r * 0.6;
+  // The next event stands at the end.
+  const end = right - picture.radius;
+  caption(ctx, tokens, band.how, x, end, row.y + tokens.size * 0.3, isViolent ? tokens.dead : tokens.left);
+}
+
+const clockWords = {
+  restored: "clock restored",
+  lost: "clock lost",
+  new: "without a clock",
+} as const;
+
+/** The state that a node kept over a restart: "clock lost, 12 keys kept". */
+export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">, hasRaftLog = false): string {
+  const none = hasRaftLog ? "Raft log as on disk" : "no data";
+  const data = keys === 0 ? none : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
+  return `${clockWords[clock]}, ${data}`;
+}
+
+function paintNotch({ ctx, radius, tokens }: Picture, row: Row, x: number, band: RestartBand): void {
+  const isGood = band.clock === "restored";
+  const r = radius * 1.25;
+  const colour = isGood ? tokens.ok : tokens.warning;
+  ctx.strokeStyle = colour;
+  ctx.fillStyle = colour;
+  ctx.lineWidth = tokens.stroke * 1.3;
+  ctx.beginPath();
+  ctx.moveTo(x, row.y - r * 1.5);
+  ctx.lineTo(x, row.y + r * 1.5);
+  ctx.stroke();
+  ctx.beginPath();
+  ctx.moveTo(x, row.y - r * 1.6);
+  ctx.lineTo(x + r, row.y - r * 2.2);
+  ctx.lineTo(x, row.y - r * 2.8);
+  if (isGood) ctx.fill();
+  else {
+    ctx.closePath();
+    ctx.stroke();
+  }
+}
+
+/** Writes a word in its colour, if there is room for it. */
+function caption(
+  ctx: CanvasRenderingContext2D,
+  tokens: TimelineTokens,
+  word: string,
+  left: number,
+  right: number,
+  y: number,
+  colour: string,
+): void {
+  ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
+  if (ctx.measureText(word).width > right - left) return;
+  ctx.textAlign = "left";
+  ctx.textBaseline = "alphabetic";
+  ctx.lineJoin = "round";
+  ctx.lineWidth = tokens.stroke * 2.4;
+  ctx.strokeStyle = tokens.surface;
+  ctx.strokeText(word, left, y);
+  ctx.fillStyle = colour;
+  ctx.fillText(word, left, y);
+}

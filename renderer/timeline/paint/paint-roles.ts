@@ -1,0 +1,45 @@
+/** Paints who leads Raft in which term, and who asks for votes, as a ribbon along the lane. */
+import { roleSpans } from "../../../shared/trace/store/raft/role-spans.ts";
+import type { Row } from "../lanes/layout.ts";
+import { pxOfTime } from "./paint-lanes.ts";
+import type { Picture } from "./paint.ts";
+
+interface Ribbon {
+  readonly left: number;
+  readonly right: number;
+  readonly isLeader: boolean;
+  readonly text: string;
+}
+
+/** The ribbons of a lane that are in view. Those of a leader come first, so that their words get room. */
+export function ribbonsIn(picture: Picture, { node }: Row): Ribbon[] {
+  const { history, layout, now } = picture;
+  const { hasGroups, spans } = roleSpans(history, node);
+  const ribbons = spans.flatMap(({ group, role, term, from, to }) => {
+    if (from > now) return [];
+    const left = Math.max(layout.gutter - 4, pxOfTime(picture, node, from));
+    const right = Math.min(layout.width + 4, pxOfTime(picture, node, Math.min(now, to ?? now)));
+    const text = role === "leader" ? `leader${hasGroups ? ` of group ${group}` : ""}, term ${term}` : role;
+    return right > left ? { left, right, isLeader: role === "leader", text } : [];
+  });
+  return ribbons.sort((a, b) => Number(b.isLeader) - Number(a.isLeader));
+}
+
+/** A leader's ribbon is filled, and a candidate's is dashed. Their words are placed with the other labels. */
+export function paintRoles(picture: Picture): void {
+  const { ctx, layout, radius, tokens } = picture;
+  ctx.fillStyle = ctx.strokeStyle = tokens.consensus;
+  ctx.lineWidth = tokens.stroke * 0.7;
+  for (const row of layout.rows) {
+    for (const { left, right, isLeader } of ribbonsIn(picture, row)) {
+      ctx.beginPath();
+      ctx.rect(left, row.y - radius * 1.3, right - left, radius * 2.6);
+      ctx.globalAlpha = 0.24;
+      if (isLeader) ctx.fill();
+      ctx.globalAlpha = 1;
+      ctx.setLineDash(isLeader ? [] : [4, 3]);
+      ctx.stroke();
+    }
+  }
+  ctx.setLineDash([]);
+}

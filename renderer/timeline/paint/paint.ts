@@ -1,0 +1,273 @@
+/** Paints a scene: first the lanes and everything that lasts, then messages, then events, and the frame last. */
+import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import type { Band } from "../../../shared/trace/bands.ts";
+import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
+import { paintCuts } from "./paint-cuts.ts";
+import { faultStripsOf, paintFaultStrips } from "./paint-faults.ts";
+import { paintReceivers } from "./paint-losses.ts";
+import { paintGutter } from "./paint-gutter.ts";
+import { traceArrowHead, traceCross, traceGlyph } from "../../base/ui/glyphs.ts";
+import type { Layout, Row } from "../lanes/layout.ts";
+import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid, paintPoles } from "./paint-frame.ts";
+import { isOneStep, paintLabels } from "./paint-labels.ts";
+import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { paintCone, paintConeLanes, paintConeWords } from "./paint-cone.ts";
+import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
+import type { Unread } from "./paint-unread.ts";
+import type { Arrow, Mark, Scene, Standing } from "../scene.ts";
+import type { BeliefIndex } from "../belief-index.ts";
+import type { Tick } from "../navigation/ticks.ts";
+import type { TimelineTokens } from "./tokens.ts";
+import type { Tracks } from "../lanes/tracks.ts";
+import type { TimelineSelection, View } from "../types.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import { guessedMessage } from "../../../shared/trace/imported.ts";
+import { paintFailures } from "./paint-failures.ts";
+import { paintRoles } from "./paint-roles.ts";
+
+export interface LaneEnd {
+  readonly row: Row;
+  readonly x: number;
+}
+
+export interface Picture {
+  readonly ctx: CanvasRenderingContext2D;
+  readonly tokens: TimelineTokens;
+  readonly layout: Layout;
+  readonly view: View;
+  readonly scene: Scene;
+  readonly tracks: Tracks;
+  readonly bands: readonly Band[];
+  readonly history: History;
+  readonly beliefs: BeliefIndex;
+  readonly ticks: readonly Tick[];
+  /** The present. Lanes are drawn up to here. */
+  readonly now: TimeMs;
+  readonly unread: Unread;
+  /** The ends of the lanes in px, while events after the cursor are hidden. Otherwise null. */
+  readonly ends: readonly LaneEnd[] | null;
+  readonly radius: number;
+  readonly selection: TimelineSelection | null;
+  readonly lanes: readonly NodeId[];
+  /** True at the finest level of detail, which has all clocks and all beliefs. */
+  readonly isWhole: boolean;
+  /** The moment from which clocks are counted, if a person has set one. */
+  readonly clocksFrom: TimeMs | null;
+  readonly countedOf: (event: RecordedEvent) => VectorClock | null;
+}
+
+const dimmed = 0.28;
+
+export function paintScene(picture: Picture): void {
+  const { ctx, layout, tokens } = picture;
+  ctx.fillStyle = tokens.surface;
+  ctx.fillRect(0, 0, layout.width, layout.height);
+  ctx.save();
+  ctx.beginPath();
+  // The words above the events of the first lane need some of the room under the flags.
+  const top = layout.top - tokens.size * 0.5;
+  ctx.rect(layout.gutter, top, layout.width - layout.gutter, layout.height - top);
+  ctx.clip();
+  paintGrid(picture);
+  paintUnreadParts(picture);
+  paintPoles(picture);
+  paintBands(picture);
+  paintCone(picture);
+  paintStripes(picture);
+  paintRoles(picture);
+  const strips = faultStripsOf(picture);
+  paintFaultStrips(picture, strips);
+  paintLanes(picture);
+  paintConeLanes(picture);
+  paintStates(picture);
+  paintColumns(picture, dimmed);
+  paintArrows(picture);
+  paintBreaks(picture);
+  paintEnds(picture);
+  paintCuts(picture);
+  paintMarks(picture);
+  paintFailures(picture);
+  paintReceivers(picture, paintLabels(picture, strips));
+  ctx.restore();
+  paintAxis(picture);
+  paintFlags(picture);
+  paintClocksFrom(picture);
+  paintConeWords(picture);
+  paintGutter(picture);
+}
+
+/** Ends the lanes and the messages under way at the cursor. Signs and texts of earlier events may reach beyond it. */
+function paintEnds({ ctx, ends, layout, tokens }: Picture): void {
+  if (ends === null) return;
+  ctx.fillStyle = tokens.surface;
+  for (const [index, { row, x }] of ends.entries()) {
+    const top = index === 0 ? layout.axisBottom + 1 : row.top;
+    const bottom = index === ends.length - 1 ? layout.height : row.bottom;
+    ctx.fillRect(x, top, layout.width - x, bottom - top + 0.5);
+  }
+}
+
+function strengthOf(standing: Standing): number {
+  return standing === "concurrent" ? dimmed : 1;
+}
+
+function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
+  const crowd = Math.max(0.32, 0.8 - scene.arrows.length / 900);
+  for (const arrow of scene.arrows) {
+    const isTouched =
+      arrow.isSelected || arrow.isMarked || (selection?.kind === "event" && arrow.event.id === selection.id);
+    const isCone = arrow.standing === "past" || arrow.standing === "future";
+    ctx.globalAlpha = isTouched ? 1 : (isCone ? Math.max(crowd, 0.75) : crowd) * strengthOf(arrow.standing);
+    ctx.lineWidth = tokens.stroke * (isTouched ? 1.9 : isCone ? 1.15 : 0.85);
+    // Lines of one pixel are the cheapest, and keep a crowd readable.
+    if (!scene.hasWords && !isTouched) ctx.lineWidth = 1;
+    paintArrow(ctx, arrow, tokens, radius, radius * (scene.arrows.length <= 20 ? 2 : 1.25));
+  }
+  ctx.globalAlpha = 1;
+  ctx.setLineDash([]);
+}
+
+function paintArrow(
+  ctx: CanvasRenderingContext2D,
+  arrow: Arrow,
+  tokens: TimelineTokens,
+  radius: number,
+  headPx: number,
+): void {
+  const { x1, y1, x2, y2, kind } = arrow;
+  const angle = Math.atan2(y2 - y1, x2 - x1);
+  const length = Math.hypot(x2 - x1, y2 - y1);
+  const tip = kind === "lost" || kind === "open" ? 0 : radius * 1.05;
+  if (length < 2 && y1 === y2) return;
+  ctx.strokeStyle = ctx.fillStyle = arrow.isMarked ? tokens.accent : tokens[arrow.op];
+  const isDashed = kind === "again" || guessedMessage(arrow.event) !== null;
+  ctx.setLineDash(isDashed ? [radius, radius * 0.7] : kind === "open" ? [2, 3] : []);
+  ctx.beginPath();
+  if (y1 === y2) {
+    // The node sent the message to itself.
+    ctx.moveTo(x1, y1);
+    ctx.bezierCurveTo(x1, y1 - radius * 4, x2, y2 - radius * 4, x2, y2 - tip);
+  } else {
+    ctx.moveTo(x1, y1);
+    ctx.lineTo(x2 - Math.cos(angle) * tip, y2 - Math.sin(angle) * tip);
+  }
+  ctx.stroke();
+  if (kind === "arrived" || kind === "again") {
+    const heading = y1 === y2 ? Math.PI / 2 : angle;
+    const at = { x: x2 - Math.cos(heading) * tip, y: y2 - Math.sin(heading) * tip };
+    ctx.setLineDash([]);
+    ctx.beginPath();
+    traceArrowHead(ctx, at.x, at.y, heading, headPx);
+    if (kind === "arrived") ctx.fill();
+    else ctx.stroke();
+  } else if (kind === "lost") {
+    ctx.strokeStyle = tokens.danger;
+    ctx.lineWidth *= 1.7;
+    ctx.beginPath();
+    traceCross(ctx, x2, y2, radius * 0.62);
+    ctx.stroke();
+  }
+}
+
+function paintMarks(picture: Picture): void {
+  const { ctx, scene, tokens, radius } = picture;
+  const groups = new Map<string, Mark[]>();
+  for (const mark of scene.marks) {
+    const name = `${mark.op} ${mark.standing === "concurrent" ? "dotted" : "full"}`;
+    const group = groups.get(name);
+    if (group === undefined) groups.set(name, [mark]);
+    else group.push(mark);
+  }
+  for (const group of groups.values()) paintGroup(picture, group);
+  for (const mark of scene.marks) {
+    if (scene.hasWords && (mark.standing === "past" || mark.standing === "future"))
+      paintEdge(ctx, mark, tokens, radius);
+    if (mark.isWarned) paintCorner(ctx, mark, tokens, radius);
+    if (mark.isConflict) ring(ctx, mark, tokens.warning, tokens.stroke * 1.2, radius * 1.9);
+    if (mark.isMatch) ring(ctx, mark, tokens.accent, tokens.stroke * 1.7, radius * 2.3);
+    if (mark.isKey) ring(ctx, mark, tokens.accent, tokens.stroke * 0.8, radius * 1.75);
+  }
+}
+
+/** Paints marks with the same colour and style. Many small paths are filled much faster than one that spans the view. */
+function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Mark[]): void {
+  const colour = tokens[group[0]!.op];
+  const isDotted = group[0]!.standing === "concurrent";
+  ctx.globalAlpha = isDotted ? 0.15 : 0.38;
+  ctx.fillStyle = colour;
+  for (const { x1, x2, row } of group) {
+    if (x2 - x1 < 1) continue;
+    // A burst has a bar behind its sign, from its first event to its last.
+    ctx.beginPath();
+    ctx.roundRect(x1 - radius * 0.8, row.y - radius * 0.5, x2 - x1 + radius * 1.6, radius, radius * 0.5);
+    ctx.fill();
+  }
+  const each = (paint: "fill" | "stroke") => {
+    for (const mark of group) {
+      ctx.beginPath();
+      traceGlyph(ctx, mark.op, mark.x, mark.row.y, sizeOf(mark, radius));
+      ctx[paint]();
+    }
+  };
+  ctx.globalAlpha = 1;
+  ctx.lineJoin = "round";
+  if (isDotted) {
+    ctx.fillStyle = tokens.surface;
+    each("fill");
+    ctx.globalAlpha = 0.62;
+    ctx.setLineDash(scene.hasWords ? [1.5, 2.2] : []);
+    ctx.lineWidth = scene.hasWords ? tokens.stroke * 0.9 : 1;
+    ctx.strokeStyle = colour;
+    each("stroke");
+    ctx.setLineDash([]);
+  } else {
+    // A border in the background colour separates signs from the lines behind them.
+    ctx.strokeStyle = tokens.surface;
+    ctx.lineWidth = Math.min(tokens.stroke * 1.8, radius * 0.6);
+    if (scene.hasWords) each("stroke");
+    each("fill");
+  }
+  ctx.globalAlpha = 1;
+}
+
+/** A mark for several events is a little larger. */
+function sizeOf(mark: Mark, radius: number): number {
+  const count = mark.end - mark.start;
+  return isOneStep(mark) ? radius : radius * (1.08 + Math.min(0.4, Math.log10(count) * 0.2));
+}
+
+/** Marks an event of the past on its left edge, and an event of the future on its right edge. */
+function paintEdge(ctx: CanvasRenderingContext2D, mark: Mark, tokens: TimelineTokens, radius: number): void {
+  const x = mark.standing === "past" ? mark.x1 - radius * 1.7 : mark.x2 + radius * 1.7;
+  ctx.fillStyle = tokens.accent;
+  ctx.fillRect(x - tokens.stroke * 0.6, mark.row.y - radius * 0.95, tokens.stroke * 1.2, radius * 1.9);
+}
+
+/** Marks the corner of an event whose clock is wrong. */
+function paintCorner(
+  ctx: CanvasRenderingContext2D,
+  mark: Mark,
+  tokens: TimelineTokens,
+  radius: number,
+): void {
+  const [x, y] = [mark.x + radius * 0.7, mark.row.y - radius * 0.7];
+  ctx.fillStyle = tokens.warning;
+  ctx.strokeStyle = tokens.surface;
+  ctx.lineWidth = tokens.stroke;
+  ctx.beginPath();
+  ctx.moveTo(x - radius * 0.2, y - radius * 1.1);
+  ctx.lineTo(x + radius * 1.1, y - radius * 1.1);
+  ctx.lineTo(x + radius * 1.1, y + radius * 0.2);
+  ctx.closePath();
+  ctx.stroke();
+  ctx.fill();
+}
+
+function ring(ctx: CanvasRenderingContext2D, mark: Mark, colour: string, width: number, r: number): void {
+  ctx.strokeStyle = colour;
+  ctx.lineWidth = width;
+  ctx.beginPath();
+  ctx.roundRect(mark.x1 - r, mark.row.y - r, mark.x2 - mark.x1 + r * 2, r * 2, r);
+  ctx.stroke();
+}

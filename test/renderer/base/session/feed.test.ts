@@ -1,0 +1,176 @@
+import { describe, expect, it } from "vitest";
+import { Feed } from "../../../../renderer/base/session/feed.ts";
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import { eventOf } from "../../fake-lab.ts";
+
+const range = (from: number, to: number) =>
+  Array.from({ length: to - from + 1 }, (_, index) => eventOf(from + index));
+
+/** Lets everything that is ready run. */
+async function turn(): Promise<void> {
+  for (let round = 0; round < 10; round++) await Promise.resolve();
+}
+
+/** A feed whose answers wait until the test lets them through. */
+function setUp({ isLive, pageSize = 3 }: { readonly isLive: boolean; readonly pageSize?: number }) {
+  let stored: RecordedEvent[] = [];
+  const gates: PromiseWithResolvers<void>[] = [];
+  const shown: number[] = [];
+  const log: string[] = [];
+  const opened = () => {
+    const gate = Promise.withResolvers<void>();
+    gates.push(gate);
+    return gate.promise;
+  };
+  const last = () => stored.at(-1)?.id ?? 0;
+  const feed = new Feed(
+    {
+      async page(after) {
+        await opened();
+        return { events: stored.filter(({ id }) => id > after).slice(0, pageSize), last: last() };
+      },
+      async piece(before = Infinity) {
+        await opened();
+        return { events: stored.filter(({ id }) => id < before).slice(-pageSize), last: last(), start: null };
+      },
+      around: () => Promise.reject(new Error("not for this feed")),
+    },
+    {
+      begin() {
+        shown.length = 0;
+        log.push("begin");
+      },
+      append(events) {
+        const ids = events.map(({ id }) => id);
+        if (ids.at(-1)! < (shown[0] ?? 0)) shown.unshift(...ids);
+        else shown.push(...ids);
+      },
+      progress: (progress) => log.push(progress === null ? "done" : `${progress.loaded}/${progress.last}`),
+      failed: (error) => log.push(`failed: ${String(error)}`),
+      rested: async () => undefined,
+    },
+    isLive,
+  );
+  return {
+    feed,
+    shown,
+    log,
+    store: (events: RecordedEvent[]) => (stored = events),
+    answer: async () => {
+      await turn();
+      gates.shift()?.resolve();
+      await turn();
+    },
+    refuse: async () => {
+      await turn();
+      gates.shift()?.reject(new Error("no answer"));
+      await turn();
+    },
+  };
+}
+
+describe("the feed of a recorded session", () => {
+  it("reads it from its beginning, page by page", async () => {
+    const { feed, store, shown, log, answer } = setUp({ isLive: false });
+    store(range(1, 7));
+    void feed.read();
+    for (let page = 0; page < 3; page++) await answer();
+    expect(shown).toEqual([1, 2, 3, 4, 5, 6, 7]);
+    expect(log).toEqual(["begin", "3/7", "6/7", "done"]);
+    expect(feed.isBehind).toBe(false);
+  });
+});
+
+describe("the feed of the live session", () => {
+  it("begins with the present and reads the past behind it, while the present goes on", async () => {
+    const { feed, store, shown, log, answer } = setUp({ isLive: true });
+    store(range(1, 8));
+    void feed.read();
+    feed.pushed(range(8, 9));
+    expect(shown).toEqual([]);
+    await answer();
+    expect(shown).toEqual([6, 7, 8, 9]);
+    expect(feed.isBehind).toBe(false);
+    feed.pushed(range(10, 10));
+    await answer();
+    expect(shown).toEqual([3, 4, 5, 6, 7, 8, 9, 10]);
+    await answer();
+    expect(shown).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    expect(log).toEqual(["begin", "4/9", "8/10", "done"]);
+  });
+
+  it("drops what is pushed twice", async () => {
+    const { feed, store, shown, answer } = setUp({ isLive: true, pageSize: 10 });
+    store(range(1, 4));
+    void feed.read();
+    await answer();
+    feed.pushed(range(3, 6));
+    feed.pushed(range(6, 8));
+    expect(shown).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+  });
+
+  it("goes on at both ends after a lost connection, without a gap", async () => {
+    const { feed, store, shown, answer } = setUp({ isLive: true });
+    store(range(1, 5));
+    void feed.read();
+    await answer();
+    feed.disconnected();
+    // What was asked before is answered by nobody.
+    feed.stop();
+    store(range(1, 7));
+    feed.pushed(range(8, 8));
+    expect(shown).toEqual([3, 4, 5]);
+    void feed.read();
+    await answer();
+    await answer();
+    expect(shown).toEqual([3, 4, 5, 6, 7, 8]);
+    await answer();
+    expect(shown).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+  });
+
+  it("shows the present first, too, when it has missed much", async () => {
+    const { feed, store, shown, log, answer } = setUp({ isLive: true });
+    store(range(1, 3));
+    void feed.read();
+    await answer();
+    feed.disconnected();
+    store([...range(1, 3), ...range(40_000, 40_004)]);
+    void feed.read();
+    await answer();
+    await answer();
+    expect(shown).toEqual([40_002, 40_003, 40_004]);
+    expect(log.slice(0, 3)).toEqual(["begin", "done", "begin"]);
+  });
+
+  it("skips to now: nothing of what had not arrived is shown, and the past is read again", async () => {
+    const { feed, store, shown, answer } = setUp({ isLive: true, pageSize: 2 });
+    store(range(1, 2));
+    void feed.read();
+    await answer();
+    store(range(1, 6));
+    void feed.skipToNow();
+    feed.pushed(range(3, 4));
+    await answer();
+    expect(shown).toEqual([5, 6]);
+    feed.pushed(range(5, 7));
+    expect(shown).toEqual([5, 6, 7]);
+    await answer();
+    expect(shown).toEqual([3, 4, 5, 6, 7]);
+  });
+
+  it("says what went wrong, and reads what is missing when it is asked again", async () => {
+    const { feed, store, shown, log, answer, refuse } = setUp({ isLive: true });
+    store(range(1, 5));
+    void feed.read();
+    await refuse();
+    expect(log).toEqual(["failed: Error: no answer"]);
+    void feed.read();
+    await answer();
+    await refuse();
+    expect(shown).toEqual([3, 4, 5]);
+    void feed.read();
+    await answer();
+    await answer();
+    expect(shown).toEqual([1, 2, 3, 4, 5]);
+  });
+});

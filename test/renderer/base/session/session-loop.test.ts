@@ -1,0 +1,346 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { behindText } from "../../../../renderer/base/session/past.ts";
+import type { PageMemory } from "../../../../renderer/base/session/feed.ts";
+import { type SessionLoop, startSessionLoop } from "../../../../renderer/base/session/session-loop.ts";
+import type { Files } from "../../../../renderer/base/host/files.ts";
+import { labStore } from "../../../../renderer/base/store.ts";
+import { useToasts } from "../../../../renderer/base/toasts.ts";
+import { useReplay } from "../../../../renderer/session/replay.ts";
+import { LabError } from "../../../../shared/contract/errors.ts";
+import { createFakeLab, eventOf, sessionOf } from "../../fake-lab.ts";
+
+const files: Files = {
+  save: async () => null,
+  exportSession: async () => null,
+  importSession: async () => null,
+};
+const range = (from: number, to: number) =>
+  Array.from({ length: to - from + 1 }, (_, index) => eventOf(from + index));
+const first = labStore.getInitialState();
+const idsShown = () => labStore.getState().history.all.map((event) => event.id);
+const spanShown = () => [idsShown()[0], idsShown().at(-1)];
+
+const loops: SessionLoop[] = [];
+
+async function start(recorded = 3, memory?: PageMemory) {
+  const fake = createFakeLab();
+  fake.record("live", range(1, recorded));
+  const loop = startSessionLoop(fake.connection, files, memory);
+  loops.push(loop);
+  await loop.settled();
+  return { fake, loop };
+}
+
+const nextSecond = () => vi.advanceTimersByTime(1_000);
+
+describe("the window's tie to the lab", () => {
+  beforeEach(() => {
+    vi.useFakeTimers({ toFake: ["setInterval"] });
+    vi.stubGlobal("document", { visibilityState: "visible" });
+    vi.stubGlobal("requestAnimationFrame", (run: (now: number) => void) =>
+      setTimeout(() => run(performance.now()), 0),
+    );
+    labStore.setState(first, true);
+    useToasts.setState({ toasts: [] });
+  });
+  afterEach(() => {
+    for (const loop of loops.splice(0)) loop.end();
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  });
+
+  it("shows what was recorded before it opened, and then what comes", async () => {
+    const { fake, loop } = await start();
+    expect(idsShown()).toEqual([1, 2, 3]);
+    expect(labStore.getState()).toMatchObject({ connected: "open", loading: null, mode: { kind: "live" } });
+    const version = labStore.getState().historyVersion;
+    fake.push("live", range(4, 5));
+    await loop.settled();
+    expect(idsShown()).toEqual([1, 2, 3, 4, 5]);
+    expect(labStore.getState().historyVersion).toBeGreaterThan(version);
+  });
+
+  it("takes in what comes where a frame was asked for before the window was hidden", async () => {
+    const { fake, loop } = await start();
+    vi.stubGlobal("requestAnimationFrame", () => 0);
+    fake.push("live", range(4, 4));
+    vi.stubGlobal("document", { visibilityState: "hidden" });
+    fake.push("live", range(5, 5));
+    await loop.settled();
+    expect(idsShown()).toEqual([1, 2, 3, 4, 5]);
+  });
+
+  it("asks again by itself for a page that was not answered, and says so once", async () => {
+    const { fake, loop } = await start();
+    const call = fake.connection.call.bind(fake.connection);
+    let failures = 2;
+    fake.connection.call = (name: never, params: never) => {
+      if (name !== "events.page" || failures === 0) return call(name, params);
+      failures -= 1;
+      return Promise.reject(new LabError("timed_out", "The lab did not answer."));
+    };
+    fake.setConnected(false);
+    fake.setConnected(true);
+    fake.push("live", range(4, 9));
+    await loop.settled();
+    fake.push("live", range(10, 10));
+    await loop.settled();
+    expect(idsShown()).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    expect(useToasts.getState().toasts).toHaveLength(1);
+  });
+
+  it("begins anew with a new cluster's session", async () => {
+    const { fake, loop } = await start();
+    labStore.getState().select({ kind: "event", id: 2 });
+    fake.record("next", range(1, 1));
+    fake.setState({ session: sessionOf("next") });
+    await loop.settled();
+    expect(idsShown()).toEqual([1]);
+    expect(labStore.getState().selection).toBeNull();
+  });
+
+  it("catches up after a lost connection, without a gap and without a double", async () => {
+    const { fake, loop } = await start();
+    fake.setConnected(false);
+    expect(labStore.getState().connected).toBe("lost");
+    fake.record("live", range(4, 6));
+    fake.setConnected(true);
+    fake.push("live", range(7, 7));
+    await loop.settled();
+    expect(idsShown()).toEqual([1, 2, 3, 4, 5, 6, 7]);
+    expect(useToasts.getState().toasts).toEqual([]);
+  });
+
+  it("says how far it has fallen behind, and skips to now", async () => {
+    const { fake, loop } = await start();
+    fake.push("live", [eventOf(4, { at: 100_000 })]);
+    nextSecond();
+    expect(behindText(labStore.getState())).toBeNull();
+    fake.push("live", [eventOf(5, { at: 40_000 })]);
+    nextSecond();
+    expect(behindText(labStore.getState())).toBe("60 s");
+    const { history, skipToNow } = labStore.getState();
+    skipToNow();
+    await loop.settled();
+    expect(labStore.getState().history).not.toBe(history);
+    expect(idsShown()).toEqual([1, 2, 3, 4, 5]);
+  });
+
+  it("shows a recording by the same path, untouched by what goes on, and returns to the present", async () => {
+    const { fake, loop } = await start();
+    fake.record("old", range(1, 2));
+    labStore.getState().openRecorded(sessionOf("old", { recording: false }));
+    await loop.settled();
+    expect(idsShown()).toEqual([1, 2]);
+    fake.push("live", range(4, 4));
+    fake.setState({ undo: "something" });
+    await loop.settled();
+    expect(idsShown()).toEqual([1, 2]);
+    expect(labStore.getState().lab?.undo).toBe("something");
+    const { length } = fake.calls;
+    labStore.getState().backToLive();
+    expect(idsShown()).toEqual([1, 2, 3, 4]);
+    await loop.settled();
+    // It was followed all the time: nothing is read again.
+    expect(fake.calls).toHaveLength(length);
+  });
+
+  it("is done with reading a session only when all its events can be seen", async () => {
+    const { fake, loop } = await start();
+    fake.record("old", range(1, 7));
+    const seenWhenDone: number[] = [];
+    const stop = labStore.subscribe(({ loading, history }) => {
+      if (loading === null && history.size !== 3) seenWhenDone.push(history.size);
+    });
+    labStore.getState().openRecorded(sessionOf("old", { recording: false }));
+    await loop.settled();
+    stop();
+    expect(new Set(seenWhenDone)).toEqual(new Set([7]));
+  });
+
+  it("turns a refused command into a toast with its sentence, and the answer into undefined", async () => {
+    const { fake } = await start();
+    const sentence = "node-9 is not in this cluster. Choose one of node-1 to node-3.";
+    fake.answers["node.kill"] = () => {
+      throw new LabError("unknown_node", sentence);
+    };
+    expect(await labStore.getState().run("node.kill", { node: "node-9" })).toBeUndefined();
+    expect(useToasts.getState().toasts).toMatchObject([{ level: "error", text: sentence }]);
+    await labStore.getState().run("node.kill", { node: "node-9" });
+    expect(useToasts.getState().toasts).toHaveLength(1);
+  });
+
+  it("offers to try again when a session cannot be read, and does", async () => {
+    const { fake, loop } = await start();
+    fake.answers["events.page"] = () => {
+      throw new LabError("bad_session_file", "The file is cut off.");
+    };
+    labStore.getState().openRecorded(sessionOf("old", { recording: false }));
+    await expect.poll(() => useToasts.getState().toasts).toHaveLength(1);
+    fake.record("old", range(1, 2));
+    delete fake.answers["events.page"];
+    useToasts.getState().toasts[0]!.action!.run();
+    await loop.settled();
+    expect(idsShown()).toEqual([1, 2]);
+  });
+
+  it("reads nothing for a view that lies before the session", async () => {
+    const { fake } = await start();
+    const { length } = fake.calls;
+    labStore.getState().lookAt(0, 0);
+    expect(fake.calls).toHaveLength(length);
+  });
+
+  it("says what the lab wants known", async () => {
+    const { fake } = await start();
+    fake.notice({ level: "warning", text: "The disk is nearly full." });
+    expect(useToasts.getState().toasts).toMatchObject([
+      { level: "warning", text: "The disk is nearly full." },
+    ]);
+  });
+
+  describe("with a session that is longer than the page's memory", () => {
+    const memory = { kept: 50, reach: 20 };
+    /** 130 events in the page, then one more: the older half leaves. */
+    async function startLong() {
+      const lab = await start(0, memory);
+      for (let id = 1; id <= 130; id += 13) {
+        lab.fake.push("live", range(id, id + 12));
+        await lab.loop.settled();
+      }
+      await expect.poll(() => idsShown().length).toBeLessThan(100);
+      return lab;
+    }
+
+    it("keeps the newest events, and the view follows the present", async () => {
+      const { fake, loop } = await startLong();
+      const [first, last] = spanShown();
+      expect(last).toBe(130);
+      expect(first).toBeGreaterThan(30);
+      expect(idsShown()).toEqual(range(first!, 130).map(({ id }) => id));
+      expect(labStore.getState()).toMatchObject({ following: true, cursor: null, loading: null });
+      fake.push("live", range(131, 133));
+      await loop.settled();
+      expect(spanShown()).toEqual([first, 133]);
+    });
+
+    it("reads an older part when somebody looks at it, and returns to the present", async () => {
+      const { fake, loop } = await startLong();
+      const { setCursor, follow } = labStore.getState();
+      setCursor(1_010);
+      await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+      await loop.settled();
+      expect(spanShown()[0]).toBe(1);
+      expect(labStore.getState().history.holds(1_010)).toBe(true);
+      expect(labStore.getState().history.last).toBe(1_130);
+      fake.push("live", range(131, 131));
+      await loop.settled();
+      expect(idsShown()).not.toContain(131);
+      expect(labStore.getState().history.last).toBe(1_131);
+      follow(true);
+      expect(idsShown()).toContain(131);
+      expect(labStore.getState()).toMatchObject({ cursor: null, following: true });
+    });
+
+    it("shows an older part that could not be read when it is tried again", async () => {
+      const { fake, loop } = await startLong();
+      fake.answers["events.piece"] = () => Promise.reject(new LabError("timed_out", "No answer."));
+      labStore.getState().setCursor(1_010);
+      await expect.poll(() => useToasts.getState().toasts).toHaveLength(1);
+      await loop.settled();
+      delete fake.answers["events.piece"];
+      useToasts.getState().toasts[0]!.action!.run();
+      await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+      await loop.settled();
+      expect(spanShown()[0]).toBe(1);
+    });
+
+    it("ends at the moment that was chosen last, whatever the view does meanwhile", async () => {
+      const { fake, loop } = await startLong();
+      const { lookAt, setCursor } = labStore.getState();
+      setCursor(1_010);
+      setCursor(1_120);
+      fake.push("live", range(131, 131));
+      await loop.settled();
+      expect(labStore.getState().cursor).toBe(1_120);
+      setCursor(1_010);
+      lookAt(1_100, 1_110);
+      await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+    });
+
+    it("shows no other moment on the way to one that is being read", async () => {
+      await startLong();
+      labStore.getState().setCursor(1_120);
+      const shown = new Set<number | null>();
+      const stop = labStore.subscribe(({ cursor }) => shown.add(cursor));
+      labStore.getState().setCursor(1_010);
+      await expect.poll(() => labStore.getState().cursor).toBe(1_010);
+      stop();
+      shown.delete(1_120);
+      expect([...shown]).toEqual([1_010]);
+    });
+
+    it("plays from the beginning, although that must be read first", async () => {
+      const { fake } = await startLong();
+      const answer = Promise.withResolvers<void>();
+      const call = fake.connection.call.bind(fake.connection);
+      fake.connection.call = (name, params) => answer.promise.then(() => call(name, params));
+      useReplay.setState({ speed: 0.001 });
+      useReplay.getState().toggle();
+      for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+      answer.resolve();
+      await expect.poll(() => labStore.getState().cursor).toBeLessThan(1_005);
+      useReplay.getState().toggle();
+      await new Promise(requestAnimationFrame);
+    });
+
+    it("reads what a resting view shows, unless it is more than the page can hold", async () => {
+      await startLong();
+      const { follow, lookAt, history } = labStore.getState();
+      follow(false);
+      lookAt(1_000, 1_125);
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      expect(labStore.getState().history).toBe(history);
+      lookAt(1_004, 1_012);
+      await expect.poll(() => labStore.getState().history.holds(1_008)).toBe(true);
+      expect(labStore.getState().cursor).toBe(1_008);
+    });
+
+    it("opens a long recording at its beginning, and goes to its end and back to live", async () => {
+      const { fake, loop } = await start(3, memory);
+      const old = range(1, 300);
+      fake.record("old", old);
+      // The real pages are smaller than what is read in each direction.
+      fake.answers["events.page"] = ({ after, limit }: { after: number; limit: number }) => ({
+        events: old.slice(after, after + Math.min(limit, 15)),
+        last: 300,
+      });
+      labStore.getState().openRecorded(sessionOf("old", { recording: false, events: 300 }));
+      await expect.poll(() => labStore.getState().cursor).toBe(1_001);
+      await loop.settled();
+      expect(spanShown()[0]).toBe(1);
+      expect(spanShown()[1]).toBeLessThan(200);
+      expect(labStore.getState().history.last).toBe(1_300);
+      labStore.getState().setCursor(null);
+      await expect.poll(() => labStore.getState().cursor).toBe(1_300);
+      await loop.settled();
+      expect(spanShown()[1]).toBe(300);
+      expect(labStore.getState().history.wholeTo).toBeNull();
+      labStore.getState().backToLive();
+      expect(idsShown()).toEqual([1, 2, 3]);
+      expect(labStore.getState()).toMatchObject({ cursor: null, following: true });
+    });
+
+    it("keeps an older part in view while newer events push it out of the memory", async () => {
+      const { fake, loop } = await start(90, memory);
+      labStore.getState().setCursor(1_005);
+      for (let id = 91; id <= 140; id += 10) {
+        fake.push("live", range(id, id + 9));
+        await loop.settled();
+      }
+      await expect.poll(() => idsShown().at(-1)).toBeLessThan(140);
+      expect(labStore.getState().cursor).toBe(1_005);
+      expect(labStore.getState().history.holds(1_005)).toBe(true);
+    });
+  });
+});
