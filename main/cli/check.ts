@@ -19,7 +19,7 @@ import { HistoryReader } from "../../shared/checks/read-history.ts";
 import { SessionHistory } from "../../shared/checks/session-history.ts";
 import type { History, Limits, Operation, Verdict } from "../../shared/checks/types.ts";
 import { canonical, inShort, type Value } from "../../shared/checks/value.ts";
-import { answered, asked, plural } from "../../shared/checks/words.ts";
+import { answered, asked, plural } from "../../shared/checks/describe.ts";
 import { lineOf } from "../../shared/text/escape.ts";
 import { LookAlikes } from "../../shared/text/look-alikes.ts";
 import { parseBytes } from "../../shared/text/size.ts";

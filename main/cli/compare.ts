@@ -27,7 +27,7 @@ import { withRecorded } from "./recorded.ts";
 import { refuse } from "./refuse.ts";
 import { sessionPath } from "./session-path.ts";
 import { parsed } from "./typed-values.ts";
-import { typedPath } from "./typed-words.ts";
+import { typedPath } from "./arguments.ts";
 
 interface CompareFlags {
   readonly pair?: string;

@@ -13,7 +13,7 @@ import { Transfer, type TransferJob } from "../lab/transfer.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { isSessionFile } from "../transfer/import.ts";
-import { typedPath } from "./typed-words.ts";
+import { typedPath } from "./arguments.ts";
 import { assertFree, Work } from "./work.ts";
 
 interface ImportFlags extends LogSyntax {

@@ -41,7 +41,7 @@ import { print, StatusLine, tell, tellError } from "../terminal/print.ts";
 import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../web/running.ts";
 import { serveLab, usualPort } from "../web/serve.ts";
 import { sessionFileOf } from "./session-path.ts";
-import { typedPath } from "./typed-words.ts";
+import { typedPath } from "./arguments.ts";
 import {
   type ClusterConsistency,
   clusterConsistencies,

@@ -22,7 +22,7 @@ import { runCommand } from "./run.ts";
 import { simulateCommand } from "./simulate.ts";
 import { snapshotCommand } from "./snapshot.ts";
 import { tidyCommand } from "./tidy.ts";
-import { refuseUnreadable, refuseWhatNpmKept, takeTypedWords } from "./typed-words.ts";
+import { refuseUnreadable, refuseWhatNpmKept, takeTypedWords } from "./arguments.ts";
 import { validateCommand } from "./validate.ts";
 import { whyCommand } from "./why.ts";
 import { compareCommand } from "./compare.ts";

@@ -1,7 +1,7 @@
 /** `lightcone snapshot`: takes a snapshot of a node's tables, in its data directory or as a separate file. */
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
-import { plural } from "../../shared/checks/words.ts";
+import { plural } from "../../shared/checks/describe.ts";
 import { builtInModules } from "../../shared/store/tables/modules.ts";
 import { Schema } from "../../shared/node/tables/schema.ts";
 import { isDirectoryInUse } from "../storage/directory-lock.ts";

@@ -2,7 +2,7 @@
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { isRecord, text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { failWords, faultsTold, slowWords } from "../../shared/trace/disk-words.ts";
+import { failWords, faultsTold, slowWords } from "../../shared/trace/describe-disk.ts";
 
 export interface DiskGesture {
   /** The last part of the command's id. */

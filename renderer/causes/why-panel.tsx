@@ -18,7 +18,7 @@ import { Link } from "../base/ui/event-parts.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import frame from "../base/ui/inspector.module.css";
 import { cx } from "../base/ui/cx.ts";
-import { elapsed, plural } from "../base/words.ts";
+import { elapsed, plural } from "../base/format.ts";
 import { inquiryOf, showExplanation, travelBack, useExplained } from "./asking.ts";
 import styles from "./causes.module.css";
 

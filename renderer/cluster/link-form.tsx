@@ -6,7 +6,7 @@ import { Field, Input, Select } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { act } from "../actions/act.ts";
 import styles from "./link-form.module.css";
-import { changedSettings, type LatencyKind, settingsProblem, withLatencyKind } from "./link-words.ts";
+import { changedSettings, type LatencyKind, settingsProblem, withLatencyKind } from "./describe-link.ts";
 
 const latencyKinds: readonly { readonly kind: LatencyKind; readonly label: string }[] = [
   { kind: "none", label: "None" },

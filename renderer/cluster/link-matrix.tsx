@@ -12,7 +12,7 @@ import { gridStep, type Place } from "./grid-keys.ts";
 import { LinkDialog } from "./link-form.tsx";
 import styles from "./link-matrix.module.css";
 import { tallyOf } from "./link-tally.ts";
-import { shortCount, describeLink, settingTexts } from "./link-words.ts";
+import { shortCount, describeLink, settingTexts } from "./describe-link.ts";
 import { settingsOf } from "./network.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 

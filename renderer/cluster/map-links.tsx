@@ -6,7 +6,7 @@ import { cx } from "../base/ui/cx.ts";
 import styles from "./cluster-map.module.css";
 import type { Point } from "./geometry.ts";
 import { along, beside, curveOf, type Route, routeOf } from "./link-route.ts";
-import { describeLink, settingTexts, shortCount } from "./link-words.ts";
+import { describeLink, settingTexts, shortCount } from "./describe-link.ts";
 import type { MapLayout } from "./map-layout.ts";
 import type { ShownLink } from "./shown-links.ts";
 

@@ -16,7 +16,7 @@ import { isSimulated, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
-import { agoText } from "../base/words.ts";
+import { agoText } from "../base/format.ts";
 import { doubtsAbout, doubtText, isSplit, verdictOn, verdictText } from "./beliefs.ts";
 import styles from "./members.module.css";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";

@@ -7,7 +7,7 @@ import { Aloud } from "../base/ui/aloud.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { LineChart, StackChart } from "./charts.tsx";
-import { shortCount } from "./link-words.ts";
+import { shortCount } from "./describe-link.ts";
 import { dataOperations, type Rates, ratesOf } from "./rates.ts";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { Sign } from "../base/ui/sign.tsx";

@@ -7,7 +7,7 @@ import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Select } from "../base/ui/field.tsx";
-import { dateText } from "../base/words.ts";
+import { dateText } from "../base/format.ts";
 import styles from "./compare.module.css";
 import { cancelComparing, compare, openComparison, useComparing } from "./comparing.ts";
 

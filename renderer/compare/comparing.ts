@@ -12,7 +12,7 @@ import { Causality } from "../../shared/trace/causality.ts";
 import { History } from "../../shared/trace/history.ts";
 import { inSlices } from "../base/slices.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
-import { groupedCount } from "../base/words.ts";
+import { groupedCount } from "../base/format.ts";
 import { carriesData } from "../../shared/trace/data-messages.ts";
 
 interface Recording {

@@ -6,7 +6,7 @@ import { registerCommands, type WindowCommand } from "../base/commands.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
-import { groupedCount } from "../base/words.ts";
+import { groupedCount } from "../base/format.ts";
 import { Progress } from "./compare-panel.tsx";
 import styles from "./compare.module.css";
 import { closeComparison, compare, type Shown, useComparing, walk, walkedOf } from "./comparing.ts";

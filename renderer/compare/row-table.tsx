@@ -6,7 +6,7 @@ import { Aloud } from "../base/ui/aloud.tsx";
 import { Link } from "../base/ui/event-parts.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { Sign } from "../base/ui/sign.tsx";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import styles from "./compare.module.css";
 import { type Shown, useComparing } from "./comparing.ts";
 

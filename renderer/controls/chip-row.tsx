@@ -5,7 +5,7 @@ import type { Fault } from "../../shared/trace/faults.ts";
 import { FaultChips } from "../actions/fault-chip.tsx";
 import { Popover } from "../base/ui/popover.tsx";
 import { useSize } from "../base/ui/use-size.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import styles from "./lab-bar.module.css";
 
 const shownMax = 8;

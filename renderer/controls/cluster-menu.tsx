@@ -11,7 +11,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { LinkDialog } from "../cluster/link-form.tsx";
 import { settingsOf } from "../cluster/network.ts";
-import { useClusterWords } from "./cluster-words.ts";
+import { useClusterWords } from "./describe-cluster.ts";
 import styles from "./lab-bar.module.css";
 import { actionOnEachNode, forEachNode } from "./node-entries.ts";
 import { loadRates } from "./speeds.ts";

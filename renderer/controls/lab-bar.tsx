@@ -12,7 +12,7 @@ import { useData } from "../data/exchanges.ts";
 import { closeRequest, type FormName, openRequest, requestCommands } from "../data/requests.ts";
 import { ChipRow } from "./chip-row.tsx";
 import { ClusterMenu } from "./cluster-menu.tsx";
-import { useClusterWords } from "./cluster-words.ts";
+import { useClusterWords } from "./describe-cluster.ts";
 import { HealButton, NodeButton } from "./fault-buttons.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";

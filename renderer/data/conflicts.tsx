@@ -3,7 +3,7 @@ import type { Loss } from "../../shared/trace/store/copies.ts";
 import type { ModelConflict, SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { agoText } from "../base/words.ts";
+import { agoText } from "../base/format.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./conflicts.module.css";

@@ -4,7 +4,7 @@ import { naturalOrder } from "../../shared/trace/history.ts";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Input } from "../base/ui/field.tsx";
-import { agoText } from "../base/words.ts";
+import { agoText } from "../base/format.ts";
 import styles from "./data.module.css";
 import { showRead } from "./show-read.ts";
 

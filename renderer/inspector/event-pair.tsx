@@ -14,7 +14,7 @@ import { Fact } from "../base/ui/event-parts.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import styles from "../base/ui/inspector.module.css";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { duration } from "../base/words.ts";
+import { duration } from "../base/format.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { ClockTable } from "./clock-table.tsx";
 import { EventList } from "./event-list.tsx";

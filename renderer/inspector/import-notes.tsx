@@ -5,7 +5,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { guessedMessage, guessesOf, writtenAt } from "../../shared/trace/imported.ts";
 import { useLab } from "../base/store.ts";
 import styles from "../base/ui/inspector.module.css";
-import { duration, plural, timeOfDay } from "../base/words.ts";
+import { duration, plural, timeOfDay } from "../base/format.ts";
 
 export function ImportNotes({ event }: { readonly event: RecordedEvent }) {
   const history = useLab((state) => state.history);

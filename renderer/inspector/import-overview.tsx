@@ -17,7 +17,7 @@ import { Link, Section } from "../base/ui/event-parts.tsx";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
 import frame from "../base/ui/inspector.module.css";
 import { WordChoice } from "../base/ui/toggle.tsx";
-import { duration, groupedCount, plural } from "../base/words.ts";
+import { duration, groupedCount, plural } from "../base/format.ts";
 import { inquiryOf } from "../causes/asking.ts";
 import styles from "./import-overview.module.css";
 

@@ -12,7 +12,7 @@ import { Fact, Section } from "../base/ui/event-parts.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import styles from "../base/ui/inspector.module.css";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { LinkDialog } from "../cluster/link-form.tsx";
 import { settingsOf } from "../cluster/network.ts";
 import parts from "./parts.module.css";

@@ -17,9 +17,9 @@ import styles from "../base/ui/inspector.module.css";
 import { Menu } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { duration, groupedCount, plural } from "../base/words.ts";
+import { duration, groupedCount, plural } from "../base/format.ts";
 import { LatestEvents } from "./latest-events.tsx";
-import { nodeSentence } from "./node-words.ts";
+import { nodeSentence } from "./describe-node.ts";
 import parts from "./parts.module.css";
 import { Faults, NodeDot, NodeName } from "./parts.tsx";
 

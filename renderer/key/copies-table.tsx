@@ -4,7 +4,7 @@ import type { Copy, KeyCopies, Write } from "../../shared/trace/store/copies.ts"
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
-import { agoText } from "../base/words.ts";
+import { agoText } from "../base/format.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./key.module.css";
 

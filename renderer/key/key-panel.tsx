@@ -5,7 +5,7 @@ import { copiesAt, type KeyCopies } from "../../shared/trace/store/copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { agoText } from "../base/words.ts";
+import { agoText } from "../base/format.ts";
 import { Button } from "../base/ui/button.tsx";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";

@@ -6,7 +6,7 @@ import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import parts from "../base/ui/inspector.module.css";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import styles from "./cards.module.css";
 import { type Lesson, lessons } from "./lessons.ts";
 import { begin, choose, goOn, perform, useProgress } from "./progress.ts";

@@ -4,7 +4,7 @@ import { asNodeId, type NodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { naturalOrder } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
-import { duration } from "../base/words.ts";
+import { duration } from "../base/format.ts";
 import { type Guide, newestEvent, runningNodes, statusOf } from "./guide.ts";
 
 /** The result of a step. */

@@ -10,8 +10,8 @@ import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { Select } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
-import { agoText, groupedCount } from "../base/words.ts";
-import { outcomeWords } from "./exchange-words.ts";
+import { agoText, groupedCount } from "../base/format.ts";
+import { outcomeWords } from "./describe.ts";
 import styles from "./merkle.module.css";
 import { type Choice, noChoice } from "./use-scene.ts";
 

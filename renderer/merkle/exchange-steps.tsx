@@ -5,7 +5,7 @@ import type { Exchange } from "../../shared/trace/store/exchange.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
-import { costWords, messageWords } from "./exchange-words.ts";
+import { costWords, messageWords } from "./describe.ts";
 import styles from "./merkle.module.css";
 
 const playEveryMs = 1_100;

@@ -14,8 +14,8 @@ import { type Exchange, foundIn, treesAfter } from "../../shared/trace/store/exc
 import type { History } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { pairName } from "../base/nodes.ts";
-import { groupedCount, plural } from "../base/words.ts";
-import { carrierWords } from "./exchange-words.ts";
+import { groupedCount, plural } from "../base/format.ts";
+import { carrierWords } from "./describe.ts";
 
 export interface Scene {
   readonly levels: readonly Level[];

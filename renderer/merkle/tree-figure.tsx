@@ -5,7 +5,7 @@ import { shortName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { type Size, useSize } from "../base/ui/use-size.ts";
-import { groupedCount } from "../base/words.ts";
+import { groupedCount } from "../base/format.ts";
 import { layoutOf, type Room, type Row } from "./layout.ts";
 import { levelWords, type Scene } from "./scene.ts";
 import styles from "./tree.module.css";

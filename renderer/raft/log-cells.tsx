@@ -4,7 +4,7 @@ import { type RaftMember, termAt } from "../../shared/trace/store/raft/state.ts"
 import { labStore, useLab } from "../base/store.ts";
 import { cellState, cellWords } from "./cells.ts";
 import styles from "./raft.module.css";
-import { logWords } from "./words.ts";
+import { logWords } from "./describe.ts";
 
 /** The width of a column, as in the style sheet. */
 export const cellEm = 2;

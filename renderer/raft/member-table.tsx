@@ -7,11 +7,11 @@ import { memberEntries } from "../actions/raft-actions.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Menu } from "../base/ui/menu.tsx";
 import { useSize } from "../base/ui/use-size.ts";
-import { duration } from "../base/words.ts";
+import { duration } from "../base/format.ts";
 import { columnsOf } from "./cells.ts";
 import { cellEm, Indexes, LogCells } from "./log-cells.tsx";
 import styles from "./raft.module.css";
-import { isVoter, roleWords } from "./words.ts";
+import { isVoter, roleWords } from "./describe.ts";
 
 export interface Shown {
   readonly model: SessionModel;

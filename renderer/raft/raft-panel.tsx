@@ -12,7 +12,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { CellLegend } from "./log-cells.tsx";
 import { MemberTable, type Shown } from "./member-table.tsx";
 import styles from "./raft.module.css";
-import { groupWords } from "./words.ts";
+import { groupWords } from "./describe.ts";
 
 /** Every Raft group with the roles, timers and logs of its members, at the moment of the cursor. */
 export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {

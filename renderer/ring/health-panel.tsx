@@ -7,7 +7,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import { Button } from "../base/ui/button.tsx";
 import { shownNodes } from "../base/nodes.ts";
 import { openKey } from "../base/chosen-key.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { copiesWarning, healthOn, reachingGroups, type SideHealth } from "./health.ts";
 import styles from "./ring.module.css";

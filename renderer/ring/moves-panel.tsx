@@ -2,7 +2,7 @@
 import { CircleCheck, CircleX, Hourglass } from "lucide-react";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useLab } from "../base/store.ts";
-import { agoText, plural } from "../base/words.ts";
+import { agoText, plural } from "../base/format.ts";
 import { isOver } from "./change.ts";
 import styles from "./ring.module.css";
 

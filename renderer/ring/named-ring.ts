@@ -18,7 +18,7 @@ import {
   walkNotes,
   walkOver,
 } from "./track.ts";
-import { percent } from "./words.ts";
+import { percent } from "./captions.ts";
 
 export function namedRing(
   subject: RingSubject,

@@ -5,7 +5,7 @@ import { cx } from "../base/ui/cx.ts";
 import { useRingColours } from "./ring-drawing.tsx";
 import styles from "./ring.module.css";
 import type { RingSubject } from "./subject.ts";
-import { percent } from "./words.ts";
+import { percent } from "./captions.ts";
 
 export function NodeShares(props: {
   readonly subject: RingSubject;

@@ -1,6 +1,6 @@
 /** The slider that tries other numbers of places for each node. It changes the picture, never the cluster. */
 import { useId } from "react";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import styles from "./ring.module.css";
 
 /** Shares even out with the square root of the places, so the first few matter most. */

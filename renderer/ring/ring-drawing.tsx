@@ -13,7 +13,7 @@ import styles from "./ring-drawing.module.css";
 import { noteUnits, type Scene } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
 import { type Lens, type NodeDisc, origin, type Track } from "./track.ts";
-import { type Line, middleOf } from "./words.ts";
+import { type Line, middleOf } from "./captions.ts";
 
 type Colours = (node: string) => Colour;
 

@@ -9,7 +9,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { nextName, type RingChange } from "./change.ts";
 import { HealthPanel } from "./health-panel.tsx";
 import { keysPerNode } from "./health.ts";
@@ -19,7 +19,7 @@ import { LeaderList } from "./raft-leaders.tsx";
 import styles from "./ring.module.css";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import type { Cluster } from "./use-subject.ts";
-import { percent } from "./words.ts";
+import { percent } from "./captions.ts";
 
 interface FoldsProps {
   readonly model: SessionModel;

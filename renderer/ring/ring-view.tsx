@@ -9,7 +9,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { NoCluster } from "../base/ui/no-cluster.tsx";
 import { useSize } from "../base/ui/use-size.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { nextName, type RingChange } from "./change.ts";
 import { MovedBars } from "./moved-bars.tsx";
 import { NodeShares } from "./node-shares.tsx";
@@ -20,7 +20,7 @@ import styles from "./ring.module.css";
 import { sceneOf } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
 import { type Cluster, useSubject } from "./use-subject.ts";
-import { captionOf, headlineOf, middleOf } from "./words.ts";
+import { captionOf, headlineOf, middleOf } from "./captions.ts";
 
 export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel(250);

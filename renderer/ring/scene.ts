@@ -17,7 +17,7 @@ import {
   type Track,
   type Warp,
 } from "./track.ts";
-import { percent } from "./words.ts";
+import { percent } from "./captions.ts";
 
 export interface Scene {
   readonly centre: Point;

@@ -2,7 +2,7 @@ import { Button } from "../base/ui/button.tsx";
 import styles from "./asked.module.css";
 import { isRevealed, reveal, startRun, useStudio } from "./studio.ts";
 import { useShownRun, useSteps } from "./use-steps.ts";
-import { lessonAfter, verdictWords } from "./words.ts";
+import { lessonAfter, verdictWords } from "./describe.ts";
 
 /**
  * Shown over the timeline from the first step on: the question of the scenario and, when it may be seen, the answer.

@@ -1,7 +1,7 @@
 import { Play, X } from "lucide-react";
 import type { HuntFailure, HuntState } from "../../shared/contract/studio.ts";
 import { Button } from "../base/ui/button.tsx";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./hunt.module.css";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";

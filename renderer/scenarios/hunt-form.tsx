@@ -7,7 +7,7 @@ import { Input, Select } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import styles from "./hunt.module.css";
 import { useStudio } from "./studio.ts";
-import { rangeProblem } from "./words.ts";
+import { rangeProblem } from "./describe.ts";
 
 type Wish = ReturnType<typeof useStudio.getState>["hunt"];
 

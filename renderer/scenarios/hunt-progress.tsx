@@ -1,10 +1,10 @@
 import type { HuntState } from "../../shared/contract/studio.ts";
-import { groupedCount, plural } from "../base/words.ts";
+import { groupedCount, plural } from "../base/format.ts";
 import { Bar } from "./bar.tsx";
 import styles from "./hunt.module.css";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import panel from "./panel.module.css";
-import { huntWords, rarestFirst, shareText } from "./words.ts";
+import { huntWords, rarestFirst, shareText } from "./describe.ts";
 
 /** The progress of a hunt, and the rare paths of the protocol that its runs have taken. */
 export function HuntProgress({ hunt }: { readonly hunt: HuntState }) {

@@ -1,6 +1,6 @@
 import { useLab } from "../base/store.ts";
 import styles from "./panel.module.css";
-import { scenarioFolder } from "./words.ts";
+import { scenarioFolder } from "./describe.ts";
 
 /** Explains where to put own scenarios, and how to run them from a terminal. */
 export function OwnFiles() {

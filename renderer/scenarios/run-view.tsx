@@ -9,7 +9,7 @@ import styles from "./panel.module.css";
 import { isRevealed, openRun, startRun, useStudio, watchRun } from "./studio.ts";
 import { useShownRun } from "./use-steps.ts";
 import { Verdict } from "./verdict.tsx";
-import { progressWords, worldWords } from "./words.ts";
+import { progressWords, worldWords } from "./describe.ts";
 
 /** The last run: its progress and its result. */
 export function RunView({

@@ -6,7 +6,7 @@ import { Button } from "../base/ui/button.tsx";
 import { Input } from "../base/ui/field.tsx";
 import styles from "./panel.module.css";
 import { isRevealed, startRun, useStudio } from "./studio.ts";
-import { seedProblem } from "./words.ts";
+import { seedProblem } from "./describe.ts";
 
 /** The description of a scenario, with the two ways to run it. */
 export function ScenarioStart({ scenario }: { readonly scenario: ScenarioInfo }) {

@@ -7,7 +7,7 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { scaleOf } from "../../shared/trace/waits.ts";
-import { stepText } from "../base/words.ts";
+import { stepText } from "../base/format.ts";
 
 /** A step of a scenario that was carried out. */
 export interface ShownStep {

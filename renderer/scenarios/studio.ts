@@ -10,7 +10,7 @@ import { openFromStart, openSession } from "./open.ts";
 import { createPlayer } from "./player.ts";
 import { lookAtStep, lookAway } from "./look.ts";
 import { neighbourStep, type ShownStep, stepsOf, stretchOf } from "./steps.ts";
-import { inOrder } from "./words.ts";
+import { inOrder } from "./describe.ts";
 
 interface Studio {
   /** Null until the first answer of the lab. */

@@ -3,10 +3,10 @@ import { Check, ChevronDown, ChevronRight, CircleHelp, type LucideIcon, X } from
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./verdict.module.css";
-import { verdictTitles, verdictWords } from "./words.ts";
+import { verdictTitles, verdictWords } from "./describe.ts";
 import { explainVerdict } from "../../shared/trace/causes/verdict.ts";
 import { inquiryOf, showExplanation } from "../causes/asking.ts";
 

@@ -4,7 +4,7 @@ import { confirm } from "../base/ask.ts";
 import { labStore, lacksCluster } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { readSessions } from "./sessions.ts";
-import { bytesText, dateText, plural } from "../base/words.ts";
+import { bytesText, dateText, plural } from "../base/format.ts";
 
 /** Ends the running cluster and starts an earlier one again. */
 export async function resumeCluster(cluster: ClusterInfo): Promise<void> {

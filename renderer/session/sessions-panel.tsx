@@ -17,7 +17,7 @@ import {
   watchSessions,
 } from "./sessions.ts";
 import styles from "./sessions-panel.module.css";
-import { bytesText, groupedCount, dateText } from "../base/words.ts";
+import { bytesText, groupedCount, dateText } from "../base/format.ts";
 
 function Row(props: {
   readonly session: SessionInfo;

@@ -3,7 +3,7 @@ import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { confirm } from "../base/ask.ts";
 import { saveAndTell } from "../base/host/save.ts";
 import { labStore, type LabStore } from "../base/store.ts";
-import { bytesText, dateText } from "../base/words.ts";
+import { bytesText, dateText } from "../base/format.ts";
 
 /** The recordings and the clusters whose data the lab keeps. The recordings are null until the first answer. */
 export const useSessions = create<{

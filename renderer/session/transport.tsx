@@ -4,7 +4,7 @@ import { useHasTimes } from "../base/session/imported.ts";
 import { isGoingOn, isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
-import { elapsed } from "../base/words.ts";
+import { elapsed } from "../base/format.ts";
 
 import { speeds, step, useReplay } from "./replay.ts";
 import styles from "./transport.module.css";

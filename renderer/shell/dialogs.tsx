@@ -14,7 +14,7 @@ import { KeysSheet } from "./keys-sheet.tsx";
 import { NewCluster } from "./new-cluster/new-cluster.tsx";
 import { Palette } from "./search/palette.tsx";
 import { Tidy } from "./tidy.tsx";
-import { dateText } from "../base/words.ts";
+import { dateText } from "../base/format.ts";
 import { SpeedDialog } from "../speed/speed-dialog.tsx";
 
 const close = () => labStore.getState().openOverlay(null);

@@ -2,7 +2,7 @@
 import { GitFork } from "lucide-react";
 import { labStore } from "../base/store.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import styles from "./notices.module.css";
 
 export function Notices() {

@@ -6,7 +6,7 @@ import { runCommand } from "../base/commands.ts";
 import { isSimulated, lacksCluster, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
-import { dateText, plural } from "../base/words.ts";
+import { dateText, plural } from "../base/format.ts";
 import { openComparison, useComparing } from "../compare/comparing.ts";
 import { LabBar } from "../controls/lab-bar.tsx";
 import { backToSlides } from "../slides/moves.ts";

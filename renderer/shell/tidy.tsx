@@ -8,7 +8,7 @@ import { Toggle } from "../base/ui/toggle.tsx";
 import { tidyUp } from "../session/clusters.ts";
 import styles from "./dialogs.module.css";
 import { useSessions, watchSessions } from "../session/sessions.ts";
-import { bytesText, dateText, plural } from "../base/words.ts";
+import { bytesText, dateText, plural } from "../base/format.ts";
 
 const close = () => labStore.getState().openOverlay(null);
 

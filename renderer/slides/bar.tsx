@@ -10,7 +10,7 @@ import { Tooltip } from "../base/ui/tooltip.tsx";
 import styles from "./bars.module.css";
 import { closeDeck } from "./open.ts";
 import { canExplain, isExplorable, useSlides } from "./store.ts";
-import { pathWords } from "./words.ts";
+import { pathWords } from "./describe.ts";
 
 function menu(): readonly MenuEntry[] {
   const state = labStore.getState();

@@ -5,7 +5,7 @@ import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { useStudio, watchScenarios } from "../scenarios/studio.ts";
-import { lessonAfter } from "../scenarios/words.ts";
+import { lessonAfter } from "../scenarios/describe.ts";
 import { closeDeck, playLesson, playLessons } from "./open.ts";
 import styles from "./player.module.css";
 import { atStart, useSlides } from "./store.ts";

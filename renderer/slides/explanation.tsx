@@ -6,10 +6,10 @@ import { Button, IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { useShownRun } from "../scenarios/use-steps.ts";
 import { Verdict } from "../scenarios/verdict.tsx";
-import { worldWords } from "../scenarios/words.ts";
+import { worldWords } from "../scenarios/describe.ts";
 import styles from "./player.module.css";
 import { deckIn, useSlides } from "./store.ts";
-import { predictionWords } from "./words.ts";
+import { predictionWords } from "./describe.ts";
 
 /** The lab knows the single expectations only of its last run. A recording keeps whether all of them held. */
 function Checked({ holds }: { readonly holds: boolean }) {

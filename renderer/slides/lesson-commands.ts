@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { registerCommands, type WindowCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
-import { inOrder } from "../scenarios/words.ts";
+import { inOrder } from "../scenarios/describe.ts";
 import { playLessons } from "./open.ts";
 
 const commandOf = ({ id, lesson, name }: ScenarioInfo): WindowCommand => ({

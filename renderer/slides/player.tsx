@@ -15,7 +15,7 @@ import { Presenter } from "./presenter.tsx";
 import { Remote } from "./remote.tsx";
 import { Stage } from "./stage.tsx";
 import { canExplain, deckIn, isAnswered, playedOf, type Slides, useSlides } from "./store.ts";
-import { slideWords } from "./words.ts";
+import { slideWords } from "./describe.ts";
 
 function spoken(state: Slides): string {
   const played = playedOf(state);

@@ -11,7 +11,7 @@ import { usePresenting } from "./present.ts";
 import styles from "./presenter.module.css";
 import { SlideView } from "./slide-view.tsx";
 import { deckIn, useSlides } from "./store.ts";
-import { pathWords } from "./words.ts";
+import { pathWords } from "./describe.ts";
 
 function Clock() {
   const [now, setNow] = useState(Date.now);

@@ -8,7 +8,7 @@ import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { bytesText, dateText, plural } from "../base/words.ts";
+import { bytesText, dateText, plural } from "../base/format.ts";
 import styles from "./snapshots.module.css";
 import { collect, refresh, remove, restoreFrom, take, useSnapshots, verify } from "./snapshots.ts";
 

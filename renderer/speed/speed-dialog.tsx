@@ -8,7 +8,7 @@ import {
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { duration, groupedCount, plural } from "../base/words.ts";
+import { duration, groupedCount, plural } from "../base/format.ts";
 import { Bar } from "../scenarios/bar.tsx";
 import styles from "./speed.module.css";
 

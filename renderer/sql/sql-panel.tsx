@@ -8,7 +8,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Link } from "../base/ui/event-parts.tsx";
 import { Select, TextArea } from "../base/ui/field.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import styles from "./sql.module.css";
 
 const examples = {

@@ -2,7 +2,7 @@ import type { MouseEvent } from "react";
 import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { cx } from "../base/ui/cx.ts";
 import { useSize } from "../base/ui/use-size.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import {
   type Block,
   layoutLog,
@@ -14,7 +14,7 @@ import {
   spanOf,
 } from "./geometry.ts";
 import styles from "./log-drawing.module.css";
-import { durableWords, idOf, isDurable, replayWords } from "./words.ts";
+import { durableWords, idOf, isDurable, replayWords } from "./describe.ts";
 
 interface DrawingProps {
   readonly view: NodeStorage;

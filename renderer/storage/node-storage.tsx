@@ -9,7 +9,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Select } from "../base/ui/field.tsx";
 import { Menu } from "../base/ui/menu.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { questionOf } from "./breaking.ts";
 import { copyDisk, openForm, putBack } from "../actions/disk-commands.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
@@ -21,7 +21,7 @@ import { StorageState } from "./storage-state.tsx";
 import styles from "./storage.module.css";
 import { useRecords } from "./use-records.ts";
 import { useStorage } from "./use-storage.ts";
-import { idOf, isGone, kindsWords, refusalHelp, sourceWords } from "./words.ts";
+import { idOf, isGone, kindsWords, refusalHelp, sourceWords } from "./describe.ts";
 
 /** The storage of one node of the live lab. Another node needs a new instance (`key`). */
 export function NodeStorageView({

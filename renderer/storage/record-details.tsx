@@ -4,7 +4,7 @@ import type { FileDamage, NodeStorage, RecordView } from "../../shared/contract/
 import { Button } from "../base/ui/button.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
 import { Fact } from "../base/ui/event-parts.tsx";
-import { bytesText, dateText } from "../base/words.ts";
+import { bytesText, dateText } from "../base/format.ts";
 import {
   type BreakChoice,
   type BreakKind,
@@ -16,7 +16,7 @@ import {
 } from "./breaking.ts";
 import { isTable } from "./geometry.ts";
 import styles from "./storage.module.css";
-import { clockText, isDurable, placeWords, problemOf, typeWords } from "./words.ts";
+import { clockText, isDurable, placeWords, problemOf, typeWords } from "./describe.ts";
 
 /** One record of the log, with ways to damage it. */
 export function RecordDetails(props: {

@@ -4,10 +4,10 @@ import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { IconButton } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
-import { bytesText } from "../base/words.ts";
+import { bytesText } from "../base/format.ts";
 import { hasNewer, hasOlder, type RecordPager, type Shown } from "./pager.ts";
 import styles from "./storage.module.css";
-import { idOf, isDurable, stateWords } from "./words.ts";
+import { idOf, isDurable, stateWords } from "./describe.ts";
 
 interface ListProps {
   readonly view: NodeStorage;

@@ -9,7 +9,7 @@ import { Select } from "../base/ui/field.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { elapsed } from "../base/words.ts";
+import { elapsed } from "../base/format.ts";
 import { faultsInForce } from "../actions/disk-faults.ts";
 import styles from "./storage.module.css";
 import { useChosenNode } from "./use-chosen-node.ts";

@@ -1,7 +1,7 @@
 import { useId } from "react";
 import { type RecoveryMode, recoveryModes } from "../../shared/contract/storage.ts";
 import styles from "./forms.module.css";
-import { recoveryWords } from "./words.ts";
+import { recoveryWords } from "./describe.ts";
 
 /** Chooses what a start does when the log is damaged in the middle. */
 export function RecoveryChoice(props: {

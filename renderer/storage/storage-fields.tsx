@@ -11,7 +11,7 @@ import { Button } from "../base/ui/button.tsx";
 import { Field, Select } from "../base/ui/field.tsx";
 import { RecoveryChoice } from "./recovery-choice.tsx";
 import styles from "./forms.module.css";
-import { clockWords, logWords, snapshotWords, syncWords } from "./words.ts";
+import { clockWords, logWords, snapshotWords, syncWords } from "./describe.ts";
 
 export type StorageForm = StorageSettings & { readonly clockStore: ClockStoreKind };
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import type { DiskCopy, NodeStorage } from "../../shared/contract/storage.ts";
 import { Button } from "../base/ui/button.tsx";
-import { bytesText, dateText, plural } from "../base/words.ts";
+import { bytesText, dateText, plural } from "../base/format.ts";
 import styles from "./storage.module.css";
-import { clockText, snapshotWords } from "./words.ts";
+import { clockText, snapshotWords } from "./describe.ts";
 
 function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (

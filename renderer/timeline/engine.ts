@@ -31,7 +31,7 @@ import { Thinning } from "./thinning.ts";
 import { paintOverlay } from "./paint/paint-overlay.ts";
 import { type LaneEnd, type Picture, paintScene } from "./paint/paint.ts";
 import { type Scene, sceneOf } from "./scene.ts";
-import { duration, elapsed } from "../base/words.ts";
+import { duration, elapsed } from "../base/format.ts";
 import { ticksOf } from "./navigation/ticks.ts";
 import type { TimelineTokens } from "./paint/tokens.ts";
 import type { Unread } from "./paint/paint-unread.ts";

@@ -8,7 +8,7 @@ import styles from "../base/ui/inspector.module.css";
 import { Fact, Link } from "../base/ui/event-parts.tsx";
 import { shortName } from "./paint/paint-labels.ts";
 import { Sign } from "../base/ui/sign.tsx";
-import { groupedCount, duration, elapsed, timeOfDay } from "../base/words.ts";
+import { groupedCount, duration, elapsed, timeOfDay } from "../base/format.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
 import { failureOf, isImportNote, isWritten, traceOf } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";

@@ -6,7 +6,7 @@ import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { toggleHidden } from "./lanes/lane-commands.ts";
 import { goToNote, noteTitle } from "./notes.ts";
 

@@ -3,7 +3,7 @@ import { flowOf, type Leg, type RequestFlow } from "../../shared/trace/store/flo
 import type { History } from "../../shared/trace/history.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Section } from "../base/ui/event-parts.tsx";
-import { fateOf, fateWords, flowWords, legWords, stepFate, strongFlowWords } from "./flow-words.ts";
+import { fateOf, fateWords, flowWords, legWords, stepFate, strongFlowWords } from "./describe-request.ts";
 import styles from "./request-flow.module.css";
 import { type StrongFlow, strongFlowOf, type StrongStep } from "../../shared/trace/store/raft/flow.ts";
 

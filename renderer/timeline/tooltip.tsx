@@ -9,7 +9,7 @@ import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import { eventOf, type Hit } from "./navigation/hit.ts";
 import { Sign } from "../base/ui/sign.tsx";
-import { elapsed } from "../base/words.ts";
+import { elapsed } from "../base/format.ts";
 import styles from "./timeline.module.css";
 
 interface Hover {

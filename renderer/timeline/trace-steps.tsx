@@ -13,7 +13,7 @@ import {
 } from "../base/session/imported.ts";
 import { labStore, type LabStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
-import { groupedCount } from "../base/words.ts";
+import { groupedCount } from "../base/format.ts";
 import styles from "./timeline.module.css";
 
 const hasTraces = (state: LabStore): boolean => isImported(state) && tracesOf(state.history).length > 1;

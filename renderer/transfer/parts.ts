@@ -6,7 +6,7 @@ import { isCausal, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { scopeOf } from "../base/session/searching.ts";
 import type { LabStore } from "../base/store.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 import { shownTimeline } from "../timeline/shown.ts";
 
 export interface NamedPart {

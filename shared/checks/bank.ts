@@ -8,7 +8,7 @@
 import { type Fraction, fractionOf, sumOf, valueOfFraction } from "./exact.ts";
 import type { History, Operation, Verdict } from "./types.ts";
 import { canonical, isMap, isNumber, Numeral, type Value } from "./value.ts";
-import { did, invalid, plural, sentence, unknown, valid } from "./words.ts";
+import { did, invalid, plural, sentence, unknown, valid } from "./describe.ts";
 
 const checker = "bank";
 export const bankFunctions = ["transfer", "read"] as const;

@@ -19,7 +19,7 @@ import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { canonical, type Value } from "./value.ts";
-import { asked, deed, did, invalid, outOfTime, plural, sentence, unknown, valid } from "./words.ts";
+import { asked, deed, did, invalid, outOfTime, plural, sentence, unknown, valid } from "./describe.ts";
 
 const checker = "causal";
 

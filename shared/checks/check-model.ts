@@ -15,7 +15,7 @@ import { isTransaction, stepsOf } from "./transactions/steps.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { checkUniqueIds, uniqueIdsFunctions } from "./unique-ids.ts";
 import type { Value } from "./value.ts";
-import { did, plural, unknown } from "./words.ts";
+import { did, plural, unknown } from "./describe.ts";
 
 type Check = (history: History, limits: Limits, initial?: Value) => Verdict;
 

@@ -11,7 +11,7 @@ import { type Dot, formatDot } from "../clock/dotted.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import { inShort } from "./value.ts";
 import type { Verdict } from "./types.ts";
-import { invalid, plural, unknown, valid } from "./words.ts";
+import { invalid, plural, unknown, valid } from "./describe.ts";
 
 const checker = "convergence";
 

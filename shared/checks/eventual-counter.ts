@@ -11,7 +11,7 @@ import { commonOver, type Fraction, fraction, fractionOf, valueOfFraction } from
 import { wrongShape } from "./models/model.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { canonical, isNumber } from "./value.ts";
-import { did, invalid, outOfTime, plural, sentence, unknown, valid } from "./words.ts";
+import { did, invalid, outOfTime, plural, sentence, unknown, valid } from "./describe.ts";
 
 export const eventualCounterFunctions = ["add", "inc", "read"] as const;
 

@@ -23,7 +23,7 @@ import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import type { Value } from "./value.ts";
-import { asked, did, invalid, outOfTime, plural, sentence, valid } from "./words.ts";
+import { asked, did, invalid, outOfTime, plural, sentence, valid } from "./describe.ts";
 
 const checker = "session";
 

@@ -13,7 +13,7 @@
  */
 import { canonical, inShort, isList, type Value } from "./value.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
-import { did, invalid, outOfTime, plural, sentence, unknown, valid } from "./words.ts";
+import { did, invalid, outOfTime, plural, sentence, unknown, valid } from "./describe.ts";
 
 const checker = "set-full";
 export const setFullFunctions = ["add", "broadcast", "remove", "read", "get"] as const;

@@ -1,7 +1,7 @@
 /** Checks that no two answers hand out the same id, whoever asked and whenever. */
 import { canonical, inShort } from "./value.ts";
 import type { History, Operation, Verdict } from "./types.ts";
-import { did, invalid, plural, sentence, valid } from "./words.ts";
+import { did, invalid, plural, sentence, valid } from "./describe.ts";
 
 const checker = "unique-ids";
 export const uniqueIdsFunctions = ["generate", "mint"] as const;

@@ -2,7 +2,7 @@
 import { listed } from "../text/listed.ts";
 import { duration } from "../text/time.ts";
 import { isRecord, number, numbers, text, texts } from "./detail.ts";
-import { diskSentence } from "./disk-words.ts";
+import { diskSentence } from "./describe-disk.ts";
 import type { Detail, RecordedEvent } from "./event.ts";
 import { clockWords, linkWords } from "./faults.ts";
 

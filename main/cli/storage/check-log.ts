@@ -1,7 +1,7 @@
 /** The part of `validate` for a log: one report for each segment, with the damage in it. */
-import { plural } from "../../../shared/checks/words.ts";
+import { plural } from "../../../shared/checks/describe.ts";
 import type { Damage, LogScan, SegmentInfo } from "../../storage/log/transaction-log.ts";
-import { findingOf } from "./damage-words.ts";
+import { findingOf } from "./describe-damage.ts";
 import type { FileReport } from "./report.ts";
 
 /** A missing file gets a report of its own. */

@@ -1,5 +1,5 @@
 /** Checks the log and the snapshots in a node's database, record by record. */
-import { plural } from "../../../shared/checks/words.ts";
+import { plural } from "../../../shared/checks/describe.ts";
 import { scanTables } from "../../storage/log/sqlite-scan.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import type { QuietDatabase } from "../../storage/quiet-database.ts";

@@ -1,7 +1,7 @@
 /** Formats a report of `validate` for people: one line for each file, then each damaged place, then the verdict. */
-import { plural } from "../../../shared/checks/words.ts";
+import { plural } from "../../../shared/checks/describe.ts";
 import { logTables } from "../../storage/log/sqlite-tables.ts";
-import { lostWords } from "../../storage/recovery/words.ts";
+import { lostWords } from "../../storage/recovery/describe.ts";
 import type { FileReport, Finding, Report } from "./report.ts";
 
 export function reportLines(report: Report): string[] {

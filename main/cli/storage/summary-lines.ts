@@ -1,7 +1,7 @@
 /** Formats the counts of `inspect` for people. */
-import { plural } from "../../../shared/checks/words.ts";
+import { plural } from "../../../shared/checks/describe.ts";
 import type { Damage, SegmentInfo } from "../../storage/log/transaction-log.ts";
-import { lostWords } from "../../storage/recovery/words.ts";
+import { lostWords } from "../../storage/recovery/describe.ts";
 import type { LogSummary } from "./log-summary.ts";
 import { placeOf, sizeText } from "./report-lines.ts";
 

@@ -32,7 +32,7 @@ import {
 } from "./recovered.ts";
 import { finished } from "../steps.ts";
 import { settle } from "./settle.ts";
-import { countOf } from "./words.ts";
+import { countOf } from "./describe.ts";
 
 /** Few, because each may hold megabytes. */
 const transactionsAtOnce = 20;

@@ -1,7 +1,7 @@
 /** The error for a node that does not start: why, and what can be done. Nothing was changed. */
 import type { Damage } from "../log/transaction-log.ts";
 import type { DamagedSnapshot } from "../snapshots/snapshot-store.ts";
-import { damageWords } from "./words.ts";
+import { damageWords } from "./describe.ts";
 
 const keep =
   "--recovery=truncate to keep everything before the damage, or --recovery=salvage to keep everything that is sound.";

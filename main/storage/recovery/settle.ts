@@ -41,7 +41,7 @@ import {
   setBrokenAside,
 } from "./recovered.ts";
 import { RecoveryError } from "./recovery-error.ts";
-import { countOf, damageWords, isLoss } from "./words.ts";
+import { countOf, damageWords, isLoss } from "./describe.ts";
 
 /** Throws RecoveryError with nothing changed. */
 export function* settle(

@@ -2,7 +2,7 @@
 import { download, type Saved } from "./files.ts";
 import { labStore, sentenceOf } from "../store.ts";
 import { showToast } from "../toasts.ts";
-import { bytesText } from "../words.ts";
+import { bytesText } from "../format.ts";
 
 /** Resolves to whether the file has left the window. `more` are sentences that follow the news. */
 export function saveFile(file: Blob, name: string, more = ""): Promise<boolean> {

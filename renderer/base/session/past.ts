@@ -1,6 +1,6 @@
 /** Texts for the progress of reading. A live session is read from its end, first the present and then the past. */
 import { type LabStore, useLab } from "../store.ts";
-import { agoText, elapsed } from "../words.ts";
+import { agoText, elapsed } from "../format.ts";
 
 /** How much of the session has been read, "2:07 of 27:30"; null when nothing more is being read. */
 function pastOf({ history, loading }: LabStore): string | null {

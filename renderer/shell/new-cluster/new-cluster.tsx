@@ -9,7 +9,7 @@ import { Field, Input, Select } from "../../base/ui/field.tsx";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
 import { type StorageForm, StorageFields } from "../../storage/storage-fields.tsx";
 import { offerBack } from "../../session/clusters.ts";
-import { plural } from "../../base/words.ts";
+import { plural } from "../../base/format.ts";
 import styles from "../dialogs.module.css";
 import { clusterProblem, quorumHint } from "./quorum.ts";
 import { ReplicationFields } from "./replication-fields.tsx";

@@ -6,7 +6,7 @@ import { typeSearch } from "../../base/session/searching.ts";
 import { labStore, useLab } from "../../base/store.ts";
 import { IconButton } from "../../base/ui/button.tsx";
 import { Kbd } from "../../base/ui/kbd.tsx";
-import { groupedCount } from "../../base/words.ts";
+import { groupedCount } from "../../base/format.ts";
 import { selectMatch } from "../../session/search.ts";
 import { useMatches } from "../../timeline/use-matches.ts";
 import { fitOf, type Offer, offersNow } from "./offers.ts";

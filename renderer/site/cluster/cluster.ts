@@ -5,7 +5,7 @@ import { SimulatedLab } from "../../../shared/lab/simulated/lab.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { labClock } from "../../base/lab-clock.ts";
 import { labStore } from "../../base/store.ts";
-import { dateText, groupedCount } from "../../base/words.ts";
+import { dateText, groupedCount } from "../../base/format.ts";
 import type { SiteLab, SitePart } from "../lab.ts";
 import type { Recording } from "../recording.ts";
 import { Follower } from "./follower.ts";

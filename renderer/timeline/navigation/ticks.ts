@@ -1,7 +1,7 @@
 /** The marks of the axis and their labels. */
 import { scaleLinear, scaleUtc } from "d3-scale";
 import { evenScale, type Scale, type Wait } from "../../../shared/trace/waits.ts";
-import { duration, elapsed } from "../../base/words.ts";
+import { duration, elapsed } from "../../base/format.ts";
 import type { AxisKind, View } from "../types.ts";
 
 export interface Tick {

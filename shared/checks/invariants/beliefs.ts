@@ -8,7 +8,7 @@
 import { number, text } from "../../trace/detail.ts";
 import type { TraceEvent } from "../../trace/event.ts";
 import type { Verdict } from "../types.ts";
-import { invalid, plural, valid } from "../words.ts";
+import { invalid, plural, valid } from "../describe.ts";
 
 const checker = "beliefs";
 

@@ -12,7 +12,7 @@ import { type Dot, formatDot } from "../../clock/dotted.ts";
 import type { FinalState } from "../convergence.ts";
 import { inShort, type Value } from "../value.ts";
 import type { Operation, Verdict } from "../types.ts";
-import { asked, did, invalid, plural, sentence, unknown, valid } from "../words.ts";
+import { asked, did, invalid, plural, sentence, unknown, valid } from "../describe.ts";
 
 const checker = "durability";
 

@@ -11,7 +11,7 @@
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Operation, Verdict } from "../types.ts";
-import { did, invalid, plural, sentence, valid } from "../words.ts";
+import { did, invalid, plural, sentence, valid } from "../describe.ts";
 
 const checker = "fresh-reads";
 

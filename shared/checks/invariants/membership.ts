@@ -17,7 +17,7 @@
 import { isRecord, number, text, texts } from "../../trace/detail.ts";
 import { type Detail, labLane, type TraceEvent } from "../../trace/event.ts";
 import type { EventRef, Verdict } from "../types.ts";
-import { invalid, plural, valid } from "../words.ts";
+import { invalid, plural, valid } from "../describe.ts";
 
 export interface MembershipBounds {
   /** How long after a fault its effects may still appear. */

@@ -12,7 +12,7 @@
 import type { Json } from "../../trace/event.ts";
 import type { EventRef, Verdict } from "../types.ts";
 import { canonical, inShort } from "../value.ts";
-import { invalid, plural, valid } from "../words.ts";
+import { invalid, plural, valid } from "../describe.ts";
 
 interface Fact {
   readonly node: string;

@@ -10,7 +10,7 @@
  * an answer may have happened or not.
  */
 import type { Operation, Verdict } from "../types.ts";
-import { invalid, plural, unknown, valid } from "../words.ts";
+import { invalid, plural, unknown, valid } from "../describe.ts";
 import { KeyHistory, type Told, type Unexplained } from "./key-history.ts";
 import { unexplainedElement, unexplainedSum } from "./parts.ts";
 import { unexplainedVersion } from "./versions.ts";

@@ -9,7 +9,7 @@
 import { memoise } from "../../memoise.ts";
 import type { Operation } from "../types.ts";
 import { canonical, isList, parseJson, type Value } from "../value.ts";
-import { did, sentence } from "../words.ts";
+import { did, sentence } from "../describe.ts";
 import { isInTime, isPut, type KeyHistory, mayReplace, type Told, type Unexplained } from "./key-history.ts";
 import { isLost, outOfNowhere } from "./versions.ts";
 

@@ -10,7 +10,7 @@
  * value.
  */
 import { inShort } from "../value.ts";
-import { did, sentence } from "../words.ts";
+import { did, sentence } from "../describe.ts";
 import {
   isDelete,
   isInTime,

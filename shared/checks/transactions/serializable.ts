@@ -18,7 +18,7 @@
  */
 import type { History, Limits, Operation, Verdict } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
-import { invalid, outOfTime, plural, sentence, unknown, valid } from "../words.ts";
+import { invalid, outOfTime, plural, sentence, unknown, valid } from "../describe.ts";
 import { type Edge, Graph } from "./graph.ts";
 import { stepsOf } from "./steps.ts";
 

@@ -8,7 +8,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { requestEnds } from "./requests.ts";
 import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
-import { eventText, faultsField } from "./words.ts";
+import { eventText, faultsField } from "./labels.ts";
 
 const pid = 1;
 const entry = (fields: object) => `,\n${jsonOf(fields)}`;

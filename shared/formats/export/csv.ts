@@ -2,7 +2,7 @@ import { jsonOf } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import type { Source } from "./source.ts";
-import { faultsText } from "./words.ts";
+import { faultsText } from "./labels.ts";
 
 type Cell = string | number | undefined;
 

@@ -11,7 +11,7 @@ import { isConditional } from "../../checks/conditions.ts";
 import { SessionHistory } from "../../checks/session-history.ts";
 import type { EventRef, History } from "../../checks/types.ts";
 import { isList, type Value } from "../../checks/value.ts";
-import { plural } from "../../checks/words.ts";
+import { plural } from "../../checks/describe.ts";
 import type { TimeMs } from "../../ids.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";

@@ -10,7 +10,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { errorOf, requestEnds } from "./requests.ts";
 import { inOrder, sendOf, type Source } from "./source.ts";
-import { eventText, faultsText } from "./words.ts";
+import { eventText, faultsText } from "./labels.ts";
 
 export const eventAttribute = "lightcone.event";
 

@@ -10,7 +10,7 @@ import { laneName } from "../../trace/sketched.ts";
 import { type Bytes, fixed64, integer, nested, string } from "./protobuf.ts";
 import { requestEnds } from "./requests.ts";
 import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
-import { eventText, faultsText } from "./words.ts";
+import { eventText, faultsText } from "./labels.ts";
 
 const tracePacket = { timestamp: 8, sequence: 10, event: 11, track: 60 } as const;
 const track = { uuid: 1, name: 2, parent: 5, childOrdering: 11, rank: 12 } as const;

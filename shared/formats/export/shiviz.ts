@@ -11,7 +11,7 @@ import { laneName } from "../../trace/sketched.ts";
 import { Wording } from "./diagram/wording.ts";
 import { lanesOf, type Source } from "./source.ts";
 import { keysOf } from "./story.ts";
-import { eventText, faultsText, hasOwnWords, noteText, storyWords } from "./words.ts";
+import { eventText, faultsText, hasOwnWords, noteText, storyWords } from "./labels.ts";
 
 /** In a file, ShiViz takes the first line for the pattern of events, and the second for the delimiter of executions. */
 const head = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n";

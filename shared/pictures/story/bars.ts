@@ -3,7 +3,7 @@ import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
 import { isRequest } from "./marks.ts";
 import type { Bar, Mark, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { outcomeWords, quorumWords, readValues } from "./words.ts";
+import { outcomeWords, quorumWords, readValues } from "./labels.ts";
 
 /** `endOf`: the place where the node of a mark stopped running after it; null when it still runs. */
 export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mark) => number | null): Bar[] {

@@ -8,7 +8,7 @@ import { isRequest, type Step } from "./marks.ts";
 import { isForeign } from "./steps.ts";
 import type { Mark, MarkKind } from "./types.ts";
 import type { Values } from "./values.ts";
-import { beliefWords, eventWords, nameWords, outcomeWords, requestWords } from "./words.ts";
+import { beliefWords, eventWords, nameWords, outcomeWords, requestWords } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
 
 export type Meaning = Pick<

@@ -7,7 +7,7 @@ import { isWritten } from "../../trace/imported.ts";
 import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
 import type { Arrow, Mark, Stub, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { messageWords, readValues } from "./words.ts";
+import { messageWords, readValues } from "./labels.ts";
 import { writtenMessageWords } from "./written.ts";
 
 /** The messages that take a client's value to the replicas. */

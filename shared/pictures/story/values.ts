@@ -11,7 +11,7 @@ import { eventsOfKey, inTime } from "../../trace/subjects.ts";
 import { listOf } from "../../trace/event-list.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
-import { valueWords } from "./words.ts";
+import { valueWords } from "./labels.ts";
 
 /** From this event on, a node held these versions. */
 interface Change {

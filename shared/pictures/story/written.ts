@@ -23,7 +23,7 @@ import {
 } from "../../trace/written.ts";
 import type { Meaning } from "./meaning.ts";
 import type { Arrow, Mark, SpanBar } from "./types.ts";
-import { shortened } from "./words.ts";
+import { shortened } from "./labels.ts";
 
 const wordsMax = 48;
 const callerMax = 20;

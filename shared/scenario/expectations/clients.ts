@@ -1,6 +1,6 @@
 /** Expectations about the requests of clients and their answers. */
 import type { CallRecord } from "../run.types.ts";
-import { operationsFound, operationWords } from "./operation-words.ts";
+import { operationsFound, operationWords } from "./describe-operations.ts";
 import { rangeOf, verdictOn } from "./ranges.ts";
 import { result, type Judge } from "./subject.ts";
 

@@ -9,7 +9,7 @@ import { unexplainedIn } from "../../checks/told/check.ts";
 import type { Unexplained } from "../../checks/told/key-history.ts";
 import type { Access } from "../../checks/invariants/fresh-reads.ts";
 import type { Operation } from "../../checks/types.ts";
-import { did, sentence } from "../../checks/words.ts";
+import { did, sentence } from "../../checks/describe.ts";
 import { emptyClock, merge } from "../../clock/vector-clock.ts";
 import { isStrongCall } from "../strong.ts";
 import { judgeCheck } from "./checkers.ts";

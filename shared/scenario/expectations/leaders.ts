@@ -1,6 +1,6 @@
 /** Expectations about the progress of Raft groups: leaders, terms, and the time until writes go on. */
 import { raftEventOf, RaftGroups } from "../raft-groups.ts";
-import { durationWords, ofGroup } from "../words.ts";
+import { durationWords, ofGroup } from "../describe.ts";
 import { amountOf, rangeOf, verdictOn } from "./ranges.ts";
 import { byTime, type Judge, result, type Subject } from "./subject.ts";
 import { isWrite } from "./writes.ts";

@@ -5,7 +5,7 @@
 import { checkDurability, lostWrites } from "../../checks/invariants/durability.ts";
 import { checkFreshReads, staleReads } from "../../checks/invariants/fresh-reads.ts";
 import type { Operation, Verdict } from "../../checks/types.ts";
-import { did } from "../../checks/words.ts";
+import { did } from "../../checks/describe.ts";
 import type { ExpectationResult } from "../run.types.ts";
 import { asResult } from "./checkers.ts";
 import { doubtsOf, type Readers } from "./doubts.ts";

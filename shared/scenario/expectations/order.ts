@@ -5,7 +5,7 @@ import { matches } from "../match.ts";
 import { listed } from "../../text/listed.ts";
 import { amountOf, counted, rangeOf, verdictOn } from "./ranges.ts";
 import { byTime, result, type Judge, type Subject } from "./subject.ts";
-import { describeMatch } from "./words.ts";
+import { describeMatch } from "./describe-match.ts";
 
 /** Most events in a proof. */
 const proofMax = 100;

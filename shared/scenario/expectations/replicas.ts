@@ -5,7 +5,7 @@ import { moduloOwner, Ring } from "../../store/ring/ring.ts";
 import { behaviourOf, Strategies } from "../../store/replication/strategies/behaviours.ts";
 import type { NodeView } from "../run.types.ts";
 import { listed } from "../../text/listed.ts";
-import { quoted } from "./operation-words.ts";
+import { quoted } from "./describe-operations.ts";
 import { result, type Judge } from "./subject.ts";
 
 export const judgeState: Judge<"state"> = ({ node, key, values }, { record, scenario }) => {

@@ -5,7 +5,7 @@ import { labLane } from "../../trace/event.ts";
 import { quorumOf } from "../quorum.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
 import { isStrong } from "../strong.ts";
-import { durationWords } from "../words.ts";
+import { durationWords } from "../describe.ts";
 import { latencyProblems } from "./sense-actions.ts";
 import { type Path, type Problem } from "../../text/settings/problem.ts";
 

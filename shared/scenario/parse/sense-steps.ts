@@ -1,7 +1,7 @@
 /** Checks whether the steps can be played one after the other. */
 import type { Action, Scenario, Step } from "../schema.ts";
 import { isStrong } from "../strong.ts";
-import { durationWords } from "../words.ts";
+import { durationWords } from "../describe.ts";
 import type { Path, Problem } from "../../text/settings/problem.ts";
 import { actionProblems } from "./sense-actions.ts";
 import { quorumProblems } from "./sense-cluster.ts";

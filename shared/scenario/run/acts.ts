@@ -10,7 +10,7 @@ import { isStrong } from "../strong.ts";
 import type { Action, Scenario } from "../schema.ts";
 import type { LeaderFaultName } from "../schema/strong.ts";
 import { listsAppended, listsRead } from "../transactions.ts";
-import { actionWords, durationWords } from "../words.ts";
+import { actionWords, durationWords } from "../describe.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import { leaderFaults, steeringOf } from "./raft-acts.ts";

@@ -8,7 +8,7 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, Plan } from "../schema.ts";
-import { actionWords } from "../words.ts";
+import { actionWords } from "../describe.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import type { Timers } from "./timers.ts";

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { Scenario, Show, Step } from "../schema.ts";
-import { actionWords, conditionWords, durationWords, stepWords } from "../words.ts";
+import { actionWords, conditionWords, durationWords, stepWords } from "../describe.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import { Watch } from "./conditions.ts";

@@ -8,7 +8,7 @@ import { isSeen, type Write } from "../store/copies.ts";
 import { text, texts } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { eventsOfRequest } from "../subjects.ts";
-import { deedWords, versionWords } from "../version-words.ts";
+import { deedWords, versionWords } from "../store/describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
 import type { Read } from "./key-story.ts";
 

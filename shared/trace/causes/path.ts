@@ -7,7 +7,7 @@
  * That there is no path from a to b is proved by the edge of b's past in a's lane: it lies before a.
  */
 import type { NodeId } from "../../ids.ts";
-import { plural } from "../../checks/words.ts";
+import { plural } from "../../checks/describe.ts";
 import { duration } from "../../text/time.ts";
 import type { Causality } from "../causality.ts";
 import { carriesData } from "../data-messages.ts";

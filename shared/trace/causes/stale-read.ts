@@ -7,7 +7,7 @@ import { duration } from "../../text/time.ts";
 import { texts } from "../detail.ts";
 import { holderOf } from "../store/holdings.ts";
 import { eventsOfRequest, holdingsOf } from "../subjects.ts";
-import { versionWords } from "../version-words.ts";
+import { versionWords } from "../store/describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
 import { avoidanceOf, hindranceOf } from "./hindrance.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";

@@ -220,7 +220,13 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "late-answers-count",
     rule: "the answer to an early report does not stand for the second one",
-    edits: [{ file: "shared/store/replication/moves/words.ts", find: " && epoch >= word.epoch", put: "" }],
+    edits: [
+      {
+        file: "shared/store/replication/moves/handover-reports.ts",
+        find: " && epoch >= word.epoch",
+        put: "",
+      },
+    ],
     scenario: "late-answer-to-a-report",
     within: 5,
   },

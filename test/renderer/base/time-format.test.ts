@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { elapsed } from "../../../renderer/base/words.ts";
+import { elapsed } from "../../../renderer/base/format.ts";
 
 const root = join(import.meta.dirname, "../../../renderer");
 

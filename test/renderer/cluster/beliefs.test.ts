@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { agoText } from "../../../renderer/base/words.ts";
+import { agoText } from "../../../renderer/base/format.ts";
 import { doubtText, isSplit, verdictOn, verdictText } from "../../../renderer/cluster/beliefs.ts";
 
 describe("a belief beside the truth", () => {

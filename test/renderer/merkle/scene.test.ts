@@ -1,6 +1,6 @@
 /** What the Merkle diff picks and says, over simulated clusters. */
 import { describe, expect, it } from "vitest";
-import { costWords, messageWords, outcomeWords } from "../../../renderer/merkle/exchange-words.ts";
+import { costWords, messageWords, outcomeWords } from "../../../renderer/merkle/describe.ts";
 import { descentOf, levelWords, type Scene, sceneOf } from "../../../renderer/merkle/scene.ts";
 import type { Focus } from "../../../shared/trace/store/divergence/focus.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";

@@ -5,7 +5,7 @@ import { arcsOf, movesBetween, sharesOf, walk } from "../../../shared/store/ring
 import { keysToCount, previewOf } from "../../../renderer/ring/preview.ts";
 import { sceneOf } from "../../../renderer/ring/scene.ts";
 import type { RingSubject } from "../../../renderer/ring/subject.ts";
-import { captionOf, headlineOf, middleOf } from "../../../renderer/ring/words.ts";
+import { captionOf, headlineOf, middleOf } from "../../../renderer/ring/captions.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { Ring } from "../../../shared/store/ring/ring.ts";
 

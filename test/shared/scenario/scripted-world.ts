@@ -9,7 +9,7 @@ import type {
   RunOutput,
 } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
-import { actionWords } from "../../../shared/scenario/words.ts";
+import { actionWords } from "../../../shared/scenario/describe.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 
 const answerMs = 2;

@@ -6,7 +6,7 @@
  * finds the differences that remain.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import { plural } from "../../../../shared/checks/words.ts";
+import { plural } from "../../../../shared/checks/describe.ts";
 import { merge } from "../../../../shared/clock/vector-clock.ts";
 import type { RestoreProgress } from "../../../../shared/contract/snapshots.ts";
 import { Strategies } from "../../../../shared/store/replication/strategies/behaviours.ts";

@@ -1,7 +1,7 @@
 /** Puts the marks of a part's story, the ends of its messages and the acts of the lab into one list of rows. */
 import type { NodeId } from "../../../ids.ts";
 import type { Mark } from "../../../pictures/story/types.ts";
-import { shortened } from "../../../pictures/story/words.ts";
+import { shortened } from "../../../pictures/story/labels.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
@@ -10,7 +10,7 @@ import { isSketched } from "../../../trace/sketched.ts";
 import { captionsOf } from "../captions.ts";
 import type { Source } from "../source.ts";
 import { type PartStory, storyOfPart } from "../story.ts";
-import { lineLettersMax } from "../words.ts";
+import { lineLettersMax } from "../labels.ts";
 import { Acts } from "./acts.ts";
 import { Steps, type Unarrived } from "./steps.ts";
 import { type Diagram, isOfLab, type Lane, type Row, type StubRow } from "./types.ts";

@@ -1,11 +1,11 @@
 /** The steps and messages of another program. They have the story's labels, but only a text of many lines is cut off. */
 import type { Arrow, Mark } from "../../../pictures/story/types.ts";
-import { shortened } from "../../../pictures/story/words.ts";
+import { shortened } from "../../../pictures/story/labels.ts";
 import { writtenMessageWords } from "../../../pictures/story/written.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { writtenHappening, writtenWords } from "../../../trace/written.ts";
-import { lineLettersMax } from "../words.ts";
+import { lineLettersMax } from "../labels.ts";
 import type { Message } from "./types.ts";
 
 const isShortened = (label: string | null): boolean => label?.includes("…") === true;

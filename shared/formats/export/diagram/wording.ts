@@ -9,14 +9,14 @@ import { isForeign } from "../../../pictures/story/steps.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import { heldAt, type Values, valuesOf } from "../../../pictures/story/values.ts";
-import { errandWords, messageWords, valueWords } from "../../../pictures/story/words.ts";
+import { errandWords, messageWords, valueWords } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { requestOf } from "../../../trace/store/raft/flow.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
-import { lettersMax } from "../words.ts";
+import { lettersMax } from "../labels.ts";
 import type { Message } from "./types.ts";
 
 /** A version of a key, in as many letters as a diagram has room for. */

@@ -25,7 +25,7 @@ import { drawLegend } from "./legend.ts";
 import { em, fonts, pixelsPerCm, pointsPerPixel } from "./sizes.ts";
 import { placedCaptions } from "./steps.ts";
 import { beginningAt } from "./strip.ts";
-import { reword, withNamedArrows } from "./words.ts";
+import { reword, withNamedArrows } from "./extra-labels.ts";
 
 export interface DiagramSource extends StorySource {
   readonly title: string;

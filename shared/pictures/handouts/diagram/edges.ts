@@ -13,7 +13,7 @@ import { beside, either, level, type Places } from "../../story/picture/labels.t
 import { between, type Box, type Point, type Shape } from "../../story/picture/shapes.ts";
 import type { Sheet } from "../../story/picture/sheet.ts";
 import type { Arrow, Mark } from "../../story/types.ts";
-import { nodeWords } from "../../story/words.ts";
+import { nodeWords } from "../../story/labels.ts";
 import { nameLines, namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";

@@ -2,7 +2,7 @@
 import { signOf } from "../../story/picture/draw-marks.ts";
 import { cross, type Measure, moved, type Point, type Shape, zigzag } from "../../story/picture/shapes.ts";
 import type { MarkKind, Story } from "../../story/types.ts";
-import { valueWords } from "../../story/words.ts";
+import { valueWords } from "../../story/labels.ts";
 import { em, fonts } from "./sizes.ts";
 
 interface Entry {

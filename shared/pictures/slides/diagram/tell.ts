@@ -5,7 +5,7 @@ import type { Meaning } from "../../story/meaning.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import type { Story } from "../../story/types.ts";
-import { outcomeWords } from "../../story/words.ts";
+import { outcomeWords } from "../../story/labels.ts";
 import { carriesData } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";

@@ -2,7 +2,7 @@
 import type { Key, NodeId } from "../../../ids.ts";
 import type { DisksOptions } from "../../../scenario/schema/pictures/disks.ts";
 import { tonesInTurn } from "../../story/tones.ts";
-import { valueWords } from "../../story/words.ts";
+import { valueWords } from "../../story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { keyPast } from "../../../trace/store/copies.ts";
 import type { Shot } from "../shot.ts";

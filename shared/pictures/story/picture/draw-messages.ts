@@ -1,7 +1,7 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Stub, Value } from "../types.ts";
-import { errandWords, nodeWords } from "../words.ts";
+import { errandWords, nodeWords } from "../labels.ts";
 import { bordersOf, stubShare } from "./draw-faults.ts";
 import { isAside, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, level } from "./labels.ts";

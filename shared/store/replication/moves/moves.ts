@@ -44,7 +44,7 @@ import {
 } from "./records.ts";
 import { aboutTopology, Spread } from "./spread.ts";
 import { assertTransition, type Transition } from "./transitions.ts";
-import { Words } from "./words.ts";
+import { Words } from "./handover-reports.ts";
 
 export class Moves implements ReplicationPart {
   readonly kinds = ["TOPOLOGY", "TOPOLOGY_ACK", "HANDOVER_DONE", "HANDOVER_DONE_ACK"] as const;

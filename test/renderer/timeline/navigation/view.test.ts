@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { duration, elapsed } from "../../../../renderer/base/words.ts";
+import { duration, elapsed } from "../../../../renderer/base/format.ts";
 import { ticksOf } from "../../../../renderer/timeline/navigation/ticks.ts";
 import {
   blend,

@@ -6,7 +6,7 @@
  * event. What a node does in one step is one point, as in the window.
  */
 import { storyOfPart } from "../../../../shared/formats/export/story.ts";
-import { storyWords } from "../../../../shared/formats/export/words.ts";
+import { storyWords } from "../../../../shared/formats/export/labels.ts";
 import type { NodeId } from "../../../../shared/ids.ts";
 import { isRequest } from "../../../../shared/pictures/story/marks.ts";
 import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";

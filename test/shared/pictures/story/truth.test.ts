@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { relationOf, wayBetween } from "../../../../shared/pictures/story/order.ts";
 import { type Box, overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
-import { valueWords } from "../../../../shared/pictures/story/words.ts";
+import { valueWords } from "../../../../shared/pictures/story/labels.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import { carriesData } from "../../../../shared/trace/data-messages.ts";
 import type { History } from "../../../../shared/trace/history.ts";

@@ -1,7 +1,7 @@
 /** The words above and below the rows: one note for each column, from the run or from the lesson. */
 import type { DisksOptions } from "../../../../scenario/schema/pictures/disks.ts";
 import { stepOf } from "../../../story/steps.ts";
-import { outcomeWords, requestWords } from "../../../story/words.ts";
+import { outcomeWords, requestWords } from "../../../story/labels.ts";
 import { listed } from "../../../../text/listed.ts";
 import { texts } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";

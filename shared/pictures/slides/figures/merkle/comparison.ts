@@ -1,7 +1,7 @@
 /** One comparison of two Merkle trees in a shot: the levels that its messages have opened, and the keys that differ. */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../../../store/ring/ring.ts";
-import { valueWords } from "../../../story/words.ts";
+import { valueWords } from "../../../story/labels.ts";
 import { copiesAt } from "../../../../trace/store/copies.ts";
 import { isRecord, text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";

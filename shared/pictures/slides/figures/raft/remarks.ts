@@ -1,6 +1,6 @@
 /** What a slide points at in a figure of Raft: words at a node, and messages between two nodes. */
 import type { Said } from "../../../../scenario/schema/pictures/diagram.ts";
-import { outcomeWords, requestWords } from "../../../story/words.ts";
+import { outcomeWords, requestWords } from "../../../story/labels.ts";
 import { text } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { filledIn } from "../../diagram/fill-in.ts";

@@ -1,5 +1,5 @@
 /** The words of the ring: in its middle, below it and above it. */
-import { groupedCount, plural } from "../base/words.ts";
+import { groupedCount, plural } from "../base/format.ts";
 import { clipped } from "../cluster/labels.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { ownersOn } from "../../shared/store/ring/arcs.ts";

@@ -1,7 +1,7 @@
 /** Describes how a request went. */
 import { listed } from "../../shared/text/listed.ts";
 import type { Leg, RequestFlow } from "../../shared/trace/store/flow.ts";
-import { duration } from "../base/words.ts";
+import { duration } from "../base/format.ts";
 import { text } from "../../shared/trace/detail.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { StrongFlow, StrongStep } from "../../shared/trace/store/raft/flow.ts";

@@ -2,7 +2,7 @@
 import { listed } from "../../shared/text/listed.ts";
 import type { RaftGroup } from "../../shared/trace/store/raft/groups.ts";
 import { nodeOf, type RaftMember } from "../../shared/trace/store/raft/state.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 
 const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
 const names = (members: readonly string[]): string => listed(members.map(nodeOf).sort());

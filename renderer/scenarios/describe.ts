@@ -1,7 +1,7 @@
 /** Texts for runs, verdicts and hunts. */
 import type { HuntState, ScenarioInfo, ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
-import { groupedCount, plural } from "../base/words.ts";
+import { groupedCount, plural } from "../base/format.ts";
 
 export const worldWords: Record<World, string> = { simulated: "simulated", real: "on real processes" };
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { bytesText, elapsed, groupedCount, plural } from "../../../renderer/base/words.ts";
+import { bytesText, elapsed, groupedCount, plural } from "../../../renderer/base/format.ts";
 
 it("writes sizes, counts and times for people", () => {
   expect(bytesText(12)).toBe("12 B");

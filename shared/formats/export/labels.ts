@@ -1,6 +1,6 @@
 import { isRequest } from "../../pictures/story/marks.ts";
 import { isForeign } from "../../pictures/story/steps.ts";
-import { beliefWords, eventWords, outcomeWords, requestWords } from "../../pictures/story/words.ts";
+import { beliefWords, eventWords, outcomeWords, requestWords } from "../../pictures/story/labels.ts";
 import { lineOf } from "../../text/escape.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";

@@ -11,7 +11,7 @@ import {
   seedProblem,
   shareText,
   verdictWords,
-} from "../../../renderer/scenarios/words.ts";
+} from "../../../renderer/scenarios/describe.ts";
 import type { HuntState, ScenarioInfo } from "../../../shared/contract/studio.ts";
 import type { ExpectationResult, RunVerdict } from "../../../shared/scenario/run.types.ts";
 

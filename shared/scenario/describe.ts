@@ -1,7 +1,7 @@
 /** Describes steps, actions and conditions, for the player and for messages. */
 import type { TimeMs } from "../ids.ts";
 import { listed } from "../text/listed.ts";
-import { describeMatch } from "./expectations/words.ts";
+import { describeMatch } from "./expectations/describe-match.ts";
 import type { Action, Condition, Step } from "./schema.ts";
 import type { StrongCallName } from "./schema/strong.ts";
 import { transactionOf } from "./transactions.ts";

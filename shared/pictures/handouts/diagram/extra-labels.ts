@@ -2,7 +2,7 @@
 import { isRequest, type Step } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
 import type { Arrow, Story } from "../../story/types.ts";
-import { eventWords, messageWords, requestWords } from "../../story/words.ts";
+import { eventWords, messageWords, requestWords } from "../../story/labels.ts";
 
 /** A key, a value or a text is shortened to this many letters. A longer label seldom finds room. */
 const lettersMax = 40;

@@ -8,7 +8,7 @@ import type {
   SnapshotKind,
   SyncPolicy,
 } from "../../shared/contract/storage.ts";
-import { plural } from "../base/words.ts";
+import { plural } from "../base/format.ts";
 
 interface Option {
   readonly label: string;

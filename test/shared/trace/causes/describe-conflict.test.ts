@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { conflictWords } from "../../../../shared/trace/causes/conflict-words.ts";
+import { conflictWords } from "../../../../shared/trace/causes/describe-conflict.ts";
 import { Inquiry } from "../../../../shared/trace/causes/explanation.ts";
 import { asKey, type RequestId } from "../../../../shared/ids.ts";
 import { proofOf } from "../../../../shared/trace/store/conflict.ts";

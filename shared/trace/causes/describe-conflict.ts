@@ -3,7 +3,7 @@ import { duration } from "../../text/time.ts";
 import type { ConflictProof, Reason, Side } from "../store/conflict.ts";
 import type { Write } from "../store/copies.ts";
 import { eventsOfKey } from "../subjects.ts";
-import { deedWords, versionWords } from "../version-words.ts";
+import { deedWords, versionWords } from "../store/describe-version.ts";
 import { faultBetween } from "./apart.ts";
 import { type Inquiry, say, type Sentence } from "./explanation.ts";
 import { toldAt } from "./hindrance.ts";

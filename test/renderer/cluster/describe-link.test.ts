@@ -7,7 +7,7 @@ import {
   settingsProblem,
   settingTexts,
   withLatencyKind,
-} from "../../../renderer/cluster/link-words.ts";
+} from "../../../renderer/cluster/describe-link.ts";
 import { type LinkSettings, linkSettingsSchema, restingLink } from "../../../shared/contract/state.ts";
 
 const link = (settings: Partial<LinkSettings>): LinkSettings => ({ ...restingLink, ...settings });

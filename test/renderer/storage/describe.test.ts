@@ -6,7 +6,7 @@ import {
   problemOf,
   replayWords,
   stateWords,
-} from "../../../renderer/storage/words.ts";
+} from "../../../renderer/storage/describe.ts";
 import { recordOf, segmentOf, storageOf } from "./sample.ts";
 
 const segments = [segmentOf(1, 1, 40, 4_000)];

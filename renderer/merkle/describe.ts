@@ -4,7 +4,7 @@ import type { Carrier } from "../../shared/trace/store/divergence/ledger.ts";
 import { number, texts } from "../../shared/trace/detail.ts";
 import { type Exchange, type ExchangeMessage, foundIn, isHeard } from "../../shared/trace/store/exchange.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { bytesText, plural } from "../base/words.ts";
+import { bytesText, plural } from "../base/format.ts";
 
 export function messageWords(exchange: Exchange, message: ExchangeMessage): string {
   const { kind, from, to, send, hashes, lost } = message;
