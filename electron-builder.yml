@@ -29,7 +29,6 @@ files:
       - assets/icons/icon.png
       - assets/scenario.schema.json
       - assets/scenarios/*.yaml
-      - assets/guides/**
 
 # Nodes and the command `lightcone` are plain processes that read plain files: all but the desktop host and its preload.
 asar: true
@@ -39,7 +38,9 @@ asarUnpack:
   - dist/main/worker-bundle.cjs
   - dist/main/better-sqlite3/**
   - dist/renderer/**
-  - assets/{guides,scenarios}/**
+  - assets/scenarios/**
+  # `validate` prints the path of this guide.
+  - docs/recovery.md
   - assets/scenario.schema.json
 
 # Nodes run the application's own binary as Node, so that fuse stays on; every other way in is closed.

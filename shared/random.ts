@@ -3,7 +3,9 @@
  *
  * Source: Doty-Humphrey 2010, PractRand (sfc, "Small Fast Counting"); splitmix32 spreads the seed.
  */
-import type { Random } from "./store/membership/types.ts";
+
+/** Returns a number in [0, 1). */
+export type Random = () => number;
 
 /** How many numbers are skipped at the beginning, so that the state does not resemble the seed. */
 const warmUp = 12;

@@ -5,248 +5,149 @@ import { describe, expect, it } from "vitest";
 
 const root = resolve(import.meta.dirname, "..");
 
-/** Which folder may import from which others (besides itself). A folder not listed is a mistake. */
+/** Small parts without dependencies of their own. Every folder may use them. */
+const basics = [
+  "shared/buggify.ts",
+  "shared/fields.ts",
+  "shared/ids.ts",
+  "shared/memoise.ts",
+  "shared/mutable.ts",
+  "shared/random.ts",
+  "shared/text",
+  "shared/clock",
+];
+
+/** Which folder may import from which others, besides itself and the basics. A folder not listed is a mistake. */
 const allowed: Record<string, readonly string[]> = {
-  "shared/ids.ts": [],
-  "shared/fields.ts": [],
-  "shared/memoise.ts": [],
-  "shared/mutable.ts": [],
-  "shared/text": [],
-  "shared/clock": ["shared/ids.ts"],
-  "shared/store/ring": ["shared/ids.ts", "shared/text"],
-  "shared/store/merkle": ["shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
-  "shared/trace": ["shared/mutable.ts", "shared/memoise.ts", "shared/ids.ts", "shared/text", "shared/clock"],
-  "shared/trace/causes": ["shared/ids.ts", "shared/text", "shared/trace", "shared/checks"],
-  "shared/pictures/story": [
-    "shared/memoise.ts",
-    "shared/mutable.ts",
-    "shared/ids.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/trace",
-  ],
-  "shared/pictures/sketch": [
-    "shared/random.ts",
-    "shared/mutable.ts",
-    "shared/ids.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/trace",
-    "shared/contract",
-  ],
-  "shared/pictures/slides": [
-    "shared/trace/causes/work.ts",
-    "shared/pictures/sketch",
-    "shared/memoise.ts",
-    "shared/ids.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/trace",
-    "shared/store/ring",
-    "shared/store/merkle",
-    "shared/store/membership",
-    "shared/pictures/story",
-    "shared/scenario",
-    "shared/simulation",
-    "shared/contract",
-  ],
-  "shared/pictures/handouts": [
-    "shared/ids.ts",
-    "shared/text",
-    "shared/trace",
-    "shared/pictures/story",
-    "shared/pictures/slides",
-    "shared/formats/export",
-    "shared/contract",
-  ],
-  "shared/trace/store/divergence": [
-    "shared/ids.ts",
-    "shared/store/ring",
-    "shared/store/merkle",
-    "shared/trace",
-  ],
-  "shared/trace/compare": ["shared/ids.ts", "shared/text", "shared/trace"],
-  "shared/store/membership": [
-    "shared/ids.ts",
-    "shared/fields.ts",
-    "shared/text",
-    "shared/buggify.ts",
-    "shared/trace",
-  ],
-  "shared/buggify.ts": [],
+  ...Object.fromEntries(basics.map((part) => [part, []])),
+  // What every kind of node has in common.
+  "shared/node": ["shared/trace"],
+  "shared/kinds.ts": ["shared/node", "shared/store"],
+  // The store.
+  "shared/store/ring": [],
+  "shared/store/merkle": [],
+  "shared/store/raft": [],
+  "shared/store/broadcast": [],
+  "shared/store/tables": ["shared/node"],
+  "shared/store/membership": ["shared/node", "shared/trace"],
   "shared/store/replication": [
-    "shared/mutable.ts",
-    "shared/memoise.ts",
-    "shared/ids.ts",
-    "shared/text",
-    "shared/buggify.ts",
-    "shared/clock",
+    "shared/node",
     "shared/store/ring",
     "shared/store/merkle",
     "shared/store/membership",
   ],
-  "shared/store/broadcast": ["shared/ids.ts", "shared/clock"],
-  "shared/store/tables": ["shared/ids.ts", "shared/text", "shared/clock"],
-  "shared/store/raft": ["shared/ids.ts", "shared/buggify.ts"],
   "shared/store/strong": [
-    "shared/ids.ts",
-    "shared/buggify.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/store/ring",
+    "shared/node",
     "shared/trace",
+    "shared/store/ring",
     "shared/store/raft",
     "shared/store/replication",
     "shared/store/tables",
-    "shared/random.ts",
   ],
   "shared/store/cluster-snapshots": [
-    "shared/ids.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/store/ring",
+    "shared/node",
     "shared/trace",
+    "shared/store/ring",
     "shared/store/replication",
     "shared/store/tables",
     "shared/store/strong",
   ],
-  "shared/store/replica": [
-    "shared/text",
-    "shared/fields.ts",
-    "shared/mutable.ts",
-    "shared/store/cluster-snapshots",
-    "shared/store/strong",
-    "shared/ids.ts",
-    "shared/clock",
-    "shared/store/ring",
-    "shared/trace",
-    "shared/store/membership",
-    "shared/store/replication",
-    "shared/store/broadcast",
-    "shared/store/tables",
-    "shared/buggify.ts",
-  ],
-  "shared/checks": [
-    "shared/mutable.ts",
-    "shared/memoise.ts",
-    "shared/ids.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/trace",
-  ],
-  "shared/formats/export": [
-    "shared/text",
-    "shared/trace",
-    "shared/pictures/story",
-    "shared/pictures/slides/wrap.ts",
-    "shared/scenario",
-    "shared/pictures/sketch",
-    "shared/checks",
-    "shared/contract",
-    "shared/ids.ts",
-  ],
-  "shared/formats/import": [
-    "shared/mutable.ts",
-    "shared/memoise.ts",
-    "shared/scenario/recognise.ts",
-    "shared/ids.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/trace",
-    "shared/contract",
-    "shared/formats/export",
-    "shared/formats/html-page",
-    "shared/pictures/sketch",
-  ],
-  "shared/formats/html-page": ["shared/clock", "shared/trace", "shared/contract"],
-  "shared/scenario": [
-    "shared/store/strong/operations.ts",
-    "shared/memoise.ts",
-    "shared/ids.ts",
-    "shared/fields.ts",
-    "shared/text",
-    "shared/clock",
-    "shared/store/ring",
-    "shared/trace",
-    "shared/store/membership",
-    "shared/store/replication",
-    "shared/random.ts",
-    "shared/store/broadcast",
-    "shared/checks",
-  ],
-  "shared/simulation": [
-    "shared/store/strong/operations.ts",
-    "shared/ids.ts",
-    "shared/fields.ts",
-    "shared/buggify.ts",
-    "shared/clock",
-    "shared/store/ring",
-    "shared/trace",
-    "shared/store/membership",
-    "shared/store/replication",
-    "shared/store/replica",
-    "shared/store/broadcast",
-    "shared/store/tables",
-    "shared/checks",
-    "shared/scenario",
-  ],
+  "shared/store/replica": ["shared/node", "shared/trace", "shared/store"],
+  // The lab.
+  "shared/trace": [],
+  "shared/trace/causes": ["shared/trace", "shared/checks"],
+  "shared/trace/store/divergence": ["shared/trace", "shared/store/ring", "shared/store/merkle"],
+  "shared/checks": ["shared/trace"],
+  "shared/scenario": ["shared/node", "shared/kinds.ts", "shared/store", "shared/trace", "shared/checks"],
   "shared/scenario/from-session": [
-    "shared/ids.ts",
-    "shared/fields.ts",
-    "shared/text",
+    "shared/node",
+    "shared/store",
     "shared/trace",
-    "shared/store/membership",
-    "shared/store/replication",
     "shared/scenario",
     "shared/simulation",
     "shared/contract",
   ],
-  "shared/contract": [
-    "shared/ids.ts",
-    "shared/text",
-    "shared/clock",
+  "shared/simulation": [
+    "shared/node",
+    "shared/kinds.ts",
+    "shared/store",
     "shared/trace",
-    "shared/store/membership",
-    "shared/store/replication",
+    "shared/checks",
     "shared/scenario",
+    "shared/lab/network",
   ],
+  "shared/contract": ["shared/node", "shared/store", "shared/trace", "shared/scenario"],
   "shared/lab": [
-    "shared/ids.ts",
-    "shared/fields.ts",
-    "shared/text",
-    "shared/store/ring",
-    "shared/store/merkle",
+    "shared/node",
+    "shared/kinds.ts",
+    "shared/store",
     "shared/trace",
-    "shared/store/membership",
-    "shared/store/replication",
-    "shared/trace/store/divergence",
     "shared/scenario",
     "shared/contract",
   ],
   "shared/lab/simulated": [
-    "shared/ids.ts",
-    "shared/fields.ts",
-    "shared/buggify.ts",
-    "shared/clock",
+    "shared/node",
+    "shared/kinds.ts",
+    "shared/store",
     "shared/trace",
-    "shared/store/membership",
-    "shared/store/replication",
-    "shared/store/replica",
-    "shared/store/tables",
-    "shared/store/strong",
     "shared/scenario",
     "shared/simulation",
     "shared/contract",
     "shared/lab",
   ],
+  "shared/pictures/story": ["shared/trace"],
+  "shared/pictures/sketch": ["shared/trace", "shared/contract"],
+  "shared/pictures/slides": [
+    "shared/node",
+    "shared/store",
+    "shared/trace",
+    "shared/scenario",
+    "shared/simulation",
+    "shared/contract",
+    "shared/pictures/story",
+    "shared/pictures/sketch",
+  ],
+  "shared/pictures/handouts": [
+    "shared/trace",
+    "shared/contract",
+    "shared/pictures/story",
+    "shared/pictures/slides",
+    "shared/formats/export",
+  ],
+  "shared/formats/export": [
+    "shared/trace",
+    "shared/checks",
+    "shared/scenario",
+    "shared/contract",
+    "shared/pictures/story",
+    "shared/pictures/sketch",
+    "shared/pictures/slides/wrap.ts",
+  ],
+  "shared/formats/import": [
+    "shared/trace",
+    "shared/scenario/recognise.ts",
+    "shared/contract",
+    "shared/pictures/sketch",
+    "shared/formats/export",
+    "shared/formats/html-page",
+  ],
+  "shared/formats/html-page": ["shared/trace", "shared/contract"],
   "main/time.ts": [],
   "main/files": ["shared"],
   "main/terminal": ["shared"],
   "main/http": [],
   "main/storage": ["shared", "main/files"],
   "main/worker": ["shared", "main/time.ts", "main/files", "main/terminal", "main/http", "main/storage"],
+  "main/sessions": [
+    "shared",
+    "main/time.ts",
+    "main/files",
+    "main/storage",
+    "main/lab/processes/process-host.ts",
+  ],
   "main/lab": [
     "shared",
+    "main/sessions",
     "main/time.ts",
     "main/files",
     "main/storage",
@@ -254,8 +155,8 @@ const allowed: Record<string, readonly string[]> = {
     "main/worker/control.ts",
     "main/worker/peers/frames.ts",
   ],
-  "main/transfer": ["shared", "main/files", "main/lab"],
-  "main/scenario": ["shared", "main/files", "main/storage", "main/lab", "main/transfer"],
+  "main/transfer": ["shared", "main/sessions", "main/files", "main/lab"],
+  "main/scenario": ["shared", "main/sessions", "main/files", "main/storage", "main/lab", "main/transfer"],
   "main/hunt": ["shared", "main/files", "main/storage", "main/lab", "main/scenario"],
   "main/speed": ["shared", "main/files", "main/lab", "main/terminal/notices.ts"],
   "main/studio": ["shared", "main/speed", "main/files", "main/lab", "main/scenario", "main/hunt"],
@@ -263,6 +164,7 @@ const allowed: Record<string, readonly string[]> = {
   "main/web": ["shared", "main/files", "main/http", "main/lab"],
   "main/electron": [
     "shared",
+    "main/sessions",
     "main/client",
     "main/files",
     "main/terminal",
@@ -274,6 +176,7 @@ const allowed: Record<string, readonly string[]> = {
   "main/client": ["shared", "main/lab/data-dir.ts", "main/web"],
   "main/cli": [
     "shared",
+    "main/sessions",
     "main/client",
     "main/files",
     "main/terminal",
@@ -375,43 +278,99 @@ const allowed: Record<string, readonly string[]> = {
 /** Packages that only one folder may name. */
 const onlyIn: Record<string, RegExp> = {
   electron: /^main\/electron\//,
-  "better-sqlite3": /^main\/(storage|lab)\//,
+  "better-sqlite3": /^main\/(storage|sessions|lab)\//,
   react: /^renderer\//,
 };
 
-const roomOf = (file: string): string | undefined =>
+/**
+ * The only places outside the store that may import it. All other code knows a node by `shared/node`, so it works for
+ * every kind of node.
+ */
+const storeImporters = [
+  "shared/kinds.ts",
+  "shared/trace/store",
+  "shared/scenario/store",
+  "shared/lab/store",
+  "main/worker/store",
+  "main/lab/store",
+  // Still to be freed from the store.
+  "shared/simulation",
+
+  "shared/scenario",
+
+  "shared/lab",
+
+  "shared/contract",
+
+  "shared/pictures/slides",
+
+  "main/worker",
+
+  "main/storage",
+
+  "main/lab",
+
+  "main/speed",
+
+  "main/cli",
+
+  "main/electron",
+
+  "renderer",
+];
+
+const isIn = (path: string, place: string) => path === place || path.startsWith(`${place}/`);
+
+const folderOf = (file: string): string | undefined =>
   Object.keys(allowed)
-    .filter((room) => file === room || file.startsWith(`${room}/`))
+    .filter((folder) => isIn(file, folder))
     .sort((a, b) => b.length - a.length)[0];
 
 const importPattern = /(?:\bfrom\s*|\bimport\s*\(?\s*)["']([^"']+)["']/g;
-
-function importsOf(file: string): string[] {
-  const text = readFileSync(join(root, file), "utf8");
-  return [...text.matchAll(importPattern)].map((match) => match[1]!);
-}
 
 const files = globSync(["shared/**/*.ts", "main/**/*.{ts,mjs}", "renderer/**/*.{ts,tsx}"], { cwd: root }).map(
   (file) => file.replaceAll("\\", "/"),
 );
 
+/** `target` is a path from the root, or the name of a package. */
+const imports = files.flatMap((file) =>
+  [...readFileSync(join(root, file), "utf8").matchAll(importPattern)].map(([, name]) => {
+    const isPackage = !name!.startsWith(".");
+    const path = relative(root, resolve(root, dirname(file), name!)).replaceAll("\\", "/");
+    return { file, isPackage, target: isPackage ? name! : path };
+  }),
+);
+
+const listed = (found: typeof imports) => found.map(({ file, target }) => `${file} imports ${target}`);
+
 describe("imports", () => {
-  it.each(files)("%s reaches only where it may", (file) => {
-    const room = roomOf(file);
-    expect(room, `${file} lies in no known room`).toBeDefined();
-    for (const target of importsOf(file)) {
-      if (!target.startsWith(".")) {
-        for (const [name, where] of Object.entries(onlyIn)) {
-          if (target === name || target.startsWith(`${name}/`))
-            expect(file, `imports ${name}`).toMatch(where);
-        }
-        if (file.startsWith("shared/")) expect(target, "shared/ runs anywhere").not.toMatch(/^node:/);
-        continue;
-      }
-      const path = relative(root, resolve(root, dirname(file), target)).replaceAll("\\", "/");
-      if (path === room || path.startsWith(`${room}/`)) continue;
-      const reachable = allowed[room!]!.some((other) => path === other || path.startsWith(`${other}/`));
-      expect(reachable, `${file} imports ${path}`).toBe(true);
-    }
+  it("every file lies in a known folder", () => {
+    expect(files.filter((file) => folderOf(file) === undefined)).toEqual([]);
+  });
+
+  it("a folder imports only the folders that it may", () => {
+    const wrong = imports.filter(({ file, isPackage, target }) => {
+      const folder = folderOf(file);
+      if (isPackage || folder === undefined) return false;
+      return ![folder, ...basics, ...allowed[folder]!].some((other) => isIn(target, other));
+    });
+    expect(listed(wrong)).toEqual([]);
+  });
+
+  it("some packages belong to one folder, and shared/ runs anywhere", () => {
+    const wrong = imports.filter(
+      ({ file, target }) =>
+        (file.startsWith("shared/") && target.startsWith("node:")) ||
+        Object.entries(onlyIn).some(([name, where]) => isIn(target, name) && !where.test(file)),
+    );
+    expect(listed(wrong)).toEqual([]);
+  });
+
+  it("only a few places import the store", () => {
+    const places = ["shared/store", ...storeImporters];
+    const wrong = imports.filter(
+      ({ file, target }) => isIn(target, "shared/store") && !places.some((place) => isIn(file, place)),
+    );
+    expect(listed(wrong)).toEqual([]);
   });
 });

@@ -27,7 +27,7 @@ const block = (type: string, text: string, attributes = "") =>
 /** Only a session with a source needs the code of decks, and only a lesson with changes needs the simulator. */
 function lazyModulesFor(source: Source | null, scenario: Scenario | null): string[] {
   if (source === null) return [];
-  return ["slides/decks.ts", ...(scenario?.changes === undefined ? [] : ["../shared/slides/changes.ts"])];
+  return ["slides/decks.ts", ...(scenario?.changes === undefined ? [] : ["../shared/pictures/slides/changes.ts"])];
 }
 
 function scenarioOf(source: Source | null): Scenario | null {

@@ -18,7 +18,7 @@ const pages = [
   "README.md",
   "CONTRIBUTING.md",
   "assets/scenarios/README.md",
-  ...globSync(["docs/*.md", "assets/guides/*.md"], { cwd: root }),
+  ...globSync("docs/**/*.md", { cwd: root }),
 ];
 
 /** In blocks, and in the text between backquotes. */

@@ -140,7 +140,6 @@ describe("a packed application", () => {
     const folders = new Set(others.map((file) => file.split("/").slice(0, 2).join("/")));
     expect([...folders].sort()).toEqual([
       "LICENSE",
-      "assets/guides",
       "assets/icons",
       "assets/scenario.schema.json",
       "assets/scenarios",

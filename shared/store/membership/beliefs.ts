@@ -16,7 +16,8 @@ import type { MemberTable } from "./members.ts";
 import { Namesake, takeOverStep } from "./namesake.ts";
 import { piggybackMax, Rumours } from "./rumours.ts";
 import { confirmationsWanted, Suspicions } from "./suspicion.ts";
-import type { Claim, Member, MembershipConfig, MembershipEffects, Random } from "./types.ts";
+import type { Random } from "../../random.ts";
+import type { Claim, Member, MembershipConfig, MembershipEffects } from "./types.ts";
 
 /** Names of rare paths, by the earlier status of a member that is alive again. */
 const returns = {

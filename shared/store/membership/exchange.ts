@@ -13,7 +13,8 @@ import type { RarePaths } from "../../buggify.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Beliefs } from "./beliefs.ts";
 import { sample } from "./random.ts";
-import type { Member, MembershipConfig, MembershipEffects, Random } from "./types.ts";
+import type { Random } from "../../random.ts";
+import type { Member, MembershipConfig, MembershipEffects } from "./types.ts";
 
 /** Number of addresses tried at once: with many seeds, not all need to answer. */
 const joinsAtOnce = 3;

@@ -3,7 +3,8 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import { isActive } from "./claims.ts";
 import { ProbeOrder } from "./probe-order.ts";
 import { sample } from "./random.ts";
-import type { Member, Random } from "./types.ts";
+import type { Random } from "../../random.ts";
+import type { Member } from "./types.ts";
 
 /** Fields that change with every message are changed in place. */
 type Row = { -readonly [Name in keyof Member]: Member[Name] };

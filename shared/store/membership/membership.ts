@@ -23,6 +23,7 @@ import { incarnationMax, isActive, isIncarnation } from "./claims.ts";
 import { Exchanges } from "./exchange.ts";
 import { MemberTable } from "./members.ts";
 import { Prober } from "./probe.ts";
+import type { Random } from "../../random.ts";
 import type {
   Claim,
   Destination,
@@ -30,7 +31,6 @@ import type {
   MembershipConfig,
   MembershipEffects,
   MembershipMessage,
-  Random,
   Rumour,
 } from "./types.ts";
 

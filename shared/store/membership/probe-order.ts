@@ -10,7 +10,7 @@
  */
 import type { NodeId } from "../../ids.ts";
 import { shuffle } from "./random.ts";
-import type { Random } from "./types.ts";
+import type { Random } from "../../random.ts";
 
 export class ProbeOrder {
   readonly #random: Random;

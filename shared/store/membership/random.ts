@@ -1,5 +1,5 @@
 /** Unbiased random choices from the replica's only random source. */
-import type { Random } from "./types.ts";
+import type { Random } from "../../random.ts";
 
 const indexBelow = (bound: number, random: Random) => Math.floor(random() * bound);
 

@@ -101,9 +101,3 @@ export interface MembershipEffects {
   /** Emits a "refute" event. */
   refuted(incarnation: number, was: MemberStatus): void;
 }
-
-/**
- * Returns a number from 0 up to, but not including, 1, from the replica's seed. It is the only random source in the
- * core.
- */
-export type Random = () => number;

@@ -17,7 +17,7 @@
  * Maintenance", §1.3 (compare checksums first, lists of recent updates after).
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { Random } from "../membership/types.ts";
+import type { Random } from "../../random.ts";
 import { answer, type Question } from "./anti-entropy/answer.ts";
 import { Exchange } from "./anti-entropy/exchange.ts";
 import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";

@@ -1,10 +1,10 @@
-/** A guide in assets/guides, as tests look at it. */
+/** A guide in docs, as tests look at it. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 const root = join(import.meta.dirname, "../../..");
 
-export const guideText = (name: string) => readFileSync(join(root, "assets", "guides", name), "utf8");
+export const guideText = (name: string) => readFileSync(join(root, "docs", name), "utf8");
 
 export interface CodeBlock {
   readonly language: string;

@@ -5,13 +5,13 @@
 import { expect } from "vitest";
 import { asNodeId, type TimeMs } from "../../../../shared/ids.ts";
 import { Membership } from "../../../../shared/store/membership/membership.ts";
+import type { Random } from "../../../../shared/random.ts";
 import type {
   Claim,
   Destination,
   MembershipConfig,
   MembershipEffects,
   MembershipMessage,
-  Random,
 } from "../../../../shared/store/membership/types.ts";
 import type { MemberStatus } from "../../../../shared/trace/names.ts";
 
