@@ -1,0 +1,27 @@
+/**
+ * Features: what a kind of node has, beyond processes, messages and events. Judges, actions, faults and views list the
+ * features that they need, and are refused or absent where one is missing.
+ */
+
+/** Each feature with its name inside a sentence: "This kind of node has no hash ring." */
+export const featureNames = {
+  /** Clients can put, get and delete the values of keys. */
+  keys: "keys",
+  /** A key has versions with dots and contexts, and siblings when they are concurrent. */
+  dots: "versions with dots",
+  /** Keys have owners on a ring. Requests take quorums, and replicas are repaired with hints and Merkle trees. */
+  ring: "hash ring",
+  /** Nodes have beliefs about each other, and can join and leave. */
+  membership: "membership protocol",
+  raft: "Raft groups",
+  /** The application of the lessons: local events, tell, broadcast and unique numbers. */
+  broadcast: "broadcast application",
+  /** A node has a log, snapshots and a clock store, which can be inspected and damaged. */
+  storage: "log on disk",
+} as const;
+
+export type Feature = keyof typeof featureNames;
+
+/** The first of the needed features that is missing; undefined when none is. */
+export const missingFeature = (has: readonly Feature[], needs: readonly Feature[]): Feature | undefined =>
+  needs.find((feature) => !has.includes(feature));

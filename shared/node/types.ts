@@ -1,0 +1,155 @@
+/**
+ * The interface between a host and a node. A host is a real process or the simulator. It knows a node only by these
+ * types, so it can run every kind of node. The store is one kind; shared/kinds.ts lists them all.
+ *
+ * Duties of every host:
+ * 1. Pass inputs one at a time, each with a `now` that never runs backwards within a life.
+ * 2. Make an output's `mutations` durable, and save the clock, before any of its messages and replies leave, and before
+ *    any message or reply of a later output leaves. Several outputs may share one commit. If none of them `isClaimed`,
+ *    they may leave during its flush. Later outputs still wait for that flush. A reply that `mayOvertake` needs only
+ *    the clock to be saved.
+ * 3. If the commit fails, stop: send nothing more, acknowledge nothing more, and never retry it.
+ * 4. Number the events (life, seq) in the order in which they come, and store them before the messages leave.
+ * 5. Pass a `tick` at the latest when `deadline` is reached. An early or extra tick is harmless.
+ * 6. Report a node that cannot be reached as `unreachable`. The report may be wrong, because it is not a verdict. Only
+ *    its list of undelivered messages must be right, because a node may send these to another one instead.
+ * 7. End the process when `phase` is "ended".
+ *
+ * Source: the shape of etcd's raft library (`Step` and `Tick` in, `Ready` out).
+ */
+import type { z } from "zod";
+import type { RarePaths } from "../buggify.ts";
+import type { VectorClock } from "../clock/vector-clock.ts";
+import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../ids.ts";
+import type { Operation, TraceEvent } from "../trace/event.ts";
+import type { Feature } from "./features.ts";
+import type { Tables } from "./tables/tables.ts";
+import type { Mutation } from "./tables/types.ts";
+
+/** Messages and requests are JSON objects. `kind` names them in the trace and in message rules. */
+export interface Tagged {
+  readonly kind: string;
+}
+
+/** The subject of a message or an event. It decides the colour, the key and the request on the timeline. */
+export interface About {
+  readonly op: Exclude<Operation, "lab">;
+  readonly key?: Key;
+  readonly request?: RequestId;
+}
+
+export interface Destination {
+  /** Null while only the address is known. */
+  readonly node: NodeId | null;
+  readonly address: string;
+}
+
+/** A message as it travels. `clock` is the sender's stamp of the send event. */
+export interface Envelope<Body = Tagged> {
+  readonly id: MessageId;
+  readonly from: NodeId;
+  /** The sender's address, so that an unknown node can be answered. */
+  readonly address: string;
+  readonly clock: VectorClock;
+  readonly body: Body;
+  /** The epoch of the sender's last cut for a cluster snapshot; absent before the first. */
+  readonly cut?: number;
+}
+
+export interface OutgoingMessage<Body = Tagged> {
+  readonly to: Destination;
+  readonly envelope: Envelope<Body>;
+}
+
+export type NodeInput<Body = Tagged, Request = Tagged> =
+  | { readonly kind: "tick" }
+  | { readonly kind: "message"; readonly envelope: Envelope<Body> }
+  /** `undelivered`: messages that certainly never reached that node. Others may still have arrived. */
+  | { readonly kind: "unreachable"; readonly to: Destination; readonly undelivered: readonly MessageId[] }
+  /** A request of a client or an operator. This step or a later one has its reply. */
+  | { readonly kind: "request"; readonly id: RequestId; readonly request: Request }
+  /**
+   * From now on, the node's wall clock shows `now + offset`, and runs faster or slower by `driftPpm` microseconds per
+   * second. It is only used in stamps; all waiting uses `now`.
+   */
+  | { readonly kind: "wall"; readonly offset: TimeMs; readonly driftPpm: number }
+  /** Asks the node to end gracefully. Its `phase` says when it has. */
+  | { readonly kind: "leave" };
+
+export interface RequestError {
+  readonly code: string;
+  /** One or two sentences: the problem, and what is possible instead. */
+  readonly message: string;
+  /** False when the request may have had an effect. When absent, true. */
+  readonly definite?: boolean;
+}
+
+export type Outcome<Result = unknown> =
+  | { readonly ok: true; readonly result: Result }
+  | { readonly ok: false; readonly error: RequestError };
+
+export interface Reply {
+  readonly request: RequestId;
+  readonly outcome: Outcome;
+  /** The mutations on which it relies are durable already, so it may leave before those of earlier outputs are. */
+  readonly mayOvertake?: true;
+}
+
+/** An event without its place in a lane, which the host adds. */
+export type Emitted = Omit<TraceEvent, "node" | "life" | "seq">;
+
+export interface NodeOutput<Body = Tagged> {
+  /** One transaction: after a crash, all of them are there or none. */
+  readonly mutations: readonly Mutation[];
+  /** True when a message or reply may say that the mutations are durable. */
+  readonly isClaimed: boolean;
+  readonly messages: readonly OutgoingMessage<Body>[];
+  readonly replies: readonly Reply[];
+  readonly events: readonly Emitted[];
+}
+
+/** One life of a node. It reads no clock, does no I/O and takes random numbers only from its seed. */
+export interface NodeCore<Body = Tagged, Request = Tagged> {
+  step(input: NodeInput<Body, Request>, now: TimeMs): NodeOutput<Body>;
+  /** When it needs the next tick; null when it waits for nothing. */
+  readonly deadline: TimeMs | null;
+  readonly clock: VectorClock;
+  readonly phase: "starting" | "ready" | "ended";
+  /** Its state, for judges and people. */
+  view(): unknown;
+}
+
+/** What a host tells a node at its start. */
+export interface NodeContext<Settings = unknown> {
+  readonly node: NodeId;
+  readonly address: string;
+  /** Start time of this life in whole milliseconds. It makes message ids unique over restarts. */
+  readonly life: number;
+  /** The other nodes that the host knows of. */
+  readonly peers: readonly Destination[];
+  readonly settings: Settings;
+  /** Seed of the node's only random source. */
+  readonly seed: number;
+  /** When absent, `noRarePaths`. A real process never sets it. */
+  readonly rare?: RarePaths;
+  /** Whether anybody will read such an event. When absent, always true. An unread event only counts in the clock. */
+  readonly isSeen?: (name: string, op: Operation) => boolean;
+}
+
+/** What the host found on the node's disk. */
+export interface Disk {
+  readonly tables: Tables;
+  /** Null when the clock store was empty. */
+  readonly clock: VectorClock | null;
+}
+
+export interface NodeKind<Settings = unknown, Body = Tagged, Request = Tagged> {
+  /** Its name in scenarios, flags and sessions. */
+  readonly name: string;
+  /** One sentence for people who choose a kind. */
+  readonly about: string;
+  readonly features: readonly Feature[];
+  readonly settings: z.ZodType<Settings>;
+  create(context: NodeContext<Settings>, disk: Disk, now: TimeMs): NodeCore<Body, Request>;
+  describe(body: Body): About;
+}
