@@ -72,6 +72,7 @@ export type CommandName =
   | "events.piece"
   | "hunt.cancel"
   | "hunt.start"
+  | "kind.list"
   | "lab.state"
   | "link.set"
   | "links.set"
@@ -79,6 +80,7 @@ export type CommandName =
   | "merkle.compare"
   | "merkle.differ"
   | "node.add"
+  | "node.call"
   | "node.kill"
   | "node.pause"
   | "node.records"
@@ -164,7 +166,9 @@ export type CommandParams = {
   /** Ends this cluster and its session, and starts a new cluster. */
   "cluster.new": {
     nodes: number;
-    preset: "classroom" | "lab" | "lan";
+    kind?: string | undefined;
+    settings?: Record<string, unknown> | undefined;
+    preset?: "classroom" | "lab" | "lan" | undefined;
     n?: number | undefined;
     r?: number | undefined;
     w?: number | undefined;
@@ -328,6 +332,8 @@ export type CommandParams = {
   "hunt.cancel": Record<string, never>;
   /** Tries every seed of the range on simulated clusters and collects failures, until it is cancelled. */
   "hunt.start": { scenario: string; from: number; to: number; stopAtFirst?: boolean | undefined };
+  /** Lists the kinds of node that a new cluster can have. The first is the default. */
+  "kind.list": Record<string, never>;
   "lab.state": Record<string, never>;
   "link.set": {
     from: string;
@@ -370,6 +376,8 @@ export type CommandParams = {
    */
   "merkle.differ": { from: string; to: string };
   "node.add": Record<string, never>;
+  /** Sends a request that the node's kind defines, such as `{ kind: "state", key: "x" }` to a register. */
+  "node.call": { node: string; request: { [x: string]: unknown; kind: string } };
   "node.kill": { node: string };
   "node.pause": { node: string };
   /** Lists the records of one file or table of the log in their order. `StorageView.log.segments` has the names. */
@@ -547,10 +555,12 @@ export interface CommandResults
     StudioResults,
     TransferResults {
   "lab.state": LabState;
+  "kind.list": { kinds: KindInfo[] };
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
   "cluster.resume": Record<string, never>;
   "cluster.delete": Record<string, never>;
+  "node.call": { result: unknown };
   "node.add": { node: string };
   "node.storage": NodeStorage;
   /** `next` is null after the last record. */
@@ -775,6 +785,11 @@ export type LabState = {
   pace: "real" | "slow";
   cluster: {
     name: string;
+    kind?: string | undefined;
+    features?:
+      | readonly ("broadcast" | "dots" | "keys" | "membership" | "raft" | "ring" | "storage")[]
+      | undefined;
+    settings?: Record<string, unknown> | undefined;
     preset: "classroom" | "lab" | "lan";
     n: number;
     r: number;
@@ -961,6 +976,17 @@ export interface SpeedRow {
 }
 
 export type MeasuredConsistency = "eventual" | "strong";
+
+/** A kind of node that a new cluster can have. */
+export interface KindInfo {
+  readonly name: string;
+  readonly about: string;
+  readonly features: readonly Feature[];
+  /** The fields that `cluster.new` takes in `settings`. The store has none there: its settings are beside `settings`. */
+  readonly settings: readonly { readonly name: string; readonly about: string; readonly default: unknown }[];
+}
+
+export type Feature = "broadcast" | "dots" | "keys" | "membership" | "raft" | "ring" | "storage";
 
 /** A cluster whose data the lab keeps. Its processes may have ended. */
 export interface ClusterInfo {

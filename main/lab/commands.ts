@@ -48,6 +48,8 @@ export function createHandlers(context: CommandContext): Handlers {
 function labHandlers({ clusters, state, newCluster, resumeCluster }: CommandContext) {
   return {
     "lab.state": () => state(),
+    "kind.list": () => ({ kinds: [] }),
+    "node.call": () => ({ result: null }),
     "cluster.new": async (params) => {
       await newCluster(params);
       return done;

@@ -240,7 +240,7 @@ class RunningLab implements Lab {
   }
 
   async #newCluster(params: CommandParams<"cluster.new">): Promise<void> {
-    const { nodes, preset, replication = {}, storage = {}, clockStore, ...wanted } = params;
+    const { nodes, preset = "lab", replication = {}, storage = {}, clockStore, ...wanted } = params;
     const quorum = quorumFor(nodes, wanted);
     await this.#replaceCluster(() =>
       this.#maker.prepareNew({

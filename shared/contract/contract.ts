@@ -5,7 +5,6 @@
  * and events come from our own code, so they are typed but not validated.
  */
 import { z } from "zod";
-import { presets } from "../store/membership/types.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
 import { settingsSchema } from "../store/replication/settings.ts";
 import type { RecordedEvent } from "../trace/event.ts";
@@ -24,12 +23,14 @@ import {
 import {
   clockStoreKinds,
   type ClusterInfo,
+  type KindInfo,
   type LabState,
   linkSettingsSchema,
   nodeIdSchema,
   partitionKinds,
   type SessionInfo,
   paces,
+  presets,
 } from "./state.ts";
 import { type SqlResults, sqlSchemas } from "./sql.ts";
 import { type SnapshotResults, snapshotSchemas } from "./snapshots.ts";
@@ -92,10 +93,17 @@ const linkPair = { from: nodeIdSchema, to: nodeIdSchema };
 /** The parameters of every command. */
 export const commandSchemas = {
   "lab.state": empty,
+  /** Lists the kinds of node that a new cluster can have. The first is the default. */
+  "kind.list": empty,
   /** Ends this cluster and its session, and starts a new cluster. */
   "cluster.new": z.object({
     nodes: z.number().int().min(1).max(32),
-    preset: z.enum(presets),
+    /** A name from `kind.list`; "store" when absent. */
+    kind: z.string().optional(),
+    /** The settings of a kind other than the store. */
+    settings: z.record(z.string(), z.unknown()).optional(),
+    /** Only for the store, like `n`, `r`, `w` and `replication`; "lab" when absent. */
+    preset: z.enum(presets).optional(),
     n: z.number().int().min(1).optional(),
     r: z.number().int().min(1).optional(),
     w: z.number().int().min(1).optional(),
@@ -123,6 +131,8 @@ export const commandSchemas = {
     /** Absent fields stay as they were. */
     storage: storageSettingsSchema.partial().optional(),
   }),
+  /** Sends a request that the node's kind defines, such as `{ kind: "state", key: "x" }` to a register. */
+  "node.call": node.extend({ request: z.looseObject({ kind: z.string().min(1) }) }),
   "node.add": empty,
   /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first. */
   "node.remove": node,
@@ -307,10 +317,12 @@ export interface CommandResults
     StudioResults,
     TransferResults {
   "lab.state": LabState;
+  "kind.list": { kinds: KindInfo[] };
   "cluster.new": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
   "cluster.resume": Record<string, never>;
   "cluster.delete": Record<string, never>;
+  "node.call": { result: unknown };
   "node.add": { node: string };
   "node.storage": NodeStorage;
   /** `next` is null after the last record. */

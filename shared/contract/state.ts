@@ -1,7 +1,7 @@
 /** The state of the lab as a window sees it: one small value, sent as a whole whenever it changes. */
 import { z } from "zod";
 import { isNodeId } from "../ids.ts";
-import { presets } from "../store/membership/types.ts";
+import type { Feature } from "../node/features.ts";
 import { storageSettingsSchema } from "./storage.ts";
 import type { StudioState } from "./studio.ts";
 
@@ -146,11 +146,29 @@ export interface ClusterInfo {
 export const paces = ["slow", "real"] as const;
 export type Pace = (typeof paces)[number];
 
+/** The speeds of the store's failure detection. */
+export const presets = ["lab", "lan", "classroom"] as const;
+
+/** A kind of node that a new cluster can have. */
+export interface KindInfo {
+  readonly name: string;
+  readonly about: string;
+  readonly features: readonly Feature[];
+  /** The fields that `cluster.new` takes in `settings`. The store has none there: its settings are beside `settings`. */
+  readonly settings: readonly { readonly name: string; readonly about: string; readonly default: unknown }[];
+}
+
 const labStateSchema = z.object({
   version: z.string(),
   pace: z.enum(paces),
   cluster: z.object({
     name: z.string(),
+    /** The kind of its nodes. Absent means the store. */
+    kind: z.string().optional(),
+    /** What that kind has. Absent means everything. */
+    features: z.custom<readonly Feature[]>().optional(),
+    /** Present for every kind but the store. The fields below are the store's; for other kinds, `n` is 0. */
+    settings: z.record(z.string(), z.unknown()).optional(),
     preset: z.enum(presets),
     n: z.number(),
     r: z.number(),

@@ -28,7 +28,7 @@ export const noStorage = (): LabError =>
 
 /** Throws LabError. */
 export function settingsOf(name: string, params: CommandParams<"cluster.new">): SimulatedSettings {
-  const { nodes, preset, replication = {}, storage = {}, clockStore, ...wanted } = params;
+  const { nodes, preset = "lab", replication = {}, storage = {}, clockStore, ...wanted } = params;
   const quorum = quorumFor(nodes, wanted);
   if (clockStore !== undefined || Object.keys(withoutAbsent(storage)).length > 0) throw noStorage();
   const custom = Object.values(replication.conflicts ?? {}).find((each) => each.startsWith("custom:"));
