@@ -1,12 +1,13 @@
 /** The clients of a run on real processes: they use the node's HTTP API, and interpret its answers and failures. */
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { CallAnswer, ClientCall, NodeView } from "../../shared/scenario/run.types.ts";
+import type { CallAnswer, ClientCall, StoreView } from "../../shared/scenario/run.types.ts";
 import { type Key, type NodeId, asKey, asNodeId, asRequestId } from "../../shared/ids.ts";
 import type { KeyState } from "../../shared/clock/dotted.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import {
   actAnswered,
+  callAnswered,
   dataAnswered,
   failed,
   harmless,
@@ -42,6 +43,7 @@ export async function askNode(target: ExchangeTarget | null, call: ClientCall): 
 }
 
 function exchangeOf(request: ClientCall["request"]): Exchange {
+  if (request.kind === "call") return { method: "POST", path: "/api/v1/request", body: request.request };
   if (request.kind === "act") return { method: "POST", path: "/api/v1/act", body: request.act };
   if (request.kind === "transaction") {
     const headers = request.token === undefined ? {} : { "Idempotency-Key": request.token };
@@ -73,6 +75,8 @@ function readSuccess(request: ClientCall["request"], body: unknown): CallAnswer 
   switch (request.kind) {
     case "data":
       return readData(body, request.op);
+    case "call":
+      return errorSchema.safeParse(body).success ? null : callAnswered(body);
     case "act":
       return readAct(body);
     case "steer":
@@ -137,7 +141,7 @@ const keysSchema = z.object({
 const keysLimit = 10_000;
 
 /** The state that a running node shows. Rejects with LabError when the node does not answer. */
-export async function viewOf(target: ExchangeTarget): Promise<NodeView> {
+export async function viewOf(target: ExchangeTarget): Promise<StoreView> {
   const get = (path: string) => exchange(target, { method: "GET", path });
   const [members, ring, keys] = await Promise.all([
     get("/gossip/members").then((body) => membersSchema.parse(body)),
@@ -170,7 +174,7 @@ async function allKeys(get: (path: string) => Promise<unknown>): Promise<(readon
 }
 
 /** The state of a node that is not running. */
-export const notRunning = (node: NodeId, virtualNodes: number): NodeView => ({
+export const notRunning = (node: NodeId, virtualNodes: number): StoreView => ({
   node,
   running: false,
   members: [],

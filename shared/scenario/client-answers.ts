@@ -2,6 +2,7 @@
 import { emptyClock, type VectorClock } from "../clock/vector-clock.ts";
 import type { RequestId } from "../ids.ts";
 import type { TransactionResult } from "../store/strong/operations.ts";
+import type { Json } from "../trace/event.ts";
 import type { CallAnswer, ClientCall, ClientSession } from "./run.types.ts";
 
 export const failed = (code: string, message: string, definite: boolean): CallAnswer => ({
@@ -16,6 +17,12 @@ export function harmless({ request }: ClientCall, answer: CallAnswer): CallAnswe
   const isRead = request.kind === "data" && request.op === "get";
   return isRead && !answer.ok ? { ...answer, definite: true } : answer;
 }
+
+export const callAnswered = (result: unknown): CallAnswer => ({
+  ok: true,
+  values: [],
+  result: result as Json,
+});
 
 /** `minted`: the number that a mint returned. */
 export const actAnswered = (minted: string | undefined, request: RequestId): CallAnswer => ({
@@ -38,8 +45,8 @@ export const strongAnswered = (transaction?: TransactionResult): CallAnswer => (
 
 export interface DataAnswered {
   readonly values: readonly string[];
-  readonly dots: readonly string[];
-  readonly context: VectorClock;
+  readonly dots?: readonly string[];
+  readonly context?: VectorClock;
   readonly session?: ClientSession | undefined;
   readonly repeated?: boolean | undefined;
   readonly request: RequestId;

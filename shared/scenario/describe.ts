@@ -56,6 +56,8 @@ export function actionWords(action: Action): string {
       return `ask ${action.value.node} for a cluster snapshot`;
     case "recover":
       return `recover the Raft groups from ${action.value.node}`;
+    case "call":
+      return `ask ${action.value.node} for ${action.value.request.kind}`;
     case "fill":
       return `write ${action.value.keys} keys at ${action.value.node}`;
     case "get-all":
@@ -94,6 +96,7 @@ type CallName =
   | "put"
   | "get"
   | "delete"
+  | "call"
   | "fill"
   | "get-all"
   | "mint"

@@ -77,7 +77,7 @@ function strongFieldsOf({
   const { expected, op } = request;
   const isOfVersion = expected !== undefined && "version" in expected;
   const version =
-    answer?.ok === true && op !== "delete" ? raftDot.exec(answer.dots[0] ?? "")?.[1] : undefined;
+    answer?.ok === true && op !== "delete" ? raftDot.exec(answer.dots?.[0] ?? "")?.[1] : undefined;
   return {
     ...(isOfVersion && { if: expected }),
     ...(isOfVersion && answer?.ok === false && answer.code === "compare_failed" && { isMismatch: true }),

@@ -8,6 +8,7 @@ import type { Act } from "../store/broadcast/types.ts";
 import type { Outcome } from "../checks/types.ts";
 import type { KeyState } from "../clock/dotted.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
+import type { Tagged } from "../node/types.ts";
 import type { Claim } from "../store/membership/types.ts";
 import type { Consistency, DataOperation, Expected, Quorum, Session } from "../store/replication/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
@@ -43,7 +44,7 @@ export interface ClientCall {
         readonly key: Key;
         readonly value?: string;
         readonly context?: VectorClock;
-        readonly quorum: Partial<Quorum>;
+        readonly quorum?: Partial<Quorum>;
         readonly sloppy?: boolean;
         readonly token?: string;
         readonly consistency?: Consistency;
@@ -53,6 +54,8 @@ export interface ClientCall {
          */
         readonly session?: ClientSession;
       }
+    /** A request of the node's own kind. The world passes it on as it is. */
+    | { readonly kind: "call"; readonly request: Tagged }
     | TransactionRequest
     | { readonly kind: "steer"; readonly order: Steering }
     | { readonly kind: "act"; readonly act: Act };
@@ -70,8 +73,10 @@ export type CallAnswer =
        * For a get: the dots "node:counter" of all versions, including tombstones. For a put or delete: the dot of the
        * written version.
        */
-      readonly dots: readonly string[];
-      readonly context: VectorClock;
+      readonly dots?: readonly string[];
+      readonly context?: VectorClock;
+      /** The result of a `call`. */
+      readonly result?: Json;
       /** For a causal request: the session after it. */
       readonly session?: ClientSession;
       /** True when an earlier attempt with the same token was already carried out, so that this one was not. */
@@ -98,6 +103,7 @@ export type FaultAction = Exclude<
       | "put"
       | "get"
       | "delete"
+      | "call"
       | "fill"
       | "get-all"
       | "local"
@@ -141,10 +147,14 @@ export type RunInput =
   /** The world itself has failed. The run is over, and its verdict is unknown. */
   | { readonly kind: "broken"; readonly why: string };
 
-/** The state of one node. A node that does not run has only its name. */
+/** The state of one node. While it runs, its kind may add fields, which only the judges of that kind read. */
 export interface NodeView {
   readonly node: NodeId;
   readonly running: boolean;
+}
+
+/** The state of a running node of the store. */
+export interface StoreView extends NodeView {
   readonly members: readonly Pick<Claim, "node" | "status" | "incarnation">[];
   /** The nodes on its ring. */
   readonly ring: readonly NodeId[];

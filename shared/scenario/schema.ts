@@ -202,6 +202,11 @@ export const scenarioSchema = z.strictObject({
       "Whether simulations and hunts take rare paths of the code, on which any request may time out. By default they do, except for single runs of lessons.",
     ),
   cluster: z.strictObject({
+    kind: z.string().min(1).optional().describe("The kind of node. By default, the store."),
+    settings: z
+      .record(z.string(), z.json())
+      .optional()
+      .describe("The settings of a kind other than the store."),
     /** The names of the nodes, or their number (node-1, node-2 …). */
     nodes: z.union([
       z

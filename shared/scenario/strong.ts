@@ -14,4 +14,6 @@ export function isStrong(
 }
 
 export const isStrongCall = ({ call: { request } }: CallRecord, cluster: Scenario["cluster"]): boolean =>
-  request.kind === "data" ? isStrong(request, cluster) : request.kind !== "act";
+  request.kind === "data"
+    ? isStrong(request, cluster)
+    : request.kind === "transaction" || request.kind === "steer";

@@ -93,6 +93,7 @@ function send(host: SimulatedHost, { request }: ClientCall, caller: Caller<CallA
     answered: (outcome, id) => caller.answered(read(outcome, id), id),
     broken: () => caller.broken(),
   });
+  if (request.kind === "call") throw new RangeError("The store has no request of its own for call.");
   if (request.kind === "act") return host.act(request.act, reading(answerToAct));
   if (request.kind !== "data") {
     const [asked, token] =
@@ -106,7 +107,7 @@ function send(host: SimulatedHost, { request }: ClientCall, caller: Caller<CallA
   const { kind: _, session, ...asked } = request;
   const isCausal = asked.consistency === "causal";
   host.request(
-    { ...asked, ...(isCausal && { session: typeof session === "object" ? session : {} }) },
+    { quorum: {}, ...asked, ...(isCausal && { session: typeof session === "object" ? session : {} }) },
     reading((outcome, id) => answerToData(asked.token, outcome, id)),
   );
 }

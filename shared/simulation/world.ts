@@ -9,7 +9,7 @@ import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
 import { aboutMessage } from "../store/replica/describe.ts";
 import type { Emitted } from "../store/replica/types.ts";
-import type { FaultAction, NodeView } from "../scenario/run.types.ts";
+import type { FaultAction, StoreView } from "../scenario/run.types.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import { type ActiveRule, type Decision, RuleSet } from "../lab/network/rules.ts";
 import type { MessageRule, Scenario } from "../scenario/schema.ts";
@@ -176,7 +176,7 @@ export class World {
   }
 
   /** The present state of every node, in the order in which they were added. A paused node has only its name. */
-  views(): NodeView[] {
+  views(): StoreView[] {
     return this.machines.all().map(({ node, status, process }) => {
       const { virtualNodes } = this.#options.cluster;
       if (process === null || status === "paused") {

@@ -6,7 +6,7 @@ import { result, type Judge } from "./subject.ts";
 
 function functionOf({ call: { request } }: CallRecord): string {
   if (request.kind === "data") return request.op;
-  if (request.kind === "transaction") return request.kind;
+  if (request.kind === "transaction" || request.kind === "call") return request.kind;
   return request.kind === "steer" ? request.order.kind : request.act.kind;
 }
 

@@ -3,16 +3,16 @@ import { absentKey } from "../../clock/dotted.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import { moduloOwner, Ring } from "../../store/ring/ring.ts";
 import { behaviourOf, Strategies } from "../../store/replication/strategies/behaviours.ts";
-import type { NodeView } from "../run.types.ts";
+import type { NodeView, StoreView } from "../run.types.ts";
 import { listed } from "../../text/listed.ts";
 import { quoted } from "./describe-operations.ts";
 import { result, type Judge } from "./subject.ts";
 
-export const judgeState: Judge<"state"> = ({ node, key, values }, { record, scenario }) => {
+export const judgeState: Judge<"state"> = ({ node, key, values }, { running, scenario }) => {
   const wanted = [...values].sort();
   const words = `at the end ${node} holds ${quoted(wanted)} for key ${key}`;
-  const view = record.final.find((one) => one.node === node);
-  if (view?.running !== true) return result(words, "unknown", `${node} was not running at the end.`);
+  const view = running.find((one) => one.node === node);
+  if (view === undefined) return result(words, "unknown", `${node} was not running at the end.`);
   const [, state] = view.keys.find(([name]) => name === key) ?? [key, absentKey];
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
   const held = [...behaviourOf(strategies.of(key as Key)).values(state)].sort();
@@ -53,7 +53,7 @@ export const judgeMoved: Judge<"moved"> = (value, { record }) => {
 
 /** The ring that all running nodes have; null when they differ. */
 export function commonRing(views: readonly NodeView[]): Ring | null {
-  const running = views.filter((view) => view.running);
+  const running = views.filter((view) => view.running) as StoreView[];
   const [first, ...others] = running.map((view) => `${view.virtualNodes} ${[...view.ring].sort().join()}`);
   if (first === undefined || others.some((other) => other !== first)) return null;
   return Ring.of(running[0]!.ring, running[0]!.virtualNodes);

@@ -7,7 +7,7 @@ import { Causality } from "../../trace/causality.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { History } from "../../trace/history.ts";
 import { candidates } from "../match.ts";
-import type { ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
+import type { ExpectationResult, RunRecord, StoreView } from "../run.types.ts";
 import type { Expectation, Scenario } from "../schema.ts";
 import { Application } from "./application.ts";
 
@@ -70,8 +70,8 @@ export class Subject {
   }
 
   /** The states of the running nodes at the end. */
-  get running(): readonly NodeView[] {
-    return this.record.final.filter((view) => view.running);
+  get running(): readonly StoreView[] {
+    return this.record.final.filter((view) => view.running) as StoreView[];
   }
 
   /** The id of an event that a checker names by its place; null when the record does not contain it. */

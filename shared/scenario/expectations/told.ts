@@ -13,7 +13,7 @@ import type { Key } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { behaviourOf, Strategies } from "../../store/replication/strategies/behaviours.ts";
 import { historyOf } from "../history.ts";
-import type { CallRecord, NodeView } from "../run.types.ts";
+import type { CallRecord, StoreView } from "../run.types.ts";
 import { labLane } from "../../trace/event.ts";
 import { quorumOf } from "../quorum.ts";
 import { isStrongCall } from "../strong.ts";
@@ -96,7 +96,7 @@ function toldOf(operations: readonly Operation[], callOf: ReadonlyMap<number, Ca
 }
 
 /** A read of all running nodes together at the end. Undefined when no node runs. */
-function lastLook(key: Key, strategies: Strategies, running: readonly NodeView[]): Told[] {
+function lastLook(key: Key, strategies: Strategies, running: readonly StoreView[]): Told[] {
   if (running.length === 0) return [];
   const { merge, values } = behaviourOf(strategies.of(key));
   const states = running.flatMap(({ keys }) =>

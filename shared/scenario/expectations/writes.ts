@@ -28,8 +28,8 @@ export function accessesOf(record: Pick<RunRecord, "calls" | "events">): Access[
   const operations = historyOf({ ...record, calls });
   return calls.flatMap(({ answer }, index): Access[] => {
     if (!answer?.ok) return [];
-    const dot = isWrite(calls[index]!) ? (answer.dots[0] ?? null) : null;
-    return [{ operation: operations[index]!, dot, seen: answer.context }];
+    const dot = isWrite(calls[index]!) ? (answer.dots?.[0] ?? null) : null;
+    return [{ operation: operations[index]!, dot, seen: answer.context! }];
   });
 }
 
@@ -43,8 +43,8 @@ export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
     const { call, answer } = calls[index]!;
     const context = call.request.kind === "data" ? call.request.context : undefined;
     const answered = answer?.ok === true ? answer : null;
-    const seen = answered?.repeated === true ? overwroteFirst(answered.dots[0]) : answered?.context;
-    return { operation, dot: answered?.dots[0] ?? null, overwrote: context ?? seen ?? null };
+    const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
+    return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
   });
   const known = new Set(told.map(({ dot }) => dot));
   // It is not known which of the unanswered writes had their own context. So for their keys, none of these writes

@@ -21,6 +21,7 @@ export function actionProblems(action: Action, path: Path, names: Names): Proble
     case "delete":
     case "local":
     case "broadcast":
+    case "call":
     case "fill":
     case "get-all":
     case "mint":

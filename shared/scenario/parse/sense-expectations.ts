@@ -10,6 +10,7 @@ const unlabelled: ReadonlySet<string> = new Set<ActionName>([
   "put",
   "get",
   "delete",
+  "call",
   "fill",
   "get-all",
   "local",

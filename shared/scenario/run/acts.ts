@@ -62,6 +62,10 @@ export class Acts {
       case "get":
       case "delete":
         return this.#data(action, client, done);
+      case "call": {
+        const { request, ...who } = action.value;
+        return this.#ask({ client, ...who }, done, () => ({ request: { kind: "call", request } }));
+      }
       case "fill":
         return this.#fill(action.value, done);
       case "get-all":

@@ -102,6 +102,14 @@ export const actionSchemas = {
   put: z.strictObject({ ...write, value: z.string() }),
   get: z.strictObject(client),
   delete: z.strictObject(write),
+  call: z
+    .strictObject({
+      node: nodeId,
+      request: z.object({ kind: z.string().min(1) }).catchall(z.json()),
+      client: z.string().optional(),
+      as: label.optional(),
+    })
+    .describe("Sends a request that this kind of node defines, and waits for its answer."),
   fill: z
     .strictObject({
       node: nodeId,

@@ -69,6 +69,7 @@ export const expectationSchema = z.union([
           "put",
           "get",
           "delete",
+          "call",
           "mint",
           "transaction",
           "transfer",

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
 import { type RealRunResult, runScenario } from "../../../main/scenario/real-run.ts";
-import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
+import type { RunVerdict, StoreView } from "../../../shared/scenario/run.types.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { skipped } from "../../skipped.ts";
@@ -122,15 +122,15 @@ describe("acts", () => {
     for (const act of wanted.split(" ")) expect(acts, act).toContain(act);
     const { snapshots, final, nodes, events } = result.record;
     expect(nodes).toEqual(["A", "B", "C", "D"]);
-    const [, state] = snapshots.get("before")![0]!.keys.find(([key]) => key === "k")!;
+    const [, state] = (snapshots.get("before")![0] as StoreView).keys.find(([key]) => key === "k")!;
     expect(state.versions.map(({ value }) => value)).toEqual(["two"]);
     expect(final.map(({ node, running }) => [node, running])).toEqual([
       ["A", true],
       ["B", true],
       ["C", true],
     ]);
-    expect(final[0]!.ring).toEqual(["A", "B", "C"]);
-    expect(final[0]!.members.filter(({ status }) => status === "alive").map(({ node }) => node)).toEqual(
+    expect((final[0] as StoreView).ring).toEqual(["A", "B", "C"]);
+    expect((final[0] as StoreView).members.filter(({ status }) => status === "alive").map(({ node }) => node)).toEqual(
       expect.arrayContaining(["A", "B", "C"]),
     );
     const broadcast = events.find(({ node, name }) => node === "B" && name === "broadcast")!;
@@ -290,7 +290,7 @@ describe("settings of the cluster", () => {
         - operations: { outcome: ok, count: 1 }
     `);
     expectHolds(verdict);
-    expect(record.final.map(({ virtualNodes, ring }) => [virtualNodes, ring])).toEqual([
+    expect((record.final as StoreView[]).map(({ virtualNodes, ring }) => [virtualNodes, ring])).toEqual([
       [7, ["solo"]],
       [7, ["other"]],
     ]);

@@ -4,7 +4,7 @@ import { ScenarioRun } from "../../../shared/scenario/run.ts";
 import type {
   CallAnswer,
   FaultAction,
-  NodeView,
+  StoreView,
   RunInput,
   RunOutput,
 } from "../../../shared/scenario/run.types.ts";
@@ -145,7 +145,7 @@ export class ScriptedWorld {
     this.#later(actMs, { kind: "done", id });
   }
 
-  #views(): NodeView[] {
+  #views(): StoreView[] {
     return [...this.#nodes].map(([node, status]) => ({
       node,
       running: status === "running",
@@ -188,6 +188,6 @@ function requestWords(
   const { op, key, value, context, quorum } = request;
   const words = [op, key, ...(value === undefined ? [] : [JSON.stringify(value)])];
   if (context !== undefined) words.push(`having seen ${JSON.stringify(context)}`);
-  if (Object.keys(quorum).length > 0) words.push(`with ${JSON.stringify(quorum)}`);
+  if (Object.keys(quorum ?? {}).length > 0) words.push(`with ${JSON.stringify(quorum)}`);
   return words.join(" ");
 }

@@ -34,7 +34,7 @@ describe("a storm", () => {
 function survives(lab: SimulatedLab, { id, request }: ClientCall): boolean {
   const answer = lab.answers.get(id)!;
   if (!answer.ok || request.kind !== "data") return false;
-  const [writer, counter] = answer.dots[0]!.split(":");
+  const [writer, counter] = answer.dots![0]!.split(":");
   const states = lab.world.views().map(({ keys }) => new Map(keys).get(request.key));
   if (request.key.startsWith("own-")) {
     return states.some((state) => state?.versions.some(({ value }) => value === request.value));

@@ -6,7 +6,7 @@ import { judge } from "../../../../shared/scenario/expectations/judge.ts";
 import type {
   CallRecord,
   ExpectationResult,
-  NodeView,
+  StoreView,
   RunRecord,
   RunVerdict,
 } from "../../../../shared/scenario/run.types.ts";
@@ -91,8 +91,8 @@ interface Parts {
   readonly nodes?: readonly string[];
   readonly events?: readonly RecordedEvent[];
   readonly calls?: readonly CallRecord[];
-  readonly snapshots?: Readonly<Record<string, readonly NodeView[]>>;
-  readonly final?: readonly NodeView[];
+  readonly snapshots?: Readonly<Record<string, readonly StoreView[]>>;
+  readonly final?: readonly StoreView[];
 }
 
 function recordOf({
@@ -135,8 +135,8 @@ export function judged(
 
 export function viewOf(
   node: string,
-  more: Partial<Omit<NodeView, "node" | "keys">> & { keys?: Record<string, KeyState> } = {},
-): NodeView {
+  more: Partial<Omit<StoreView, "node" | "keys">> & { keys?: Record<string, KeyState> } = {},
+): StoreView {
   const { keys = {}, ...others } = more;
   return {
     node: asNodeId(node),

@@ -61,7 +61,7 @@ describe("a stale read", () => {
         (reply) => reply?.node === event.node && reply.life === event.life && reply.seq === event.seq,
       );
       const answer = calls[index]?.answer;
-      return answer?.ok ? [(answer.context[writer] ?? 0) >= counter] : [];
+      return answer?.ok ? [(answer.context![writer] ?? 0) >= counter] : [];
     });
     expect(new Set(seen)).toEqual(new Set([false]));
   });
