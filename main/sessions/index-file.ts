@@ -11,7 +11,7 @@ import Database from "better-sqlite3";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
 import type { Density } from "../../shared/trace/density.ts";
-import { emptyState } from "../../shared/trace/fold.ts";
+import { stateVersion } from "../../shared/trace/fold.ts";
 import type { Opening } from "../../shared/trace/history.ts";
 import type { Keyframe, Keyframes } from "../../shared/trace/keyframes.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/session-index.ts";
@@ -34,7 +34,7 @@ interface StoredStart {
 }
 
 const stampOf = ({ last, meta }: SessionFile, version: string): string =>
-  JSON.stringify([version, Object.keys(emptyState()), meta.id, meta.createdAt, last]);
+  JSON.stringify([version, stateVersion, meta.id, meta.createdAt, last]);
 
 /** If the index cannot be written, on a full disk for example, the session works without it. */
 export function storeIndex(file: SessionFile, index: SessionIndex, version: string): void {

@@ -1,8 +1,8 @@
 /** Compares the nodes' beliefs about each other with what the lab knows, and with each other. */
-import type { NodeStatus } from "../../shared/contract/state.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
+import type { ShownNode } from "../base/nodes.ts";
 
 /**
  * - `agrees`: the belief equals what the lab knows.
@@ -12,15 +12,15 @@ import type { MemberStatus } from "../../shared/trace/names.ts";
 export type Verdict = "agrees" | "behind" | "wrong";
 
 /** Other nodes cannot distinguish a pause from a crash, so suspecting a paused node is not wrong. */
-export function verdictOn(truth: NodeStatus, belief: MemberStatus): Verdict {
+export function verdictOn(truth: ShownNode["status"], belief: MemberStatus): Verdict {
   switch (truth) {
     case "starting":
     case "running":
       return belief === "alive" ? "agrees" : "wrong";
     case "paused":
-    case "stopping":
       return belief === "alive" ? "behind" : "agrees";
     case "stopped":
+    case "leave failed":
     case "killed":
     case "failed":
       return belief === "dead" || belief === "left" ? "agrees" : "behind";

@@ -51,6 +51,7 @@ export function describeNode(facts: NodeFacts): string {
   return [
     facts.node,
     facts.status,
+    facts.failure,
     facts.clockLost ? "without the clock it had" : null,
     facts.leads,
     ...facts.diskFaults,

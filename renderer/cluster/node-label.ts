@@ -64,6 +64,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   const note = (text: string | null, look: NoteTone) => text !== null && notes.push([{ text, look }]);
   if (status === "paused") note(status, "warning");
   else if (status !== "running") note(status, status === "starting" ? "plain" : "down");
+  if (status === "leave failed") note("keep its folder", "down");
   if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(clipped(node, 16), "plain");
   const keptFor = [...new Set(facts.holds.flatMap(({ held }) => held[0]?.keptFor ?? []))];
   if (keptFor.length > 0) note(`kept for ${nodesLabel(keptFor)}`, "plain");

@@ -9,6 +9,7 @@ const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   running: "It is running.",
   paused: "It is paused: it is frozen and answers nothing.",
   stopped: "It was stopped. Its data is still on its disk.",
+  "leave failed": "Its leave failed, and its process has ended.",
   killed: "It was killed. What it had flushed is still on its disk.",
   failed: "It failed.",
   removed: "It was removed from the cluster.",

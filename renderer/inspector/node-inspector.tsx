@@ -33,6 +33,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
   const hasFiles = !useLab(isSimulated);
   const name = useLab(({ history }) => laneName(history, node));
   const known = model.nodes.get(node);
+  const failure = known?.failure ?? live?.error;
   const opinions = opinionsOf(node, model);
   const doubts = opinions.filter(({ status }) => status !== "alive");
   return (
@@ -43,7 +44,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
           {name}
         </h2>
         <p>{known === undefined ? unknownSentence(node, model) : nodeSentence(known, faults)}</p>
-        {live?.error != null && <p className={styles["warning"]}>{live.error}</p>}
+        {failure != null && <p className={styles["warning"]}>{failure}</p>}
       </header>
       {live !== undefined && <Actions node={node} />}
       <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />

@@ -76,7 +76,7 @@ function troubleOf({ steps }: KeyTopic, down: RingSubject["down"]): string | nul
   const absent = ownersOn(steps).filter((node) => down.has(node));
   const standIns = steps.filter(({ role }) => role === "stand-in").map(({ node }) => node);
   const parts = [
-    absent.length === 1 && `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace("failed", "down")}`,
+    absent.length === 1 && `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace(/.*failed/, "down")}`,
     absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
     standIns.length > 0 &&
       `${nodesLabel(standIns)} ${standIns.length === 1 ? "stands" : "stand"} in${absent.length > 0 ? "" : " for an owner out of reach"}`,

@@ -17,6 +17,9 @@ import { foldRaft, noRaft } from "./store/raft/state.ts";
 
 type DataOp = "put" | "get" | "delete";
 
+/** Raise it when the state gets another shape or meaning, so that stored keyframes are made again. */
+export const stateVersion = 2;
+
 /** The period over which "per second" is computed. */
 export const rateWindowMs = 5_000;
 
@@ -96,15 +99,16 @@ function foldProcess(state: State, event: RecordedEvent, detail: Detail): void {
   if (isDown(status) || event.node !== labLane) state.beliefs.delete(node);
 }
 
-/** Further facts about a node that the event at the start of its process holds. */
+/** Further facts about a node in the event that starts or ends its process. */
 function factsOf({ node, name, life }: RecordedEvent, detail: Detail): Partial<ModelNode> {
   if (name === "node-added") return { address: text(detail["address"]) ?? "" };
   const clockStore = text(detail["clockStore"]);
   if (name === "node-started")
     return { pid: number(detail["pid"]), life: number(detail["life"]), clockStore };
-  if (node === labLane || name !== "start") return {};
+  if (node === labLane) return {};
+  if (name === "stop") return { failure: text(detail["failure"]) };
   const address = text(detail["address"]) ?? "";
-  return { life, address, clockStore, clockLost: detail["clock"] === "lost" };
+  return { life, address, clockStore, clockLost: detail["clock"] === "lost", failure: null };
 }
 
 function foldLab(state: State, event: RecordedEvent, detail: Detail): void {
@@ -212,6 +216,7 @@ function change(state: State, node: NodeId, part: Partial<ModelNode>): void {
     pid: null,
     clockStore: null,
     clockLost: false,
+    failure: null,
   };
   state.nodes.set(node, { ...before, ...part });
 }

@@ -19,10 +19,11 @@ import type { Loss } from "./store/copies.ts";
 import { copyOf, emptyState, fold, rateWindowMs, type State } from "./fold.ts";
 import { unpack } from "./keyframes.ts";
 import type { MemberStatus } from "./names.ts";
+import type { DownStatus } from "./processes.ts";
 import { conflictsOf } from "./store/siblings.ts";
 import type { RaftState } from "./store/raft/state.ts";
 
-export type ModelNodeStatus = "starting" | "running" | "paused" | "stopped" | "killed" | "failed" | "removed";
+export type ModelNodeStatus = "starting" | "running" | "paused" | DownStatus;
 
 export interface ModelNode {
   readonly node: NodeId;
@@ -34,6 +35,8 @@ export interface ModelNode {
   readonly clockStore: string | null;
   /** True while the node runs without its old clock, and its stamps repeat. */
   readonly clockLost: boolean;
+  /** Why its leave failed and what to do, as the node reported it. Null from its next start on. */
+  readonly failure: string | null;
 }
 
 export interface Belief {

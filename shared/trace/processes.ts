@@ -31,7 +31,8 @@ export function turnOf(
   const { name, detail } = event;
   if (event.node !== labLane) {
     if (event.type !== "local" || (name !== "start" && name !== "stop")) return null;
-    return { node: event.node, status: name === "start" ? "running" : "stopped" };
+    const ended = text(detail?.["failure"]) === null ? "stopped" : "leave failed";
+    return { node: event.node, status: name === "start" ? "running" : ended };
   }
   const node = text(detail?.["node"]) as NodeId | null;
   if (node === null) return null;
@@ -39,15 +40,18 @@ export function turnOf(
   return Object.hasOwn(ofLab, name) ? { node, status: ofLab[name]! } : null;
 }
 
-/** A removed node stays removed, however its process ended. */
+/** A removed node stays removed, and a failed leave stays failed, however the process ended. */
 function exitOf({ detail }: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {
-  if (before === "removed") return "removed";
+  if (before === "removed" || before === "leave failed") return before;
   if (detail?.["signal"] === "SIGKILL" || before === "killed") return "killed";
   return detail?.["expected"] === true || detail?.["code"] === 0 ? "stopped" : "failed";
 }
 
-const down = ["killed", "stopped", "failed", "removed"] as const;
+const down = ["killed", "stopped", "leave failed", "failed", "removed"] as const;
 export type DownStatus = (typeof down)[number];
+
+/** Whether the node ended in good order. Every other end is drawn as an alarm. */
+export const isOrderly = (status: ModelNodeStatus): boolean => status === "stopped" || status === "removed";
 
 /** Whether the node has no process, and none is being started. */
 export const isDown = (status: ModelNodeStatus): status is DownStatus =>

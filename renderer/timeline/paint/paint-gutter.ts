@@ -1,4 +1,5 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
+import { isOrderly } from "../../../shared/trace/processes.ts";
 import { nodeTone } from "../../../shared/pictures/story/tones.ts";
 import { toldApart } from "../../../shared/text/told-apart.ts";
 import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
@@ -163,7 +164,6 @@ function paintStatus(
   if (state === undefined) return;
   const word = state.kind === "down" ? state.how : "paused";
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
-  ctx.fillStyle =
-    word === "paused" ? tokens.suspect : word === "stopped" || word === "removed" ? tokens.left : tokens.dead;
+  ctx.fillStyle = word === "paused" ? tokens.suspect : isOrderly(word) ? tokens.left : tokens.dead;
   ctx.fillText(word, tokens.size * 1.9, y);
 }

@@ -2,6 +2,7 @@
  * Paints the layers under the events: partitions, the light cone, beliefs, and the lanes with the states of their
  * nodes.
  */
+import { isOrderly } from "../../../shared/trace/processes.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
 import type { MemberStatus } from "../../../shared/trace/names.ts";
@@ -268,7 +269,7 @@ function paintDown(
   [left, right]: readonly [number, number],
 ): void {
   const { ctx, tokens } = picture;
-  const isViolent = band.how === "killed" || band.how === "failed";
+  const isViolent = !isOrderly(band.how);
   const r = picture.radius * 1.41;
   ctx.fillStyle = tokens.dead;
   ctx.globalAlpha = (isViolent ? 0.08 : 0.04) * (picture.layout.lane < tokens.size ? 5 : 1);

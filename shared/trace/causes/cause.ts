@@ -38,7 +38,7 @@ function processClauses(faults: readonly Band[]): string[] {
     if (fault.kind === "paused") return { node: fault.node, state: "paused" };
     if (fault.kind !== "down") return [];
     const { how } = fault.signs[0]!;
-    return { node: fault.node, state: how === "failed" ? "down" : how };
+    return { node: fault.node, state: how.endsWith("failed") ? "down" : how };
   });
   return [...Map.groupBy(states, ({ state }) => state)].map(([state, same]) =>
     were([...new Set(same.map(({ node }) => node))], state),

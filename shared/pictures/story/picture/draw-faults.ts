@@ -140,7 +140,7 @@ function drawOnLane(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readon
       target,
     });
   if (fault.kind === "down") {
-    const colour = fault.text === "killed" || fault.text === "crashed" ? "danger" : "text-3";
+    const colour = fault.text === "stopped" || fault.text === "removed" ? "text-3" : "danger";
     if (sheet.sees(fault.from)) {
       layers.marks.push(...cross(start, em * 0.45, { stroke: colour, width: sheet.thin * 1.8, target }));
       sheet.taken.push(around(start, em * 0.55));
