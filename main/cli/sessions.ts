@@ -18,7 +18,7 @@ import { withRecorded } from "./recorded.ts";
 import { refuse } from "./refuse.ts";
 import { sessionPath } from "./session-path.ts";
 import { walkSentence } from "../../shared/trace/causes/walk.ts";
-import { lettersWide } from "../../shared/text/told-apart.ts";
+import { lettersWide } from "../../shared/text/abbreviate.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { isInLane, isOfRequest } from "../../shared/trace/matcher.ts";
 import { laneName } from "../../shared/trace/sketched.ts";

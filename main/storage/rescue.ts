@@ -8,7 +8,7 @@
  *   that pass their checksums.
  * - `rebuild` keeps what the node knows of itself and has the others refill it, like a node that lost its disk. It
  *   finds records about itself in the ring that are newer than its own, coordinates no write and answers no read until
- *   it is refilled, and learns from its peers how far it had counted (shared/store/replication/moves).
+ *   it is refilled, and learns from its peers how far it had counted (shared/store/replication/rebalance).
  *
  * When all rows can still be read, because only the trace or something similar is damaged, every mode but `strict`
  * keeps them all. A log in files stays where it is.

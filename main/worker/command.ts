@@ -2,7 +2,7 @@
 import { tell } from "../terminal/print.ts";
 import { Command, Option } from "commander";
 import { storageDefaults } from "../../shared/contract/storage.ts";
-import { booleanMeant } from "../../shared/text/meant.ts";
+import { booleanMeant } from "../../shared/text/spelling.ts";
 import { OptionsError, parseNodeOptions, readSecret } from "./options.ts";
 
 interface Flags {

@@ -11,7 +11,7 @@ import {
   useState,
 } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { lettersWide } from "../../shared/text/told-apart.ts";
+import { lettersWide } from "../../shared/text/abbreviate.ts";
 import { operations } from "../../shared/trace/event.ts";
 import { conesOf, labStore, useLab, showsMembership } from "../base/store.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";

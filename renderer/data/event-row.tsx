@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from "react";
-import { toldApart } from "../../shared/text/told-apart.ts";
+import { toldApart } from "../../shared/text/abbreviate.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { failureOf, guessesOf, isWritten } from "../../shared/trace/imported.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
-import { toldApart } from "../../shared/text/told-apart.ts";
+import { toldApart } from "../../shared/text/abbreviate.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { colourOf, useNodeColours } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";

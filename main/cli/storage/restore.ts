@@ -7,7 +7,7 @@
  * - It must not use a timestamp, or the number of an entry or a transaction, a second time, since others may hold what
  *   it wrote under them. So all three continue a million higher, which is more than a node uses between two snapshots.
  * - It may lack writes that it has acknowledged. Its own records in the snapshot are older than those of the other
- *   nodes. This tells the node that it must be refilled before it answers (shared/store/replication/moves). In Raft it
+ *   nodes. This tells the node that it must be refilled before it answers (shared/store/replication/rebalance). In Raft it
  *   becomes a new member.
  *
  * With the snapshot of another node, only the data is used, and not the identity: rows of the module `node`, and hints,

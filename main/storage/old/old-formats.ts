@@ -11,7 +11,7 @@ import { isVectorClock, type VectorClock } from "../../../shared/clock/vector-cl
 import { asKey, asNodeId, type TimeMs } from "../../../shared/ids.ts";
 import type { Claim } from "../../../shared/store/membership/types.ts";
 import type { DurableRecord } from "../../../shared/store/replica/types.ts";
-import type { TopologyRecord } from "../../../shared/store/replication/moves/records.ts";
+import type { TopologyRecord } from "../../../shared/store/replication/rebalance/records.ts";
 import type { LogEntry } from "../../../shared/store/replication/types.ts";
 import { parseOld, type StoredState, unpackState } from "./states.ts";
 

@@ -1,7 +1,7 @@
 /** The places and the order of the lanes. */
 import { type Lanes, noAnnotations } from "../../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
-import { lettersWide } from "../../../shared/text/told-apart.ts";
+import { lettersWide } from "../../../shared/text/abbreviate.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
 import { areApart } from "../../../shared/trace/sides.ts";
 import { type Group, groupOf } from "./lanes.ts";

@@ -1,7 +1,7 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
 import { isOrderly } from "../../../shared/trace/processes.ts";
 import { nodeTone } from "../../../shared/pictures/story/tones.ts";
-import { toldApart } from "../../../shared/text/told-apart.ts";
+import { toldApart } from "../../../shared/text/abbreviate.ts";
 import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
 import { sideOf } from "../../../shared/trace/sides.ts";
 import { laneName } from "../../../shared/trace/sketched.ts";

@@ -9,7 +9,7 @@ import type { Measure } from "../../../shared/pictures/story/picture/shapes.ts";
 import { type Focus, plotOf } from "../../../shared/pictures/story/picture/sheet.ts";
 import { type Room, type Sight, sightOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
-import { lettersWide } from "../../../shared/text/told-apart.ts";
+import { lettersWide } from "../../../shared/text/abbreviate.ts";
 import type { Size } from "../../base/ui/use-size.ts";
 import { arranged, groupOf } from "../lanes/lanes.ts";
 

@@ -17,7 +17,7 @@ import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { Clocks } from "./clocks.ts";
 import { Delivered } from "./delivered.ts";
-import { type Broadcasted, Held } from "./held.ts";
+import { type Broadcasted, Held } from "./hold-back-queue.ts";
 import type { Act, ActAnswer, BroadcastEventName, BroadcastMessage, BroadcastState, Stamp } from "./types.ts";
 
 /** Most characters of a text. */

@@ -20,7 +20,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import { Awareness } from "./awareness.ts";
 import { Beliefs } from "./beliefs.ts";
 import { incarnationMax, isActive, isIncarnation } from "./claims.ts";
-import { Exchanges } from "./exchange.ts";
+import { Exchanges } from "./push-pull.ts";
 import { MemberTable } from "./members.ts";
 import { Prober } from "./probe.ts";
 import type { Random } from "../../random.ts";

@@ -5,7 +5,7 @@
 import type { Claim } from "../membership/types.ts";
 import { isTracedWhole, tracedValue } from "../replication/traced-value.ts";
 import type { About, OperationOutcome } from "../replication/types.ts";
-import type { TopologyRecord } from "../replication/moves/records.ts";
+import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { Detail } from "../../trace/event.ts";
 import { valuesShown } from "../replication/shown.ts";
 import { aboutStrongMessage, strongMessageDetail } from "../strong/describe.ts";

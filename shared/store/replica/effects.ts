@@ -6,7 +6,7 @@ import type { BroadcastEffects } from "../broadcast/broadcast.ts";
 import type { RarePaths } from "../../buggify.ts";
 import type { NodeId } from "../../ids.ts";
 import type { Destination, MembershipEffects } from "../membership/types.ts";
-import { hasData, isCounted } from "../replication/moves/records.ts";
+import { hasData, isCounted } from "../replication/rebalance/records.ts";
 import type { ReplicationEffects } from "../replication/types.ts";
 import { cutOf } from "../cluster-snapshots/cut.ts";
 import type { CutterEffects } from "../cluster-snapshots/cutter.ts";

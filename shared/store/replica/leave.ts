@@ -11,9 +11,9 @@
  *   and its keys for the next start. A node without keys also stops like this instead of failing.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { internal } from "../replication/moves/progress.ts";
-import { hasData, isCounted, type TopologyRecord } from "../replication/moves/records.ts";
-import { aboutTopology } from "../replication/moves/spread.ts";
+import { internal } from "../replication/rebalance/progress.ts";
+import { hasData, isCounted, type TopologyRecord } from "../replication/rebalance/records.ts";
+import { aboutTopology } from "../replication/rebalance/topology-broadcast.ts";
 import type { TopologyMessage } from "../replication/messages.ts";
 import type { ReplicationEffects } from "../replication/types.ts";
 import { neededVotes } from "../strong/needed-votes.ts";

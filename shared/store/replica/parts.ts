@@ -15,21 +15,21 @@ import { Membership } from "../membership/membership.ts";
 import { AntiEntropy } from "../replication/anti-entropy.ts";
 import { Coordinator } from "../replication/coordinator.ts";
 import { Handover } from "../replication/handover.ts";
-import { HintKeeper } from "../replication/hints.ts";
-import { FormerMembers } from "../replication/housekeeping/former-members.ts";
-import { Housekeeping } from "../replication/housekeeping.ts";
+import { HintKeeper } from "../replication/hinted-handoff.ts";
+import { FormerMembers } from "../replication/purge/former-members.ts";
+import { Housekeeping } from "../replication/purge.ts";
 import { KeyStore } from "../replication/key-store.ts";
 import { Memory } from "../replication/memory.ts";
-import { Missed } from "../replication/moves/missed.ts";
-import { Moves } from "../replication/moves/moves.ts";
-import { Placements } from "../replication/moves/placements.ts";
-import { Seeds } from "../replication/moves/seeds.ts";
-import { SetAside } from "../replication/moves/set-aside.ts";
-import { Records } from "../replication/moves/records.ts";
+import { Missed } from "../replication/rebalance/missed-purges.ts";
+import { Moves } from "../replication/rebalance/rebalancer.ts";
+import { Placements } from "../replication/rebalance/placements.ts";
+import { Seeds } from "../replication/rebalance/seeds.ts";
+import { SetAside } from "../replication/rebalance/quarantine.ts";
+import { Records } from "../replication/rebalance/records.ts";
 import { OperationLog } from "../replication/operation-log.ts";
 import { problemOf } from "../replication/quorum.ts";
 import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
-import { Writer } from "../replication/writer.ts";
+import { Writer } from "../replication/actor.ts";
 import type {
   ClusterView,
   ReplicationConfig,

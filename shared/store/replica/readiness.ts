@@ -10,7 +10,7 @@
  */
 import type { NodeId } from "../../ids.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
-import { isCounted } from "../replication/moves/records.ts";
+import { isCounted } from "../replication/rebalance/records.ts";
 import { isInReach } from "../replication/reach.ts";
 import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
 import type { StrongStore } from "../strong/store.ts";

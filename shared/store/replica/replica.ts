@@ -26,10 +26,10 @@ import type {
   Rumour,
 } from "../membership/types.ts";
 import type { KeyRanges } from "../replication/anti-entropy/ranges.ts";
-import type { HintProgress } from "../replication/hints.ts";
+import type { HintProgress } from "../replication/hinted-handoff.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
-import type { TopologyView } from "../replication/moves/progress.ts";
-import { isCounted } from "../replication/moves/records.ts";
+import type { TopologyView } from "../replication/rebalance/progress.ts";
+import { isCounted } from "../replication/rebalance/records.ts";
 import type { Hint, OperationLogItem, ReplicationEffects } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";

@@ -9,9 +9,9 @@
 import type { NodeId } from "../../ids.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { Claim, Destination, Member } from "../membership/types.ts";
-import type { Moves } from "../replication/moves/moves.ts";
-import type { Placements } from "../replication/moves/placements.ts";
-import type { Records } from "../replication/moves/records.ts";
+import type { Moves } from "../replication/rebalance/rebalancer.ts";
+import type { Placements } from "../replication/rebalance/placements.ts";
+import type { Records } from "../replication/rebalance/records.ts";
 import type { ClusterView } from "../replication/types.ts";
 
 export class Topology {

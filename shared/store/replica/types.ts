@@ -32,10 +32,10 @@ import type {
   ReplicationConfig,
   ReplicationRecord,
 } from "../replication/types.ts";
-import type { ForgottenKey } from "../replication/forgotten.ts";
+import type { ForgottenKey } from "../replication/purged-tombstones.ts";
 import type { MemoryLevel } from "../replication/memory.ts";
-import type { MissedState } from "../replication/moves/missed.ts";
-import type { TopologyRecord } from "../replication/moves/records.ts";
+import type { MissedState } from "../replication/rebalance/missed-purges.ts";
+import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
 import type { Module } from "../../node/tables/module.ts";

@@ -17,7 +17,7 @@ import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import { Copies } from "./copies.ts";
 import { EarlyRequests } from "./early-requests.ts";
 import { Forwarder } from "./forwarder.ts";
-import type { HintKeeper } from "./hints.ts";
+import type { HintKeeper } from "./hinted-handoff.ts";
 import type { KeyStore } from "./key-store.ts";
 import { errorToSend, type Memory, outcomeReceived } from "./memory.ts";
 import type { CoordinationMessage, ReplicationMessage } from "./messages.ts";
@@ -41,7 +41,7 @@ import type {
 } from "./types.ts";
 import { WritePath } from "./write-path.ts";
 import { basedOn, contextOutOfReach, isKnownHere, mayLoseToItsContext, mustBeKnown } from "./writing.ts";
-import type { Writer } from "./writer.ts";
+import type { Writer } from "./actor.ts";
 
 export interface CoordinatorOptions {
   readonly node: NodeId;

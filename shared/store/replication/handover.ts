@@ -16,8 +16,8 @@
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { takeBatch } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
-import type { Placements, Rings } from "./moves/placements.ts";
-import { hasData, isCollecting, isTakenOut, type Records, type TopologyRecord } from "./moves/records.ts";
+import type { Placements, Rings } from "./rebalance/placements.ts";
+import { hasData, isCollecting, isTakenOut, type Records, type TopologyRecord } from "./rebalance/records.ts";
 import { isInReach } from "./reach.ts";
 import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 import type { ReplicationMessage } from "./messages.ts";

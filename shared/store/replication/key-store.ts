@@ -13,7 +13,7 @@ import { absentKey, formatDot, gainedVersions, type KeyState, type Version } fro
 import { above, compareTimes, HybridClock, type Stamp, stampOf } from "../../clock/hybrid.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
-import { Forgotten, type ForgottenKey } from "./forgotten.ts";
+import { Forgotten, type ForgottenKey } from "./purged-tombstones.ts";
 import type { ConflictStrategy } from "./settings.ts";
 import type { Behaviour } from "./strategies/behaviour.ts";
 import { behaviourOf, keepsSiblings, Strategies } from "./strategies/behaviours.ts";

@@ -5,9 +5,9 @@ import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { Member } from "../membership/types.ts";
 import type { Ring } from "../ring/ring.ts";
-import type { ForgottenKey } from "./forgotten.ts";
-import type { MissedState } from "./moves/missed.ts";
-import type { TopologyRecord } from "./moves/records.ts";
+import type { ForgottenKey } from "./purged-tombstones.ts";
+import type { MissedState } from "./rebalance/missed-purges.ts";
+import type { TopologyRecord } from "./rebalance/records.ts";
 import type { ReplicationMessage } from "./messages.ts";
 import type { ReplicationSettings } from "./settings.ts";
 

@@ -11,7 +11,7 @@ import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { isOfKey, tracedEntry, tracedKeys, tracedLog, tracedMembers } from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";
-import { LeaderDesk } from "./leader-desk.ts";
+import { LeaderDesk } from "./leader-requests.ts";
 import { type Chunk, Machine, mutationOfRow } from "./machine.ts";
 import { type Command, failure, isRead, sizeOf } from "./operations.ts";
 import { Requests } from "./requests.ts";

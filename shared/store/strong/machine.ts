@@ -18,7 +18,7 @@ import { errorOf, moduleNamed, Runtime } from "../tables/runtime.ts";
 import type { Tables } from "../../node/tables/tables.ts";
 import type { Mutation, Row } from "../../node/tables/types.ts";
 import { type Effect, readKey, transact, writeKey } from "./keys.ts";
-import { digestOf, namedKinds, nameTaken, requestName } from "./named-writes.ts";
+import { digestOf, namedKinds, nameTaken, requestName } from "./idempotency.ts";
 import {
   type Command,
   inBatches,

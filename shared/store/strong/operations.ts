@@ -94,7 +94,7 @@ export interface Proposal {
 /** A write in the log. `age` is how long the group has had leaders: a time that no wall clock can disturb. */
 export interface Command extends Proposal {
   readonly age: TimeMs;
-  /** The leader has refused the client's write, and `write` changes nothing (see ./named-writes). */
+  /** The leader has refused the client's write, and `write` changes nothing (see ./idempotency). */
   readonly isNameTaken?: true;
 }
 

@@ -12,7 +12,7 @@ import type { Raft } from "../raft/raft.ts";
 import type { MemberId } from "../raft/types.ts";
 import type { RequestId, TimeMs } from "../../ids.ts";
 import { nodeOfMember } from "./charter.ts";
-import type { LeaderDesk } from "./leader-desk.ts";
+import type { LeaderDesk } from "./leader-requests.ts";
 import type { Chunk } from "./machine.ts";
 import {
   type Command,
@@ -27,7 +27,7 @@ import {
   type Read,
   type Write,
 } from "./operations.ts";
-import { isCarriedOut } from "./orders.ts";
+import { isCarriedOut } from "./admin-commands.ts";
 import type { ForwardMessage, StrongEffects, Ticket } from "./types.ts";
 
 export interface RequestsOptions {

@@ -2,7 +2,7 @@
  * The strong store of one node: its member, the charter, and one ./group for each key range.
  *
  * It costs nothing until it is needed: a cluster without strong settings founds its groups at the first strong request
- * (./founding). From then on, every node is a member of every group, and the leaders keep it so (./placement).
+ * (./bootstrap). From then on, every node is a member of every group, and the leaders keep it so (./placement).
  *
  * When a majority of disks is lost for good, Raft cannot go on, and nothing here decides otherwise. An operator can
  * `recover` (./recovery), which makes the next charter.
@@ -27,11 +27,11 @@ import {
   succeeds,
 } from "./charter.ts";
 import { copyOf } from "./copy.ts";
-import { Founding } from "./founding.ts";
+import { Founding } from "./bootstrap.ts";
 import { emptyBase, firstRows } from "./group-disk.ts";
 import { Group } from "./group.ts";
 import { Leaderless } from "./leaderless.ts";
-import { Lives } from "./lives.ts";
+import { Lives } from "./restart-counter.ts";
 import { placeOf } from "./machine.ts";
 import { failure, isOrder, keysOf, operationSizeMax, type Outcome, sizeOf } from "./operations.ts";
 import { isVoteMoving, nextConfiguration } from "./placement.ts";

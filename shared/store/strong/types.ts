@@ -2,7 +2,7 @@
 import type { RarePaths } from "../../buggify.ts";
 import type { MemberId, RaftMessage } from "../raft/types.ts";
 import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
-import type { Seeds } from "../replication/moves/seeds.ts";
+import type { Seeds } from "../replication/rebalance/seeds.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
@@ -43,7 +43,7 @@ type GroupMessage = GroupBody & {
   readonly to: MemberId;
 };
 
-/** One start of a member (./lives). */
+/** One start of a member (./restart-counter). */
 export interface Start {
   readonly member: MemberId;
   readonly restarts: number;

@@ -3,7 +3,7 @@
  * Used for scenarios, cluster files, and settings in flags or commands.
  */
 import type { z } from "zod";
-import { meant } from "../meant.ts";
+import { meant } from "../spelling.ts";
 import { suggestion } from "../names.ts";
 import { listed } from "../listed.ts";
 import { type Path, placeOf, type Problem, subjectOf } from "./problem.ts";

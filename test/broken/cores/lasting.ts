@@ -7,7 +7,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that has forgotten writes under a new name",
     edits: [
       {
-        file: "shared/store/replication/writer.ts",
+        file: "shared/store/replication/actor.ts",
         find: "if (this.#isNew) return;",
         put: "if (name !== node) return;",
       },
@@ -20,7 +20,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "an empty node of an existing cluster takes a new name before it serves without that cluster",
     edits: [
       {
-        file: "shared/store/replication/moves/bootstrap.ts",
+        file: "shared/store/replication/rebalance/bootstrap.ts",
         find: "this.#options.writer.forgot(fx);",
         put: "",
       },
@@ -33,7 +33,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a later name may be longer than a node id",
     edits: [
       {
-        file: "shared/store/replication/writer.ts",
+        file: "shared/store/replication/actor.ts",
         find: "if (this.#isNew) return;",
         put: "if (this.#isNew || name.length > 63) return;",
       },
@@ -44,14 +44,16 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "copies-are-renamed",
     rule: "only the writes of this life are repeated under a new name",
-    edits: [{ file: "shared/store/replication/writer.ts", find: "this.#isNew || isOwnWrite", put: "true" }],
+    edits: [{ file: "shared/store/replication/actor.ts", find: "this.#isNew || isOwnWrite", put: "true" }],
     scenario: "meets-its-own-write",
     within: 5,
   },
   {
     name: "empty-nodes-found-anew",
     rule: "empty nodes of an existing cluster wait for their seeds",
-    edits: [{ file: "shared/store/replication/moves/bootstrap.ts", find: " || this.#awaitsSeeds", put: "" }],
+    edits: [
+      { file: "shared/store/replication/rebalance/bootstrap.ts", find: " || this.#awaitsSeeds", put: "" },
+    ],
     scenario: "empty-nodes-among-themselves",
     within: 5,
   },
@@ -60,11 +62,11 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "no Raft groups are founded while a seed is silent",
     edits: [
       {
-        file: "shared/store/strong/founding.ts",
+        file: "shared/store/strong/bootstrap.ts",
         find: " || fx.seeds.silent.length > 0) return null;",
         put: ") return null;",
       },
-      { file: "shared/store/strong/founding.ts", find: "silentSeeds !== undefined", put: "false" },
+      { file: "shared/store/strong/bootstrap.ts", find: "silentSeeds !== undefined", put: "false" },
     ],
     scenario: "raft-two-empty-nodes-of-five",
     within: 3,
@@ -92,7 +94,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "who was taken out owes nothing",
     edits: [
       {
-        file: "shared/store/replication/moves/needs.ts",
+        file: "shared/store/replication/rebalance/required-owners.ts",
         find: "return other === undefined || !isTakenOut(other);",
         put: "return true;",
       },
@@ -119,7 +121,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a deleted key is not forgotten before the names of its requests may be",
     edits: [
       {
-        file: "shared/store/replication/housekeeping/candidates.ts",
+        file: "shared/store/replication/purge/candidates.ts",
         find: "Math.max(this.#lifetime, marksAge)",
         put: "this.#lifetime",
       },
@@ -184,12 +186,12 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "what was set aside is dropped only after others have given back what counts",
     edits: [
       {
-        file: "shared/store/replication/moves/bootstrap.ts",
+        file: "shared/store/replication/rebalance/bootstrap.ts",
         find: 'aside.bringBack(fx);\n    fx.rare.reached("a cluster that comes back");',
         put: "aside.drop(fx);",
       },
       {
-        file: "shared/store/replication/moves/moves.ts",
+        file: "shared/store/replication/rebalance/rebalancer.ts",
         find: "else aside.bringBack(fx);",
         put: "else aside.drop(fx);",
       },
@@ -202,7 +204,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "an owner that reported during its own rebuild reports again when it has all keys",
     edits: [
       {
-        file: "shared/store/replication/moves/driver.ts",
+        file: "shared/store/replication/rebalance/driver.ts",
         find: "sender === undefined || hasData(sender)",
         put: "sender !== null",
       },
@@ -222,7 +224,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "the answer to an early report does not stand for the second one",
     edits: [
       {
-        file: "shared/store/replication/moves/handover-reports.ts",
+        file: "shared/store/replication/rebalance/handover-reports.ts",
         find: " && epoch >= word.epoch",
         put: "",
       },
@@ -235,7 +237,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node announces its leave only after it has exchanged records with another",
     edits: [
       {
-        file: "shared/store/replication/moves/moves.ts",
+        file: "shared/store/replication/rebalance/rebalancer.ts",
         find: "if (isCounted(own) && !this.#hasExchanged) return;",
         put: "",
       },
@@ -248,7 +250,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node whose record has lost a tie gets the one that counts",
     edits: [
       {
-        file: "shared/store/replication/moves/moves.ts",
+        file: "shared/store/replication/rebalance/rebalancer.ts",
         find: "records.winsTie(message.records)",
         put: "false",
       },
@@ -260,7 +262,11 @@ export const lastingCores: readonly BrokenCore[] = [
     name: "old-keys-taken",
     rule: "nobody takes keys from a node that has left and missed a deletion",
     edits: [
-      { file: "shared/store/replication/moves/missed.ts", find: "!kindsWithKeys.has(kind)", put: "true" },
+      {
+        file: "shared/store/replication/rebalance/missed-purges.ts",
+        find: "!kindsWithKeys.has(kind)",
+        put: "true",
+      },
     ],
     scenario: "returns-in-the-middle-of-a-move",
     within: 5,
@@ -270,7 +276,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "those who stay note of whom something was forgotten without a word",
     edits: [
       {
-        file: "shared/store/replication/moves/missed.ts",
+        file: "shared/store/replication/rebalance/missed-purges.ts",
         find: '#records.all.filter(({ phase }) => phase === "left")',
         put: "#records.all.slice(this.#records.all.length)",
       },
@@ -309,7 +315,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that was not refilled answers no reads while it leaves",
     edits: [
       {
-        file: "shared/store/replication/moves/placements.ts",
+        file: "shared/store/replication/rebalance/placements.ts",
         find: 'record.phase === "rebuilding" || isTakenOut(record)',
         put: 'record.phase === "rebuilding"',
       },
@@ -364,7 +370,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a rebuild waits for the writes that other rebuilt nodes have acknowledged",
     edits: [
       {
-        file: "shared/store/replication/moves/needs.ts",
+        file: "shared/store/replication/rebalance/required-owners.ts",
         find: "all.filter(mayAnswer)",
         put: "all.filter(mayAnswer).filter(isWhole)",
       },
@@ -377,7 +383,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "old data is taken back only when no node has current data",
     edits: [
       {
-        file: "shared/store/replication/moves/bootstrap.ts",
+        file: "shared/store/replication/rebalance/bootstrap.ts",
         find: 'own.holds === "old" && records.all.some(canRefill)',
         put: "false",
       },
@@ -388,16 +394,16 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "return-ends-the-leave",
     rule: "the successors of a node that returns get every write until it is rebuilt",
-    edits: [{ file: "shared/store/replication/moves/placements.ts", find: " || mayLeave(record)", put: "" }],
+    edits: [
+      { file: "shared/store/replication/rebalance/placements.ts", find: " || mayLeave(record)", put: "" },
+    ],
     scenario: "back-while-taken-out",
     within: 3,
   },
   {
     name: "last-one-forgets",
     rule: "nothing is forgotten by so few nodes that the others may go on without them",
-    edits: [
-      { file: "shared/store/replication/housekeeping.ts", find: " && missed.wouldBeHeard(config)", put: "" },
-    ],
+    edits: [{ file: "shared/store/replication/purge.ts", find: " && missed.wouldBeHeard(config)", put: "" }],
     scenario: "last-one-runs-alone",
     within: 3,
   },

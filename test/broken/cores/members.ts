@@ -65,7 +65,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "two halves that took each other for dead meet again",
     edits: [
       {
-        file: "shared/store/membership/exchange.ts",
+        file: "shared/store/membership/push-pull.ts",
         find: "if (this.#beliefs.table.dead === 0) this.#reconnectAt = Infinity;",
         put: "if (this.#beliefs.table.dead >= 0) this.#reconnectAt = Infinity;",
       },
@@ -78,7 +78,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a broadcast is not delivered before what it depends on",
     edits: [
       {
-        file: "shared/store/broadcast/held.ts",
+        file: "shared/store/broadcast/hold-back-queue.ts",
         find: "if (this.#isWaiting(message)) continue;",
         put: 'if (message.order !== "causal" && this.#isWaiting(message)) continue;',
       },

@@ -228,7 +228,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "the leader refuses another kind of write under a known name",
     edits: [
       {
-        file: "shared/store/strong/leader-desk.ts",
+        file: "shared/store/strong/leader-requests.ts",
         find: "machine().isNameOfOtherKind(command)",
         put: "false",
       },

@@ -111,7 +111,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is as durable as data",
     edits: [
       {
-        file: "shared/store/replication/hints.ts",
+        file: "shared/store/replication/hinted-handoff.ts",
         find: "restored.toSorted((a, b) => a.expires - b.expires)",
         put: "restored.slice(restored.length)",
       },
@@ -124,7 +124,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is kept until its owner has acknowledged it",
     edits: [
       {
-        file: "shared/store/replication/hints.ts",
+        file: "shared/store/replication/hinted-handoff.ts",
         find: "queue.batch = { number, to, hints, retryAt };",
         put: "for (const { key } of hints) this.#forget(fx, target, queue, key);",
       },
@@ -137,7 +137,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "while the ring moves, its owners-to-be get every write",
     edits: [
       {
-        file: "shared/store/replication/moves/placements.ts",
+        file: "shared/store/replication/rebalance/placements.ts",
         find: "this.#others = moving.map((record) => toggled(this.#ring, record));",
         put: "this.#others = [];",
       },
@@ -150,7 +150,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who joins counts when the owners have brought all they hold",
     edits: [
       {
-        file: "shared/store/replication/moves/driver.ts",
+        file: "shared/store/replication/rebalance/driver.ts",
         find: "const isReady = missing.length === 0 ||",
         put: 'const isReady = phase === "joining" || missing.length === 0 ||',
       },

@@ -38,12 +38,12 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a tombstone is forgotten when every member agrees, those who are away included",
     edits: [
       {
-        file: "shared/store/replication/housekeeping.ts",
+        file: "shared/store/replication/purge.ts",
         find: "if (waitingFor.size > 0 && items.length > 0) return;",
         put: "",
       },
       {
-        file: "shared/store/replication/housekeeping.ts",
+        file: "shared/store/replication/purge.ts",
         find: 'view.ring.nodes.every((member) => member === node || view.status(member) === "alive");',
         put: "view.ring.nodes.includes(node);",
       },

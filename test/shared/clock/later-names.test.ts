@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { isContext, type KeyState, laterName, nodeOf } from "../../../shared/clock/dotted.ts";
 import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { departedIn } from "../../../shared/store/replication/housekeeping/departed.ts";
+import { departedIn } from "../../../shared/store/replication/purge/departed.ts";
 import { isSession, sessionAllows } from "../../../shared/store/replication/session.ts";
 
 const longest = asNodeId("x".repeat(63));

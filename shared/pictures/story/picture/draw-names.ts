@@ -1,5 +1,5 @@
 /** Draws the names of a story's lanes and clients. */
-import { toldApart } from "../../../text/told-apart.ts";
+import { toldApart } from "../../../text/abbreviate.ts";
 import type { Row } from "./rows.ts";
 import type { Font, Shape } from "./shapes.ts";
 import { clientFont, type Frame, laneFont, type Sheet } from "./sheet.ts";

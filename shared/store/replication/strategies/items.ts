@@ -3,7 +3,7 @@ import type { Version } from "../../../clock/dotted.ts";
 import { emptyClock } from "../../../clock/vector-clock.ts";
 import type { Behaviour, Refusal } from "./behaviour.ts";
 import { merged } from "./merged.ts";
-import { againIn, countedOnce, withCopies } from "./again.ts";
+import { againIn, countedOnce, withCopies } from "./duplicates.ts";
 import { type Facts, factsOf, type Item, itemsMax, itemsSeen, joined, withDeparted } from "./observed.ts";
 
 /** The changes that a client made to the items that it had read. */

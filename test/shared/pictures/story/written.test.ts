@@ -1,7 +1,7 @@
 /** The pictures, sentences and axis of imported sessions. */
 import { expect, it } from "vitest";
 import type { Span } from "../../../../shared/formats/import/spans/span.ts";
-import { toldApart } from "../../../../shared/text/told-apart.ts";
+import { toldApart } from "../../../../shared/text/abbreviate.ts";
 import { firstTrace } from "../../../../shared/trace/highlights.ts";
 import { queryOf, termsOf } from "../../../../shared/trace/query.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";

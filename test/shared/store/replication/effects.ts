@@ -11,7 +11,7 @@ import {
 } from "../../../../shared/ids.ts";
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import { Coordinator } from "../../../../shared/store/replication/coordinator.ts";
-import { HintKeeper } from "../../../../shared/store/replication/hints.ts";
+import { HintKeeper } from "../../../../shared/store/replication/hinted-handoff.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
 import { Memory } from "../../../../shared/store/replication/memory.ts";
 import { OperationLog } from "../../../../shared/store/replication/operation-log.ts";

@@ -3,12 +3,12 @@ import { absentKey, write } from "../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type Key, type NodeId } from "../../../../shared/ids.ts";
 import { Handover, handoverKeysMax } from "../../../../shared/store/replication/handover.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
-import { Placements } from "../../../../shared/store/replication/moves/placements.ts";
+import { Placements } from "../../../../shared/store/replication/rebalance/placements.ts";
 import {
   type Phase,
   Records,
   type TopologyRecord,
-} from "../../../../shared/store/replication/moves/records.ts";
+} from "../../../../shared/store/replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../../../../shared/store/replication/messages.ts";
 import { replicationDefaults } from "../../../../shared/store/replication/settings.ts";
 import type { ClusterView } from "../../../../shared/store/replication/types.ts";

@@ -2,10 +2,10 @@
 import { type KeyState, write } from "../../../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import type { Key, NodeId } from "../../../../shared/ids.ts";
-import { Housekeeping } from "../../../../shared/store/replication/housekeeping.ts";
+import { Housekeeping } from "../../../../shared/store/replication/purge.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
-import { Missed } from "../../../../shared/store/replication/moves/missed.ts";
-import { Records } from "../../../../shared/store/replication/moves/records.ts";
+import { Missed } from "../../../../shared/store/replication/rebalance/missed-purges.ts";
+import { Records } from "../../../../shared/store/replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../../../../shared/store/replication/messages.ts";
 import { replicationDefaults } from "../../../../shared/store/replication/settings.ts";
 import type { ClusterView } from "../../../../shared/store/replication/types.ts";

@@ -3,7 +3,7 @@ import { marksAge } from "../../../../shared/clock/dotted.ts";
 import { asRequestId } from "../../../../shared/ids.ts";
 import { builtInModules } from "../../../../shared/store/tables/modules.ts";
 import { Machine, mutationOfRow } from "../../../../shared/store/strong/machine.ts";
-import { refused } from "../../../../shared/store/strong/named-writes.ts";
+import { refused } from "../../../../shared/store/strong/idempotency.ts";
 import type { Command, Step, Write } from "../../../../shared/store/strong/operations.ts";
 
 function scene(machine = new Machine(builtInModules, [], 0)) {

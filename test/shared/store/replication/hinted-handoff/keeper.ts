@@ -1,7 +1,7 @@
 /** A node that keeps hints, written down, for tests without a replica around it. */
 import { absentKey, type KeyState, write } from "../../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type NodeId } from "../../../../../shared/ids.ts";
-import { HintKeeper } from "../../../../../shared/store/replication/hints.ts";
+import { HintKeeper } from "../../../../../shared/store/replication/hinted-handoff.ts";
 import { KeyStore } from "../../../../../shared/store/replication/key-store.ts";
 import {
   replicationDefaults,

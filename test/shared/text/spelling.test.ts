@@ -6,7 +6,7 @@ import { liveDiskFaultSchema, storageSettingsSchema } from "../../../shared/cont
 import { membershipSchema } from "../../../shared/store/membership/settings.ts";
 import { settingsSchema } from "../../../shared/store/replication/settings.ts";
 import { scenarioSchema } from "../../../shared/scenario/schema.ts";
-import { meant } from "../../../shared/text/meant.ts";
+import { meant } from "../../../shared/text/spelling.ts";
 
 const schemas = {
   scenario: scenarioSchema,

@@ -65,7 +65,7 @@ export class Missed {
 
   /**
    * Whether a note would reach the nodes that were ended in peace. When they come back, they may go on without fewer
-   * than min(R, W) others (see ./needs). So few nodes must not forget anything.
+   * than min(R, W) others (see ./required-owners). So few nodes must not forget anything.
    */
   wouldBeHeard({ r, w }: Quorum): boolean {
     const { all } = this.#records;

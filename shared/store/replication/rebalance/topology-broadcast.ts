@@ -10,7 +10,7 @@
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { About, ReplicationEffects } from "../types.ts";
-import type { Missed } from "./missed.ts";
+import type { Missed } from "./missed-purges.ts";
 import type { Records } from "./records.ts";
 
 /** The trace lists these messages as membership, because they say who is there and do not follow from a request. */

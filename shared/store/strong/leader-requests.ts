@@ -3,9 +3,9 @@ import type { Raft } from "../raft/raft.ts";
 import type { MemberId } from "../raft/types.ts";
 import type { TimeMs } from "../../ids.ts";
 import type { Chunk, Machine } from "./machine.ts";
-import { refused } from "./named-writes.ts";
+import { refused } from "./idempotency.ts";
 import { type Command, inBatches, operationSizeMax, type Order, type Proposal } from "./operations.ts";
-import { obey } from "./orders.ts";
+import { obey } from "./admin-commands.ts";
 import type { ForwardMessage, StrongEffects } from "./types.ts";
 
 export interface DeskOptions {

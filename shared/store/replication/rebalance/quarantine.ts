@@ -3,7 +3,7 @@
  * whether the data is still needed.
  *
  * A deletion is forgotten when its tombstone is old enough and all members agree (see housekeeping). A node that was
- * taken out, or that left, is not asked. If nothing was forgotten without it (./missed), its data is merged when it
+ * taken out, or that left, is not asked. If nothing was forgotten without it (./missed-purges), its data is merged when it
  * comes back, because it may hold an acknowledged write that the others lack, for example when a whole cluster was
  * stopped node by node. Otherwise it may hold keys that all others have deleted and forgotten, and a merge would bring
  * them back. So it joins as if it held nothing: the data on its disk is set aside, and is neither read nor sent. When
@@ -18,7 +18,7 @@
  */
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../../ids.ts";
-import type { HintKeeper } from "../hints.ts";
+import type { HintKeeper } from "../hinted-handoff.ts";
 import type { KeyStore } from "../key-store.ts";
 import type { ReplicationEffects } from "../types.ts";
 import { internal } from "./progress.ts";

@@ -18,7 +18,7 @@ import type { ReplicationEffects } from "../types.ts";
 import type { MovesOptions } from "./options.ts";
 import { canRefill, hasData, isCounted, isReturning, type TopologyRecord } from "./records.ts";
 import { itsSeeds, seedAdvice } from "./seeds.ts";
-import type { Spread } from "./spread.ts";
+import type { Spread } from "./topology-broadcast.ts";
 import type { Transition } from "./transitions.ts";
 
 /** How long a node looks for others before it serves alone. */

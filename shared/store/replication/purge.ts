@@ -45,11 +45,11 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import type { KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { digestBytes, digestOf } from "../merkle/digest.ts";
-import { Candidates, type Chore } from "./housekeeping/candidates.ts";
-import { catchUp, caughtUp } from "./housekeeping/catch-up.ts";
-import { departedIn, withoutDeparted } from "./housekeeping/departed.ts";
+import { Candidates, type Chore } from "./purge/candidates.ts";
+import { catchUp, caughtUp } from "./purge/catch-up.ts";
+import { departedIn, withoutDeparted } from "./purge/departed.ts";
 import type { KeyStore } from "./key-store.ts";
-import type { Missed } from "./moves/missed.ts";
+import type { Missed } from "./rebalance/missed-purges.ts";
 import type { HousekeepingMessage, KeyDigest, ReplicationMessage } from "./messages.ts";
 import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
-import { Writer } from "../../../../shared/store/replication/writer.ts";
+import { Writer } from "../../../../shared/store/replication/actor.ts";
 import { writeVersion } from "../../../../shared/store/replication/writing.ts";
 import { Effects, request } from "./effects.ts";
 

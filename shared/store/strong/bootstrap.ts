@@ -11,7 +11,7 @@
  */
 import type { MemberId } from "../raft/types.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { itsSeeds, seedAdvice } from "../replication/moves/seeds.ts";
+import { itsSeeds, seedAdvice } from "../replication/rebalance/seeds.ts";
 import type { StrongSettings } from "../replication/strong-settings.ts";
 import { listed } from "../../text/listed.ts";
 import { type FoundedGroup, preferenceOf } from "./charter.ts";

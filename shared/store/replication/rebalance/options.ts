@@ -3,12 +3,12 @@ import type { NodeId } from "../../../ids.ts";
 import type { Handover } from "../handover.ts";
 import type { KeyStore } from "../key-store.ts";
 import type { ClusterView, ReplicationConfig } from "../types.ts";
-import type { Writer } from "../writer.ts";
-import type { Missed } from "./missed.ts";
+import type { Writer } from "../actor.ts";
+import type { Missed } from "./missed-purges.ts";
 import type { Placements } from "./placements.ts";
 import type { Records } from "./records.ts";
 import type { Seeds } from "./seeds.ts";
-import type { SetAside } from "./set-aside.ts";
+import type { SetAside } from "./quarantine.ts";
 
 export interface MovesOptions {
   readonly node: NodeId;

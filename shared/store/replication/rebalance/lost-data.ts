@@ -4,9 +4,9 @@
  * The signs of a loss are damage that the start has found, and others that know more of this node than its disk does: a
  * newer record, another disk, or a later incarnation. The node then keeps its place, because otherwise others would
  * take it over without data. But it answers no reads until the other owners have refilled it (`rebuilding`), because it
- * does not know which of its keys are missing. It also writes under a new name (../writer).
+ * does not know which of its keys are missing. It also writes under a new name (../actor).
  *
- * A node that was absent while deletions were forgotten joins as if it held nothing: see ./set-aside and ./missed.
+ * A node that was absent while deletions were forgotten joins as if it held nothing: see ./quarantine and ./missed-purges.
  */
 import type { ReplicationEffects } from "../types.ts";
 import type { MovesOptions } from "./options.ts";

@@ -1,15 +1,18 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asKey, asNodeId, type NodeId } from "../../../../../shared/ids.ts";
-import { agreementOf, ownersBefore } from "../../../../../shared/store/replication/moves/needs.ts";
-import { Placements } from "../../../../../shared/store/replication/moves/placements.ts";
+import {
+  agreementOf,
+  ownersBefore,
+} from "../../../../../shared/store/replication/rebalance/required-owners.ts";
+import { Placements } from "../../../../../shared/store/replication/rebalance/placements.ts";
 import {
   isCounted,
   type Phase,
   phases,
   Records,
   type TopologyRecord,
-} from "../../../../../shared/store/replication/moves/records.ts";
+} from "../../../../../shared/store/replication/rebalance/records.ts";
 import { Ring } from "../../../../../shared/store/ring/ring.ts";
 
 const names = ["a", "b", "c", "d", "e", "f"].map(asNodeId);

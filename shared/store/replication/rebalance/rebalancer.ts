@@ -6,8 +6,8 @@
  * may count the new node (`entering`). When enough owners have heard of that, the owner that it replaces is not needed
  * any more (`serving`). Leaving works in the same way, mirrored: the new owners get the writes and the keys
  * (`leaving`), then they count (`exiting`), and the node is gone when enough owners have heard of that (`left`). What
- * "enough" means is explained in ./needs, why every read meets every acknowledged write in ./placements, and how nodes
- * tell each other in ./spread.
+ * "enough" means is explained in ./required-owners, why every read meets every acknowledged write in ./placements, and how nodes
+ * tell each other in ./topology-broadcast.
  *
  * - If a node was taken out by an operator, or disappeared without leaving, another node carries out its move.
  * - A node that lost data keeps its place and is refilled (./lost-data). The first nodes have nobody to let them in
@@ -42,7 +42,7 @@ import {
   recordIn,
   type TopologyRecord,
 } from "./records.ts";
-import { aboutTopology, Spread } from "./spread.ts";
+import { aboutTopology, Spread } from "./topology-broadcast.ts";
 import { assertTransition, type Transition } from "./transitions.ts";
 import { Words } from "./handover-reports.ts";
 

@@ -1,7 +1,7 @@
 /** What becomes of a hint, at the node that keeps it and at its owner. */
 import { describe, expect, it } from "vitest";
 import { absentKey, sync, write } from "../../../../shared/clock/dotted.ts";
-import { HintKeeper } from "../../../../shared/store/replication/hints.ts";
+import { HintKeeper } from "../../../../shared/store/replication/hinted-handoff.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
 import { replicationDefaults } from "../../../../shared/store/replication/settings.ts";
 import type { ClusterView } from "../../../../shared/store/replication/types.ts";
@@ -19,7 +19,7 @@ import {
   scene,
   stateOf,
   tick,
-} from "./hints/keeper.ts";
+} from "./hinted-handoff/keeper.ts";
 
 const { a, b, c, d } = nodes;
 

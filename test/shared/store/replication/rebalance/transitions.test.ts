@@ -2,7 +2,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../../../shared/ids.ts";
-import { assertTransition, transitions } from "../../../../../shared/store/replication/moves/transitions.ts";
+import {
+  assertTransition,
+  transitions,
+} from "../../../../../shared/store/replication/rebalance/transitions.ts";
 
 it("the diagram in the manual shows each change of phase in the table, and no other", () => {
   const page = readFileSync(join(import.meta.dirname, "../../../../../docs/ring-phases.md"), "utf8");

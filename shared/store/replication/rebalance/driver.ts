@@ -1,7 +1,7 @@
 /**
  * Carries out moves: this node's own, and those of nodes that cannot do it themselves any more.
  *
- * A move takes its next step when enough owners have agreed (./needs). While keys are collected, an owner agrees when
+ * A move takes its next step when enough owners have agreed (./required-owners). While keys are collected, an owner agrees when
  * it has sent all its keys. After the ring has changed, it agrees when it has heard of that. An event says what a move
  * waits for, and for which nodes, whenever that changes. So a move that does not continue says why.
  */
@@ -10,7 +10,7 @@ import type { ReplicationMessage } from "../messages.ts";
 import { isInReach } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
 import type { MovesOptions } from "./options.ts";
-import { agreementOf, ownersBefore } from "./needs.ts";
+import { agreementOf, ownersBefore } from "./required-owners.ts";
 import { nameOf } from "./placements.ts";
 import { internal, isAhead, type Move, type MoveProgress, notToldYet, phaseAfter } from "./progress.ts";
 import {
@@ -24,7 +24,7 @@ import {
   recordIn,
   type TopologyRecord,
 } from "./records.ts";
-import type { Spread } from "./spread.ts";
+import type { Spread } from "./topology-broadcast.ts";
 
 type HandoverDone = Extract<ReplicationMessage, { kind: "HANDOVER_DONE" }>;
 
