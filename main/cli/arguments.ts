@@ -5,7 +5,7 @@
  */
 import { type Command, InvalidArgumentError } from "commander";
 import { LabError } from "../../shared/contract/errors.ts";
-import { nameMeant, suggestion } from "../../shared/text/names.ts";
+import { matchName, suggestion } from "../../shared/text/names.ts";
 import { userPath } from "../files/path.ts";
 
 /** Parses an option's path with {@link userPath}. */
@@ -43,7 +43,7 @@ function typed(value: unknown): string {
 }
 
 const choiceOf = (choices: readonly string[]) => (written: string) => {
-  const meant = nameMeant(written, choices);
+  const meant = matchName(written, choices);
   if (meant !== undefined) return meant;
   throw new InvalidArgumentError(
     `Allowed choices are ${choices.join(", ")}${suggestion(written, choices) || "."}`,

@@ -6,7 +6,7 @@ import { Argument, Command } from "commander";
 import { type CommandName, commandSchemas } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { listed } from "../../shared/text/listed.ts";
-import { nameMeant, suggestion } from "../../shared/text/names.ts";
+import { matchName, suggestion } from "../../shared/text/names.ts";
 import { connect } from "../client/main.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { printJson } from "../terminal/print.ts";
@@ -41,7 +41,7 @@ function withKnownNames(command: CommandName, given: unknown): unknown {
   if (typeof given !== "object" || given === null || Array.isArray(given)) return given;
   const known = Object.keys(commandSchemas[command].shape);
   const named = Object.entries(given).map(([name, value]): [string, unknown] => {
-    const meant = nameMeant(name, known);
+    const meant = matchName(name, known);
     if (meant !== undefined) return [meant, value];
     const takes = known.length === 0 ? "it takes none" : `it takes ${listed(known)}`;
     throw new LabError(

@@ -2,7 +2,7 @@
 import { tell } from "../terminal/print.ts";
 import { Command, Option } from "commander";
 import { storageDefaults } from "../../shared/contract/storage.ts";
-import { booleanMeant } from "../../shared/text/spelling.ts";
+import { normaliseBoolean } from "../../shared/text/spelling.ts";
 import { OptionsError, parseNodeOptions, readSecret } from "./options.ts";
 
 interface Flags {
@@ -117,7 +117,7 @@ Examples:
 async function run(flags: Flags, given: readonly string[]): Promise<number> {
   try {
     const { seedNode, merge, diskFault, gossip, secretFile, controlFd, clusterFile, ...others } = flags;
-    const gossips = booleanMeant(gossip);
+    const gossips = normaliseBoolean(gossip);
     if (typeof gossips !== "boolean") {
       throw new OptionsError(`--gossip must be true or false, not "${String(gossip)}".`);
     }

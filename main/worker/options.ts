@@ -24,7 +24,7 @@ import {
 import { sentence } from "../../shared/text/settings/problem.ts";
 import { shaped, shown } from "../../shared/text/settings/shape.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
-import { nameMeant, suggestion } from "../../shared/text/names.ts";
+import { matchName, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";
 import { userPath } from "../files/path.ts";
 import { readText, TextError, typedText } from "../files/text.ts";
@@ -63,7 +63,7 @@ const text = (flag: string, max: number) => {
 const word = <Word extends string>(flag: string, words: readonly [Word, ...Word[]]) =>
   z
     .string()
-    .transform((written) => nameMeant(written, words) ?? written)
+    .transform((written) => matchName(written, words) ?? written)
     .pipe(
       z.enum(words, {
         error: ({ input }) =>

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from "react";
-import { toldApart } from "../../shared/text/abbreviate.ts";
+import { abbreviate } from "../../shared/text/abbreviate.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { failureOf, guessesOf, isWritten } from "../../shared/trace/imported.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
@@ -60,7 +60,7 @@ export function EventRow(props: {
       <td className={styles["number"]}>{event.id}</td>
       <td className={styles["number"]}>{timeWords(history, event)}</td>
       <td className={styles["node"]} title={lane}>
-        {toldApart(lane, props.lanes, laneLettersMax)}
+        {abbreviate(lane, props.lanes, laneLettersMax)}
       </td>
       <td>
         <button

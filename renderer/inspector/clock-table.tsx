@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
-import { toldApart } from "../../shared/text/abbreviate.ts";
+import { abbreviate } from "../../shared/text/abbreviate.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { colourOf, useNodeColours } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
@@ -23,7 +23,7 @@ interface Props {
 /** The short name of a lane, unless another lane has the same. */
 function headingOf(name: string, all: readonly string[]): string {
   const isShared = all.some((other) => other !== name && shortName(other) === shortName(name));
-  return isShared ? toldApart(name, all, 6) : shortName(name);
+  return isShared ? abbreviate(name, all, 6) : shortName(name);
 }
 
 /** An entry stands out where it is ahead of the other event's. */

@@ -7,7 +7,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import { cx } from "../base/ui/cx.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
-import { ownersOn, type Step, turnOf } from "../../shared/store/ring/arcs.ts";
+import { ownersOn, type WalkStep, turnOf } from "../../shared/store/ring/arcs.ts";
 import { reachingGroups } from "./health.ts";
 import { quorumWarning, verdictsOn } from "./quorum.ts";
 import styles from "./ring.module.css";
@@ -17,7 +17,7 @@ export function KeyWalk(props: {
   readonly cluster: NonNullable<SessionModel["cluster"]>;
   readonly keyName: string;
   readonly ring: Ring;
-  readonly steps: readonly Step[];
+  readonly steps: readonly WalkStep[];
 }) {
   const { model, cluster, keyName, ring, steps } = props;
   const position = ring.position(asKey(keyName));
@@ -71,8 +71,8 @@ export function KeyWalk(props: {
 }
 
 /** Combines consecutive virtual nodes of one node that are passed over. */
-function runsOf(steps: readonly Step[]): { step: Step; count: number }[] {
-  const runs: { step: Step; count: number }[] = [];
+function runsOf(steps: readonly WalkStep[]): { step: WalkStep; count: number }[] {
+  const runs: { step: WalkStep; count: number }[] = [];
   for (const step of steps) {
     const last = runs.at(-1);
     if (

@@ -1,7 +1,7 @@
 /** The ring of many places: it is pale, and a lens outside of it magnifies the few places that matter. */
 import type { Size } from "../base/ui/use-size.ts";
 import { onCircle } from "../cluster/geometry.ts";
-import { coarse, type Step, turnOf } from "../../shared/store/ring/arcs.ts";
+import { coarse, type WalkStep, turnOf } from "../../shared/store/ring/arcs.ts";
 import { spread } from "../../shared/pictures/story/picture/spread.ts";
 import type { RingSubject } from "./subject.ts";
 import {
@@ -67,7 +67,7 @@ function coarseBands(subject: RingSubject, cells: number): readonly Band[] {
 /** Neighbouring places, and how far each lies after `start`. */
 interface Magnified {
   readonly start: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly WalkStep[];
   readonly turns: readonly number[];
 }
 
@@ -75,7 +75,7 @@ const piecePlaces = 5;
 /** The room of a disc on the walk, in radii: enough that the line shows between two. */
 const walkPitch = 2.9;
 
-const seenFrom = (position: number, steps: readonly Step[]) => ({
+const seenFrom = (position: number, steps: readonly WalkStep[]) => ({
   start: turnOf(position),
   steps,
   turns: steps.map((step) => ahead(position, step.position)),
@@ -162,7 +162,7 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
 }
 
 /** On a long walk the places that are passed over shrink to beads first, and then all discs shrink. */
-function discRadii(steps: readonly Step[], unit: number, lengthMax: number): number[] {
+function discRadii(steps: readonly WalkStep[], unit: number, lengthMax: number): number[] {
   const sized = (passed: number) =>
     steps.map(({ role }) => unit * (role === "passed" ? passed : role === "stand-in" ? 0.85 : 1));
   const lengthOf = (radii: readonly number[]) =>

@@ -1,14 +1,14 @@
 /** What the ring is about at the moment: its nodes, the walk from a key, or a join or leave. */
 import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
-import type { Move, Step } from "../../shared/store/ring/arcs.ts";
+import type { Move, WalkStep } from "../../shared/store/ring/arcs.ts";
 import type { CountedKeys, Preview } from "./preview.ts";
 
 export interface KeyTopic {
   readonly kind: "key";
   readonly key: string;
   readonly position: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly WalkStep[];
 }
 
 export interface ChangeTopic {

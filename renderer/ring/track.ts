@@ -1,7 +1,7 @@
 /** What is drawn along a circle, for the ring itself and for the lens: arcs, discs, the walk and notes. */
 import { onCircle, type Point } from "../cluster/geometry.ts";
 import { clipped, type Disc } from "../cluster/labels.ts";
-import { type Arc, arcsOf, type Move, type Step, turnOf } from "../../shared/store/ring/arcs.ts";
+import { type Arc, arcsOf, type Move, type WalkStep, turnOf } from "../../shared/store/ring/arcs.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 
 export interface Band extends Arc {
@@ -65,7 +65,7 @@ export function bandsOf({ ring, topic, active }: RingSubject): Band[] {
 /** How far clockwise a position lies from another, in turns. */
 export const ahead = (from: number, to: number) => (turnOf(to - from) + 1) % 1;
 
-export const stepLook = ({ node, role }: Step, down: RingSubject["down"]): NodeDisc["look"] =>
+export const stepLook = ({ node, role }: WalkStep, down: RingSubject["down"]): NodeDisc["look"] =>
   role !== "owner" ? role : down.has(node) ? "down" : "full";
 
 export function placeLook(node: string, { topic, down }: RingSubject): NodeDisc["look"] {
@@ -73,7 +73,7 @@ export function placeLook(node: string, { topic, down }: RingSubject): NodeDisc[
   return topic.change.kind === "leave" ? "down" : "full";
 }
 
-export function walkOver(steps: readonly Step[], from: number, turns: readonly number[]): Track["walk"] {
+export function walkOver(steps: readonly WalkStep[], from: number, turns: readonly number[]): Track["walk"] {
   return { from, to: turns[steps.findLastIndex(({ role }) => role === "owner")]!, beyond: turns.at(-1)! };
 }
 

@@ -4,7 +4,7 @@
  * Equal means the same versions, by dot and by value. Two replicas with equal values under different dots have not
  * converged: the next write would overwrite one and not the other.
  *
- * Replicas do not forget a tombstone at the same instant (see replication/housekeeping). So a replica that has
+ * Replicas do not forget a tombstone at the same instant (see replication/purge). So a replica that has
  * forgotten a tombstone agrees with one that still holds it. A replica that never got it does not.
  */
 import { type Dot, formatDot } from "../clock/dotted.ts";

@@ -15,30 +15,30 @@
 import { isNodeId, type NodeId, type TimeMs } from "../ids.ts";
 import { copyOf, descends, hasCounters, merge, type VectorClock } from "./vector-clock.ts";
 
-const laterEnding = /\._[0-9a-z]{7}$/;
+const actorEpochSuffix = /\._[0-9a-z]{7}$/;
 
 /**
- * The name under which a node writes after it has lost its memory; see replication/writer. It is nine characters longer
+ * The actor under which a node writes after it has lost data; see replication/actor. It is nine characters longer
  * than the id, so it may be too long for a node id.
  */
-export const laterName = (node: NodeId, unique: number): NodeId =>
+export const actorName = (node: NodeId, unique: number): NodeId =>
   `${node}._${(unique >>> 0).toString(36).padStart(7, "0")}` as NodeId;
 
-/** The node behind the name in a dot or a context. An id may end like a later name: see {@link isNameOf}. */
-export const nodeOf = (writer: string): NodeId => writer.replace(laterEnding, "") as NodeId;
+/** The node behind the name in a dot or a context. An id may end like an actor epoch: see {@link isNameOf}. */
+export const nodeOf = (writer: string): NodeId => writer.replace(actorEpochSuffix, "") as NodeId;
 
 /** Whether the name in a dot or a context belongs to a node for which `isWanted` is true. */
 export const isNameOf = (writer: string, isWanted: (node: NodeId) => boolean): boolean =>
   isWanted(writer as NodeId) || isWanted(nodeOf(writer));
 
-const isWriter = (name: string): boolean => isNameOf(name, isNodeId);
+const isActor = (name: string): boolean => isNameOf(name, isNodeId);
 
-/** Checks a context that a client sends. Unlike the clock of a node, it may have later names. */
-export const isContext = (value: unknown): value is VectorClock => hasCounters(value, isWriter);
+/** Checks a context that a client sends. Unlike the clock of a node, it may have actors with an epoch. */
+export const isContext = (value: unknown): value is VectorClock => hasCounters(value, isActor);
 
 /** The one event that wrote a version: the counter-th event of the node. */
 export interface Dot {
-  /** The node, or a later name of it: {@link nodeOf}. */
+  /** The actor: the node's id, with an epoch after a loss of data; see {@link nodeOf}. */
   readonly node: NodeId;
   readonly counter: number;
 }
@@ -57,8 +57,8 @@ export interface Version {
   readonly after?: Readonly<Record<string, VectorClock>>;
 }
 
-/** A client's request that was carried out on a key. If it arrives again, it is not repeated. */
-export interface Mark {
+/** A write with an Idempotency-Key that was carried out on a key, so that a retry is not. Stored in `marks`. */
+export interface IdempotencyRecord {
   /** The client's own name for the request. */
   readonly token: string;
   readonly dot: Dot;
@@ -76,8 +76,8 @@ export interface KeyState {
   readonly context: VectorClock;
   /** The concurrent versions, in the order of their dots on every replica. */
   readonly versions: readonly Version[];
-  /** Requests with a token, oldest first; see {@link marksAge}. Absent when there are none. */
-  readonly marks?: readonly Mark[];
+  /** Requests with a token, oldest first; see {@link idempotencyWindow}. Absent when there are none. */
+  readonly marks?: readonly IdempotencyRecord[];
 }
 
 export const absentKey: KeyState = Object.freeze({ context: Object.freeze({}), versions: Object.freeze([]) });
@@ -148,13 +148,13 @@ const sameVersions = (a: readonly Version[], b: readonly Version[]) =>
 export function stateOf(
   context: VectorClock,
   versions: readonly Version[],
-  marks: readonly Mark[] | undefined,
+  marks: readonly IdempotencyRecord[] | undefined,
 ): KeyState {
   return marks === undefined ? { context, versions } : { context, versions, marks };
 }
 
 /** How long a key remembers a request, measured by the stamps of its requests: retries come within a day. */
-export const marksAge: TimeMs = 24 * 3_600_000;
+export const idempotencyWindow: TimeMs = 24 * 3_600_000;
 /**
  * The newest `marksMin` marks are always kept, however old they are, and of the newest never more than `marksMax`. Older
  * marks of requests that were carried out more than once are kept too, at most `marksMax` of them: without these marks,
@@ -163,28 +163,29 @@ export const marksAge: TimeMs = 24 * 3_600_000;
 export const marksMin = 16;
 export const marksMax = 2_000;
 
-const byAge = (a: Mark, b: Mark) => a.at - b.at || (a.tick ?? 0) - (b.tick ?? 0) || byDot(a, b);
+const byAge = (a: IdempotencyRecord, b: IdempotencyRecord) =>
+  a.at - b.at || (a.tick ?? 0) - (b.tick ?? 0) || byDot(a, b);
 
 /** The marks that are remembered, from a list sorted by age. It depends only on the marks, so all replicas agree. */
-function remembered(marks: readonly Mark[]): readonly Mark[] {
+function remembered(marks: readonly IdempotencyRecord[]): readonly IdempotencyRecord[] {
   if (marks.length <= marksMin) return marks;
-  const oldest = marks.at(-1)!.at - marksAge;
+  const oldest = marks.at(-1)!.at - idempotencyWindow;
   let first = Math.max(0, marks.length - marksMax);
   while (first < marks.length - marksMin && marks[first]!.at < oldest) first += 1;
   if (first === 0) return marks;
-  const again = tokensMadeAgain(marks);
+  const duplicates = duplicateTokens(marks);
   const kept = marks
     .slice(0, first)
-    .filter(({ token }) => again.has(token))
+    .filter(({ token }) => duplicates.has(token))
     .slice(-marksMax);
   return kept.length === first ? marks : [...kept, ...marks.slice(first)];
 }
 
-function tokensMadeAgain(marks: readonly Mark[]): ReadonlySet<string> {
+function duplicateTokens(marks: readonly IdempotencyRecord[]): ReadonlySet<string> {
   const once = new Set<string>();
-  const again = new Set<string>();
-  for (const { token } of marks) (once.has(token) ? again : once).add(token);
-  return again;
+  const duplicates = new Set<string>();
+  for (const { token } of marks) (once.has(token) ? duplicates : once).add(token);
+  return duplicates;
 }
 
 /**
@@ -192,9 +193,11 @@ function tokensMadeAgain(marks: readonly Mark[]): ReadonlySet<string> {
  * request, in the order of their dots. All writes of such a request are known here, so if one of them has no version left,
  * it was overwritten or deleted.
  */
-export function madeAgain(marks: readonly Mark[] = []): readonly (readonly Mark[])[] {
+export function findDuplicates(
+  marks: readonly IdempotencyRecord[] = [],
+): readonly (readonly IdempotencyRecord[])[] {
   if (marks.length < 2) return [];
-  const tokens = tokensMadeAgain(marks);
+  const tokens = duplicateTokens(marks);
   if (tokens.size === 0) return [];
   const groups = Map.groupBy(
     marks.filter(({ token }) => tokens.has(token)),
@@ -205,9 +208,9 @@ export function madeAgain(marks: readonly Mark[] = []): readonly (readonly Mark[
 
 /** The marks that both remember, oldest first. Returns `a` itself when `b` adds nothing. */
 export function joinMarks(
-  a: readonly Mark[] | undefined,
-  b: readonly Mark[] | undefined,
-): readonly Mark[] | undefined {
+  a: readonly IdempotencyRecord[] | undefined,
+  b: readonly IdempotencyRecord[] | undefined,
+): readonly IdempotencyRecord[] | undefined {
   if (b === undefined || a === b) return a;
   if (a === undefined) return b;
   // Two replicas nearly always have the same marks, except for the newest.
@@ -230,7 +233,7 @@ export function gainedVersions(before: KeyState, after: KeyState): readonly Vers
  * The versions that a reader sees: live siblings, in the order of their dots. Empty when the key is absent or deleted.
  */
 export function liveVersions(state: KeyState): readonly Version[] {
-  return standingVersions(state).filter((version) => version.value !== null);
+  return deduplicatedVersions(state).filter((version) => version.value !== null);
 }
 
 export const liveValues = (state: KeyState): readonly string[] =>
@@ -245,9 +248,9 @@ export const liveValues = (state: KeyState): readonly string[] =>
  * each carried out twice, in opposite orders, one replica would drop the first in favour of the second, and another one
  * the reverse, and nothing would be left. If all versions would be left out, all of them count.
  */
-export function standingVersions({ versions, marks }: KeyState): readonly Version[] {
+export function deduplicatedVersions({ versions, marks }: KeyState): readonly Version[] {
   if (marks === undefined || versions.length < 2) return versions;
-  const standing = versions.filter((version) => {
+  const distinct = versions.filter((version) => {
     const token = marks.find(({ dot }) => sameDot(dot, version.dot))?.token;
     return !marks.some(
       ({ dot, token: other }) =>
@@ -256,5 +259,5 @@ export function standingVersions({ versions, marks }: KeyState): readonly Versio
         (!isAmong(dot, versions) || compareDots(dot, version.dot) > 0),
     );
   });
-  return standing.length === 0 ? versions : standing;
+  return distinct.length === 0 ? versions : distinct;
 }

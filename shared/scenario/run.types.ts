@@ -15,7 +15,7 @@ import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { Action, Show } from "./schema.ts";
 import type { LeaderFaultName, StrongCallName, TransactionBody } from "./schema/strong.ts";
-import type { Order, TransactionResult } from "../store/strong/operations.ts";
+import type { AdminCommand, TransactionResult } from "../store/strong/operations.ts";
 
 export interface TransactionRequest {
   readonly kind: "transaction";
@@ -27,7 +27,7 @@ export interface TransactionRequest {
 
 /** A request of an operator that goes through Raft. */
 export type Steering =
-  | Order
+  | AdminCommand
   | { readonly kind: "campaign"; readonly group: number }
   | { readonly kind: "recover" }
   | { readonly kind: "cluster-snapshot" };

@@ -8,12 +8,12 @@
 import { oneWritePerToken } from "../checks/attempts.ts";
 import { asPlainOperations, isTransaction, stepsOf } from "../checks/transactions/steps.ts";
 import type { History } from "../checks/types.ts";
-import type { Step, Transaction, TransactionResult } from "../store/strong/operations.ts";
+import type { TransactionStep, Transaction, TransactionResult } from "../store/strong/operations.ts";
 import type { Json } from "../trace/event.ts";
 import type { CallRecord, TransactionRequest } from "./run.types.ts";
 import type { TransactionBody } from "./schema/strong.ts";
 
-function stepOf(step: NonNullable<TransactionBody["success"]>[number]): Step {
+function stepOf(step: NonNullable<TransactionBody["success"]>[number]): TransactionStep {
   if ("get" in step) return { kind: "get", key: step.get };
   return "put" in step
     ? { kind: "put", key: step.put, value: step.value }

@@ -5,8 +5,8 @@ function sharedLetters(a: readonly string[], b: readonly string[]): number {
   return differs === -1 ? a.length : differs;
 }
 
-/** The places at which a name parts from each of the others, from left to right. */
-const partings = (letters: readonly string[], others: readonly string[]): number[] =>
+/** The indexes at which a name first differs from each of the others, from left to right. */
+const branchPoints = (letters: readonly string[], others: readonly string[]): number[] =>
   [...new Set(others.map((other) => sharedLetters(letters, Array.from(other))))]
     .filter((place) => place < letters.length)
     .sort((a, b) => a - b);
@@ -18,12 +18,12 @@ const keptOf = (letters: readonly string[], kept: ReadonlySet<number>): string[]
   );
 
 /** At most `most` letters of the name: its beginning, and the places where it differs from the others. */
-export function toldApart(name: string, others: readonly string[], most: number): string {
+export function abbreviate(name: string, others: readonly string[], most: number): string {
   const letters = Array.from(name);
   const room = Math.max(5, most);
   if (letters.length <= room) return name;
   // The most similar name matters most.
-  const places = [...new Set([0, ...partings(letters, others).toReversed()])];
+  const places = [...new Set([0, ...branchPoints(letters, others).toReversed()])];
   const kept = new Set<number>();
   const keep = (place: number): boolean => {
     if (place < 0 || place >= letters.length || kept.has(place)) return false;

@@ -16,10 +16,10 @@ const synonyms: Readonly<Record<string, string>> = {
 const plain = (name: string) => name.toLowerCase().replaceAll(/[\s_-]/g, "");
 
 /**
- * Returns the name in `names` that was meant: one that is written the same, or else one that differs only in letter
+ * Returns the matching name in `names`: one that is written the same, or else one that differs only in letter
  * case, separators or by a synonym. Undefined when there is no such name.
  */
-export function nameMeant(written: string, names: readonly string[]): string | undefined {
+export function matchName(written: string, names: readonly string[]): string | undefined {
   if (names.includes(written)) return written;
   const wanted = plain(written);
   const found = names.find((name) => plain(name) === wanted);

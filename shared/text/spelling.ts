@@ -5,41 +5,41 @@
  * because the schema validates the result.
  */
 import type { z } from "zod";
-import { nameMeant } from "./names.ts";
+import { matchName } from "./names.ts";
 
 /** Two spellings of the same name. It would be a guess which one counts. */
-export interface Twice {
+export interface DuplicateName {
   readonly path: readonly (string | number)[];
   readonly names: readonly [string, string];
 }
 
-export function meant(
+export function normaliseSpelling(
   schema: z.core.$ZodType,
   source: unknown,
-): { source: unknown; twice: readonly Twice[] } {
-  const twice: Twice[] = [];
-  return { source: new Reading(twice).read(schema, source, []), twice };
+): { source: unknown; twice: readonly DuplicateName[] } {
+  const twice: DuplicateName[] = [];
+  return { source: new Normaliser(twice).read(schema, source, []), twice };
 }
 
 const yes: ReadonlySet<unknown> = new Set(["true", "yes", "on"]);
 const no: ReadonlySet<unknown> = new Set(["false", "no", "off"]);
 
 /** Converts words for true and false. Returns any other value unchanged. */
-export function booleanMeant(written: unknown): unknown {
+export function normaliseBoolean(written: unknown): unknown {
   const word = typeof written === "string" ? written.trim().toLowerCase() : written;
   return yes.has(word) ? true : no.has(word) ? false : written;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
-type Path = Twice["path"];
+type Path = DuplicateName["path"];
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-class Reading {
-  readonly #twice: Twice[];
+class Normaliser {
+  readonly #twice: DuplicateName[];
 
-  constructor(twice: Twice[]) {
+  constructor(twice: DuplicateName[]) {
     this.#twice = twice;
   }
 
@@ -65,7 +65,7 @@ class Reading {
         return fitting === undefined ? value : this.read(fitting, value, path);
       }
       default:
-        return wordMeant(def, value);
+        return normaliseScalar(def, value);
     }
   }
 
@@ -74,7 +74,7 @@ class Reading {
     const spellings = new Map<string, string>();
     return Object.fromEntries(
       Object.entries(value).map(([written, each]) => {
-        const name = nameMeant(written, names);
+        const name = matchName(written, names);
         if (name === undefined) return [written, each];
         const before = spellings.get(name);
         if (before !== undefined) this.#twice.push({ path: [...path, written], names: [before, written] });
@@ -107,13 +107,13 @@ function bare(schema: z.core.$ZodType): Definition {
 }
 
 /** Corrects a single value, which is not a list or an object. */
-function wordMeant(def: Definition, value: unknown): unknown {
-  if (def.type === "boolean") return booleanMeant(value);
+function normaliseScalar(def: Definition, value: unknown): unknown {
+  if (def.type === "boolean") return normaliseBoolean(value);
   const words: readonly unknown[] =
     def.type === "enum" ? Object.values(def.entries) : def.type === "literal" ? def.values : [];
-  if (words.some((word) => typeof word === "boolean")) return booleanMeant(value);
+  if (words.some((word) => typeof word === "boolean")) return normaliseBoolean(value);
   const texts = words.filter((word) => typeof word === "string");
-  return (typeof value === "string" ? nameMeant(value, texts) : undefined) ?? value;
+  return (typeof value === "string" ? matchName(value, texts) : undefined) ?? value;
 }
 
 /** Whether a single value is valid without a correction. */
@@ -152,7 +152,7 @@ function fits(schema: z.core.$ZodType, value: unknown): boolean {
     case "array":
       return Array.isArray(value);
     default:
-      return wordMeant(def, value) !== value;
+      return normaliseScalar(def, value) !== value;
   }
 }
 
@@ -161,7 +161,7 @@ function fits(schema: z.core.$ZodType, value: unknown): boolean {
  * value, because such fields distinguish the alternatives of a schema.
  */
 function hasField(shape: Shape, written: string, value: unknown): boolean {
-  const name = nameMeant(written, Object.keys(shape));
+  const name = matchName(written, Object.keys(shape));
   if (name === undefined) return false;
   const isFixed = bare(shape[name]!).type === "literal";
   return !isFixed || takes(shape[name]!, value) || fits(shape[name]!, value);

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { isNodeId, keyBytesMax, type NodeId, type RequestId, valueBytesMax } from "../../../shared/ids.ts";
 import type { StrongAsk } from "../../../shared/store/replica/types.ts";
 import type { CallOutcome } from "../../../shared/store/tables/runtime.ts";
-import type { Step, TransactionResult } from "../../../shared/store/strong/operations.ts";
+import type { TransactionStep, TransactionResult } from "../../../shared/store/strong/operations.ts";
 import { readJson } from "../http/body.ts";
 import { callError } from "./call-errors.ts";
 import { bodyBytesMax, tokenOf } from "./data-request.ts";
@@ -38,7 +38,7 @@ const step = z
     [z.strictObject({ get: key }), z.strictObject({ put: key, value }), z.strictObject({ delete: key })],
     'must be {"get": key}, {"put": key, "value": text} or {"delete": key}',
   )
-  .transform((given): Step => {
+  .transform((given): TransactionStep => {
     if ("put" in given) return { kind: "put", key: given.put, value: given.value };
     return "get" in given ? { kind: "get", key: given.get } : { kind: "delete", key: given.delete };
   });

@@ -1,7 +1,7 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
 import { isOrderly } from "../../../shared/trace/processes.ts";
 import { nodeTone } from "../../../shared/pictures/story/tones.ts";
-import { toldApart } from "../../../shared/text/abbreviate.ts";
+import { abbreviate } from "../../../shared/text/abbreviate.ts";
 import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
 import { sideOf } from "../../../shared/trace/sides.ts";
 import { laneName } from "../../../shared/trace/sketched.ts";
@@ -72,7 +72,7 @@ function fittedName({ ctx, history }: Picture, { node }: Row, room: number): str
   const share = (room * 1.1) / ctx.measureText(name).width;
   if (share >= 1) return name;
   const names = history.lanes.map((lane) => laneName(history, lane));
-  return toldApart(name, names, Math.floor(Array.from(name).length * share));
+  return abbreviate(name, names, Math.floor(Array.from(name).length * share));
 }
 
 function paintPin({ ctx, tokens }: Picture, { y }: Row): void {

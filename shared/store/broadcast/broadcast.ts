@@ -17,7 +17,7 @@ import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { Clocks } from "./clocks.ts";
 import { Delivered } from "./delivered.ts";
-import { type Broadcasted, Held } from "./hold-back-queue.ts";
+import { type Broadcasted, HoldBackQueue } from "./hold-back-queue.ts";
 import type { Act, ActAnswer, BroadcastEventName, BroadcastMessage, BroadcastState, Stamp } from "./types.ts";
 
 /** Most characters of a text. */
@@ -44,7 +44,7 @@ export class Broadcast {
   readonly #node: NodeId;
   readonly #clocks: Clocks;
   readonly #delivered: Delivered;
-  readonly #held: Held;
+  readonly #holdBack: HoldBackQueue;
   #sent: number;
   #kept: BroadcastState | null;
 
@@ -54,7 +54,7 @@ export class Broadcast {
     this.#kept = state;
     this.#clocks = new Clocks(node, state?.vector ?? emptyClock, state?.lamport ?? 0);
     this.#delivered = new Delivered(state?.delivered ?? emptyClock, state?.ahead ?? {});
-    this.#held = new Held(this.#delivered, state?.position ?? 0, state?.ordered ?? 0);
+    this.#holdBack = new HoldBackQueue(this.#delivered, state?.position ?? 0, state?.ordered ?? 0);
     this.#sent = state?.sent ?? 0;
   }
 
@@ -76,7 +76,7 @@ export class Broadcast {
         return { ...this.#done(fx, stamp), id };
       }
       case "tell":
-        return this.#tell(fx, act.to, act.text);
+        return this.#sendTo(fx, act.to, act.text);
       case "broadcast":
         return this.#broadcast(fx, act);
     }
@@ -90,8 +90,8 @@ export class Broadcast {
   }
 
   receive(fx: BroadcastEffects, message: Exclude<BroadcastMessage, { kind: "TELL" }>): void {
-    if (message.kind === "ORDER") this.#heardOrder(fx, message);
-    else if (this.#delivered.has(message.origin, message.number) || this.#held.has(message)) {
+    if (message.kind === "ORDER") this.#receiveOrder(fx, message);
+    else if (this.#delivered.has(message.origin, message.number) || this.#holdBack.has(message)) {
       fx.reached("duplicate broadcast ignored");
     } else this.#take(fx, message);
   }
@@ -106,7 +106,7 @@ export class Broadcast {
     return { ok: true, stamp } as const;
   }
 
-  #tell(fx: BroadcastEffects, to: NodeId, text: string): ActAnswer {
+  #sendTo(fx: BroadcastEffects, to: NodeId, text: string): ActAnswer {
     if (to === this.#node) return bad(`${to} cannot tell itself something; use a local event.`);
     if (!fx.members.includes(to)) {
       const message = `${this.#node} knows no member ${to}; the members are ${fx.members.join(", ")}.`;
@@ -125,7 +125,7 @@ export class Broadcast {
     const message: Broadcasted = { kind: "BROADCAST", text, order, origin, number, after, stamp };
     fx.local("broadcast", { text, order, origin, number, ...stamp });
     this.#sendToOthers(fx, message);
-    if (order === "total") this.#held.add(message);
+    if (order === "total") this.#holdBack.add(message);
     else this.#delivered.add(origin, number);
     this.#giveOrder(fx);
     this.#settle(fx);
@@ -133,27 +133,27 @@ export class Broadcast {
   }
 
   #take(fx: BroadcastEffects, message: Broadcasted): void {
-    if (!this.#held.add(message)) return fx.reached("no room to hold a broadcast");
+    if (!this.#holdBack.add(message)) return fx.reached("no room to hold a broadcast");
     this.#giveOrder(fx);
     this.#settle(fx);
-    if (!this.#held.has(message)) return;
+    if (!this.#holdBack.has(message)) return;
     const { text, origin, number } = message;
-    fx.local("held", { text, origin, number, waitsFor: this.#held.waitsFor(message) });
+    fx.local("held", { text, origin, number, waitsFor: this.#holdBack.waitsFor(message) });
     fx.reached("broadcast held");
   }
 
-  #heardOrder(fx: BroadcastEffects, order: Extract<BroadcastMessage, { kind: "ORDER" }>): void {
-    if (this.#held.order(order, order.position)) this.#settle(fx);
+  #receiveOrder(fx: BroadcastEffects, order: Extract<BroadcastMessage, { kind: "ORDER" }>): void {
+    if (this.#holdBack.order(order, order.position)) this.#settle(fx);
     else fx.reached("stale position ignored");
   }
 
   /** If this node is the sequencer, assigns positions to all unordered broadcasts. Returns true when there were any. */
   #giveOrder(fx: BroadcastEffects): boolean {
     if (fx.members[0] !== this.#node) return false;
-    const unordered = this.#held.unordered();
+    const unordered = this.#holdBack.unordered();
     for (const { origin, number } of unordered) {
-      const position = this.#held.ordered + 1;
-      this.#held.order({ origin, number }, position);
+      const position = this.#holdBack.ordered + 1;
+      this.#holdBack.order({ origin, number }, position);
       this.#sendToOthers(fx, { kind: "ORDER", origin, number, position });
     }
     return unordered.length > 0;
@@ -161,7 +161,8 @@ export class Broadcast {
 
   /** Delivers all broadcasts that can be delivered. */
   #settle(fx: BroadcastEffects): void {
-    for (let ready = this.#held.takeReady(); ready; ready = this.#held.takeReady()) this.#deliver(fx, ready);
+    for (let ready = this.#holdBack.takeReady(); ready; ready = this.#holdBack.takeReady())
+      this.#deliver(fx, ready);
     this.#keep(fx);
   }
 
@@ -184,8 +185,8 @@ export class Broadcast {
       delivered: this.#delivered.through,
       ahead: this.#delivered.ahead,
       sent: this.#sent,
-      position: this.#held.position,
-      ordered: this.#held.ordered,
+      position: this.#holdBack.position,
+      ordered: this.#holdBack.ordered,
     };
     const { vector, position, ordered } = state;
     const kept = this.#kept;

@@ -1,5 +1,5 @@
 /**
- * Broadcasts that were received but cannot be delivered yet. Each waits for other deliveries:
+ * The hold-back queue: broadcasts that were received but cannot be delivered yet. Each waits for other deliveries:
  *
  * - FIFO: for all earlier broadcasts of its origin.
  * - causal: for these, and for all that its origin had delivered when it sent it (Birman, Schiper, Stephenson 1991,
@@ -17,7 +17,7 @@ const heldMax = 10_000;
 
 const nameOf = ({ origin, number }: Name) => `${origin} ${number}`;
 
-export class Held {
+export class HoldBackQueue {
   readonly #delivered: Delivered;
   /** The held broadcasts in the order of their arrival. */
   readonly #messages = new Map<string, Broadcasted>();

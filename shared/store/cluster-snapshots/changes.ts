@@ -10,7 +10,12 @@ import { asNodeId, type Key } from "../../ids.ts";
 import type { ConflictStrategy } from "../replication/settings.ts";
 import { behaviourOf } from "../replication/strategies/behaviours.ts";
 import { groupOfKey } from "../strong/charter.ts";
-import { inBatches, type RaiseVersions, type Step, type Transaction } from "../strong/operations.ts";
+import {
+  inBatches,
+  type RaiseVersions,
+  type TransactionStep,
+  type Transaction,
+} from "../strong/operations.ts";
 import { type ReplaceRows, replacementsOf } from "../strong/replace-rows.ts";
 import { canonicalText } from "../../text/canonical.ts";
 import type { Content } from "./content.ts";
@@ -87,7 +92,7 @@ export function versionRaises({ groups: wanted }: Content, { groups: present }: 
 
 /** A key that has its value, but under a lower version than in the snapshot, is written too. */
 export function strongChanges(wanted: Content, present: Content): StrongChange[] {
-  const steps = keysOfBoth(wanted.strongKeys, present.strongKeys).flatMap((key): Step[] => {
+  const steps = keysOfBoth(wanted.strongKeys, present.strongKeys).flatMap((key): TransactionStep[] => {
     const [then, now] = [wanted.strongKeys.get(key), present.strongKeys.get(key)];
     if (then === undefined) return [{ kind: "delete", key }];
     if (now?.value === then.value && now.version >= then.version) return [];

@@ -11,7 +11,7 @@ import type { Ring } from "../ring/ring.ts";
 import { plainName } from "../tables/modules/strong.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import { groupOfKey } from "../strong/charter.ts";
-import { placeOf, storedRowOf } from "../strong/machine.ts";
+import { groupKeyOf, storedRowOf } from "../strong/machine.ts";
 import type { StoredRow, Versioned } from "../strong/operations.ts";
 import { rowName } from "../strong/replace-rows.ts";
 import type { CutFacts } from "./cut.ts";
@@ -70,7 +70,7 @@ export class Content {
       const hint = row as unknown as Hint;
       return this.#merge(hint.key, hint.state, 0);
     }
-    if (this.groups[groupOfKey(this, placeOf(mutation))]?.node !== node) return;
+    if (this.groups[groupOfKey(this, groupKeyOf(mutation))]?.node !== node) return;
     const plain = { ...mutation, module: plainName(module) };
     if (module === "strong") this.strongKeys.set(key, row as Versioned);
     else this.rows.set(rowName(plain), storedRowOf(plain));

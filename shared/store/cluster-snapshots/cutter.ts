@@ -46,8 +46,8 @@ export class Cutter {
   /** The epoch of the last cut; 0 before the first. */
   epoch: number;
   readonly #fx: CutterEffects;
-  #held: Cut | null = null;
-  #heldUntil: TimeMs = Infinity;
+  #pending: Cut | null = null;
+  #pendingUntil: TimeMs = Infinity;
 
   /** `saved`: the saved rows of Raft. */
   constructor(saved: readonly Mutation[], fx: CutterEffects) {
@@ -60,24 +60,24 @@ export class Cutter {
   cut(epoch: number, from: NodeId | null, now: TimeMs): void {
     this.take(this.epoch)?.close();
     this.epoch = epoch;
-    this.#held = this.#fx.picture();
-    this.#heldUntil = now + holdTime;
+    this.#pending = this.#fx.picture();
+    this.#pendingUntil = now + holdTime;
     this.#fx.mark(epoch);
     this.#fx.save(raftRow("state", epochKey, epoch));
-    this.#fx.note({ epoch, from, keys: this.#held.keyCount });
+    this.#fx.note({ epoch, from, keys: this.#pending.keyCount });
   }
 
   /** Hands the cut over, once. The caller must close it. */
   take(epoch: number): Cut | null {
     if (epoch !== this.epoch) return null;
-    const held = this.#held;
-    this.#held = null;
-    this.#heldUntil = Infinity;
-    return held;
+    const cut = this.#pending;
+    this.#pending = null;
+    this.#pendingUntil = Infinity;
+    return cut;
   }
 
   /** It needs no deadline of its own, because the timers of Raft never rest. */
   tick(now: TimeMs): void {
-    if (now >= this.#heldUntil) this.take(this.epoch)?.close();
+    if (now >= this.#pendingUntil) this.take(this.epoch)?.close();
   }
 }

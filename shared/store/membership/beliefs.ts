@@ -11,7 +11,7 @@ import type { RarePaths } from "../../buggify.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { MemberStatus } from "../../trace/names.ts";
 import type { Awareness } from "./awareness.ts";
-import { incarnationMax, isActive, isSaneClaim, supersedes } from "./claims.ts";
+import { incarnationMax, isActive, isValidClaim, supersedes } from "./claims.ts";
 import type { MemberTable } from "./members.ts";
 import { Namesake, takeOverStep } from "./namesake.ts";
 import { piggybackMax, Rumours } from "./rumours.ts";
@@ -60,13 +60,13 @@ export class Beliefs {
   }
 
   /** Handles a claim that came as a rumour. */
-  hear(now: TimeMs, claim: Claim, fx: MembershipEffects): void {
+  handleClaim(now: TimeMs, claim: Claim, fx: MembershipEffects): void {
     if (claim.node === this.table.selfId) {
-      if (isSaneClaim(claim)) this.#hearOfSelf(now, claim, fx);
+      if (isValidClaim(claim)) this.#handleClaimAboutSelf(now, claim, fx);
       return;
     }
     const known = this.table.get(claim.node);
-    if (repeats(claim, known) || !isSaneClaim(claim)) return;
+    if (repeats(claim, known) || !isValidClaim(claim)) return;
     if (!known || supersedes(claim, known)) {
       this.#adopt(now, claim, known, fx);
       this.rumours.add(claim);
@@ -83,20 +83,20 @@ export class Beliefs {
    * or two nodes would remind each other of it for ever. A newcomer does not spread what it learns: the node that
    * answered it knows all of that already, and so do the others.
    */
-  hearAll(now: TimeMs, claims: readonly Claim[], fx: MembershipEffects): void {
+  mergeRemoteState(now: TimeMs, claims: readonly Claim[], fx: MembershipEffects): void {
     const isNewcomer = this.table.active === 1;
     for (const claim of claims) {
       const known = this.table.get(claim.node);
-      if (claim.node === this.table.selfId) this.hear(now, claim, fx);
+      if (claim.node === this.table.selfId) this.handleClaim(now, claim, fx);
       else if (repeats(claim, known)) continue;
       else if (!known) {
-        if (!isSaneClaim(claim) || (claim.status === "left" && !this.table.hasPlace(claim.node))) continue;
+        if (!isValidClaim(claim) || (claim.status === "left" && !this.table.hasPlace(claim.node))) continue;
         this.#adopt(now, claim, known, fx);
         if (!isNewcomer) this.rumours.add(claim);
       } else if (claim.status === "dead" && isActive(known.status)) {
         this.#rare.reached("a death heard of at an exchange");
-        this.hear(now, { ...claim, status: "suspect" }, fx);
-      } else this.hear(now, claim, fx);
+        this.handleClaim(now, { ...claim, status: "suspect" }, fx);
+      } else this.handleClaim(now, claim, fx);
     }
   }
 
@@ -108,7 +108,7 @@ export class Beliefs {
     for (const stored of claims) {
       const claim = stored.status === "suspect" ? ({ ...stored, status: "alive" } as const) : stored;
       const known = this.table.get(claim.node);
-      if (!isSaneClaim(stored) || claim.node === this.table.selfId) continue;
+      if (!isValidClaim(stored) || claim.node === this.table.selfId) continue;
       if (!known || supersedes(claim, known)) this.#adopt(now, claim, known, fx);
     }
   }
@@ -118,7 +118,7 @@ export class Beliefs {
     const known = this.table.get(node);
     if (!known || !isActive(known.status)) return;
     const { address, incarnation } = known;
-    this.hear(now, { node, address, incarnation, status: "suspect", from: this.table.self.node }, fx);
+    this.handleClaim(now, { node, address, incarnation, status: "suspect", from: this.table.self.node }, fx);
   }
 
   /** Declares members dead whose time is up. */
@@ -126,7 +126,7 @@ export class Beliefs {
     for (const node of this.suspicions.takeDue(now)) {
       this.#rare.reached("a conviction");
       const { address, incarnation } = this.table.get(node)!;
-      this.hear(now, { node, address, incarnation, status: "dead", from: this.table.self.node }, fx);
+      this.handleClaim(now, { node, address, incarnation, status: "dead", from: this.table.self.node }, fx);
     }
   }
 
@@ -146,10 +146,10 @@ export class Beliefs {
    */
   rumoursFor(to: NodeId | null): Claim[] {
     const receiver = to === null ? undefined : this.table.get(to);
-    const isTold = receiver !== undefined && receiver.status !== "alive";
+    const isAccused = receiver !== undefined && receiver.status !== "alive";
     const room = this.#rare.buggify("one rumour a message") ? 1 : piggybackMax;
-    const rumours = this.rumours.take(isTold ? room - 1 : room, to, this.table.size);
-    return isTold ? [this.claimOf(receiver), ...rumours] : rumours;
+    const rumours = this.rumours.take(isAccused ? room - 1 : room, to, this.table.size);
+    return isAccused ? [this.claimOf(receiver), ...rumours] : rumours;
   }
 
   /** Everything believed here, for a full exchange. */
@@ -200,7 +200,7 @@ export class Beliefs {
     if (this.#random() * Math.max(1, active - 2) < volunteers) order.promote(node);
   }
 
-  #hearOfSelf(now: TimeMs, claim: Claim, fx: MembershipEffects): void {
+  #handleClaimAboutSelf(now: TimeMs, claim: Claim, fx: MembershipEffects): void {
     const { status, incarnation, address } = this.table.self;
     if (status === "left") return;
     if (claim.incarnation < incarnation) {

@@ -1,5 +1,5 @@
 /**
- * What a claim is worth: the order in which one belief replaces another.
+ * The precedence of claims: the order in which one belief replaces another.
  *
  * Claims about one node are ordered by incarnation, then by status: alive < suspect < dead < left. A belief is the
  * greatest claim heard, so what a node believes does not depend on the order in which rumours reach it or on how often
@@ -19,10 +19,10 @@ const addressCharactersMax = 300;
 
 const ranks: Readonly<Record<MemberStatus, number>> = { alive: 0, suspect: 1, dead: 2, left: 3 };
 
-type Standing = Pick<Claim, "status" | "incarnation">;
+type ClaimRank = Pick<Claim, "status" | "incarnation">;
 
 /** True when `claim` says more than is known; false when it is older, weaker or the same. */
-export function supersedes(claim: Standing, known: Standing): boolean {
+export function supersedes(claim: ClaimRank, known: ClaimRank): boolean {
   if (claim.incarnation !== known.incarnation) return claim.incarnation > known.incarnation;
   return ranks[claim.status] > ranks[known.status];
 }
@@ -36,8 +36,8 @@ export function isIncarnation(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0 && value <= incarnationMax;
 }
 
-/** Claims come from other processes: whatever is not sane is dropped. */
-export function isSaneClaim(claim: Claim): boolean {
+/** Claims come from other processes: invalid ones are dropped. */
+export function isValidClaim(claim: Claim): boolean {
   return (
     typeof claim.node === "string" &&
     isNodeId(claim.node) &&

@@ -6,7 +6,7 @@
  * while all-to-all heartbeats cost n².
  *
  * The parts: probes find failures (probe); suspicion delays the verdict (suspicion); incarnations refute it (beliefs,
- * claims); rumours spread it (rumours); full exchanges repair what rumours missed, and let newcomers join (exchange);
+ * claims); rumours spread it (rumours); full exchanges repair what rumours missed, and let newcomers join (push-pull);
  * and local health makes a node in trouble slow to blame others (awareness).
  *
  * Duties of the owner: call `tick` no later than `deadline`; call `heard` for every message of any kind; and make an
@@ -20,7 +20,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import { Awareness } from "./awareness.ts";
 import { Beliefs } from "./beliefs.ts";
 import { incarnationMax, isActive, isIncarnation } from "./claims.ts";
-import { Exchanges } from "./push-pull.ts";
+import { PushPull } from "./push-pull.ts";
 import { MemberTable } from "./members.ts";
 import { Prober } from "./probe.ts";
 import type { Random } from "../../random.ts";
@@ -34,8 +34,8 @@ import type {
   Rumour,
 } from "./types.ts";
 
-/** Number of members that are told directly about a graceful leave; the others hear it as a rumour. */
-const farewellsMax = 32;
+/** Number of members that get a graceful leave directly; the others get it as a rumour. */
+const leaveNoticesMax = 32;
 
 /**
  * How long dead members still get gossip, in reconnect intervals: they may be alive after all, and should hear that
@@ -72,7 +72,7 @@ export class Membership {
   readonly #awareness: Awareness;
   readonly #beliefs: Beliefs;
   readonly #prober: Prober;
-  readonly #exchanges: Exchanges;
+  readonly #pushPull: PushPull;
   /** The next round of gossip is not before this time, and only takes place when there are rumours. */
   #gossipAt: TimeMs = 0;
 
@@ -106,7 +106,7 @@ export class Membership {
     this.#awareness = new Awareness(config.awarenessMax);
     this.#beliefs = new Beliefs({ config, table: this.#table, awareness: this.#awareness, random, rare });
     this.#prober = new Prober(config, this.#beliefs, this.#awareness, rare);
-    this.#exchanges = new Exchanges(config, this.#beliefs, random, rare);
+    this.#pushPull = new PushPull(config, this.#beliefs, random, rare);
   }
 
   /** Begins this life with an incarnation above all earlier ones, and joins through seeds and known members. */
@@ -117,7 +117,7 @@ export class Membership {
     const known = this.#table
       .list()
       .filter((member) => member.status !== "left" && member.node !== this.#options.node);
-    this.#exchanges.join(now, [...this.#options.seeds, ...known.map((member) => member.address)], fx);
+    this.#pushPull.join(now, [...this.#options.seeds, ...known.map((member) => member.address)], fx);
     this.#settle(now);
   }
 
@@ -125,7 +125,7 @@ export class Membership {
     this.#wake(now);
     this.#beliefs.convict(now, fx);
     this.#prober.tick(now, fx);
-    this.#exchanges.tick(now, fx);
+    this.#pushPull.tick(now, fx);
     this.#refute(now, this.#beliefs.namesake.takeDue(now), fx);
     if (now >= this.#gossipDeadline) this.#gossip(now, fx);
     this.#table.forgetLeft(now, this.#config.forgetLeftAfter);
@@ -140,15 +140,15 @@ export class Membership {
   ): void {
     this.#wake(now);
     if (from.node === this.#options.node) {
-      if (message.kind === "JOIN") this.#exchanges.answeredBySelf();
+      if (message.kind === "JOIN") this.#pushPull.answeredBySelf();
       return;
     }
     this.#refute(now, this.#beliefs.namesake.foundNobody(from.address), fx);
     const wasKnown = this.#table.get(from.node) !== undefined;
     if (message.kind === "JOIN" || message.kind === "JOIN_REPLY") {
-      this.#beliefs.hearAll(now, message.members, fx);
+      this.#beliefs.mergeRemoteState(now, message.members, fx);
     } else {
-      for (const claim of message.rumours) this.#beliefs.hear(now, claim, fx);
+      for (const claim of message.rumours) this.#beliefs.handleClaim(now, claim, fx);
     }
     if (!wasKnown) this.heard(now, from.node);
     this.#respond(now, from, message, fx);
@@ -177,7 +177,7 @@ export class Membership {
   join(now: TimeMs, addresses: readonly string[], fx: MembershipEffects): void {
     this.#wake(now);
     if (this.#hasLeft) this.#enter(now, fx);
-    this.#exchanges.join(now, addresses, fx);
+    this.#pushPull.join(now, addresses, fx);
     this.#settle(now);
   }
 
@@ -188,10 +188,10 @@ export class Membership {
     this.#beliefs.declare(now, "left", this.incarnation, fx);
     this.#beliefs.suspicions.clear();
     this.#prober.stop();
-    this.#exchanges.stop();
-    const farewell = this.#beliefs.claimOf(this.#table.self);
-    for (const { node, address } of this.#table.choose(farewellsMax, ({ status }) => isActive(status))) {
-      fx.send({ node, address }, { kind: "GOSSIP", rumours: [farewell] });
+    this.#pushPull.stop();
+    const leaveClaim = this.#beliefs.claimOf(this.#table.self);
+    for (const { node, address } of this.#table.choose(leaveNoticesMax, ({ status }) => isActive(status))) {
+      fx.send({ node, address }, { kind: "GOSSIP", rumours: [leaveClaim] });
     }
     this.#settle(now);
   }
@@ -205,7 +205,11 @@ export class Membership {
     if (!known || known.status === "left" || node === this.#options.node) return false;
     this.#wake(now);
     const { address, incarnation } = known;
-    this.#beliefs.hear(now, { node, address, incarnation, status: "left", from: this.#options.node }, fx);
+    this.#beliefs.handleClaim(
+      now,
+      { node, address, incarnation, status: "left", from: this.#options.node },
+      fx,
+    );
     this.#settle(now);
     return true;
   }
@@ -233,7 +237,7 @@ export class Membership {
     return Math.min(
       this.#beliefs.suspicions.deadline,
       this.#prober.deadline,
-      this.#exchanges.deadline,
+      this.#pushPull.deadline,
       this.#beliefs.namesake.deadline,
       this.#gossipDeadline,
       this.#table.firstLeftAt + this.#config.forgetLeftAfter,
@@ -270,7 +274,7 @@ export class Membership {
   #enter(now: TimeMs, fx: MembershipEffects): void {
     this.#beliefs.declare(now, "alive", this.incarnation + 1, fx);
     this.#prober.start(now + this.#options.random() * this.#config.probeInterval);
-    this.#exchanges.start(now);
+    this.#pushPull.start(now);
   }
 
   /**
@@ -285,7 +289,7 @@ export class Membership {
     this.#awareness.adjust(1);
     this.#beliefs.suspicions.delay(now, lateness);
     this.#prober.delay(lateness);
-    this.#exchanges.delay(lateness);
+    this.#pushPull.delay(lateness);
     this.#beliefs.namesake.delay(lateness);
     this.#gossipAt += lateness;
   }
@@ -305,9 +309,9 @@ export class Membership {
     message: MembershipMessage,
     fx: MembershipEffects,
   ): void {
-    const isExchange = message.kind === "JOIN" || message.kind === "JOIN_REPLY";
+    const isPushPull = message.kind === "JOIN" || message.kind === "JOIN_REPLY";
     const isStranger = this.#table.get(from.node) === undefined;
-    if (isStranger && !isExchange && !this.#hasLeft) this.#exchanges.meet(now, from, fx);
+    if (isStranger && !isPushPull && !this.#hasLeft) this.#pushPull.meet(now, from, fx);
     switch (message.kind) {
       case "PING": {
         const rumours = this.#beliefs.rumoursFor(from.node);
@@ -322,7 +326,7 @@ export class Membership {
       case "JOIN":
         return fx.send(from, { kind: "JOIN_REPLY", members: this.#beliefs.allClaims() });
       case "JOIN_REPLY":
-        return this.#exchanges.answered(now, from.node);
+        return this.#pushPull.answered(now, from.node);
       case "GOSSIP":
         return;
     }

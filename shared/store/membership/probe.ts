@@ -32,7 +32,7 @@ interface Probe {
 }
 
 /** A ping sent for another member. */
-interface Errand {
+interface IndirectProbe {
   readonly target: NodeId;
   readonly requester: Destination;
   /** The requester's sequence number, to be repeated in the answer. */
@@ -51,7 +51,7 @@ export class Prober {
   readonly #awareness: Awareness;
   readonly #rare: RarePaths;
   readonly #probes = new Map<number, Probe>();
-  readonly #errands = new Map<number, Errand>();
+  readonly #indirectProbes = new Map<number, IndirectProbe>();
   /** Members for which a refused message has already started a probe in this interval. */
   readonly #refused = new Set<NodeId>();
   #nextAt: TimeMs = Infinity;
@@ -76,11 +76,11 @@ export class Prober {
 
   get deadline(): TimeMs {
     let deadline = this.#nextAt;
-    if (this.#probes.size === 0 && this.#errands.size === 0) return deadline;
+    if (this.#probes.size === 0 && this.#indirectProbes.size === 0) return deadline;
     for (const { indirectAt, failAt } of this.#probes.values()) {
       deadline = Math.min(deadline, indirectAt, failAt);
     }
-    for (const { nackAt } of this.#errands.values()) deadline = Math.min(deadline, nackAt);
+    for (const { nackAt } of this.#indirectProbes.values()) deadline = Math.min(deadline, nackAt);
     return deadline;
   }
 
@@ -90,12 +90,12 @@ export class Prober {
       probe.indirectAt += lateness;
       probe.failAt += lateness;
     }
-    for (const errand of this.#errands.values()) errand.nackAt += lateness;
+    for (const indirect of this.#indirectProbes.values()) indirect.nackAt += lateness;
   }
 
   tick(now: TimeMs, fx: MembershipEffects): void {
-    for (const [sequence, errand] of this.#errands) {
-      if (now >= errand.nackAt) this.#answerErrand("NACK", sequence, errand, fx);
+    for (const [sequence, indirect] of this.#indirectProbes) {
+      if (now >= indirect.nackAt) this.#answerIndirect("NACK", sequence, indirect, fx);
     }
     for (const [sequence, probe] of this.#probes) {
       if (now >= probe.failAt) this.#fail(now, sequence, probe, fx);
@@ -108,8 +108,8 @@ export class Prober {
   }
 
   acknowledged(from: NodeId, sequence: number, fx: MembershipEffects): void {
-    const errand = this.#errands.get(sequence);
-    if (errand?.target === from) return this.#answerErrand("ACK", sequence, errand, fx);
+    const indirect = this.#indirectProbes.get(sequence);
+    if (indirect?.target === from) return this.#answerIndirect("ACK", sequence, indirect, fx);
     const probe = this.#probes.get(sequence);
     if (!probe || (probe.target !== from && !probe.helpers.has(from))) return;
     this.#probes.delete(sequence);
@@ -129,13 +129,13 @@ export class Prober {
   help(now: TimeMs, requester: Destination, request: ProbeRequest, fx: MembershipEffects): void {
     const { target, address, sequence } = request;
     const nackAt = now + nackShare * this.#config.probeTimeout;
-    this.#ping({ node: target, address }, { errand: { target, requester, sequence, nackAt } }, fx);
+    this.#ping({ node: target, address }, { indirect: { target, requester, sequence, nackAt } }, fx);
   }
 
   /** The network refused a message, of any kind, to `node`. */
   unreachable(now: TimeMs, node: NodeId, fx: MembershipEffects): void {
-    for (const [sequence, errand] of this.#errands) {
-      if (errand.target === node) this.#answerErrand("NACK", sequence, errand, fx);
+    for (const [sequence, indirect] of this.#indirectProbes) {
+      if (indirect.target === node) this.#answerIndirect("NACK", sequence, indirect, fx);
     }
     for (const [sequence, probe] of this.#probes) {
       if (probe.target === node) this.#refuse(now, sequence, probe, fx);
@@ -190,12 +190,12 @@ export class Prober {
 
   #ping(
     { node, address }: { node: NodeId; address: string },
-    purpose: { probe: Probe } | { errand: Errand },
+    purpose: { probe: Probe } | { indirect: IndirectProbe },
     fx: MembershipEffects,
   ): void {
     this.#sequence += 1;
     if ("probe" in purpose) this.#probes.set(this.#sequence, purpose.probe);
-    else this.#errands.set(this.#sequence, purpose.errand);
+    else this.#indirectProbes.set(this.#sequence, purpose.indirect);
     const rumours = this.#beliefs.rumoursFor(node);
     fx.send({ node, address }, { kind: "PING", sequence: this.#sequence, rumours });
   }
@@ -235,9 +235,9 @@ export class Prober {
     this.#beliefs.suspect(now, target, fx);
   }
 
-  #answerErrand(kind: "ACK" | "NACK", own: number, errand: Errand, fx: MembershipEffects): void {
-    this.#errands.delete(own);
-    const { requester, sequence } = errand;
+  #answerIndirect(kind: "ACK" | "NACK", own: number, indirect: IndirectProbe, fx: MembershipEffects): void {
+    this.#indirectProbes.delete(own);
+    const { requester, sequence } = indirect;
     fx.send(requester, { kind, sequence, rumours: this.#beliefs.rumoursFor(requester.node) });
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Full exchanges: two nodes send each other everything they believe about members.
+ * Push-pull (a full state exchange): two nodes send each other everything they believe about members.
  *
  * Rumours carry changes, and end after a while. Whole views repair what rumours missed: the past of a newcomer, a
  * rumour that was lost with all its copies, or the other half of a cluster that was cut in two. There are three cases.
@@ -20,15 +20,15 @@ import type { Member, MembershipConfig, MembershipEffects } from "./types.ts";
 const joinsAtOnce = 3;
 
 /** The longest pause between tries of an address without an answer, in reconnect intervals. */
-const patienceMax = 64;
+const retryPauseMax = 64;
 
 /**
  * Above this cluster size, each doubling makes the period longer by one unit, because whole views grow with the cluster
  * too.
  */
-const exchangeScaleAt = 32;
+const pushPullScaleAt = 32;
 
-export class Exchanges {
+export class PushPull {
   readonly #config: MembershipConfig;
   readonly #beliefs: Beliefs;
   readonly #random: Random;
@@ -36,11 +36,11 @@ export class Exchanges {
   /** Addresses whose member is not known yet. */
   readonly #joining = new Set<string>();
   /** Pause before these are tried again; null while no node has answered yet, and they are tried often. */
-  #patience: TimeMs | null = null;
+  #retryPause: TimeMs | null = null;
   /** Members asked by name: their answers do not end a join. */
   readonly #asked = new Set<NodeId>();
   #joinAt: TimeMs = Infinity;
-  #exchangeAt: TimeMs = Infinity;
+  #pushPullAt: TimeMs = Infinity;
   #reconnectAt: TimeMs = Infinity;
   #strangerAt: TimeMs = 0;
 
@@ -53,23 +53,23 @@ export class Exchanges {
 
   /** The first exchange comes early: when many nodes join at once, a newcomer may have missed a rumour. */
   start(now: TimeMs): void {
-    this.#exchangeAt = now + 2 * this.#jittered(this.#config.probeInterval);
+    this.#pushPullAt = now + 2 * this.#jittered(this.#config.probeInterval);
   }
 
   stop(): void {
     this.#joining.clear();
     this.#joinAt = Infinity;
-    this.#exchangeAt = Infinity;
+    this.#pushPullAt = Infinity;
     this.#reconnectAt = Infinity;
   }
 
   get deadline(): TimeMs {
-    return Math.min(this.#joinAt, this.#exchangeAt, this.#reconnectAt);
+    return Math.min(this.#joinAt, this.#pushPullAt, this.#reconnectAt);
   }
 
   delay(lateness: TimeMs): void {
     this.#joinAt += lateness;
-    this.#exchangeAt += lateness;
+    this.#pushPullAt += lateness;
     this.#reconnectAt += lateness;
   }
 
@@ -77,17 +77,17 @@ export class Exchanges {
     for (const address of addresses) {
       if (address !== this.#beliefs.table.self.address) this.#joining.add(address);
     }
-    this.#patience = null;
+    this.#retryPause = null;
     if (this.#joining.size > 0) this.#tryJoin(now, fx);
   }
 
   tick(now: TimeMs, fx: MembershipEffects): void {
     if (now >= this.#joinAt) this.#tryJoin(now, fx);
-    if (now >= this.#exchangeAt) {
+    if (now >= this.#pushPullAt) {
       const period = this.#rare.buggify("a full exchange soon after another")
         ? this.#config.probeInterval
         : this.#period();
-      this.#exchangeAt = now + this.#jittered(period);
+      this.#pushPullAt = now + this.#jittered(period);
       this.#askOne((member) => member.status === "alive", fx);
     }
     if (now >= this.#reconnectAt) {
@@ -109,8 +109,8 @@ export class Exchanges {
    * of their own.
    */
   answered(now: TimeMs, from: NodeId): void {
-    if (this.#asked.delete(from) || this.#patience !== null) return;
-    this.#patience = this.#config.reconnectInterval;
+    if (this.#asked.delete(from) || this.#retryPause !== null) return;
+    this.#retryPause = this.#config.reconnectInterval;
     this.#waitToJoin(now);
   }
 
@@ -132,7 +132,7 @@ export class Exchanges {
   }
 
   #tryJoin(now: TimeMs, fx: MembershipEffects): void {
-    if (this.#patience === null) this.#joinAt = now + this.#config.joinRetryInterval;
+    if (this.#retryPause === null) this.#joinAt = now + this.#config.joinRetryInterval;
     else this.#waitToJoin(now);
     const members = this.#beliefs.allClaims();
     for (const address of sample([...this.#joining], joinsAtOnce, this.#random)) {
@@ -143,8 +143,8 @@ export class Exchanges {
   /** An address that belongs to a known member, even a dead one, need not be tried: the member is found by its name. */
   #waitToJoin(now: TimeMs): void {
     for (const { address } of this.#beliefs.table.list()) this.#joining.delete(address);
-    this.#joinAt = this.#joining.size > 0 ? now + this.#jittered(this.#patience!) : Infinity;
-    this.#patience = Math.min(2 * this.#patience!, patienceMax * this.#config.reconnectInterval);
+    this.#joinAt = this.#joining.size > 0 ? now + this.#jittered(this.#retryPause!) : Infinity;
+    this.#retryPause = Math.min(2 * this.#retryPause!, retryPauseMax * this.#config.reconnectInterval);
   }
 
   #askOne(wanted: (member: Member) => boolean, fx: MembershipEffects): void {
@@ -162,7 +162,7 @@ export class Exchanges {
   }
 
   #period(): TimeMs {
-    const doublings = Math.ceil(Math.log2(Math.max(1, this.#beliefs.table.active / exchangeScaleAt)));
+    const doublings = Math.ceil(Math.log2(Math.max(1, this.#beliefs.table.active / pushPullScaleAt)));
     return this.#config.pushPullInterval * (1 + doublings);
   }
 }

@@ -3,7 +3,7 @@
  *
  * Telling everybody costs n messages and loses whoever was unreachable just then. Instead each node passes each
  * claim on a bounded number of times, on messages it sends anyway; retransmitMult × ⌈log10(n + 1)⌉ times is enough
- * for it to reach everybody with high probability. Claims told least often go first, so fresh news is not stuck behind
+ * for it to reach everybody with high probability. Claims sent least often go first, so fresh news is not stuck behind
  * old news. There is one rumour per member: a newer claim replaces the older one.
  *
  * Source: Das, Gupta, Motivala 2002, "SWIM", §4.1 and §5 (infection-style dissemination, piggybacking).
@@ -51,8 +51,8 @@ class Level {
 
 export class Rumours {
   readonly #mult: number;
-  /** By number of transmissions, so that the least told claims are found without looking at all others. */
-  readonly #told: Level[] = [];
+  /** By number of transmissions, so that the claims sent least often are found without looking at all others. */
+  readonly #levels: Level[] = [];
   #size = 0;
 
   constructor(retransmitMult: number) {
@@ -68,47 +68,47 @@ export class Rumours {
   }
 
   add(claim: Claim): void {
-    for (const level of this.#told) if (level.delete(claim.node)) this.#size -= 1;
+    for (const level of this.#levels) if (level.delete(claim.node)) this.#size -= 1;
     this.#level(0).set(claim);
     this.#size += 1;
   }
 
   clear(): void {
-    this.#told.length = 0;
+    this.#levels.length = 0;
     this.#size = 0;
   }
 
   /**
    * Up to `count` claims for one message to `to`, counted as sent. A claim about `to` itself is counted but left out:
-   * `to` is told separately what it must know about itself, and a rumour without other listeners must still end.
+   * `to` gets the claim about itself separately, and a rumour without other listeners must still end.
    */
   take(count: number, to: NodeId | null, members: number): Claim[] {
-    // Most of the time there is nothing to tell.
+    // Usually there are no rumours.
     if (this.isEmpty) return [];
     const taken: { claim: Claim; level: number }[] = [];
-    for (let level = 0; level < this.#told.length && taken.length < count; level += 1) {
-      const claims = this.#told[level]!;
+    for (let level = 0; level < this.#levels.length && taken.length < count; level += 1) {
+      const claims = this.#levels[level]!;
       while (taken.length < count && !claims.isEmpty) taken.push({ claim: claims.take()!, level });
     }
     const limit = this.limit(members);
-    const told: Claim[] = [];
+    const sent: Claim[] = [];
     for (const { claim, level } of taken) {
       if (level + 1 < limit) this.#level(level + 1).set(claim);
       else this.#size -= 1;
-      if (claim.node !== to) told.push(claim);
+      if (claim.node !== to) sent.push(claim);
     }
-    return told;
+    return sent;
   }
 
   list(members: number): Rumour[] {
     const limit = this.limit(members);
-    return this.#told.flatMap(({ claims }, transmissions) =>
+    return this.#levels.flatMap(({ claims }, transmissions) =>
       [...claims].map((claim) => ({ claim, transmissions, limit })),
     );
   }
 
   #level(transmissions: number): Level {
-    while (this.#told.length <= transmissions) this.#told.push(new Level());
-    return this.#told[transmissions]!;
+    while (this.#levels.length <= transmissions) this.#levels.push(new Level());
+    return this.#levels[transmissions]!;
   }
 }

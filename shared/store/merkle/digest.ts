@@ -10,7 +10,7 @@
  * once in about 2^64 keys.
  */
 import { hexToBytes } from "@noble/hashes/utils.js";
-import type { KeyState, Mark, Version } from "../../clock/dotted.ts";
+import type { KeyState, IdempotencyRecord, Version } from "../../clock/dotted.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
@@ -27,7 +27,9 @@ export interface Digest {
   readonly size: number;
 }
 
-/** Trees, their verification and housekeeping all ask for the digest of the same state. Keys may share a state. */
+/**
+ * Trees, their verification and the tombstone purge all ask for the digest of the same state. Keys may share a state.
+ */
 const lastOf = memoise<KeyState, { key: Key | null; digest: Digest | null }>(() => ({
   key: null,
   digest: null,
@@ -61,7 +63,7 @@ function encodeVersion(version: Version): string {
 /** A sibling is part of many states, and its parts can be far longer than its value. */
 const encodeParts = memoise(({ facts, after }: Version) => `${encodeAny(facts)},${encodeAny(after)}`);
 
-const encodeMark = ({ token, dot, at, tick }: Mark) =>
+const encodeMark = ({ token, dot, at, tick }: IdempotencyRecord) =>
   `[${JSON.stringify(token)},${encodeDot(dot)},${at}${tick === undefined ? "" : `,${tick}`}]`;
 const encodeDot = ({ node, counter }: Version["dot"]) => `${JSON.stringify(node)},${counter}`;
 

@@ -1,5 +1,5 @@
 /**
- * The keys of a node's trees, in flat arrays: for each key its place, its digest and its size. A million keys take a
+ * The keys of a node's trees, in flat arrays: for each key its position, its digest and its size. A million keys take a
  * million rows of 24 bytes; as objects they would take several times as much.
  */
 import type { Key } from "../../ids.ts";
@@ -18,7 +18,7 @@ export class Entries {
   readonly #keys: Key[] = [];
   readonly #free: Entry[] = [];
 
-  /** Adds a row. `position` is the place of the key: 32 bits of its hash. */
+  /** Adds a row. `position`: 32 bits of the key's hash. */
   add(key: Key, position: number, digest: Digest): Entry {
     const entry = this.#free.pop() ?? this.#keys.length;
     if (entry === this.#positions.length) this.#grow();

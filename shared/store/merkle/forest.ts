@@ -19,8 +19,8 @@ import { digestOf } from "./digest.ts";
 import { Entries } from "./entries.ts";
 import { MerkleTree } from "./tree.ts";
 
-/** The place of a key: 32 bits of its hash, and its range, which is null when this node does not own the key. */
-export interface Place {
+/** The position of a key: 32 bits of its hash, and its range, which is null when this node does not own the key. */
+export interface KeyPosition {
   readonly position: number;
   readonly range: string | null;
 }
@@ -29,7 +29,7 @@ export interface ForestOptions {
   /** Every key that this node holds. */
   readonly keys: ReadonlyMap<Key, KeyState>;
   /** Must give the same answer for a key until `rebuild` is called. */
-  place(key: Key): Place;
+  place(key: Key): KeyPosition;
   /** Called for a key that changed, or was checked again, and belongs to no range although this node holds it. */
   strayed(key: Key): void;
 }

@@ -67,7 +67,7 @@ export class Progress<Command, Chunk> {
   /** True from the beginning of a snapshot until the follower has all committed entries. */
   #isCatchingUp = false;
   /** The highest commit index that was sent to it. */
-  #toldCommit = 0;
+  #sentCommit = 0;
 
   constructor(member: MemberId, source: Source<Command, Chunk>, next: number) {
     this.#member = member;
@@ -101,8 +101,8 @@ export class Progress<Command, Chunk> {
 
   sendCommit(): void {
     const { fx, term, log } = this.#source;
-    if (this.#toldCommit >= log.commit) return;
-    this.#toldCommit = log.commit;
+    if (this.#sentCommit >= log.commit) return;
+    this.#sentCommit = log.commit;
     fx.send(this.#member, { kind: "COMMIT", term, commit: log.commit });
   }
 
@@ -171,7 +171,7 @@ export class Progress<Command, Chunk> {
     const entries = log.between(previousIndex, lastIndex);
     const previousTerm = log.termAt(previousIndex)!;
     fx.send(this.#member, { kind: "APPEND", term, previousIndex, previousTerm, entries, commit: log.commit });
-    this.#toldCommit = Math.min(log.commit, lastIndex);
+    this.#sentCommit = Math.min(log.commit, lastIndex);
     this.#inFlight.push({ lastIndex, round, bytes: log.bytesBetween(previousIndex, lastIndex) });
     if (!this.#isProbing) this.#next = lastIndex + 1;
   }

@@ -2,7 +2,7 @@
 import type { RarePaths } from "../../buggify.ts";
 import type { TimeMs } from "../../ids.ts";
 
-/** The name of one member with one memory. A member that lost a vote or an entry must never use its name again. */
+/** The name of one member with one disk. A member that lost a vote or an entry must never use its name again. */
 export type MemberId = string;
 
 export type Role = "follower" | "pre-candidate" | "candidate" | "leader";

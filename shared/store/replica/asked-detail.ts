@@ -6,7 +6,7 @@ import { withoutAbsent } from "../../fields.ts";
 import type { RequestId, TimeMs } from "../../ids.ts";
 import { tracedValue } from "../replication/traced-value.ts";
 import type { ClientRequest } from "../replication/types.ts";
-import type { Step } from "../strong/operations.ts";
+import type { TransactionStep } from "../strong/operations.ts";
 import type { Detail } from "../../trace/event.ts";
 import type { Emitted, StrongAsk } from "./types.ts";
 
@@ -88,7 +88,7 @@ function strongDetail(asked: StrongAsk, token: string | undefined): Detail | nul
   }
 }
 
-const step = ({ kind, key, ...others }: Step): Detail => ({ [kind]: key, ...shortened(others) });
+const step = ({ kind, key, ...others }: TransactionStep): Detail => ({ [kind]: key, ...shortened(others) });
 
 /** With the value as events have it. */
 export const shortened = (fields: Detail): Detail =>

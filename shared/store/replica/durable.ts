@@ -12,7 +12,7 @@ import type { BroadcastState } from "../broadcast/types.ts";
 import type { KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { Claim } from "../membership/types.ts";
-import type { ForgottenKey } from "../replication/purged-tombstones.ts";
+import type { PurgedKey } from "../replication/purged-tombstones.ts";
 import type { MissedState } from "../replication/rebalance/missed-purges.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { Hint } from "../replication/types.ts";
@@ -106,9 +106,8 @@ export function restoredFrom(
   };
 }
 
-function* forgottenIn(tables: Tables): Generator<readonly [Key, ForgottenKey]> {
-  for (const { key, row } of tables.rows("kv", "forgotten"))
-    yield [key as Key, row as unknown as ForgottenKey];
+function* forgottenIn(tables: Tables): Generator<readonly [Key, PurgedKey]> {
+  for (const { key, row } of tables.rows("kv", "forgotten")) yield [key as Key, row as unknown as PurgedKey];
 }
 
 const rebuildMark: Mutation = { module: "node", table: "self", key: "rebuild", row: true };
@@ -137,7 +136,7 @@ const hintName = ({ target, key }: Pick<Hint, "target" | "key">) => `${target} $
 const asRow = (
   value:
     | KeyState
-    | ForgottenKey
+    | PurgedKey
     | Hint
     | BroadcastState
     | MissedState

@@ -206,7 +206,7 @@ export class Leave {
     for (const to of topology.inReach)
       fx.send(
         to,
-        { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.told },
+        { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.wireFields },
         aboutTopology,
       );
   }

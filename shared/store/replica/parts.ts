@@ -15,21 +15,21 @@ import { Membership } from "../membership/membership.ts";
 import { AntiEntropy } from "../replication/anti-entropy.ts";
 import { Coordinator } from "../replication/coordinator.ts";
 import { Handover } from "../replication/handover.ts";
-import { HintKeeper } from "../replication/hinted-handoff.ts";
+import { HintedHandoff } from "../replication/hinted-handoff.ts";
 import { FormerMembers } from "../replication/purge/former-members.ts";
-import { Housekeeping } from "../replication/purge.ts";
+import { TombstonePurge } from "../replication/purge.ts";
 import { KeyStore } from "../replication/key-store.ts";
 import { Memory } from "../replication/memory.ts";
-import { Missed } from "../replication/rebalance/missed-purges.ts";
-import { Moves } from "../replication/rebalance/rebalancer.ts";
+import { MissedPurges } from "../replication/rebalance/missed-purges.ts";
+import { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import { Placements } from "../replication/rebalance/placements.ts";
 import { Seeds } from "../replication/rebalance/seeds.ts";
-import { SetAside } from "../replication/rebalance/quarantine.ts";
+import { Quarantine } from "../replication/rebalance/quarantine.ts";
 import { Records } from "../replication/rebalance/records.ts";
 import { OperationLog } from "../replication/operation-log.ts";
 import { problemOf } from "../replication/quorum.ts";
 import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
-import { Writer } from "../replication/actor.ts";
+import { Actor } from "../replication/actor.ts";
 import type {
   ClusterView,
   ReplicationConfig,
@@ -45,14 +45,14 @@ export class Parts {
   readonly memory: Memory;
   readonly operations: OperationLog;
   readonly coordinator: Coordinator;
-  readonly hints: HintKeeper;
+  readonly hints: HintedHandoff;
   readonly records: Records;
   readonly placements: Placements;
   readonly handover: Handover;
   readonly seeds: Seeds;
-  readonly moves: Moves;
-  readonly missed: Missed;
-  readonly housekeeping: Housekeeping;
+  readonly moves: Rebalancer;
+  readonly missed: MissedPurges;
+  readonly housekeeping: TombstonePurge;
   readonly formerMembers: FormerMembers;
   readonly antiEntropy: AntiEntropy;
   readonly #ofReplication: readonly ReplicationPart[];
@@ -92,10 +92,10 @@ export class Parts {
     const view = viewOf(node, this.membership, this.records, this.placements, () => this.moves);
     this.view = view;
     const common = { node, config: replication, view, store: this.store };
-    this.hints = new HintKeeper({ ...common, restored: restored.hints });
+    this.hints = new HintedHandoff({ ...common, restored: restored.hints });
     const hasServed = restored.logIndex > 0 || this.store.all.size > 0;
     const unique = createRandom(config.seed + life)() * 2 ** 32;
-    const writer = new Writer({
+    const writer = new Actor({
       node,
       store: this.store,
       restored: restored.writer ?? null,
@@ -111,19 +111,19 @@ export class Parts {
       operations: this.operations,
       hints: this.hints,
     });
-    const missed = new Missed(node, this.records, restored.missed);
+    const missed = new MissedPurges(node, this.records, restored.missed);
     this.missed = missed;
     const ring = { ...common, address, records: this.records, placements: this.placements };
     this.handover = new Handover(ring);
-    const aside = new SetAside({ ...common, hints: this.hints, restored: restored.setAside ?? null });
+    const quarantine = new Quarantine({ ...common, hints: this.hints, restored: restored.setAside ?? null });
     const otherSeeds = config.gossip ? seeds.filter((seed) => seed !== address) : [];
     this.seeds = new Seeds(otherSeeds, this.records, (seed) =>
       out.send({ node: null, address: seed }, { kind: "PING", sequence: 0, rumours: [] }, aboutMembership),
     );
-    this.moves = new Moves({
+    this.moves = new Rebalancer({
       ...ring,
       handover: this.handover,
-      aside,
+      quarantine,
       missed,
       writer,
       disk: (unique >>> 0).toString(36),
@@ -135,7 +135,7 @@ export class Parts {
       hasForgotten: restored.rebuild === true || (restored.clock === null && hasServed),
       audience: () => this.topology.inReach,
     });
-    this.housekeeping = new Housekeeping({ ...common, hasHint: (key) => this.hints.has(key), missed, now });
+    this.housekeeping = new TombstonePurge({ ...common, hasHint: (key) => this.hints.has(key), missed, now });
     this.formerMembers = new FormerMembers({ ...common, stamps, now });
     // Its own random sequence, so that comparisons do not change the random numbers of membership.
     const random = createRandom(config.seed + 1);

@@ -11,10 +11,10 @@
 import type { NodeId } from "../../ids.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
-import { isInReach } from "../replication/reach.ts";
+import { isReachable } from "../replication/reach.ts";
 import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
 import type { StrongStore } from "../strong/store.ts";
-import { lackOfPlace } from "../strong/votes.ts";
+import { describeUnreadyMember } from "../strong/votes.ts";
 import { listed } from "../../text/listed.ts";
 import type { Parts } from "./parts.ts";
 import type { MessageBody, ReplicaConfig } from "./types.ts";
@@ -83,7 +83,7 @@ export class Readiness {
   }
 
   #isInReach(node: NodeId): boolean {
-    return isInReach(this.#parts.view, this.#config.node, node);
+    return isReachable(this.#parts.view, this.#config.node, node);
   }
 
   *#findObstacles(): Generator<Obstacle> {
@@ -130,7 +130,7 @@ export class Readiness {
       yield { reason: "This node has met Raft groups that were founded apart from its own.", detail: "" };
     for (const group of groups) {
       const { voters } = strongSettingsOf(this.#config.replication.raft);
-      const reason = lackOfPlace(group, this.#parts.placements.everybody, voters);
+      const reason = describeUnreadyMember(group, this.#parts.placements.everybody, voters);
       if (reason !== null) yield { reason, detail: "" };
     }
   }

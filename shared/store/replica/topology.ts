@@ -9,7 +9,7 @@
 import type { NodeId } from "../../ids.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { Claim, Destination, Member } from "../membership/types.ts";
-import type { Moves } from "../replication/rebalance/rebalancer.ts";
+import type { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import type { Placements } from "../replication/rebalance/placements.ts";
 import type { Records } from "../replication/rebalance/records.ts";
 import type { ClusterView } from "../replication/types.ts";
@@ -78,7 +78,7 @@ export function viewOf(
   membership: Membership,
   records: Records,
   placements: Placements,
-  moves: () => Pick<Moves, "behind" | "isWithoutCluster">,
+  moves: () => Pick<Rebalancer, "behind" | "isWithoutCluster">,
 ): ClusterView {
   return {
     get ring() {

@@ -32,7 +32,7 @@ import type {
   ReplicationConfig,
   ReplicationRecord,
 } from "../replication/types.ts";
-import type { ForgottenKey } from "../replication/purged-tombstones.ts";
+import type { PurgedKey } from "../replication/purged-tombstones.ts";
 import type { MemoryLevel } from "../replication/memory.ts";
 import type { MissedState } from "../replication/rebalance/missed-purges.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
@@ -42,7 +42,7 @@ import type { Module } from "../../node/tables/module.ts";
 import type { Call, CallOutcome } from "../tables/runtime.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import type { PartMessage } from "../cluster-snapshots/cutter.ts";
-import type { Order, RaiseVersions, Read, Transaction } from "../strong/operations.ts";
+import type { AdminCommand, RaiseVersions, Read, Transaction } from "../strong/operations.ts";
 import type { ReplaceRows } from "../strong/replace-rows.ts";
 import type { StrongMessage } from "../strong/types.ts";
 import type { TraceEvent } from "../../trace/event.ts";
@@ -81,7 +81,7 @@ export interface OutgoingMessage {
 export type StrongAsk =
   | Transaction
   | Read
-  | Order
+  | AdminCommand
   | ReplaceRows
   | RaiseVersions
   /** All nodes cut for a cluster snapshot. The result is its epoch. */
@@ -249,7 +249,7 @@ export interface Restored {
   /** The state of every node on the ring. */
   readonly topology: readonly TopologyRecord[];
   /** The keys whose deletion all members agreed to forget. */
-  readonly forgotten?: Iterable<readonly [Key, ForgottenKey]>;
+  readonly forgotten?: Iterable<readonly [Key, PurgedKey]>;
   /** The name under which the node writes. When null or absent, its own id. */
   readonly writer?: NodeId | null;
   /** For absent nodes: which deletions were forgotten without them. */

@@ -1,7 +1,7 @@
 /**
- * The name that this node's writes have in dots, and how it changes when the node has lost data.
+ * The actor: the name that this node's writes have in dots. A node that has lost data starts a new actor epoch.
  *
- * A dot counts the writes of one memory: a replica that has seen `node-1:7` has seen all earlier writes of node-1. That
+ * A dot counts the writes of one actor: a replica that has seen `node-1:7` has seen all earlier writes of node-1. That
  * is true only while node-1 remembers its counter and its keys. If it lost its disk, its clock or a key, it would use a
  * number again, or use a higher one without knowing an earlier write. Replicas would then take the new write for an old
  * one, or drop a sibling because of it. So a node that has lost data writes under a new name from then on:
@@ -14,13 +14,13 @@
  *
  * Source: Riak's kv679 ("lost clock, lost writes") and its solution, actor epochs.
  */
-import { formatDot, type KeyState, laterName, type Version } from "../../clock/dotted.ts";
+import { formatDot, type KeyState, actorName, type Version } from "../../clock/dotted.ts";
 import { emptyClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { KeyStore, Provenance } from "./key-store.ts";
 import type { ReplicationEffects } from "./types.ts";
 
-export interface WriterOptions {
+export interface ActorOptions {
   readonly node: NodeId;
   readonly store: KeyStore;
   /** Null when the node writes under its own id. */
@@ -31,22 +31,24 @@ export interface WriterOptions {
   readonly counter: number;
 }
 
-/** Writes of a key that have this node's name, but came from other nodes. A lost memory has made them. */
-interface Earlier {
+/**
+ * Writes of a key that have this node's name, but came from other nodes. This node wrote them before it lost its disk.
+ */
+interface EarlierWrites {
   /** The highest of their counters. */
   readonly counter: number;
   /** The versions that this life had written before. The copies may have hidden them. */
   readonly own: readonly Version[];
 }
 
-export class Writer {
-  readonly #options: WriterOptions;
+export class Actor {
+  readonly #options: ActorOptions;
   #name: NodeId;
   /** True when the node has already taken a new name in this life. */
   #isNew = false;
-  readonly #earlier = new Map<Key, Earlier>();
+  readonly #earlier = new Map<Key, EarlierWrites>();
 
-  constructor(options: WriterOptions) {
+  constructor(options: ActorOptions) {
     this.#options = options;
     this.#name = options.restored ?? options.node;
     options.store.watchReplacements((key, before, state, from) => this.#replaced(key, before, state, from));
@@ -60,9 +62,9 @@ export class Writer {
    * Must be called when the node finds that it has lost data. Gives it a new name, and writes all versions of this life
    * again.
    */
-  forgot(fx: ReplicationEffects): void {
+  startNewActorEpoch(fx: ReplicationEffects): void {
     const { node, unique, store } = this.#options;
-    const name = laterName(node, unique);
+    const name = actorName(node, unique);
     if (this.#isNew) return;
     const former = this.#name;
     this.#isNew = true;
@@ -71,7 +73,7 @@ export class Writer {
     fx.record({ kind: "writer", name });
     for (const [key, state] of store.all) {
       const own = this.#ownVersions(key, state, former);
-      if (own.length > 0) this.#writeAnew(fx, key, state, own);
+      if (own.length > 0) this.#rewrite(fx, key, state, own);
     }
     this.#earlier.clear();
   }
@@ -97,7 +99,7 @@ export class Writer {
   }
 
   /** They are written again as blind writes, so they stand beside all other versions of the key. */
-  #writeAnew(fx: ReplicationEffects, key: Key, known: KeyState, own: readonly Version[]): void {
+  #rewrite(fx: ReplicationEffects, key: Key, known: KeyState, own: readonly Version[]): void {
     const { node, store } = this.#options;
     const former = own[0]!.dot.node;
     const versions = known.versions.filter((version) => !own.includes(version));
@@ -108,9 +110,9 @@ export class Writer {
     const context = upTo > 0 ? { ...others, [former]: upTo } : others;
     let state: KeyState = { ...known, context, versions };
     for (const { value, at, tick, dot } of own) {
-      const anew = { node: this.#name, counter: fx.nextCounter(0) };
-      fx.local("renamed", { op: "internal", key }, { dot: formatDot(anew), was: formatDot(dot) });
-      const version = { dot: anew, value, at, ...(tick !== undefined && { tick }) };
+      const newDot = { node: this.#name, counter: fx.nextCounter(0) };
+      fx.local("renamed", { op: "internal", key }, { dot: formatDot(newDot), was: formatDot(dot) });
+      const version = { dot: newDot, value, at, ...(tick !== undefined && { tick }) };
       const written = store.behaviour(key).write(state, version, emptyClock);
       if (!("code" in written)) state = written;
     }

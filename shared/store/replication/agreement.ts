@@ -54,8 +54,8 @@ interface Side {
 }
 
 /**
- * Describes the first difference, in words for both sides. Null when there is none, or when one side does not send its
- * options.
+ * Describes the first difference, in a sentence that suits both sides. Null when there is none, or when one side does
+ * not send its options.
  */
 export function disagreement(one: Side, other: Side): string | null {
   for (const [flag, value] of Object.entries(one.agreement ?? {})) {

@@ -19,10 +19,10 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Random } from "../../random.ts";
 import { answer, type Question } from "./anti-entropy/answer.ts";
-import { Exchange } from "./anti-entropy/exchange.ts";
+import { MerkleExchange } from "./anti-entropy/exchange.ts";
 import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";
 import { KeyRanges } from "./anti-entropy/ranges.ts";
-import { accept, type Holding, knownBeyond } from "./anti-entropy/repair.ts";
+import { accept, type LocalData, newerStates } from "./anti-entropy/repair.ts";
 import { lacking, Strays } from "./anti-entropy/strays.ts";
 import { internal, sendSized } from "./anti-entropy/wire.ts";
 import type { KeyStore } from "./key-store.ts";
@@ -74,10 +74,10 @@ export class AntiEntropy implements ReplicationPart {
     "WANTED",
   ] as const;
   readonly #options: AntiEntropyOptions;
-  readonly #holding: Holding;
+  readonly #data: LocalData;
   readonly #strays: Strays;
   readonly #ranges: KeyRanges;
-  #exchange: Exchange | null = null;
+  #exchange: MerkleExchange | null = null;
   /** Comparisons that wait for their turn. */
   readonly #wanted: Wanted[] = [];
   /** Messages that wait for the trees. */
@@ -90,12 +90,12 @@ export class AntiEntropy implements ReplicationPart {
   constructor(options: AntiEntropyOptions) {
     const { node, config, view, store, now } = options;
     this.#options = options;
-    this.#holding = { n: config.n, view, store };
+    this.#data = { n: config.n, view, store };
     this.#strays = new Strays({
-      holding: this.#holding,
+      data: this.#data,
       answerWithin: config.requestTimeout,
       node,
-      isInReach: (other) => this.#isInReach(other),
+      isReachable: (other) => this.#isReachable(other),
       nextId: () => this.#nextId(),
     });
     this.#ranges = new KeyRanges({ node, n: config.n, view, store, strayed: (key) => this.#strays.add(key) });
@@ -130,7 +130,7 @@ export class AntiEntropy implements ReplicationPart {
     const isMember = chosen !== null && this.#options.view.ring.nodes.includes(chosen);
     if (!isMember || chosen === this.#options.node || this.#wanted.length >= waitingMax) return;
     this.#wanted.push({ peer: chosen, reason: "command", id });
-    this.#goOn(fx);
+    this.#advance(fx);
   }
 
   receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage): void {
@@ -140,7 +140,7 @@ export class AntiEntropy implements ReplicationPart {
     const own = message as AntiEntropyMessage;
     if (!needTrees.has(own.kind)) this.#handle(fx, from, own);
     else if (this.#inbox.length < waitingMax) this.#inbox.push({ from, message: own });
-    this.#goOn(fx);
+    this.#advance(fx);
     if (this.#inbox.length > 0) fx.rare.reached("a comparison waits for the trees");
   }
 
@@ -150,7 +150,7 @@ export class AntiEntropy implements ReplicationPart {
       const isEarly = this.#exchange === null && fx.rare.buggify("a comparison out of turn");
       if (this.#nextAt <= fx.now || isEarly) this.#turn(fx);
     }
-    this.#goOn(fx);
+    this.#advance(fx);
     this.#strays.tick(fx);
   }
 
@@ -206,7 +206,7 @@ export class AntiEntropy implements ReplicationPart {
   }
 
   /** Continues everything that waited for the trees, for its turn or for a time. */
-  #goOn(fx: ReplicationEffects): void {
+  #advance(fx: ReplicationEffects): void {
     const { forest } = this.#ranges;
     if (this.#exchange?.isOver) this.#exchange = null;
     const isDue = (this.#exchange?.deadline ?? Infinity) <= fx.now;
@@ -221,12 +221,12 @@ export class AntiEntropy implements ReplicationPart {
   #begin(fx: ReplicationEffects, { peer, reason, id }: Wanted): void {
     if (reason === "interval" && this.#ranges.sharedWith(peer).length === 0) return;
     const answerWithin = this.#options.config.requestTimeout;
-    const exchange = new Exchange({
+    const exchange = new MerkleExchange({
       id,
       peer,
       reason,
       ranges: this.#ranges,
-      holding: this.#holding,
+      data: this.#data,
       answerWithin,
     });
     exchange.start(fx);
@@ -241,13 +241,13 @@ export class AntiEntropy implements ReplicationPart {
         this.#answer(fx, from, message);
         break;
       case "REPAIR": {
-        accept(fx, this.#holding, from, message.items);
-        const beyond = knownBeyond(this.#options.store, message.items);
-        sendSized(fx, from, { kind: "REPAIRED", exchange, step, ...beyond });
+        accept(fx, this.#data, from, message.items);
+        const newer = newerStates(this.#options.store, message.items);
+        sendSized(fx, from, { kind: "REPAIRED", exchange, step, ...newer });
         break;
       }
       case "OFFER":
-        sendSized(fx, from, { kind: "WANTED", exchange, step, keys: lacking(this.#holding, message.keys) });
+        sendSized(fx, from, { kind: "WANTED", exchange, step, keys: lacking(this.#data, message.keys) });
         break;
       default:
         if (this.#exchange?.id === exchange && this.#exchange.peer === from)
@@ -272,7 +272,7 @@ export class AntiEntropy implements ReplicationPart {
     return next;
   }
 
-  #isInReach(node: NodeId): boolean {
+  #isReachable(node: NodeId): boolean {
     const status = this.#options.view.status(node);
     return status === "alive" || status === "suspect";
   }

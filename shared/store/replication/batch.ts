@@ -26,7 +26,7 @@ export const batchBytesMax = 256 * 1024;
 const versionBytes = 100;
 /** The size of an entry of a clock. */
 const entryBytes = 72;
-/** The size of a mark without its token. */
+/** The size of an idempotency record without its token. */
 const markBytes = 120;
 
 export type KeyItem = readonly [Key, KeyState];

@@ -17,14 +17,14 @@ import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import { Copies } from "./copies.ts";
 import { EarlyRequests } from "./early-requests.ts";
 import { Forwarder } from "./forwarder.ts";
-import type { HintKeeper } from "./hinted-handoff.ts";
+import type { HintedHandoff } from "./hinted-handoff.ts";
 import type { KeyStore } from "./key-store.ts";
 import { errorToSend, type Memory, outcomeReceived } from "./memory.ts";
 import type { CoordinationMessage, ReplicationMessage } from "./messages.ts";
 import type { OperationLog } from "./operation-log.ts";
 import { relay } from "./outcomes.ts";
-import { answerers, type Opening } from "./pending.ts";
-import { checkRequest, refusal, stillComing, unjudged } from "./quorum.ts";
+import { respondents, type OperationStart } from "./pending.ts";
+import { checkRequest, refusal, describePendingOwners, describeUncheckedRetry } from "./quorum.ts";
 import { ReadPath } from "./read-path.ts";
 import { RecentRequests } from "./recent-requests.ts";
 import { isTracedWhole, tracedValue } from "./traced-value.ts";
@@ -40,8 +40,14 @@ import type {
   ReplicationPart,
 } from "./types.ts";
 import { WritePath } from "./write-path.ts";
-import { basedOn, contextOutOfReach, isKnownHere, mayLoseToItsContext, mustBeKnown } from "./writing.ts";
-import type { Writer } from "./actor.ts";
+import {
+  withFoundContext,
+  contextOutOfReach,
+  isKnownHere,
+  mayLoseToItsContext,
+  needsReadQuorum,
+} from "./writing.ts";
+import type { Actor } from "./actor.ts";
 
 export interface CoordinatorOptions {
   readonly node: NodeId;
@@ -49,9 +55,9 @@ export interface CoordinatorOptions {
   readonly view: ClusterView;
   readonly store: KeyStore;
   readonly operations: OperationLog;
-  readonly hints: HintKeeper;
+  readonly hints: HintedHandoff;
   readonly memory: Memory;
-  readonly writer: Pick<Writer, "name">;
+  readonly writer: Pick<Actor, "name">;
 }
 
 type Forwarded = Extract<CoordinationMessage, { readonly kind: "FORWARD" }>;
@@ -92,7 +98,7 @@ export class Coordinator implements ReplicationPart {
     this.#early = new EarlyRequests(options.view, options.config.requestTimeout);
   }
 
-  /** At the latest the earliest time-out. It may be too early. */
+  /** A lower bound of the next time-out. */
   get deadline(): TimeMs | null {
     const earliest = Math.min(
       this.#copies.deadline ?? Infinity,
@@ -138,8 +144,8 @@ export class Coordinator implements ReplicationPart {
     if (this.#leaving) fx.reply(id, about, { ok: false, error: this.#leavingError(owners) });
     else if ("error" in checked) fx.reply(id, about, { ok: false, error: checked.error });
     else {
-      const opening = { request, about, quorum: checked.quorum, placement: placement!, since: fx.now };
-      this.#route(fx, opening, coordinator);
+      const start = { request, about, quorum: checked.quorum, placement: placement!, since: fx.now };
+      this.#route(fx, start, coordinator);
     }
   }
 
@@ -188,10 +194,10 @@ export class Coordinator implements ReplicationPart {
   placementChanged(fx: ReplicationEffects): void {
     this.#writes.placementChanged(fx);
     this.#reads.placementChanged(fx);
-    for (const asked of this.#forwarder.takeStale()) this.#routeAnew(fx, asked);
-    for (const opening of this.#early.take()) {
-      if (opening.replyTo === null) this.#routeAnew(fx, opening);
-      else this.#coordinate(fx, { ...opening, placement: this.#placementOf(opening) });
+    for (const asked of this.#forwarder.takeStale()) this.#reroute(fx, asked);
+    for (const start of this.#early.take()) {
+      if (start.replyTo === null) this.#reroute(fx, start);
+      else this.#coordinate(fx, { ...start, placement: this.#placementOf(start) });
     }
   }
 
@@ -201,7 +207,7 @@ export class Coordinator implements ReplicationPart {
     this.#writes.tick(fx);
     this.#reads.tick(fx);
     if (fx.now >= (this.#early.deadline ?? Infinity))
-      for (const opening of this.#early.take()) this.#coordinate(fx, opening);
+      for (const start of this.#early.take()) this.#coordinate(fx, start);
   }
 
   #check(fx: ReplicationEffects, request: ClientRequest): ReturnType<typeof checkRequest> {
@@ -214,8 +220,8 @@ export class Coordinator implements ReplicationPart {
     const able = this.#ownersAble(placement, request);
     if (able.includes(this.#node)) return this.#node;
     const { owners } = placement;
-    const mayStandIn = owners.length > 0 && !owners.includes(this.#node) && this.#isSloppy(request);
-    return this.#forwarder.choose(able) ?? (mayStandIn ? this.#node : undefined);
+    const mayBeFallback = owners.length > 0 && !owners.includes(this.#node) && this.#isSloppy(request);
+    return this.#forwarder.choose(able) ?? (mayBeFallback ? this.#node : undefined);
   }
 
   /** The owners that may coordinate this request. */
@@ -228,13 +234,13 @@ export class Coordinator implements ReplicationPart {
     return this.#config.hints && (sloppy ?? this.#config.sloppy);
   }
 
-  #placementOf({ request, quorum }: Pick<Opening, "request" | "quorum">): Placement {
+  #placementOf({ request, quorum }: Pick<OperationStart, "request" | "quorum">): Placement {
     return this.#view.placement(request.key, quorum.n);
   }
 
-  #routeAnew(
+  #reroute(
     fx: ReplicationEffects,
-    { request, about, since }: Pick<Opening, "request" | "about" | "since">,
+    { request, about, since }: Pick<OperationStart, "request" | "about" | "since">,
   ): void {
     const quorum = { ...this.#config, ...request.quorum };
     const placement = this.#placementOf({ request, quorum });
@@ -244,7 +250,7 @@ export class Coordinator implements ReplicationPart {
 
   #route(
     fx: ReplicationEffects,
-    asked: Omit<Opening, "isSloppy" | "replyTo">,
+    asked: Omit<OperationStart, "isSloppy" | "replyTo">,
     coordinator: NodeId | undefined,
   ): void {
     const { request, about, quorum, placement, since } = asked;
@@ -266,32 +272,32 @@ export class Coordinator implements ReplicationPart {
       });
   }
 
-  #coordinate(fx: ReplicationEffects, opening: Opening): void {
-    const { request, placement } = opening;
-    const coming = this.#early.waitedFor(opening);
-    if (coming.length > 0 && !this.#early.isOver(opening, fx.now)) {
+  #coordinate(fx: ReplicationEffects, start: OperationStart): void {
+    const { request, placement } = start;
+    const coming = this.#early.waitedFor(start);
+    if (coming.length > 0 && !this.#early.isOver(start, fx.now)) {
       fx.rare.reached("a request waits for room on the ring");
-      this.#early.add(opening);
+      this.#early.add(start);
     } else if (coming.length > 0) {
-      const message = stillComing(opening, coming, this.#config.requestTimeout);
-      this.#answer(fx, opening, {
+      const message = describePendingOwners(start, coming, this.#config.requestTimeout);
+      this.#answer(fx, start, {
         ok: false,
         error: refusal("quorum_not_met", message, placement.owners),
       });
-    } else if (request.op === "get") this.#reads.begin(fx, opening);
-    else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, opening);
-    else this.#askFirst(fx, opening);
+    } else if (request.op === "get") this.#reads.begin(fx, start);
+    else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, start);
+    else this.#readBeforeWrite(fx, start);
   }
 
   /** Reads the key from all owners in reach first. The write continues when they have answered. */
-  #askFirst(fx: ReplicationEffects, opening: Opening): void {
-    const { request, quorum, placement: asked } = opening;
+  #readBeforeWrite(fx: ReplicationEffects, start: OperationStart): void {
+    const { request, quorum, placement: asked } = start;
     const { id, key } = request;
     fx.rare.reached("a write that had to ask first");
-    const goOn: Opening["goOn"] = (later, found, isEnough) => {
+    const resumeWrite: OperationStart["resumeWrite"] = (later, found, isEnough) => {
       const placement = this.#view.placement(key, quorum.n);
-      const next = { ...opening, placement, request: basedOn(request, found.state) };
-      const successful = answerers(found);
+      const next = { ...start, placement, request: withFoundContext(request, found.state) };
+      const successful = respondents(found);
       const failed = asked.owners.filter((owner) => !successful.includes(owner));
       const isJudged = isEnough || isKnownHere(this.#store, request);
       // If all owners have answered and none knows the context, waiting does not help: its versions are gone.
@@ -302,15 +308,19 @@ export class Coordinator implements ReplicationPart {
       );
       const error = isJudged
         ? refusal("not_yet", contextOutOfReach, asked.owners, failed)
-        : refusal("quorum_not_met", unjudged(found), asked.owners, failed);
-      this.#answer(later, opening, { ok: false, error: { ...error, successful } });
+        : refusal("quorum_not_met", describeUncheckedRetry(found), asked.owners, failed);
+      this.#answer(later, start, { ok: false, error: { ...error, successful } });
     };
-    const r = mustBeKnown(opening) ? quorum.r : 0;
-    const reading = { ...opening, quorum: { ...quorum, r }, request: { id, op: "get", key } as const };
-    this.#reads.begin(fx, { ...reading, replyTo: null, goOn });
+    const r = needsReadQuorum(start) ? quorum.r : 0;
+    const reading = { ...start, quorum: { ...quorum, r }, request: { id, op: "get", key } as const };
+    this.#reads.begin(fx, { ...reading, replyTo: null, resumeWrite });
   }
 
-  #answer(fx: ReplicationEffects, { request, about, replyTo }: Opening, outcome: OperationOutcome): void {
+  #answer(
+    fx: ReplicationEffects,
+    { request, about, replyTo }: OperationStart,
+    outcome: OperationOutcome,
+  ): void {
     if (replyTo === null) fx.reply(request.id, about, outcome);
     else relay(fx, replyTo, request, about, outcome);
   }

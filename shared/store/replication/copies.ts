@@ -2,7 +2,7 @@
  * The work of a replica for other coordinators: it stores copies and answers reads.
  *
  * It merges the state that it gets, makes it durable, and then acknowledges it. Merging the same state again changes
- * nothing, so messages may come twice or late. A stand-in keeps the state as a hint for its owner.
+ * nothing, so messages may come twice or late. A fallback keeps the state as a hint for its owner.
  *
  * A coordinator that has not heard of a change of the ring asks the wrong owners. A replica that has heard of it does
  * not carry out such a request, and answers that it is stale. Otherwise a late write could be acknowledged by owners
@@ -20,12 +20,12 @@ type Message<Kind extends CoordinationMessage["kind"]> = Extract<
 >;
 
 export class Copies {
-  readonly #at: CoordinatorOptions;
+  readonly #options: CoordinatorOptions;
   /** Acknowledgements that wait for the next tick. Only used when rare paths are taken on purpose. */
   #late: (() => void)[] = [];
 
   constructor(options: CoordinatorOptions) {
-    this.#at = options;
+    this.#options = options;
   }
 
   get deadline(): TimeMs | null {
@@ -38,7 +38,7 @@ export class Copies {
 
   replicate(fx: ReplicationEffects, from: NodeId, message: Message<"REPLICATE">, about: About): void {
     const { key, request, op, origin, replicas, epoch, hintFor } = message;
-    const { node, store, hints } = this.#at;
+    const { node, store, hints } = this.#options;
     if (hintFor !== undefined && hintFor !== node) {
       hints.keep(fx, hintFor, key, message.state, about);
       const ack = { kind: "REPLICATE_ACK", request, op, key, hintFor } as const;
@@ -59,10 +59,10 @@ export class Copies {
 
   read(fx: ReplicationEffects, from: NodeId, message: Message<"READ">, about: About): void {
     const { key, request, insteadOf } = message;
-    const { store, hints } = this.#at;
+    const { store, hints } = this.#options;
     if (insteadOf === undefined) {
       if (this.#isStale(fx, from, message, "get", about)) return;
-      const forgotten = store.forgotten(key);
+      const forgotten = store.purged(key);
       const reply = { kind: "READ_REPLY", request, key, state: store.get(key) } as const;
       fx.send(from, forgotten === emptyClock ? reply : { ...reply, forgotten }, about);
       return;
@@ -87,7 +87,7 @@ export class Copies {
     op: Message<"STALE">["op"],
     about: About,
   ): boolean {
-    const { view } = this.#at;
+    const { view } = this.#options;
     const mine = view.placement(key, n);
     if (epoch > mine.epoch) {
       view.behind?.(epoch, from);

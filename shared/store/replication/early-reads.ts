@@ -20,7 +20,7 @@ export interface EarlyRead extends Pending {
 export class EarlyReads<Read extends EarlyRead> {
   readonly #requestTimeout: TimeMs;
   readonly #reads = new Set<Read>();
-  /** At the latest the earliest `askAt`; null when no read waits. */
+  /** A lower bound of the next `askAt`; null when no read waits. */
   #deadline: TimeMs | null = null;
 
   constructor(requestTimeout: TimeMs) {
@@ -34,7 +34,7 @@ export class EarlyReads<Read extends EarlyRead> {
   /** Repeats the read after `askAgainAfter`. */
   wait(read: Read, now: TimeMs): void {
     this.#reads.add(read);
-    read.askAt = Math.min(now + askAgainAfter, this.#patienceEnds(read));
+    read.askAt = Math.min(now + askAgainAfter, this.#waitEndsAt(read));
     this.#deadline = Math.min(this.#deadline ?? Infinity, read.askAt);
   }
 
@@ -46,7 +46,7 @@ export class EarlyReads<Read extends EarlyRead> {
   }
 
   isOverFor(read: Read, now: TimeMs): boolean {
-    return now >= this.#patienceEnds(read);
+    return now >= this.#waitEndsAt(read);
   }
 
   /** The reads that must be repeated or given up now. */
@@ -62,7 +62,7 @@ export class EarlyReads<Read extends EarlyRead> {
     return due;
   }
 
-  #patienceEnds({ deadline, request }: Read): TimeMs {
+  #waitEndsAt({ deadline, request }: Read): TimeMs {
     const longest = this.#requestTimeout;
     return deadline - longest + Math.min(request.waitFor ?? longest, longest);
   }

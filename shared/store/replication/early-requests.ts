@@ -6,13 +6,13 @@
  * nodes that it waited for.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { Opening } from "./pending.ts";
+import type { OperationStart } from "./pending.ts";
 import type { ClusterView } from "./types.ts";
 
 export class EarlyRequests {
   readonly #view: ClusterView;
   readonly #requestTimeout: TimeMs;
-  #waiting: Opening[] = [];
+  #waiting: OperationStart[] = [];
 
   constructor(view: ClusterView, requestTimeout: TimeMs) {
     this.#view = view;
@@ -29,7 +29,11 @@ export class EarlyRequests {
   }
 
   /** The nodes that this request must wait for. Empty when it can begin, or when waiting would not help. */
-  waitedFor({ request: { op }, quorum, placement: { owners, rebuilding = [] } }: Opening): readonly NodeId[] {
+  waitedFor({
+    request: { op },
+    quorum,
+    placement: { owners, rebuilding = [] },
+  }: OperationStart): readonly NodeId[] {
     // A node that is being refilled takes writes but answers no reads.
     const absent = op === "get" ? rebuilding : [];
     const needed = op === "get" ? quorum.r : quorum.w;
@@ -39,18 +43,18 @@ export class EarlyRequests {
     return coming.length < missing ? [] : coming;
   }
 
-  add(opening: Opening): void {
-    this.#waiting.push(opening);
+  add(start: OperationStart): void {
+    this.#waiting.push(start);
   }
 
   /** Removes and returns all waiting requests, so that they are checked again. */
-  take(): readonly Opening[] {
+  take(): readonly OperationStart[] {
     const taken = this.#waiting;
     this.#waiting = [];
     return taken;
   }
 
-  isOver({ since }: Opening, now: TimeMs): boolean {
+  isOver({ since }: OperationStart, now: TimeMs): boolean {
     return now >= since + this.#requestTimeout;
   }
 }

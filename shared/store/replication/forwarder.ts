@@ -24,10 +24,10 @@ import type {
 /**
  * The forwarding node waits longer than the coordinator by this factor, so that the coordinator's own error can arrive.
  */
-const patience = 1.25;
+const timeoutFactor = 1.25;
 
 /** Errors with which an owner says that it has not carried out the request and will not. */
-const passedOver: ReadonlySet<string> = new Set(["leaving", "unavailable"]);
+const notCarriedOut: ReadonlySet<string> = new Set(["leaving", "unavailable"]);
 
 interface Forward {
   readonly request: ClientRequest;
@@ -58,7 +58,7 @@ export class Forwarder {
     this.#view = view;
   }
 
-  /** At the latest the earliest time-out. It may be too early. */
+  /** A lower bound of the next time-out. */
   get deadline(): TimeMs | null {
     return this.#deadline;
   }
@@ -84,7 +84,7 @@ export class Forwarder {
     epoch: number,
     since: TimeMs,
   ): void {
-    const deadline = since + patience * this.#config.requestTimeout;
+    const deadline = since + timeoutFactor * this.#config.requestTimeout;
     const tried: NodeId[] = [];
     const forward: Forward = {
       request,
@@ -109,7 +109,7 @@ export class Forwarder {
   answered(fx: ReplicationEffects, id: RequestId, outcome: OperationOutcome): void {
     const forward = this.#forwards.get(id);
     if (!forward) return;
-    const isPassedOver = !outcome.ok && passedOver.has(outcome.error.code);
+    const isPassedOver = !outcome.ok && notCarriedOut.has(outcome.error.code);
     if (isPassedOver) this.#tryNext(fx, forward);
     else this.#finish(fx, forward, outcome);
   }
@@ -166,7 +166,7 @@ export class Forwarder {
       this.#finish(fx, forward, this.#failure(forward, "unavailable", message));
       return;
     }
-    const waited = patience * this.#config.requestTimeout;
+    const waited = timeoutFactor * this.#config.requestTimeout;
     const effect = this.#isDefinite(forward)
       ? "it certainly did not happen; try again"
       : "it may have happened; read the key before you try again";

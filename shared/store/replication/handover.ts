@@ -2,10 +2,10 @@
  * Moves keys to their new owners while a node joins, leaves or is rebuilt.
  *
  * Each owner that counts goes through all its keys from the moment at which it knows of the move, and sends each key to
- * those new owners that do not have it yet. Later writes reach the new owners directly (see moves/placements). All
+ * those new owners that do not have it yet. Later writes reach the new owners directly (see rebalance/placements). All
  * owners send their keys, not only one, because an acknowledged write may be on any W of the N owners. Only when
- * nothing is left to send, `isDone` is true, and moves/moves tells the node that carries out the move. The old copies
- * stay, and merging a copy twice changes nothing. So it does no harm when a batch is lost, comes twice, or when
+ * nothing is left to send, `isDone` is true, and rebalance/rebalancer tells the node that carries out the move. The old
+ * copies stay, and merging a copy twice changes nothing. So it does no harm when a batch is lost, comes twice, or when
  * everything begins again after a kill.
  *
  * A node that is being rebuilt sends its keys only to others that are rebuilt too, and once more when it has all keys.
@@ -17,8 +17,8 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { takeBatch } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { Placements, Rings } from "./rebalance/placements.ts";
-import { hasData, isCollecting, isTakenOut, type Records, type TopologyRecord } from "./rebalance/records.ts";
-import { isInReach } from "./reach.ts";
+import { hasData, isCollecting, isEvicted, type Records, type TopologyRecord } from "./rebalance/records.ts";
+import { isReachable } from "./reach.ts";
 import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 import type { ReplicationMessage } from "./messages.ts";
 
@@ -130,34 +130,34 @@ export class Handover implements ReplicationPart {
     this.#follow();
     for (const stream of this.#streams.values()) {
       if (stream.search) {
-        this.#look(stream, fx.rare.buggify("one key looked through a step") ? 1 : keysPerStep);
+        this.#scan(stream, fx.rare.buggify("one key looked through a step") ? 1 : keysPerStep);
       }
       for (const [target, queue] of stream.queues) {
         if (queue.batch && queue.batch.retryAt > fx.now) continue;
         if (queue.batch) fx.rare.reached("a handover resumed");
         if (queue.keys.size === 0) stream.queues.delete(target);
-        else if (isInReach(view, node, target)) this.#push(fx, target, queue);
-        else if (this.#isTakenOut(target)) this.#passOver(stream, target, queue);
+        else if (isReachable(view, node, target)) this.#push(fx, target, queue);
+        else if (this.#isEvicted(target)) this.#redirect(stream, target, queue);
         else queue.batch = null;
       }
     }
   }
 
-  #isTakenOut(node: NodeId): boolean {
+  #isEvicted(node: NodeId): boolean {
     const record = this.#options.records.get(node);
-    return record !== undefined && isTakenOut(record);
+    return record !== undefined && isEvicted(record);
   }
 
   /** `target` will not come back, so its keys go to the nodes that own them after its own move. */
-  #passOver(stream: Stream, target: NodeId, { keys }: Queue): void {
+  #redirect(stream: Stream, target: NodeId, { keys }: Queue): void {
     const { node, config } = this.#options;
     stream.queues.delete(target);
-    const gone = stream.after.nodes.filter((each) => this.#isTakenOut(each));
+    const gone = stream.after.nodes.filter((each) => this.#isEvicted(each));
     const ring = gone.reduce((rest, each) => rest.without(each), stream.after);
     for (const key of keys) {
       const owners = stream.before.owners(key, config.n);
-      for (const heir of ring.owners(key, config.n))
-        if (heir !== node && !owners.includes(heir)) this.#queue(stream, heir, key);
+      for (const successor of ring.owners(key, config.n))
+        if (successor !== node && !owners.includes(successor)) this.#queue(stream, successor, key);
     }
   }
 
@@ -184,7 +184,7 @@ export class Handover implements ReplicationPart {
     }
   }
 
-  #look(stream: Stream, keysAtMost: number): void {
+  #scan(stream: Stream, keysAtMost: number): void {
     const { node, config } = this.#options;
     const { before, after, coming = [], record, search } = stream;
     // So few nodes remain that an acknowledged write may be on none of them, although they are owners already.
@@ -204,7 +204,7 @@ export class Handover implements ReplicationPart {
         if (owners.includes(record.node) || isComing) this.#queue(stream, record.node, key);
         continue;
       }
-      if (!owners.includes(node) && !isTakenOut(record)) continue;
+      if (!owners.includes(node) && !isEvicted(record)) continue;
       for (const owner of after.owners(key, config.n)) {
         if (isLastChance || !owners.includes(owner)) this.#queue(stream, owner, key);
       }

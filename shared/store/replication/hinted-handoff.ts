@@ -7,7 +7,7 @@
  * written.
  *
  * Hints are sent slowly and one batch at a time, because otherwise all nodes together would overload an owner that has
- * just come back. A hint has a lifetime: a node may never return, and no tombstone could ever be forgotten while an old
+ * just come back. A hint has a lifetime: a node may never return, and no tombstone could ever be purged while an old
  * hint may bring back the deleted value. Anti-entropy repairs what an expired hint leaves. When an owner leaves for
  * good, the present owners of the key get its hints. When the node that keeps a hint leaves, it passes the hint on. So
  * a leave never loses a copy that counted under a sloppy quorum.
@@ -21,7 +21,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { batchBytesMax, sizeOf } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { HintMessage, ReplicationMessage } from "./messages.ts";
-import { isInReach } from "./reach.ts";
+import { isReachable } from "./reach.ts";
 import type {
   About,
   ClusterView,
@@ -60,7 +60,7 @@ export interface HintProgress {
   readonly oldest: TimeMs;
 }
 
-export interface HintKeeperOptions {
+export interface HintedHandoffOptions {
   readonly node: NodeId;
   readonly config: ReplicationConfig;
   readonly view: ClusterView;
@@ -68,7 +68,7 @@ export interface HintKeeperOptions {
   readonly restored: readonly Hint[];
 }
 
-export class HintKeeper implements ReplicationPart {
+export class HintedHandoff implements ReplicationPart {
   readonly kinds = ["HINTS", "HINTS_ACK"] as const;
   readonly #node: NodeId;
   readonly #config: ReplicationConfig;
@@ -78,7 +78,7 @@ export class HintKeeper implements ReplicationPart {
   #lastBatch = 0;
   #isLeaving = false;
 
-  constructor({ node, config, view, store, restored }: HintKeeperOptions) {
+  constructor({ node, config, view, store, restored }: HintedHandoffOptions) {
     this.#node = node;
     this.#config = config;
     this.#view = view;
@@ -121,13 +121,13 @@ export class HintKeeper implements ReplicationPart {
     return kept.filter((hint) => hint !== undefined);
   }
 
-  /** True while there is a hint for this key. Then the key must not be forgotten. */
+  /** True while there is a hint for this key. Then the key must not be purged. */
   has(key: Key): boolean {
     for (const { hints } of this.#queues.values()) if (hints.has(key)) return true;
     return false;
   }
 
-  /** Merges `state` and all hints for this key. A stand-in answers reads with the result. */
+  /** Merges `state` and all hints for this key. A fallback answers reads with the result. */
   mergedWith(key: Key, state: KeyState): KeyState {
     let merged = state;
     for (const { hints } of this.#queues.values()) {
@@ -170,7 +170,7 @@ export class HintKeeper implements ReplicationPart {
   dropAll(fx: ReplicationEffects): void {
     for (const [target, queue] of this.#queues) {
       const keys = [...queue.hints.keys()];
-      for (const key of keys) this.#forget(fx, target, queue, key);
+      for (const key of keys) this.#remove(fx, target, queue, key);
       fx.local("hints-dropped", internal, { target, keys, reason: "outdated" });
     }
     this.#queues.clear();
@@ -214,7 +214,7 @@ export class HintKeeper implements ReplicationPart {
   }
 
   #isAlive(node: NodeId): boolean {
-    return isInReach(this.#view, this.#node, node);
+    return isReachable(this.#view, this.#node, node);
   }
 
   #hasLeft(target: NodeId): boolean {
@@ -271,7 +271,7 @@ export class HintKeeper implements ReplicationPart {
       if (batch?.number !== number || batch.to !== from) continue;
       queue.batch = null;
       const delivered = batch.hints.filter((hint) => hints.get(hint.key) === hint);
-      for (const { key } of delivered) this.#forget(fx, target, queue, key);
+      for (const { key } of delivered) this.#remove(fx, target, queue, key);
       const keys = delivered.map(({ key }) => key);
       if (from === target) fx.local("hints-delivered", internal, { target, keys });
       else fx.local("hints-passed", internal, { target, keys, to: from });
@@ -282,7 +282,7 @@ export class HintKeeper implements ReplicationPart {
     fx.rare.reached("a late acknowledgement of hints");
   }
 
-  #forget(fx: ReplicationEffects, target: NodeId, { hints }: Queue, key: Key): void {
+  #remove(fx: ReplicationEffects, target: NodeId, { hints }: Queue, key: Key): void {
     hints.delete(key);
     fx.record({ kind: "hint-done", target, key });
   }
@@ -296,7 +296,7 @@ export class HintKeeper implements ReplicationPart {
     }
     if (keys.length === 0) return 0;
     fx.rare.reached("hints expired");
-    for (const key of keys) this.#forget(fx, target, queue, key);
+    for (const key of keys) this.#remove(fx, target, queue, key);
     fx.local("hints-dropped", internal, { target, keys, reason: "expired" });
     return keys.length;
   }
@@ -311,10 +311,11 @@ export class HintKeeper implements ReplicationPart {
     for (const { key, state } of released) {
       const { owners, pending } = this.#view.placement(key, this.#config.n);
       // Nodes that have left may still have a place on the ring until they are moved out. No hints are kept for them.
-      const heirs = [...owners, ...pending].filter((node) => !this.#hasLeft(node));
-      for (const heir of heirs) if (heir !== this.#node) this.#keep(fx, heir, key, state, internal);
-      if (heirs.length === 0 || heirs.includes(this.#node)) this.#merge(fx, key, state);
-      this.#forget(fx, target, queue, key);
+      const successors = [...owners, ...pending].filter((node) => !this.#hasLeft(node));
+      for (const successor of successors)
+        if (successor !== this.#node) this.#keep(fx, successor, key, state, internal);
+      if (successors.length === 0 || successors.includes(this.#node)) this.#merge(fx, key, state);
+      this.#remove(fx, target, queue, key);
     }
     return released.length;
   }

@@ -3,7 +3,7 @@
  *
  * A key stays here when the node does not own it any more: a coordinator must know every write of a key for which it
  * ever used a dot, because its next dot would hide them otherwise (see shared/clock/dotted). A key is removed only when
- * it is deleted everywhere and all members agree (see housekeeping).
+ * it is deleted everywhere and all members agree (see replication/purge).
  *
  * The conflict strategy of a key decides how it is written, merged and read. The hybrid clock is here because it
  * follows from the stored data: it takes in the stamp of every new version, and after a restart the stamps of all
@@ -13,7 +13,7 @@ import { absentKey, formatDot, gainedVersions, type KeyState, type Version } fro
 import { above, compareTimes, HybridClock, type Stamp, stampOf } from "../../clock/hybrid.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
-import { Forgotten, type ForgottenKey } from "./purged-tombstones.ts";
+import { PurgedTombstones, type PurgedKey } from "./purged-tombstones.ts";
 import type { ConflictStrategy } from "./settings.ts";
 import type { Behaviour } from "./strategies/behaviour.ts";
 import { behaviourOf, keepsSiblings, Strategies } from "./strategies/behaviours.ts";
@@ -31,7 +31,7 @@ export interface Provenance {
 }
 
 /**
- * Called for each key whose state has just changed, with the time. The state is `absentKey` when the key was forgotten.
+ * Called for each key whose state has just changed, with the time. The state is `absentKey` when the key was purged.
  */
 export type KeyWatcher = (key: Key, state: KeyState, at: TimeMs) => void;
 
@@ -43,10 +43,10 @@ interface KeyStoreOptions {
   readonly conflicts?: Readonly<Record<string, ConflictStrategy>>;
   /** The time of the wall clock. */
   readonly wall?: TimeMs;
-  /** False: a deleted key is forgotten at once. */
+  /** False: a deleted key is purged at once. */
   readonly tombstones?: boolean;
-  /** The writes that all members agreed to forget in earlier lives. */
-  readonly forgotten?: Iterable<readonly [Key, ForgottenKey]>;
+  /** The writes that all members agreed to purge in earlier lives. */
+  readonly forgotten?: Iterable<readonly [Key, PurgedKey]>;
 }
 
 export class KeyStore {
@@ -54,7 +54,7 @@ export class KeyStore {
   readonly #strategies: Strategies;
   readonly #clock = new HybridClock();
   readonly #losses = new Losses();
-  readonly #forgotten: Forgotten;
+  readonly #purged: PurgedTombstones;
   readonly #watchers: KeyWatcher[] = [];
   readonly #replacementWatchers: ReplacementWatcher[] = [];
   readonly #conflicts = new Set<Key>();
@@ -64,8 +64,8 @@ export class KeyStore {
     entries: Iterable<readonly [Key, KeyState]>,
     { conflicts = {}, wall = Infinity, tombstones = true, forgotten = [] }: KeyStoreOptions = {},
   ) {
-    this.#forgotten = new Forgotten(forgotten);
-    for (const stamp of this.#forgotten.stamps()) this.#clock.met(stamp, wall);
+    this.#purged = new PurgedTombstones(forgotten);
+    for (const stamp of this.#purged.stamps()) this.#clock.met(stamp, wall);
     this.#tombstones = tombstones;
     this.#keys = new Map(entries);
     this.#strategies = new Strategies(conflicts);
@@ -118,10 +118,10 @@ export class KeyStore {
     this.#replacementWatchers.push(watcher);
   }
 
-  /** Removes a key and its log entries. Only for keys that every member has agreed to forget. */
-  forget(fx: ReplicationEffects, key: Key): void {
+  /** Removes a key and its log entries. Only for keys that every member has agreed to purge. */
+  purge(fx: ReplicationEffects, key: Key): void {
     const { context, versions } = this.get(key);
-    this.#forgotten.add(fx, key, context, latestOf(versions));
+    this.#purged.add(fx, key, context, latestOf(versions));
     this.#keys.delete(key);
     this.#conflicts.delete(key);
     fx.record({ kind: "dropped", key });
@@ -138,22 +138,22 @@ export class KeyStore {
   }
 
   /** Takes back a state that is still on the disk, unless the key was written since. */
-  takeBack(fx: ReplicationEffects, key: Key, held: KeyState): void {
-    for (const version of held.versions) this.#clock.met(stampOf(version), fx.wall);
+  takeBack(fx: ReplicationEffects, key: Key, stored: KeyState): void {
+    for (const version of stored.versions) this.#clock.met(stampOf(version), fx.wall);
     const known = this.#keys.get(key);
     if (known !== undefined) {
       const origin = known.versions.at(-1)!.dot.node;
       const from = { op: "repair", origin, replicas: [] } as const;
-      return this.replace(fx, key, this.merge(key, known, held), { op: "internal" }, from);
+      return this.replace(fx, key, this.merge(key, known, stored), { op: "internal" }, from);
     }
-    this.#keys.set(key, held);
-    this.#noteConflict(key, held);
-    this.#changed(key, held, fx.now);
+    this.#keys.set(key, stored);
+    this.#noteConflict(key, stored);
+    this.#changed(key, stored, fx.now);
   }
 
-  /** The writes of `key` that are not known any more because all members agreed to forget them. */
-  forgotten(key: Key): VectorClock {
-    return this.#forgotten.of(key);
+  /** The writes of `key` that are not known any more because all members agreed to purge them. */
+  purged(key: Key): VectorClock {
+    return this.#purged.of(key);
   }
 
   /**
@@ -177,7 +177,7 @@ export class KeyStore {
     const strategy = this.#strategies.of(key);
     this.#keys.set(key, state);
     if (from.op === "prune") {
-      this.#forgotten.add(fx, key, without(before.context, state.context), latestOf(before.versions));
+      this.#purged.add(fx, key, without(before.context, state.context), latestOf(before.versions));
     }
     this.#noteConflict(key, state);
     for (const version of gained) this.#clock.met(stampOf(version), fx.wall);
@@ -206,7 +206,7 @@ export class KeyStore {
     fx.append({ term, op, key, state, origin, replicas });
     for (const watcher of this.#replacementWatchers) watcher(key, before, state, from);
     this.#changed(key, state, fx.now);
-    if (!this.#tombstones && state.versions.every(({ value }) => value === null)) this.forget(fx, key);
+    if (!this.#tombstones && state.versions.every(({ value }) => value === null)) this.purge(fx, key);
   }
 
   #discarded(fx: ReplicationEffects, key: Key, about: About, lost: Version, { versions }: KeyState): void {

@@ -2,9 +2,9 @@
  * What a node still stores when its memory runs short. All data of a node lives in memory, and a process that runs out of
  * it would die again at every start.
  *
- * The host measures and reports the level. Clients are refused first, because they can be told why. Copies from other
- * nodes are dropped only later: to their senders they are lost messages, which hints and anti-entropy make up for.
- * Deleting what the node holds works at every level, and makes room.
+ * The host measures and reports the level. Clients are refused first, because they can get the reason. Copies from
+ * other nodes are dropped only later: to their senders they are lost messages, which hints and anti-entropy make up
+ * for. Deleting what the node holds works at every level, and makes room.
  */
 import type { KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId } from "../../ids.ts";

@@ -13,7 +13,7 @@ export type ReplicationMessage =
   | HandoverMessage
   | TopologyMessage
   | HintMessage
-  | HousekeepingMessage
+  | PurgeMessage
   | AntiEntropyMessage;
 
 /** Messages between the coordinator of a request and the replicas of its key. */
@@ -40,7 +40,7 @@ export type CoordinationMessage =
       readonly n: number;
       readonly epoch: number;
       /**
-       * Set when the receiver is the stand-in for this owner, which cannot be reached. It must keep the state as a
+       * Set when the receiver is the fallback for this owner, which cannot be reached. It must keep the state as a
        * hint.
        */
       readonly hintFor?: NodeId;
@@ -59,7 +59,7 @@ export type CoordinationMessage =
       readonly replicas: readonly NodeId[];
       readonly n: number;
       readonly epoch: number;
-      /** Set when the receiver is the stand-in for this owner. Its answer must include its hints. */
+      /** Set when the receiver is the fallback for this owner. Its answer must include its hints. */
       readonly insteadOf?: NodeId;
     }
   | {
@@ -69,7 +69,7 @@ export type CoordinationMessage =
       readonly state: KeyState;
       readonly insteadOf?: NodeId;
       /**
-       * Writes that are not in the state any more because all members have agreed to forget them. Absent when there are
+       * Writes that are not in the state any more because all members have agreed to purge them. Absent when there are
        * none.
        */
       readonly forgotten?: VectorClock;
@@ -95,7 +95,7 @@ type HandoverMessage =
     }
   | { readonly kind: "HANDOVER_ACK"; readonly batch: number };
 
-/** Notes about nodes without which something was forgotten; see moves/missed. */
+/** Notes about nodes without which something was purged; see rebalance/missed-purges. */
 interface Notes {
   readonly missed?: Readonly<Record<string, number>>;
 }
@@ -146,7 +146,7 @@ export type TopologyMessage =
       readonly epoch: number;
     };
 
-/** Hints on their way from a stand-in to the owner that could not be reached. */
+/** Hints on their way from a fallback to the owner that could not be reached. */
 export type HintMessage =
   | {
       readonly kind: "HINTS";
@@ -161,10 +161,10 @@ export type HintMessage =
 export type KeyDigest = readonly [Key, string];
 
 /**
- * Messages between the node that wants to remove data and all members: see housekeeping. `PRUNE` removes clock entries,
+ * Messages between the node that wants to remove data and all members: see purge. `PRUNE` removes clock entries,
  * `REAP` removes keys.
  */
-export type HousekeepingMessage =
+export type PurgeMessage =
   | {
       readonly kind: "REAP_ASK" | "PRUNE_ASK";
       readonly batch: number;

@@ -11,8 +11,8 @@ import type { KeyState } from "../../clock/dotted.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
 import type { CoordinatorOptions } from "./coordinator.ts";
-import { answerers, type Pending } from "./pending.ts";
-import { quorumMessage, refusal } from "./quorum.ts";
+import { respondents, type Pending } from "./pending.ts";
+import { describeQuorumFailure, refusal } from "./quorum.ts";
 import { isCut, sessionAfter } from "./session.ts";
 import { isMerged } from "./strategies/behaviours.ts";
 import type {
@@ -26,7 +26,7 @@ import type {
 
 /** The operation was refused before anything was sent or stored, so it certainly did not happen. */
 export function refused(pending: Pending): OperationOutcome {
-  const message = quorumMessage(pending, pending.needed, true);
+  const message = describeQuorumFailure(pending, pending.needed, true);
   return {
     ok: false,
     error: refusal("quorum_not_met", message, pending.placement.owners, [...pending.failed]),
@@ -36,14 +36,18 @@ export function refused(pending: Pending): OperationOutcome {
 /** The operation was given up. A write is stored at least at the coordinator and may survive, and the error says so. */
 export function failure(pending: Pending, code: OperationErrorCode, message: string): OperationOutcome {
   const { request, placement } = pending;
-  const successful = answerers(pending);
+  const successful = respondents(pending);
   const failed = placement.owners.filter((owner) => !pending.successful.includes(owner));
   const definite = request.op === "get";
   return { ok: false, error: { code, message, definite, replicas: placement.owners, successful, failed } };
 }
 
 export function tooFewReached(pending: Pending, needed = pending.needed): OperationOutcome {
-  return failure(pending, "quorum_not_met", quorumMessage(pending, needed, pending.request.op === "get"));
+  return failure(
+    pending,
+    "quorum_not_met",
+    describeQuorumFailure(pending, needed, pending.request.op === "get"),
+  );
 }
 
 /** `count` of `needed` had answered when the time was over. `what` describes them. */
@@ -85,7 +89,7 @@ export function success(
     state,
     coordinator,
     replicas: placement.owners,
-    successful: answerers(pending),
+    successful: respondents(pending),
     failed: placement.owners.filter((owner) => pending.failed.includes(owner)),
     clock,
     eventCount: operations.count,

@@ -1,16 +1,16 @@
 /**
- * The state of one operation: the nodes that were asked, those that answered or failed, and the stand-ins, with the
+ * The state of one operation: the nodes that were asked, those that answered or failed, and the fallbacks, with the
  * rules that follow from it.
  *
- * Only owners count towards a quorum. The copy of a stand-in is a promise to deliver it, and reads do not ask
- * stand-ins. So under a strict quorum it never counts. A sloppy operation accepts that, and counts the copy instead of
+ * Only owners count towards a quorum. The copy of a fallback is a promise to deliver it, and reads do not ask
+ * fallbacks. So under a strict quorum it never counts. A sloppy operation accepts that, and counts the copy instead of
  * the owner's. New owners of a changing ring are asked in addition and never make a quorum smaller.
  */
 import { absentKey, type KeyState } from "../../clock/dotted.ts";
 import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { About, ClientRequest, Placement, Quorum, ReplicationEffects } from "./types.ts";
 
-interface StandIn {
+interface Fallback {
   /** The owner that could not be reached. */
   readonly owner: NodeId;
   readonly node: NodeId;
@@ -18,12 +18,12 @@ interface StandIn {
    * False when the coordinator itself keeps the hint because there is no other node. It already has its own copy, so
    * this one does not count as a second.
    */
-  readonly isApart: boolean;
+  readonly isSeparateCopy: boolean;
   status: "asked" | "answered" | "failed";
 }
 
 /** The data with which an operation begins. */
-export interface Opening {
+export interface OperationStart {
   readonly request: ClientRequest;
   readonly about: About;
   readonly quorum: Quorum;
@@ -37,11 +37,11 @@ export interface Opening {
    * For a read that this node does for itself, before a write: called instead of sending an answer. `found` is what the
    * owners have, and it is in the store by then. `isEnough` is false when fewer than R of them have answered.
    */
-  readonly goOn?: (fx: ReplicationEffects, found: Pending, isEnough: boolean) => void;
+  readonly resumeWrite?: (fx: ReplicationEffects, found: Pending, isEnough: boolean) => void;
 }
 
-/** An operation that this node coordinates, until each node that was asked has answered, failed, or has a stand-in. */
-export interface Pending extends Opening {
+/** An operation that this node coordinates, until each node that was asked has answered, failed, or has a fallback. */
+export interface Pending extends OperationStart {
   /** Replaced when the ring changes before the answer has left. */
   placement: Placement;
   /** The number of answers that are needed: R or W. */
@@ -51,9 +51,9 @@ export interface Pending extends Opening {
   successful: NodeId[];
   /** Owners and pending owners that cannot be reached. */
   failed: NodeId[];
-  standIns: readonly StandIn[];
+  fallbacks: readonly Fallback[];
   /** Nodes that have acknowledged a write without being owners: new owners of a changing ring, and former ones. */
-  beyond: readonly NodeId[];
+  nonOwnerAcks: readonly NodeId[];
   /** True when the client has got its answer. */
   replied: boolean;
   /** For a write, the stored state. For a read, all answers merged. */
@@ -64,53 +64,53 @@ export interface Pending extends Opening {
   repeated: boolean;
 }
 
-/** Shared by all operations without stand-ins and new owners, which is the normal case. */
+/** Shared by all operations without fallbacks and new owners, which is the normal case. */
 const none: readonly never[] = Object.freeze([]);
 
 export const openPending = (
-  opening: Opening,
+  start: OperationStart,
   needed: number,
   failed: NodeId[],
   deadline: TimeMs,
 ): Pending => ({
-  request: opening.request,
-  about: opening.about,
-  quorum: opening.quorum,
-  isSloppy: opening.isSloppy,
-  replyTo: opening.replyTo,
-  since: opening.since,
-  placement: opening.placement,
+  request: start.request,
+  about: start.about,
+  quorum: start.quorum,
+  isSloppy: start.isSloppy,
+  replyTo: start.replyTo,
+  since: start.since,
+  placement: start.placement,
   needed,
   deadline,
   successful: [],
   failed,
-  standIns: none,
-  beyond: none,
+  fallbacks: none,
+  nonOwnerAcks: none,
   replied: false,
   state: absentKey,
   hash: "",
   repeated: false,
   // The engine adds the fields behind a spread one by one, slowly.
-  ...(opening.goOn && { goOn: opening.goOn }),
+  ...(start.resumeWrite && { resumeWrite: start.resumeWrite }),
 });
 
-/** A stand-in counts instead of an owner until the owner itself has answered. */
-const countsFor = ({ isApart, owner }: StandIn, { placement, successful }: Pending) =>
-  isApart && placement.owners.includes(owner) && !successful.includes(owner);
+/** A fallback counts instead of an owner until the owner itself has answered. */
+const countsFor = ({ isSeparateCopy, owner }: Fallback, { placement, successful }: Pending) =>
+  isSeparateCopy && placement.owners.includes(owner) && !successful.includes(owner);
 
 /** The number of answers that count so far. */
-export function answered(pending: Pending): number {
-  const { successful, isSloppy, standIns, placement } = pending;
-  if (!isSloppy || standIns.length === 0) return successful.length;
+export function answerCount(pending: Pending): number {
+  const { successful, isSloppy, fallbacks, placement } = pending;
+  if (!isSloppy || fallbacks.length === 0) return successful.length;
   return countIn(pending, placement.owners);
 }
 
 /** The nodes whose answers count so far, for the client. */
-export function answerers(pending: Pending): readonly NodeId[] {
-  const { successful, isSloppy, standIns } = pending;
-  if (!isSloppy || standIns.length === 0) return [...successful];
-  const standing = standIns.filter((each) => each.status === "answered" && countsFor(each, pending));
-  return [...successful, ...standing.map(({ node }) => node)];
+export function respondents(pending: Pending): readonly NodeId[] {
+  const { successful, isSloppy, fallbacks } = pending;
+  if (!isSloppy || fallbacks.length === 0) return [...successful];
+  const counting = fallbacks.filter((each) => each.status === "answered" && countsFor(each, pending));
+  return [...successful, ...counting.map(({ node }) => node)];
 }
 
 /**
@@ -119,13 +119,13 @@ export function answerers(pending: Pending): readonly NodeId[] {
  */
 export function hasQuorum(pending: Pending): boolean {
   const { needed, placement } = pending;
-  if (answered(pending) < needed) return false;
+  if (answerCount(pending) < needed) return false;
   const { others = none } = placement;
   return others.every((list) => countIn(pending, list) >= Math.min(needed, list.length));
 }
 
-/** True when so many owners have failed that the others and the possible stand-ins are fewer than `needed`. */
-export function isHopeless(pending: Pending, needed = pending.needed): boolean {
+/** True when so many owners have failed that the others and the possible fallbacks are fewer than `needed`. */
+export function isQuorumImpossible(pending: Pending, needed = pending.needed): boolean {
   const { owners, others = none } = pending.placement;
   if (possibleIn(pending, owners) < needed) return true;
   if (pending.request.op === "get") return false;
@@ -133,32 +133,33 @@ export function isHopeless(pending: Pending, needed = pending.needed): boolean {
 }
 
 function possibleIn(pending: Pending, list: readonly NodeId[]): number {
-  const { failed, isSloppy, standIns } = pending;
+  const { failed, isSloppy, fallbacks } = pending;
   if (failed.length === 0) return list.length;
   let possible = 0;
   for (const node of list) if (!failed.includes(node)) possible += 1;
-  if (!isSloppy || standIns.length === 0) return possible;
-  const standing = standIns.filter(
-    ({ owner, isApart, status }) =>
-      isApart && status !== "failed" && list.includes(owner) && failed.includes(owner),
+  if (!isSloppy || fallbacks.length === 0) return possible;
+  const counting = fallbacks.filter(
+    ({ owner, isSeparateCopy, status }) =>
+      isSeparateCopy && status !== "failed" && list.includes(owner) && failed.includes(owner),
   );
-  return possible + standing.length;
+  return possible + counting.length;
 }
 
-/** How many nodes of `list` have answered. For a sloppy operation, stand-ins are included. */
+/** How many nodes of `list` have answered. For a sloppy operation, fallbacks are included. */
 function countIn(pending: Pending, list: readonly NodeId[]): number {
-  const { successful, beyond, isSloppy, standIns } = pending;
-  const has = (node: NodeId) => successful.includes(node) || beyond.includes(node);
+  const { successful, nonOwnerAcks, isSloppy, fallbacks } = pending;
+  const has = (node: NodeId) => successful.includes(node) || nonOwnerAcks.includes(node);
   const counted = list.filter(has).length;
   if (!isSloppy) return counted;
-  const standing = standIns.filter(
-    ({ owner, isApart, status }) => isApart && status === "answered" && list.includes(owner) && !has(owner),
+  const counting = fallbacks.filter(
+    ({ owner, isSeparateCopy, status }) =>
+      isSeparateCopy && status === "answered" && list.includes(owner) && !has(owner),
   );
-  return counted + standing.length;
+  return counted + counting.length;
 }
 
 /** Records the answer of `owner`. Returns false when it had answered before or is not an owner. */
-export function succeeded(pending: Pending, owner: NodeId): boolean {
+export function recordAck(pending: Pending, owner: NodeId): boolean {
   if (!pending.placement.owners.includes(owner) || pending.successful.includes(owner)) return false;
   pending.successful.push(owner);
   if (pending.failed.includes(owner)) pending.failed = pending.failed.filter((other) => other !== owner);
@@ -170,7 +171,7 @@ export class PendingList<Operation extends Pending> {
   readonly #all = new Map<RequestId, Operation>();
   #deadline: TimeMs | null = null;
 
-  /** At the latest the earliest time-out. It may be too early. */
+  /** A lower bound of the next time-out. */
   get deadline(): TimeMs | null {
     return this.#deadline;
   }

@@ -1,26 +1,28 @@
 /**
- * Removes data for good when all members agree: old tombstones, and clock entries of nodes that left.
+ * Tombstone purge (garbage collection): removes data for good when all members agree. That is old tombstones, and clock
+ * entries of nodes that left.
  *
  * A delete writes a tombstone. Without it, a replica that missed the delete would give the old value back to the
- * others, and the deleted key would return. So a tombstone may be forgotten only when no copy is older than it. The
- * rule: a key that has only tombstones is forgotten when every member has confirmed that it holds exactly this state,
+ * others, and the deleted key would return. So a tombstone may be purged only when no copy is older than it. The
+ * rule: a key that has only tombstones is purged when every member has confirmed that it holds exactly this state,
  * unchanged for the tombstone's lifetime, or nothing, and that it keeps no hint for the key. Members are all nodes that
  * have not left, because former owners have copies too. A node that is dead, suspected or cut off cannot confirm, and
- * meanwhile nothing is forgotten. A node that was taken out of the cluster is not a member and is not asked. If it
- * comes back with its old disk, it sets its data aside when something was forgotten without it (see moves/missed).
+ * meanwhile nothing is purged. A node that was evicted is not a member and is not asked. If it
+ * comes back with its old disk, it quarantines its data when something was purged without it (see
+ * rebalance/missed-purges).
  *
- * Nothing is forgotten either while so few nodes run that those which were ended could come back without them.
+ * Nothing is purged either while so few nodes run that decommissioned ones could restart without meeting them.
  *
- * A tombstone also keeps the names of the requests that wrote the key. A retry is promised to be recognised for a day, so
- * a tombstone with such names stays that long, even if its lifetime is shorter.
+ * A tombstone also keeps the idempotency records of the requests that wrote the key. A retry is promised to be
+ * recognised for a day, so a tombstone with such records stays that long, even if its lifetime is shorter.
  *
- * There are two phases. The first owner of a key asks all members. When all have agreed, it tells them to forget the
+ * There are two phases. The first owner of a key asks all members. When all have agreed, it tells them to purge the
  * key, and each does so if its state is still the agreed one. A write in between changes the state, and then its node
  * keeps the key with the tombstone. If the second message is lost, a tombstone stays on some node, and that node asks
  * the others itself a lifetime later. Nothing else depends on messages: they may be lost, duplicated or late.
  *
  * A late message could still bring the value back: a copy of an older state (a write, a repair, a hint, a handed over
- * key) that a member sent before it had the tombstone, and that arrives after the key was forgotten. Every member held
+ * key) that a member sent before it had the tombstone, and that arrives after the key was purged. Every member held
  * its state unchanged for the lifetime, so such a message is older than that. So the lifetime is the longest time that
  * a message may be on its way. This is the only assumption about time here. All times come from the timers of each node
  * and never from the wall clock, so a wrong stamp has no effect. A request under way holds older states until its
@@ -28,14 +30,14 @@
  * configurations are refused.
  *
  * After that, the key begins again without a history. Dots stay unique, because they count the events of a node and not
- * the writes of the key. So the next dot of a node is larger than all earlier ones, including the forgotten ones. A
+ * the writes of the key. So the next dot of a node is larger than all earlier ones, including the purged ones. A
  * context may then contain only that dot. It means that all earlier writes of the node were seen, and that is true,
  * because they were deleted.
  *
  * If a member does not agree because it holds another state, it gets the state of the asking node, because writes do
  * not update copies on former owners. It agrees when it has held that state for the lifetime.
  *
- * Clock entries of nodes that left are removed from contexts by the same agreement (see housekeeping/departed).
+ * Clock entries of nodes that left are removed from contexts by the same agreement (see purge/departed).
  *
  * Source: the solution of Riak's kv679 and Cassandra's gc_grace_seconds, with an agreement instead of a guess; for the
  * two phases Golding 1992, "Weak-consistency group communication and membership" (a log is purged of what all have
@@ -45,12 +47,12 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import type { KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { digestBytes, digestOf } from "../merkle/digest.ts";
-import { Candidates, type Chore } from "./purge/candidates.ts";
-import { catchUp, caughtUp } from "./purge/catch-up.ts";
+import { Candidates, type PurgeKind } from "./purge/candidates.ts";
+import { sendCatchUp, mergeCatchUp } from "./purge/catch-up.ts";
 import { departedIn, withoutDeparted } from "./purge/departed.ts";
 import type { KeyStore } from "./key-store.ts";
-import type { Missed } from "./rebalance/missed-purges.ts";
-import type { HousekeepingMessage, KeyDigest, ReplicationMessage } from "./messages.ts";
+import type { MissedPurges } from "./rebalance/missed-purges.ts";
+import type { PurgeMessage, KeyDigest, ReplicationMessage } from "./messages.ts";
 import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 
 /** Most keys in one agreement. */
@@ -70,7 +72,7 @@ const messages = {
 
 interface Batch {
   readonly number: number;
-  readonly chore: Chore;
+  readonly purgeKind: PurgeKind;
   readonly members: readonly NodeId[];
   /** The keys on which all members have agreed so far. */
   items: readonly KeyDigest[];
@@ -78,18 +80,18 @@ interface Batch {
   readonly deadline: TimeMs;
 }
 
-export interface HousekeepingOptions {
+export interface PurgeOptions {
   readonly node: NodeId;
   readonly config: ReplicationConfig;
   readonly view: ClusterView;
   readonly store: KeyStore;
   /** Whether this node keeps a hint for the key, for any owner. */
   readonly hasHint: (key: Key) => boolean;
-  readonly missed: Missed;
+  readonly missed: MissedPurges;
   readonly now: TimeMs;
 }
 
-export class Housekeeping implements ReplicationPart {
+export class TombstonePurge implements ReplicationPart {
   readonly kinds = [
     "REAP_ASK",
     "REAP_ANSWER",
@@ -99,7 +101,7 @@ export class Housekeeping implements ReplicationPart {
     "PRUNE",
     "CATCH_UP",
   ] as const;
-  readonly #options: HousekeepingOptions;
+  readonly #options: PurgeOptions;
   readonly #lifetime: TimeMs;
   readonly #candidates: Candidates;
   /** The candidates that the present round has not checked yet; null between rounds. */
@@ -109,7 +111,7 @@ export class Housekeeping implements ReplicationPart {
   /** The earliest time for the next batch or round. */
   #nextAt: TimeMs = 0;
 
-  constructor(options: HousekeepingOptions) {
+  constructor(options: PurgeOptions) {
     const { store, view, config, now } = options;
     this.#options = options;
     this.#lifetime = config.tombstoneLifetime;
@@ -138,7 +140,11 @@ export class Housekeeping implements ReplicationPart {
         const { batch, members, items } = message;
         const agreed = this.#agreed(fx, members, items);
         const differing = items.filter(([key, digest]) => this.#isOther(key, digest)).map(([key]) => key);
-        fx.send(from, { kind: messages[choreOf(message.kind)].answer, batch, agreed, differing }, internal);
+        fx.send(
+          from,
+          { kind: messages[purgeKindOf(message.kind)].answer, batch, agreed, differing },
+          internal,
+        );
         break;
       }
       case "REAP_ANSWER":
@@ -147,26 +153,26 @@ export class Housekeeping implements ReplicationPart {
         this.#answered(fx, from, message.batch, message.agreed);
         break;
       case "CATCH_UP":
-        caughtUp(fx, this.#options, from, message.items);
+        mergeCatchUp(fx, this.#options, from, message.items);
         break;
       case "REAP":
       case "PRUNE":
-        this.#carryOut(fx, choreOf(message.kind), message.members, message.items);
+        this.#carryOut(fx, purgeKindOf(message.kind), message.members, message.items);
         break;
       default:
-        throw new Error(`${message.kind} is not housekeeping's to receive`);
+        throw new Error(`${message.kind} is not a message of the tombstone purge`);
     }
   }
 
   tick(fx: ReplicationEffects): void {
-    this.#candidates.look(keysPerStep, fx.now);
+    this.#candidates.scan(keysPerStep, fx.now);
     if (this.#batch !== null && this.#batch.deadline <= fx.now) {
       fx.rare.reached("an agreement to forget given up");
       this.#endRound(fx);
     }
     if (this.#batch !== null || fx.now < this.#nextAt) return;
-    if (this.#round !== null) this.#look(fx);
-    else if (this.#isAnythingRipe(fx.now)) this.#beginRound(fx);
+    if (this.#round !== null) this.#scan(fx);
+    else if (this.#isAnythingDue(fx.now)) this.#beginRound(fx);
   }
 
   /** The time by which this node asks later than it would agree, because the other members got the state a little later. */
@@ -174,19 +180,19 @@ export class Housekeeping implements ReplicationPart {
     return this.#options.config.requestTimeout;
   }
 
-  #isAnythingRipe(now: TimeMs): boolean {
+  #isAnythingDue(now: TimeMs): boolean {
     const { next } = this.#candidates;
     return next !== null && next + this.#margin <= now;
   }
 
   #beginRound(fx: ReplicationEffects): void {
-    if (!this.#mayForget()) {
+    if (!this.#mayPurge()) {
       fx.rare.reached("forgetting waits for a member");
       this.#endRound(fx);
       return;
     }
-    this.#round = this.#candidates.ripe(fx.now - this.#margin);
-    this.#look(fx);
+    this.#round = this.#candidates.dueBy(fx.now - this.#margin);
+    this.#scan(fx);
   }
 
   #endRound(fx: ReplicationEffects): void {
@@ -196,9 +202,9 @@ export class Housekeeping implements ReplicationPart {
   }
 
   /** Checks the next candidates, and asks the members about those for which this node is responsible. */
-  #look(fx: ReplicationEffects): void {
+  #scan(fx: ReplicationEffects): void {
     const items: KeyDigest[] = [];
-    let chore: Chore | null = null;
+    let purgeKind: PurgeKind | null = null;
     this.#nextAt = fx.now + batchGap;
     const keysMax = fx.rare.buggify("one key forgotten at a time") ? 1 : batchKeysMax;
     for (let seen = 0; seen < keysPerStep && items.length < keysMax; seen++) {
@@ -208,13 +214,13 @@ export class Housekeeping implements ReplicationPart {
         break;
       }
       const state = this.#options.store.get(key);
-      const wanted = this.#candidates.chore(state);
+      const wanted = this.#candidates.purgeKind(state);
       if (wanted === null || !this.#isMine(fx.now, key) || this.#options.hasHint(key)) continue;
-      chore ??= wanted;
+      purgeKind ??= wanted;
       // A batch contains one kind of task. Other candidates are checked again in the next round.
-      if (wanted === chore) items.push([key, digestText(key, state)]);
+      if (wanted === purgeKind) items.push([key, digestText(key, state)]);
     }
-    if (chore !== null) this.#ask(fx, chore, items);
+    if (purgeKind !== null) this.#ask(fx, purgeKind, items);
     else if (this.#round === null) this.#endRound(fx);
   }
 
@@ -225,15 +231,15 @@ export class Housekeeping implements ReplicationPart {
     return this.#candidates.due(key)! + this.#lifetime + 2 * this.#margin <= now;
   }
 
-  #ask(fx: ReplicationEffects, chore: Chore, items: readonly KeyDigest[]): void {
+  #ask(fx: ReplicationEffects, purgeKind: PurgeKind, items: readonly KeyDigest[]): void {
     const { node, config, view } = this.#options;
     const members = view.ring.nodes;
     const number = ++this.#batches;
     const waitingFor = new Set(members.filter((member) => member !== node));
     const deadline = fx.now + config.requestTimeout;
-    this.#batch = { number, chore, members, items, waitingFor, deadline };
+    this.#batch = { number, purgeKind, members, items, waitingFor, deadline };
     for (const member of waitingFor) {
-      fx.send(member, { kind: messages[chore].ask, batch: number, members, items }, internal);
+      fx.send(member, { kind: messages[purgeKind].ask, batch: number, members, items }, internal);
     }
     this.#settle(fx);
   }
@@ -247,17 +253,17 @@ export class Housekeeping implements ReplicationPart {
   }
 
   #settle(fx: ReplicationEffects): void {
-    const { chore, members, items, waitingFor } = this.#batch!;
+    const { purgeKind, members, items, waitingFor } = this.#batch!;
     if (waitingFor.size > 0 && items.length > 0) return;
     this.#batch = null;
     if (this.#round === null) this.#endRound(fx);
     if (items.length === 0) return fx.rare.reached("nothing agreed to be forgotten");
     // If a member has joined, left or become silent since the question, it was not asked or may have learned something
-    // new. So nothing is forgotten.
-    if (!this.#areMembers(members) || !this.#mayForget()) return;
-    const go = { kind: messages[chore].go, members, items };
+    // new. So nothing is purged.
+    if (!this.#areMembers(members) || !this.#mayPurge()) return;
+    const go = { kind: messages[purgeKind].go, members, items };
     for (const member of members) if (member !== this.#options.node) fx.send(member, go, internal);
-    this.#carryOut(fx, chore, members, items);
+    this.#carryOut(fx, purgeKind, members, items);
   }
 
   /** The keys that this node does not hold, or holds in exactly this state for long enough. */
@@ -275,7 +281,7 @@ export class Housekeeping implements ReplicationPart {
 
   #carryOut(
     fx: ReplicationEffects,
-    chore: Chore,
+    purgeKind: PurgeKind,
     members: readonly NodeId[],
     items: readonly KeyDigest[],
   ): void {
@@ -283,17 +289,19 @@ export class Housekeeping implements ReplicationPart {
     const keys = items.filter(([key, digest]) => this.#isStill(key, digest)).map(([key]) => key);
     if (items.length > keys.length) fx.rare.reached("a key changed before it was forgotten");
     if (keys.length === 0) return;
-    this.#options.missed.forgetting(fx);
-    if (chore === "reap") this.#reap(fx, keys);
+    this.#options.missed.recordPurge(fx);
+    if (purgeKind === "reap") this.#reap(fx, keys);
     else this.#prune(fx, keys);
   }
 
   #reap(fx: ReplicationEffects, keys: readonly Key[]): void {
     const { store, hasHint } = this.#options;
-    const reaped = keys.filter((key) => this.#candidates.chore(store.get(key)) === "reap" && !hasHint(key));
+    const reaped = keys.filter(
+      (key) => this.#candidates.purgeKind(store.get(key)) === "reap" && !hasHint(key),
+    );
     if (reaped.length === 0) return;
     fx.local("reaped", internal, { keys: reaped });
-    for (const key of reaped) store.forget(fx, key);
+    for (const key of reaped) store.purge(fx, key);
   }
 
   #prune(fx: ReplicationEffects, keys: readonly Key[]): void {
@@ -315,7 +323,7 @@ export class Housekeeping implements ReplicationPart {
     if (batch?.number !== number || !batch.waitingFor.has(from)) return;
     const others = new Set(differing);
     const keys = batch.items.map(([key]) => key).filter((key) => others.has(key));
-    catchUp(fx, this.#options.store, from, keys);
+    sendCatchUp(fx, this.#options.store, from, keys);
   }
 
   #isStill(key: Key, digest: string): boolean {
@@ -333,14 +341,14 @@ export class Housekeeping implements ReplicationPart {
     return nodes.length === members.length && nodes.every((node, i) => node === members[i]);
   }
 
-  #mayForget(): boolean {
+  #mayPurge(): boolean {
     const { node, view, missed, config } = this.#options;
     const areAllAlive = view.ring.nodes.every((member) => member === node || view.status(member) === "alive");
-    return areAllAlive && missed.wouldBeHeard(config);
+    return areAllAlive && missed.wouldReachDecommissioned(config);
   }
 }
 
 const digestText = (key: Key, state: KeyState) =>
   bytesToHex(digestOf(key, state).hash.subarray(0, digestBytes));
 
-const choreOf = (kind: HousekeepingMessage["kind"]): Chore => (kind.startsWith("REAP") ? "reap" : "prune");
+const purgeKindOf = (kind: PurgeMessage["kind"]): PurgeKind => (kind.startsWith("REAP") ? "reap" : "prune");

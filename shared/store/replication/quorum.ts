@@ -2,8 +2,8 @@
 import { listed } from "../../text/listed.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
-import { answerers, type Opening, type Pending } from "./pending.ts";
-import { contextMet } from "./session.ts";
+import { respondents, type OperationStart, type Pending } from "./pending.ts";
+import { contextSeen } from "./session.ts";
 import type { ClientRequest, OperationError, OperationErrorCode, Quorum } from "./types.ts";
 
 /**
@@ -28,7 +28,7 @@ export function refusal(
   return { code, message, definite: true, replicas, successful: [], failed };
 }
 
-/** The words for a number of replicas, and how many of a key's `n` replicas each means. */
+/** The named consistency levels, and how many of a key's `n` replicas each means. */
 export const ackLevels = {
   one: () => 1,
   quorum: (n: number) => Math.floor(n / 2) + 1,
@@ -47,7 +47,7 @@ export function checkRequest(
   node: { readonly clock: VectorClock },
 ): { readonly quorum: Quorum } | { readonly error: OperationError } {
   const { quorum: asked, context, session, key } = request;
-  const met = session && contextMet(session, key);
+  const met = session && contextSeen(session, key);
   if ((context && !isPlausible(context, node.clock)) || (met && !isPlausible(met, node.clock))) {
     const message =
       "The context was not issued by this cluster; read the key and send back the context you get.";
@@ -80,29 +80,29 @@ function isPlausible(context: VectorClock, heard: VectorClock): boolean {
 }
 
 /** Explains why an operation was given up: there are too few owners, or too few can be reached. */
-export function quorumMessage(pending: Pending, needed: number, isDefinite: boolean): string {
+export function describeQuorumFailure(pending: Pending, needed: number, isDefinite: boolean): string {
   const { request, placement, quorum, isSloppy, failed } = pending;
   const { op } = request;
   const what = op === "get" ? `${needed} replies (r)` : `${needed} durable copies (w)`;
   if (placement.owners.length < needed) {
     return `A ${op} needs ${what}, but there is room for only ${placement.owners.length} of ${quorum.n} replicas: add nodes or ask for a smaller quorum.`;
   }
-  const successful = answerers(pending);
+  const successful = respondents(pending);
   const answered = successful.length === 0 ? "" : `only ${listed(successful)} answered and `;
   const instead = isSloppy ? ", and too few nodes can stand in for them" : "";
   const effect = isDefinite ? "" : " It may have happened.";
   return `A ${op} needs ${what}, but ${answered}${listed(failed)} cannot be reached${instead}: try again later or ask for a smaller quorum.${effect}`;
 }
 
-/** Explains why a write under a name was refused: too few owners have said whether they know it. */
-export function unjudged(asked: Pending): string {
+/** Explains why an idempotent write was refused: too few owners have said whether they know it. */
+export function describeUncheckedRetry(asked: Pending): string {
   const { needed } = asked;
-  return `A write under a name (Idempotency-Key) needs ${needed} replies (r) first, so that it is not carried out twice, but only ${listed(answerers(asked))} answered: try again later, under the same name.`;
+  return `A write under a name (Idempotency-Key) needs ${needed} replies (r) first, so that it is not carried out twice, but only ${listed(respondents(asked))} answered: try again later, under the same name.`;
 }
 
 /** Explains why a request was given up that waited until other nodes had their place or their data. */
-export function stillComing(
-  { request: { op }, quorum }: Opening,
+export function describePendingOwners(
+  { request: { op }, quorum }: OperationStart,
   coming: readonly NodeId[],
   waited: number,
 ): string {

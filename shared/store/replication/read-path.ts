@@ -22,8 +22,15 @@ import { type EarlyRead, EarlyReads } from "./early-reads.ts";
 import type { CoordinationMessage } from "./messages.ts";
 import { valueRead } from "./operation-log.ts";
 import { answer, failure, success, timedOut, tooFewReached } from "./outcomes.ts";
-import { answered, isHopeless, type Opening, openPending, PendingList, succeeded } from "./pending.ts";
-import { isInReach, standInsLeft } from "./reach.ts";
+import {
+  answerCount,
+  isQuorumImpossible,
+  type OperationStart,
+  openPending,
+  PendingList,
+  recordAck,
+} from "./pending.ts";
+import { isReachable, fallbacksLeft } from "./reach.ts";
 import { type Answer, repairAnswer } from "./read-repair.ts";
 import { sessionAllows } from "./session.ts";
 import { keepsSiblings } from "./strategies/behaviours.ts";
@@ -35,17 +42,17 @@ interface PendingRead extends EarlyRead {
   readonly holdersNeeded: number;
   /** The answer that is being written back. */
   chosen: KeyState | null;
-  /** Writes that other owners have forgotten by agreement. */
+  /** Writes that other owners have purged by agreement. */
   forgotten: VectorClock;
 }
 
 export class ReadPath {
-  readonly #at: CoordinatorOptions;
+  readonly #options: CoordinatorOptions;
   readonly #reads = new PendingList<PendingRead>();
   readonly #early: EarlyReads<PendingRead>;
 
   constructor(options: CoordinatorOptions) {
-    this.#at = options;
+    this.#options = options;
     this.#early = new EarlyReads(options.config.requestTimeout);
   }
 
@@ -59,33 +66,33 @@ export class ReadPath {
     return this.#reads.isEmpty;
   }
 
-  begin(fx: ReplicationEffects, opening: Opening): void {
-    const { node, view, config } = this.#at;
-    const { quorum, placement } = opening;
+  begin(fx: ReplicationEffects, start: OperationStart): void {
+    const { node, view, config } = this.#options;
+    const { quorum, placement } = start;
     const failed = placement.owners.filter((owner) => !this.#canAnswer(placement, owner));
     const { n, r, w } = quorum;
-    const isForWrite = opening.goOn !== undefined;
+    const isForWrite = start.resumeWrite !== undefined;
     const isBlocking = config.readRepair === "blocking" && !isForWrite;
     const read: PendingRead = {
-      ...openPending(opening, r, failed, isForWrite ? this.#halfTime(opening) : this.#endOf(opening)),
+      ...openPending(start, r, failed, isForWrite ? this.#halfTime(start) : this.#endOf(start)),
       answers: [],
       holdersNeeded: isBlocking ? Math.max(r, w, Math.floor(n / 2) + 1) : 0,
       chosen: null,
       forgotten: emptyClock,
       askAt: null,
     };
-    const standIns = opening.isSloppy && failed.length > 0 ? standInsLeft(view, node, read).length : 0;
+    const fallbacks = start.isSloppy && failed.length > 0 ? fallbacksLeft(view, node, read).length : 0;
     const atLeast = Math.max(r, read.holdersNeeded);
-    if (isHopeless(read, atLeast - standIns)) {
+    if (isQuorumImpossible(read, atLeast - fallbacks)) {
       fx.rare.reached("a request refused for want of owners");
-      if (isForWrite) this.#goOn(fx, read);
+      if (isForWrite) this.#resumeWrite(fx, read);
       else answer(fx, read, tooFewReached(read, atLeast));
       return;
     }
     this.#reads.add(read);
     this.#ask(fx, read);
-    for (const owner of failed) this.#askStandIn(fx, read, owner);
-    this.#answerMyself(fx, read);
+    for (const owner of failed) this.#askFallback(fx, read, owner);
+    this.#readOwnCopy(fx, read);
   }
 
   answered(
@@ -108,7 +115,7 @@ export class ReadPath {
     const read = this.#reads.get(request);
     const written = read?.answers.find(({ node }) => node === from);
     if (!read?.chosen || !written) return fx.rare.reached("a late acknowledgement");
-    written.state = this.#at.store.merge(read.request.key, written.state, read.chosen);
+    written.state = this.#options.store.merge(read.request.key, written.state, read.chosen);
     this.#settle(fx, read);
   }
 
@@ -116,18 +123,18 @@ export class ReadPath {
   unreachable(fx: ReplicationEffects, peer: NodeId): void {
     for (const read of this.#reads.all()) {
       const { placement, successful, failed } = read;
-      const standIn = read.standIns.find(({ node, status }) => node === peer && status === "asked");
+      const fallback = read.fallbacks.find(({ node, status }) => node === peer && status === "asked");
       const isOwner = placement.owners.includes(peer) && !failed.includes(peer);
       // An owner that has answered may still fail to store the state that is written back.
       const isMissing = isOwner && (!successful.includes(peer) || this.#isBehind(read, peer));
-      if (!standIn && !isMissing) continue;
-      if (standIn) {
-        standIn.status = "failed";
-        this.#askStandIn(fx, read, standIn.owner);
+      if (!fallback && !isMissing) continue;
+      if (fallback) {
+        fallback.status = "failed";
+        this.#askFallback(fx, read, fallback.owner);
       }
       if (isMissing) {
         failed.push(peer);
-        if (!successful.includes(peer)) this.#askStandIn(fx, read, peer);
+        if (!successful.includes(peer)) this.#askFallback(fx, read, peer);
       }
       this.#settle(fx, read);
     }
@@ -135,7 +142,7 @@ export class ReadPath {
 
   /** The ring has changed, so reads whose clients wait ask the present owners. */
   placementChanged(fx: ReplicationEffects): void {
-    const { view } = this.#at;
+    const { view } = this.#options;
     for (const read of this.#reads.all()) {
       const placement = view.placement(read.request.key, read.quorum.n);
       if (read.replied || placement.epoch <= read.placement.epoch) continue;
@@ -147,14 +154,14 @@ export class ReadPath {
         (owner) => !answers.has(owner) && !this.#canAnswer(placement, owner),
       );
       this.#ask(fx, read);
-      this.#answerMyself(fx, read);
+      this.#readOwnCopy(fx, read);
     }
   }
 
   tick(fx: ReplicationEffects): void {
     for (const read of this.#early.due(fx.now)) this.#askAgain(fx, read);
     for (const read of this.#reads.takeDue(fx)) {
-      if (this.#mayStillGoOn(fx, read)) {
+      if (this.#mayKeepWaiting(fx, read)) {
         read.deadline = this.#endOf(read);
         this.#reads.add(read);
         continue;
@@ -164,18 +171,18 @@ export class ReadPath {
     }
   }
 
-  #endOf({ since }: Opening): TimeMs {
-    return since + this.#at.config.requestTimeout;
+  #endOf({ since }: OperationStart): TimeMs {
+    return since + this.#options.config.requestTimeout;
   }
 
   /** A read before a write waits for all owners, but only for half of the time-out, so that the write has the rest. */
-  #halfTime({ since }: Opening): TimeMs {
-    return since + this.#at.config.requestTimeout / 2;
+  #halfTime({ since }: OperationStart): TimeMs {
+    return since + this.#options.config.requestTimeout / 2;
   }
 
   /** True when too few owners have answered a read before a write, and the write's time is not over. */
-  #mayStillGoOn(fx: ReplicationEffects, read: PendingRead): boolean {
-    if (read.goOn === undefined || read.replied || answered(read) >= read.needed) return false;
+  #mayKeepWaiting(fx: ReplicationEffects, read: PendingRead): boolean {
+    if (read.resumeWrite === undefined || read.replied || answerCount(read) >= read.needed) return false;
     return fx.now < this.#endOf(read);
   }
 
@@ -184,7 +191,7 @@ export class ReadPath {
    * its missing keys absent.
    */
   #canAnswer({ rebuilding }: Placement, owner: NodeId): boolean {
-    return isInReach(this.#at.view, this.#at.node, owner) && !rebuilding?.includes(owner);
+    return isReachable(this.#options.view, this.#options.node, owner) && !rebuilding?.includes(owner);
   }
 
   #ask(fx: ReplicationEffects, read: PendingRead): void {
@@ -193,31 +200,31 @@ export class ReadPath {
     const { owners: replicas, epoch } = placement;
     const message = { kind: "READ", request: id, key, replicas, n: quorum.n, epoch } as const;
     for (const owner of replicas) {
-      if (owner === this.#at.node || failed.includes(owner)) continue;
+      if (owner === this.#options.node || failed.includes(owner)) continue;
       if (successful.includes(owner) && read.askAt === null) continue;
       fx.send(owner, message, about);
       if (fx.rare.buggify("a copy or a read sent twice")) fx.send(owner, message, about);
     }
   }
 
-  #askStandIn(fx: ReplicationEffects, read: PendingRead, owner: NodeId): void {
-    const { node, view, store, hints } = this.#at;
+  #askFallback(fx: ReplicationEffects, read: PendingRead, owner: NodeId): void {
+    const { node, view, store, hints } = this.#options;
     const { request, about, placement, isSloppy } = read;
-    const standIn = isSloppy ? standInsLeft(view, node, read)[0] : undefined;
-    if (standIn === undefined) return;
-    read.standIns = [...read.standIns, { owner, node: standIn, isApart: true, status: "asked" }];
+    const fallback = isSloppy ? fallbacksLeft(view, node, read)[0] : undefined;
+    if (fallback === undefined) return;
+    read.fallbacks = [...read.fallbacks, { owner, node: fallback, isSeparateCopy: true, status: "asked" }];
     const { id, key } = request;
-    if (standIn === node) {
+    if (fallback === node) {
       this.#take(read, node, hints.mergedWith(key, store.get(key)), owner);
       return;
     }
     const { owners: replicas, epoch } = placement;
     const message = { kind: "READ", request: id, key, replicas, n: read.quorum.n, epoch } as const;
-    fx.send(standIn, { ...message, insteadOf: owner }, about);
+    fx.send(fallback, { ...message, insteadOf: owner }, about);
   }
 
-  #answerMyself(fx: ReplicationEffects, read: PendingRead): void {
-    const { node, store } = this.#at;
+  #readOwnCopy(fx: ReplicationEffects, read: PendingRead): void {
+    const { node, store } = this.#options;
     if (read.placement.owners.includes(node) && !read.failed.includes(node)) {
       this.#take(read, node, store.get(read.request.key));
     }
@@ -226,17 +233,17 @@ export class ReadPath {
 
   /** Stores an answer. Returns false when this node had answered before. */
   #take(read: PendingRead, node: NodeId, state: KeyState, insteadOf?: NodeId): boolean {
-    const { store } = this.#at;
+    const { store } = this.#options;
     const { key } = read.request;
     const known = read.answers.find((each) => each.node === node);
     if (known && read.askAt === null) return false;
     if (known) known.state = store.merge(key, known.state, state);
     else read.answers.push(insteadOf === undefined ? { node, state } : { node, state, insteadOf });
     read.state = store.merge(key, read.state, state);
-    if (insteadOf === undefined) succeeded(read, node);
+    if (insteadOf === undefined) recordAck(read, node);
     else {
-      const standIn = read.standIns.find((each) => each.node === node && each.owner === insteadOf);
-      if (standIn) standIn.status = "answered";
+      const fallback = read.fallbacks.find((each) => each.node === node && each.owner === insteadOf);
+      if (fallback) fallback.status = "answered";
     }
     return true;
   }
@@ -250,46 +257,48 @@ export class ReadPath {
   }
 
   #tryToAnswer(fx: ReplicationEffects, read: PendingRead): void {
-    const { store, operations } = this.#at;
+    const { store, operations } = this.#options;
     const atLeast = Math.max(read.needed, read.holdersNeeded);
-    if (read.goOn !== undefined) {
+    if (read.resumeWrite !== undefined) {
       const isReady =
-        answered(read) >= read.needed && (haveAllSpoken(read) || fx.now >= this.#halfTime(read));
-      if (isReady || isHopeless(read)) this.#goOn(fx, read);
+        answerCount(read) >= read.needed && (haveAllAnswered(read) || fx.now >= this.#halfTime(read));
+      if (isReady || isQuorumImpossible(read)) this.#resumeWrite(fx, read);
       return;
     }
-    if (isHopeless(read, atLeast)) {
+    if (isQuorumImpossible(read, atLeast)) {
       this.#early.delete(read);
       answer(fx, read, tooFewReached(read, atLeast));
       return;
     }
-    if (answered(read) < read.needed || !this.#isAllowed(fx, read)) return;
+    if (answerCount(read) < read.needed || !this.#isAllowed(fx, read)) return;
     if (read.holdersNeeded > 0 && !this.#isWrittenBack(fx, read)) return;
     const state = read.chosen ?? read.state;
     const { id, op, key } = read.request;
-    if (!keepsSiblings(store.strategyOf(key))) this.#takeInMyself(fx, read, state);
+    if (!keepsSiblings(store.strategyOf(key))) this.#repairOwnCopy(fx, read, state);
     const found = valueRead(store.behaviour(key).values(state));
     const item = operations.append(id, op, key, found, fx.clock, fx.now);
     read.hash = item.hash;
     fx.logged(item);
-    answer(fx, read, success(read, state, this.#at, fx.clock));
+    answer(fx, read, success(read, state, this.#options, fx.clock));
   }
 
   /** This node takes in what it has found, also when it does not own the key and was not asked itself. */
-  #goOn(fx: ReplicationEffects, read: PendingRead): void {
-    const { node, store } = this.#at;
+  #resumeWrite(fx: ReplicationEffects, read: PendingRead): void {
+    const { node, store } = this.#options;
     read.replied = true;
-    repairAnswer(fx, this.#at, read, { node, state: store.get(read.request.key) }, read.state);
-    read.goOn!(fx, read, answered(read) >= read.needed);
+    repairAnswer(fx, this.#options, read, { node, state: store.get(read.request.key) }, read.state);
+    read.resumeWrite!(fx, read, answerCount(read) >= read.needed);
   }
 
   /**
    * Merges the result into this node's own copy. The client will send the context of this answer with its next write,
    * and the coordinator must know everything that it covers.
    */
-  #takeInMyself(fx: ReplicationEffects, read: PendingRead, state: KeyState): void {
-    const own = read.answers.find(({ node, insteadOf }) => node === this.#at.node && insteadOf === undefined);
-    if (own) repairAnswer(fx, this.#at, read, own, state);
+  #repairOwnCopy(fx: ReplicationEffects, read: PendingRead, state: KeyState): void {
+    const own = read.answers.find(
+      ({ node, insteadOf }) => node === this.#options.node && insteadOf === undefined,
+    );
+    if (own) repairAnswer(fx, this.#options, read, own, state);
   }
 
   /** Returns false when the result is older than what the client has seen. The read is then repeated. */
@@ -297,8 +306,8 @@ export class ReadPath {
     const { request, state } = read;
     const { key, session } = request;
     const isCausal = request.consistency === "causal" && session !== undefined;
-    const forgotten = isCausal ? merge(read.forgotten, this.#at.store.forgotten(key)) : emptyClock;
-    const { view } = this.#at;
+    const forgotten = isCausal ? merge(read.forgotten, this.#options.store.purged(key)) : emptyClock;
+    const { view } = this.#options;
     const hasLeft = (each: NodeId) => !view.ring.nodes.includes(each);
     if (!isCausal || sessionAllows(session, key, state, forgotten, hasLeft)) {
       this.#early.delete(read);
@@ -321,7 +330,7 @@ export class ReadPath {
     read.failed = read.failed.filter((owner) => !this.#canAnswer(read.placement, owner));
     this.#ask(fx, read);
     this.#early.wait(read, fx.now);
-    this.#answerMyself(fx, read);
+    this.#readOwnCopy(fx, read);
   }
 
   /** True when enough owners hold the answer. Owners that answered with less get it, but only once. */
@@ -331,7 +340,7 @@ export class ReadPath {
     for (const each of read.answers) {
       if (!each.isSent && this.#isBehindChosen(read, each)) {
         fx.rare.reached("a read written back");
-        repairAnswer(fx, this.#at, read, each, read.chosen);
+        repairAnswer(fx, this.#options, read, each, read.chosen);
       }
       const counts = each.insteadOf !== undefined || read.placement.owners.includes(each.node);
       if (counts && !this.#isBehindChosen(read, each)) holders += 1;
@@ -340,7 +349,7 @@ export class ReadPath {
   }
 
   #isBehindChosen({ request, chosen }: PendingRead, { state }: Answer): boolean {
-    return chosen !== null && this.#at.store.merge(request.key, state, chosen) !== state;
+    return chosen !== null && this.#options.store.merge(request.key, state, chosen) !== state;
   }
 
   #isBehind(read: PendingRead, node: NodeId): boolean {
@@ -348,8 +357,8 @@ export class ReadPath {
   }
 
   #giveUp(fx: ReplicationEffects, read: PendingRead): void {
-    if (read.goOn !== undefined) return this.#goOn(fx, read);
-    const { requestTimeout } = this.#at.config;
+    if (read.resumeWrite !== undefined) return this.#resumeWrite(fx, read);
+    const { requestTimeout } = this.#options.config;
     const { needed, holdersNeeded, chosen, answers } = read;
     if (read.askAt !== null) {
       fx.rare.reached("a causal read given up");
@@ -362,7 +371,7 @@ export class ReadPath {
     const holders = answers.filter((each) => !this.#isBehindChosen(read, each)).length;
     const outcome = chosen
       ? timedOut(read, holders, holdersNeeded, "owners that hold what it found", requestTimeout)
-      : timedOut(read, answered(read), needed, "replies (r)", requestTimeout);
+      : timedOut(read, answerCount(read), needed, "replies (r)", requestTimeout);
     answer(fx, read, outcome);
   }
 
@@ -372,14 +381,14 @@ export class ReadPath {
    */
   #finish(fx: ReplicationEffects, read: PendingRead): void {
     this.#early.delete(read);
-    if (this.#at.config.readRepair === "off" || fx.rare.buggify("read repair left out")) return;
-    for (const each of read.answers) repairAnswer(fx, this.#at, read, each, read.state);
+    if (this.#options.config.readRepair === "off" || fx.rare.buggify("read repair left out")) return;
+    for (const each of read.answers) repairAnswer(fx, this.#options, read, each, read.state);
   }
 }
 
-/** True when nobody who was asked may still answer, stand-ins included. */
-const haveAllSpoken = (read: PendingRead): boolean =>
-  isOver(read) && read.standIns.every(({ status }) => status !== "asked");
+/** True when nobody who was asked may still answer, fallbacks included. */
+const haveAllAnswered = (read: PendingRead): boolean =>
+  isOver(read) && read.fallbacks.every(({ status }) => status !== "asked");
 
 /** True when all owners have answered or failed. */
 function isOver({ placement: { owners }, successful, failed }: PendingRead): boolean {

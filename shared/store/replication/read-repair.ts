@@ -18,7 +18,7 @@ export interface Answer {
   readonly node: NodeId;
   /** Everything that the node is known to hold of the key. */
   state: KeyState;
-  /** The owner it stands in for. */
+  /** The owner it is the fallback for. */
   readonly insteadOf?: NodeId;
   /** True when the missing versions have been sent to the node. */
   isSent?: boolean;
@@ -28,7 +28,7 @@ export interface Answer {
 export function repairAnswer(
   fx: ReplicationEffects,
   { node, store, memory }: Pick<CoordinatorOptions, "node" | "store" | "memory">,
-  { request: { id, key }, about, placement, quorum: { n }, goOn }: Pending,
+  { request: { id, key }, about, placement, quorum: { n }, resumeWrite }: Pending,
   answer: Answer,
   state: KeyState,
 ): void {
@@ -53,8 +53,8 @@ export function repairAnswer(
     answer.isSent = true;
     return;
   }
-  // A write that asked first needs what it has found, and was admitted before.
-  if (goOn === undefined && !memory.takes(key, state)) return;
+  // The read before a write must store its result. That write has passed the memory check already.
+  if (resumeWrite === undefined && !memory.takes(key, state)) return;
   // The key may have changed since this node gave its own answer.
   const known = store.get(key);
   const merged = store.merge(key, known, state);

@@ -12,7 +12,7 @@
  * write also sees everything that the writing client had written (*monotonic writes*) and read (*writes follow reads*)
  * before.
  *
- * Limits: a write without a session has no past, and a past is forgotten together with its version. Neither matters,
+ * Limits: a write without a session has no past, and a past is dropped together with its version. Neither matters,
  * because a client that has not read a version does not depend on its past.
  *
  * A session must fit into a header, so one that grows too large is cut: the keys that its client has not used for the
@@ -56,7 +56,7 @@ export const isCut = (session: Session): boolean => session[notesName]?.["cut"] 
  * The context that the client of this session has seen for `key`. Its next causal write of the key replaces these
  * versions.
  */
-export function contextMet(session: Session, key: Key): VectorClock {
+export function contextSeen(session: Session, key: Key): VectorClock {
   const name = nameOf(key);
   return Object.hasOwn(session, name) ? session[name]! : emptyClock;
 }
@@ -81,8 +81,8 @@ export function sessionAllows(
       ([writer, counter]) => counter <= (known[writer] ?? 0) || !isNameOf(writer, (node) => !hasLeft(node)),
     );
   return (
-    covers(contextMet(session, key)) &&
-    versions.every(({ after }) => after === undefined || covers(contextMet(after, key)))
+    covers(contextSeen(session, key)) &&
+    versions.every(({ after }) => after === undefined || covers(contextSeen(after, key)))
   );
 }
 

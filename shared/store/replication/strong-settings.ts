@@ -87,7 +87,9 @@ export function isStrongKey(setting: string | Readonly<Record<string, string>>, 
   return longest !== undefined && setting[longest] === "strong";
 }
 
-/** True when the settings say that Raft will be needed, so that the groups are founded before the first request. */
+/**
+ * True when the settings say that Raft will be needed, so that the groups are bootstrapped before the first request.
+ */
 export function asksForRaft(setting: ConsistencySetting = "eventual", raft: RaftOptions = {}): boolean {
   const levels = typeof setting === "string" ? [setting] : Object.values(setting);
   return levels.includes("strong") || Object.keys(raft).length > 0;

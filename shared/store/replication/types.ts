@@ -5,7 +5,7 @@ import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { Member } from "../membership/types.ts";
 import type { Ring } from "../ring/ring.ts";
-import type { ForgottenKey } from "./purged-tombstones.ts";
+import type { PurgedKey } from "./purged-tombstones.ts";
 import type { MissedState } from "./rebalance/missed-purges.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
 import type { ReplicationMessage } from "./messages.ts";
@@ -75,7 +75,7 @@ export interface OperationResult {
   readonly values?: readonly string[];
   /** The coordinator: the first live owner that the client's node could reach, often that node itself. */
   readonly coordinator: NodeId;
-  /** The coordinator's name in dots, if it is not its id; see writer. */
+  /** The coordinator's name in dots, if it is not its id; see ./actor. */
   readonly writer?: NodeId;
   /** The owners of the key in ring order: the preference list. */
   readonly replicas: readonly NodeId[];
@@ -180,17 +180,17 @@ export type ReplicationRecord =
   /** Replaces all records of the nodes on the ring. */
   | { readonly kind: "topology"; readonly records: readonly TopologyRecord[] }
   /**
-   * Keys whose newest entry has at most this number are set aside, until they are dropped. Null when no keys are set
-   * aside any more.
+   * Keys whose newest entry has at most this number are quarantined, until they are dropped. Null when no keys are
+   * quarantined any more.
    */
   | { readonly kind: "set-aside"; readonly upTo: number | null }
-  /** The writes of a key that all members agreed to forget. Null when they need not be remembered any more. */
-  | { readonly kind: "forgotten"; readonly key: Key; readonly row: ForgottenKey | null }
+  /** The writes of a key that all members agreed to purge. Null when they need not be remembered any more. */
+  | { readonly kind: "forgotten"; readonly key: Key; readonly row: PurgedKey | null }
   /** The name under which this node writes from now on. */
   | { readonly kind: "writer"; readonly name: NodeId }
-  /** Replaces the notes about deletions that were forgotten without absent nodes. */
+  /** Replaces the notes about deletions that were purged without absent nodes. */
   | { readonly kind: "missed"; readonly state: MissedState }
-  /** The other nodes have been told that this node's data is lost. */
+  /** This node has announced that its data is lost. */
   | { readonly kind: "rebuild-begun" }
   /** The key and its log entries are removed from this node, because every member has agreed. */
   | { readonly kind: "dropped"; readonly key: Key };
@@ -218,7 +218,7 @@ export interface ReplicationConfig extends Quorum, ReplicationSettings {
 
 /** The nodes that keep a key. */
 export interface Placement {
-  /** The preference list among the nodes that serve. Only their answers count. */
+  /** The first N nodes of the preference list, among those that serve. Only their answers count. */
   readonly owners: readonly NodeId[];
   /**
    * New and former owners while the ring changes. They get every write in addition to the quorum, and a write is done
@@ -254,7 +254,7 @@ export interface ClusterView {
   entering?(): readonly NodeId[];
   /**
    * True while this node has not taken its place yet. Its earlier data may be older than deletions that others have
-   * forgotten, so no other node may get it. When absent, false.
+   * purged, so no other node may get it. When absent, false.
    */
   isJoining?(): boolean;
   /** True while no known node has data, and this one waits for its seeds. Owners without data then coordinate writes. */
@@ -275,7 +275,7 @@ type EventDetail = Readonly<Record<string, string | number | boolean | readonly 
 export interface ReplicationPart {
   /** The kinds of messages that this part handles. */
   readonly kinds: readonly ReplicationMessage["kind"][];
-  /** At the latest the next time when something is due; null when nothing waits for a time. */
+  /** A lower bound of the next time when something is due; null when nothing waits for a time. */
   readonly deadline: TimeMs | null;
   receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage, about: About): void;
   tick(fx: ReplicationEffects): void;

@@ -6,7 +6,7 @@
  *
  * A write is answered when W owners, and every reachable new owner of a changing ring, have it on disk. It is complete
  * when each owner has acknowledged it, or another node keeps a hint for that owner. An owner gets a hint when it cannot
- * be reached at the start, when it fails later, or when it is silent until the time-out. If a stand-in fails, another
+ * be reached at the start, when it fails later, or when it is silent until the time-out. If a fallback fails, another
  * one replaces it. If there is none, the coordinator keeps the hint itself. So an owner that was away gets all writes
  * of its absence without asking for them, unless a disk is lost meanwhile. Anti-entropy repairs that.
  *
@@ -22,26 +22,26 @@ import type { CoordinatorOptions } from "./coordinator.ts";
 import type { ReplicationMessage } from "./messages.ts";
 import { answer, refused, success, timedOut, tooFewReached } from "./outcomes.ts";
 import {
-  answered,
+  answerCount,
   hasQuorum,
-  isHopeless,
-  type Opening,
+  isQuorumImpossible,
+  type OperationStart,
   openPending,
   type Pending,
   PendingList,
-  succeeded,
+  recordAck,
 } from "./pending.ts";
 import { contextNodesMax, refusal } from "./quorum.ts";
-import { outOfReach, standInsLeft } from "./reach.ts";
+import { unreachableOwners, fallbacksLeft } from "./reach.ts";
 import type { ClientRequest, OperationError, ReplicationEffects } from "./types.ts";
 import { writeVersion } from "./writing.ts";
 
 export class WritePath {
-  readonly #at: CoordinatorOptions;
+  readonly #options: CoordinatorOptions;
   readonly #writes = new PendingList<Pending>();
 
   constructor(options: CoordinatorOptions) {
-    this.#at = options;
+    this.#options = options;
   }
 
   get deadline(): TimeMs | null {
@@ -52,17 +52,17 @@ export class WritePath {
     return this.#writes.isEmpty;
   }
 
-  begin(fx: ReplicationEffects, opening: Opening): void {
-    const { node, view, config } = this.#at;
-    const { request, quorum, placement } = opening;
-    const failed = outOfReach(view, node, placement);
-    const write = openPending(opening, quorum.w, failed, opening.since + config.requestTimeout);
-    if (this.#isHopelessFromTheStart(write)) {
+  begin(fx: ReplicationEffects, start: OperationStart): void {
+    const { node, view, config } = this.#options;
+    const { request, quorum, placement } = start;
+    const failed = unreachableOwners(view, node, placement);
+    const write = openPending(start, quorum.w, failed, start.since + config.requestTimeout);
+    if (this.#lacksOwners(write)) {
       fx.rare.reached("a request refused for want of owners");
       answer(fx, write, refused(write));
       return;
     }
-    const written = writeVersion(fx, this.#at.store, this.#at.writer.name, request);
+    const written = writeVersion(fx, this.#options.store, this.#options.writer.name, request);
     if ("error" in written) {
       answer(fx, write, { ok: false, error: { ...written.error, replicas: placement.owners } });
       return;
@@ -81,7 +81,7 @@ export class WritePath {
     this.#acknowledgedBy(fx, write, node);
   }
 
-  /** `from` has made the copy durable, or keeps it as a hint if it is a stand-in. */
+  /** `from` has made the copy durable, or keeps it as a hint if it is a fallback. */
   acknowledged(
     fx: ReplicationEffects,
     from: NodeId,
@@ -90,22 +90,22 @@ export class WritePath {
     const write = this.#writes.get(request);
     if (!write) return fx.rare.reached("a late acknowledgement");
     if (hintFor === undefined) return this.#acknowledgedBy(fx, write, from);
-    const standIn = write.standIns.find(({ owner, node }) => owner === hintFor && node === from);
-    if (!standIn || standIn.status === "answered") return;
-    standIn.status = "answered";
+    const fallback = write.fallbacks.find(({ owner, node }) => owner === hintFor && node === from);
+    if (!fallback || fallback.status === "answered") return;
+    fallback.status = "answered";
     this.#settle(fx, write);
   }
 
   /** Waiting for `peer` is useless. If it still answers, that counts. */
   unreachable(fx: ReplicationEffects, peer: NodeId): void {
     for (const write of this.#writes.all()) {
-      const standIn = write.standIns.find(({ node, status }) => node === peer && status === "asked");
+      const fallback = write.fallbacks.find(({ node, status }) => node === peer && status === "asked");
       const isMissing = this.#missing(write).includes(peer) && !write.failed.includes(peer);
-      if (!standIn && !isMissing) continue;
-      if (standIn) {
+      if (!fallback && !isMissing) continue;
+      if (fallback) {
         fx.rare.reached("a stand-in failed");
-        standIn.status = "failed";
-        this.#hint(fx, write, standIn.owner);
+        fallback.status = "failed";
+        this.#hint(fx, write, fallback.owner);
       }
       if (isMissing) {
         write.failed.push(peer);
@@ -117,17 +117,17 @@ export class WritePath {
 
   /** The ring has changed, so writes whose clients wait get a new placement. */
   placementChanged(fx: ReplicationEffects): void {
-    const { node, view } = this.#at;
+    const { node, view } = this.#options;
     for (const write of this.#writes.all()) {
       if (write.replied) continue;
       const placement = view.placement(write.request.key, write.quorum.n);
       if (placement.epoch <= write.placement.epoch) continue;
       fx.rare.reached("a write placed anew");
-      const holders = [...write.successful, ...write.beyond];
+      const holders = [...write.successful, ...write.nonOwnerAcks];
       write.placement = placement;
       write.successful = placement.owners.filter((owner) => holders.includes(owner));
-      write.beyond = holders.filter((holder) => !placement.owners.includes(holder));
-      write.failed = outOfReach(view, node, placement).filter((owner) => !holders.includes(owner));
+      write.nonOwnerAcks = holders.filter((holder) => !placement.owners.includes(holder));
+      write.failed = unreachableOwners(view, node, placement).filter((owner) => !holders.includes(owner));
       this.#broadcast(fx, write);
       for (const owner of write.failed) if (!this.#isHinted(write, owner)) this.#hint(fx, write, owner);
       this.#acknowledgedBy(fx, write, node);
@@ -138,27 +138,27 @@ export class WritePath {
     for (const write of this.#writes.takeDue(fx)) {
       if (!write.replied) {
         fx.rare.reached("a request timed out");
-        const count = Math.min(answered(write), write.needed);
-        const needed = write.needed + waitedBeyond(write);
-        const waited = this.#at.config.requestTimeout;
+        const count = Math.min(answerCount(write), write.needed);
+        const needed = write.needed + pendingOwnersAwaited(write);
+        const waited = this.#options.config.requestTimeout;
         answer(fx, write, timedOut(write, count, needed, "durable copies (w)", waited));
       }
-      this.#hintTheSilent(fx, write);
-      if (!this.#at.config.hints || this.#isOver(write)) continue;
-      write.deadline = fx.now + this.#at.config.requestTimeout;
+      this.#hintSilentOwners(fx, write);
+      if (!this.#options.config.hints || this.#isOver(write)) continue;
+      write.deadline = fx.now + this.#options.config.requestTimeout;
       this.#writes.add(write);
     }
   }
 
-  #isHopelessFromTheStart(write: Pending): boolean {
-    const { node, view, config } = this.#at;
+  #lacksOwners(write: Pending): boolean {
+    const { node, view, config } = this.#options;
     const { isSloppy, failed, needed } = write;
-    if (failed.length === 0 || !isSloppy || !config.hints) return isHopeless(write);
-    return isHopeless(write, needed - standInsLeft(view, node, write).length);
+    if (failed.length === 0 || !isSloppy || !config.hints) return isQuorumImpossible(write);
+    return isQuorumImpossible(write, needed - fallbacksLeft(view, node, write).length);
   }
 
   #store(fx: ReplicationEffects, write: Pending): void {
-    const { node, store, operations } = this.#at;
+    const { node, store, operations } = this.#options;
     const { request, about, placement, state } = write;
     const { id, op, key } = request;
     const { owners: replicas, epoch: term } = placement;
@@ -175,8 +175,14 @@ export class WritePath {
   }
 
   #sendCopy(fx: ReplicationEffects, write: Pending, to: NodeId, message: ReplicationMessage): void {
-    const { about, failed, successful, beyond } = write;
-    if (to === this.#at.node || failed.includes(to) || successful.includes(to) || beyond.includes(to)) return;
+    const { about, failed, successful, nonOwnerAcks } = write;
+    if (
+      to === this.#options.node ||
+      failed.includes(to) ||
+      successful.includes(to) ||
+      nonOwnerAcks.includes(to)
+    )
+      return;
     fx.send(to, message, about);
     if (fx.rare.buggify("a copy or a read sent twice")) fx.send(to, message, about);
   }
@@ -190,7 +196,7 @@ export class WritePath {
       op,
       key,
       state,
-      origin: this.#at.node,
+      origin: this.#options.node,
       replicas,
       n,
       epoch,
@@ -198,8 +204,12 @@ export class WritePath {
   }
 
   #acknowledgedBy(fx: ReplicationEffects, write: Pending, node: NodeId): void {
-    if (!succeeded(write, node) && write.placement.pending.includes(node) && !write.beyond.includes(node)) {
-      write.beyond = [...write.beyond, node];
+    if (
+      !recordAck(write, node) &&
+      write.placement.pending.includes(node) &&
+      !write.nonOwnerAcks.includes(node)
+    ) {
+      write.nonOwnerAcks = [...write.nonOwnerAcks, node];
       write.failed = write.failed.filter((other) => other !== node);
     }
     this.#settle(fx, write);
@@ -207,35 +217,35 @@ export class WritePath {
 
   /** Chooses a node that keeps this write for `owner`. */
   #hint(fx: ReplicationEffects, write: Pending, owner: NodeId): void {
-    const { node, view, config } = this.#at;
+    const { node, view, config } = this.#options;
     if (!config.hints) return;
-    const standIn = standInsLeft(view, node, write)[0];
-    if (standIn === undefined || standIn === node) {
-      this.#keepHint(fx, write, owner, standIn === node);
+    const fallback = fallbacksLeft(view, node, write)[0];
+    if (fallback === undefined || fallback === node) {
+      this.#keepHint(fx, write, owner, fallback === node);
       return;
     }
-    write.standIns = [...write.standIns, { owner, node: standIn, isApart: true, status: "asked" }];
-    fx.send(standIn, { ...this.#copy(write), hintFor: owner }, write.about);
+    write.fallbacks = [...write.fallbacks, { owner, node: fallback, isSeparateCopy: true, status: "asked" }];
+    fx.send(fallback, { ...this.#copy(write), hintFor: owner }, write.about);
   }
 
-  #keepHint(fx: ReplicationEffects, write: Pending, owner: NodeId, isApart: boolean): void {
-    const { node, hints } = this.#at;
+  #keepHint(fx: ReplicationEffects, write: Pending, owner: NodeId, isSeparateCopy: boolean): void {
+    const { node, hints } = this.#options;
     hints.keep(fx, owner, write.request.key, write.state, write.about);
-    write.standIns = [...write.standIns, { owner, node, isApart, status: "answered" }];
+    write.fallbacks = [...write.fallbacks, { owner, node, isSeparateCopy, status: "answered" }];
   }
 
   /**
-   * The time is over, so each silent owner gets a hint. Stand-ins that were asked and are silent are not waited for any
+   * The time is over, so each silent owner gets a hint. Fallbacks that were asked and are silent are not waited for any
    * longer.
    */
-  #hintTheSilent(fx: ReplicationEffects, write: Pending): void {
-    if (!this.#at.config.hints) return;
+  #hintSilentOwners(fx: ReplicationEffects, write: Pending): void {
+    if (!this.#options.config.hints) return;
     for (const owner of this.#missing(write)) {
-      const standIn = write.standIns.find((each) => each.owner === owner && each.status !== "failed");
-      if (!standIn) this.#hint(fx, write, owner);
-      else if (standIn.status === "asked") {
+      const fallback = write.fallbacks.find((each) => each.owner === owner && each.status !== "failed");
+      if (!fallback) this.#hint(fx, write, owner);
+      else if (fallback.status === "asked") {
         fx.rare.reached("a stand-in was silent");
-        standIn.status = "failed";
+        fallback.status = "failed";
         this.#keepHint(fx, write, owner, false);
       }
     }
@@ -244,8 +254,8 @@ export class WritePath {
   /** Answers the client as soon as the result is certain. Removes the write when it waits for no other node. */
   #settle(fx: ReplicationEffects, write: Pending): void {
     if (!write.replied) {
-      if (hasQuorum(write) && waitedBeyond(write) === 0) this.#succeed(fx, write);
-      else if (isHopeless(write)) answer(fx, write, tooFewReached(write));
+      if (hasQuorum(write) && pendingOwnersAwaited(write) === 0) this.#succeed(fx, write);
+      else if (isQuorumImpossible(write)) answer(fx, write, tooFewReached(write));
       else return;
     }
     if (this.#isOver(write)) this.#writes.delete(write);
@@ -253,38 +263,39 @@ export class WritePath {
 
   #succeed(fx: ReplicationEffects, write: Pending): void {
     // If another owner has answered, the copies have left, so this node's own is durable. A hint may be newer.
-    const isDurable = write.successful.length > 1 && write.standIns.length === 0;
-    answer(fx, write, success(write, write.state, this.#at, fx.clock), isDurable);
+    const isDurable = write.successful.length > 1 && write.fallbacks.length === 0;
+    answer(fx, write, success(write, write.state, this.#options, fx.clock), isDurable);
   }
 
   /** Owners and new owners that have not acknowledged the write. */
-  #missing({ placement, successful, beyond }: Pending): NodeId[] {
+  #missing({ placement, successful, nonOwnerAcks }: Pending): NodeId[] {
     const missing = placement.owners.filter((owner) => !successful.includes(owner));
-    for (const node of placement.pending) if (!beyond.includes(node)) missing.push(node);
+    for (const node of placement.pending) if (!nonOwnerAcks.includes(node)) missing.push(node);
     return missing;
   }
 
-  #isHinted({ standIns }: Pending, owner: NodeId): boolean {
-    return standIns.some((each) => each.owner === owner && each.status !== "failed");
+  #isHinted({ fallbacks }: Pending, owner: NodeId): boolean {
+    return fallbacks.some((each) => each.owner === owner && each.status !== "failed");
   }
 
   #isOver(write: Pending): boolean {
-    const { placement, successful, beyond, failed, standIns } = write;
-    const isCalm = failed.length === 0 && standIns.length === 0;
+    const { placement, successful, nonOwnerAcks, failed, fallbacks } = write;
+    const isCalm = failed.length === 0 && fallbacks.length === 0;
     if (isCalm && successful.length < placement.owners.length) return false;
-    if (isCalm && placement.pending.every((node) => beyond.includes(node))) return true;
+    if (isCalm && placement.pending.every((node) => nonOwnerAcks.includes(node))) return true;
     const isCovered = (missing: NodeId) =>
-      this.#at.config.hints
-        ? standIns.some(({ owner, status }) => owner === missing && status === "answered")
+      this.#options.config.hints
+        ? fallbacks.some(({ owner, status }) => owner === missing && status === "answered")
         : failed.includes(missing);
     return this.#missing(write).every(isCovered);
   }
 }
 
 /** The number of reachable new owners that have not acknowledged the write. */
-function waitedBeyond({ placement, beyond, failed }: Pending): number {
+function pendingOwnersAwaited({ placement, nonOwnerAcks, failed }: Pending): number {
   let count = 0;
-  for (const node of placement.pending) if (!beyond.includes(node) && !failed.includes(node)) count += 1;
+  for (const node of placement.pending)
+    if (!nonOwnerAcks.includes(node) && !failed.includes(node)) count += 1;
   return count;
 }
 

@@ -2,9 +2,9 @@
  * Makes a version of a client's write. No other module does that.
  *
  * A version needs a dot that was never used before, a hybrid stamp above those of all versions that this node knows of
- * the key, the value as the key's conflict strategy changes it, the mark of the client's request and, for a causal
- * write, everything that its client had seen before. The caller stores the state in the same step. So nothing can
- * change between reading the store and writing to it, and the version's dot belongs to the event that stores it.
+ * the key, the value as the key's conflict strategy changes it, the idempotency record of the client's request and, for
+ * a causal write, everything that its client had seen before. The caller stores the state in the same step. So nothing
+ * can change between reading the store and writing to it, and the version's dot belongs to the event that stores it.
  *
  * If the key remembers the token of a request, the request is not carried out again. But its copies must still be sent,
  * because the first attempt may have ended before enough replicas had it. Another write with the same token is a
@@ -23,16 +23,16 @@ import {
   formatDot,
   joinMarks,
   type KeyState,
-  type Mark,
+  type IdempotencyRecord,
   sameDot,
   type Version,
 } from "../../clock/dotted.ts";
 import { descends, emptyClock, merge, type VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
 import type { KeyStore } from "./key-store.ts";
-import type { Opening } from "./pending.ts";
+import type { OperationStart } from "./pending.ts";
 import { refusal } from "./quorum.ts";
-import { contextMet, pastOf } from "./session.ts";
+import { contextSeen, pastOf } from "./session.ts";
 import { addedBy } from "./strategies/counter.ts";
 import { isMerged } from "./strategies/behaviours.ts";
 import type { ClientRequest, OperationError, ReplicationEffects } from "./types.ts";
@@ -57,12 +57,12 @@ export function writeVersion(
   const known = knownFor(request, store);
   const mark = token === undefined ? undefined : known.marks?.find((mark) => mark.token === token);
   if (mark !== undefined) {
-    if (isOther(request, known, mark.dot, store)) return { error: refusal("bad_value", tokenTaken) };
+    if (isOtherWrite(request, known, mark.dot, store)) return { error: refusal("bad_value", tokenTaken) };
     fx.rare.reached("a request made twice");
     fx.local("repeated", { op, key, request: id }, { token: mark.token, dot: formatDot(mark.dot) });
     return { state: known, repeated: true };
   }
-  if (store.strategyOf(key) === "last-write-wins" && !descends(known.context, metOf(request))) {
+  if (store.strategyOf(key) === "last-write-wins" && !descends(known.context, sessionContextOf(request))) {
     fx.rare.reached("a causal write that came too early");
     return { error: refusal("not_yet", tooEarly) };
   }
@@ -78,7 +78,7 @@ export function writeVersion(
   if ("code" in written) return { error: refusal(written.code, written.message) };
   if (token === undefined) return { state: written, repeated: false };
   const added = store.strategyOf(key) === "counter" ? addedTo(written, version.dot) : undefined;
-  const own: Mark = {
+  const own: IdempotencyRecord = {
     token,
     dot: version.dot,
     at,
@@ -91,15 +91,15 @@ export function writeVersion(
 
 /**
  * Returns false when the owners must be asked before this write. The write replaces what its client has read, so this
- * node must also know the requests behind those versions: their marks come with the versions. A retry is recognised by
- * the mark of the first attempt, which may have ended at another node. If the retry were carried out again, it would
- * replace later writes.
+ * node must also know the requests behind those versions: their idempotency records come with the versions. A retry is
+ * recognised by the idempotency record of the first attempt, which may have ended at another node. If the retry were
+ * carried out again, it would replace later writes.
  */
 export function isKnownHere(store: KeyStore, request: ClientRequest): boolean {
   const { key, context, token } = request;
   const known = store.get(key);
   const isMarked = token === undefined || known.marks?.some((mark) => mark.token === token) === true;
-  return isMarked && descends(known.context, merge(context ?? emptyClock, metOf(request)));
+  return isMarked && descends(known.context, merge(context ?? emptyClock, sessionContextOf(request)));
 }
 
 /**
@@ -115,25 +115,25 @@ export const contextOutOfReach =
   "No replica in reach has the version that the context names, so this write might lose against it: try again, or use another node.";
 
 /**
- * True when the first try of a write under this name, if it was acknowledged, is certainly known to any R owners. Then the
+ * True when the first try of an idempotent write, if it was acknowledged, is certainly known to any R owners. Then the
  * write must not be carried out before so many have answered.
  */
-export function mustBeKnown({
+export function needsReadQuorum({
   request: { token },
   quorum: { n, r, w },
   isSloppy,
-}: Pick<Opening, "request" | "quorum" | "isSloppy">): boolean {
+}: Pick<OperationStart, "request" | "quorum" | "isSloppy">): boolean {
   return token !== undefined && !isSloppy && r + w > n;
 }
 
 /**
- * The request as it goes on when the owners were asked and have answered `found`. Without a context of its own, a write
- * under a name replaces what they had then. If its first try arrives meanwhile, and other writes after it, it must not
- * replace these.
+ * The request as it goes on when the owners were asked and have answered `found`. Without a context of its own, an
+ * idempotent write replaces what they had then. If its first try arrives meanwhile, and other writes after it, it must
+ * not replace these.
  */
-export function basedOn(request: ClientRequest, found: KeyState): ClientRequest {
+export function withFoundContext(request: ClientRequest, found: KeyState): ClientRequest {
   const { context, token } = request;
-  const isFree = context === undefined && Object.keys(metOf(request)).length === 0;
+  const isFree = context === undefined && Object.keys(sessionContextOf(request)).length === 0;
   return isFree && token !== undefined ? { ...request, context: found.context } : request;
 }
 
@@ -150,7 +150,7 @@ export const tokenTaken =
  * True when the version that was written under this token is still there and has another value. Merged values are
  * stored in another form, so they cannot be compared.
  */
-function isOther(
+function isOtherWrite(
   { op, key, value = "" }: ClientRequest,
   known: KeyState,
   dot: Dot,
@@ -162,14 +162,14 @@ function isOther(
 }
 
 /**
- * The state that this node knows of the key. If the client refers to versions that were forgotten by agreement, the
+ * The state that this node knows of the key. If the client refers to versions that were purged by agreement, the
  * context includes them.
  */
 function knownFor(request: ClientRequest, store: KeyStore): KeyState {
   const known = store.get(request.key);
-  const named = merge(request.context ?? emptyClock, metOf(request));
+  const named = merge(request.context ?? emptyClock, sessionContextOf(request));
   if (descends(known.context, named)) return known;
-  const context = merge(known.context, store.forgotten(request.key));
+  const context = merge(known.context, store.purged(request.key));
   return context === known.context ? known : { ...known, context };
 }
 
@@ -181,13 +181,13 @@ const tooEarly =
   "This node does not have all writes of this key that the session has seen: try again, or use another node.";
 
 /** For a causal write: the context that its client has seen of the key. */
-const metOf = ({ key, consistency, session }: ClientRequest) =>
-  consistency === "causal" && session ? contextMet(session, key) : emptyClock;
+const sessionContextOf = ({ key, consistency, session }: ClientRequest) =>
+  consistency === "causal" && session ? contextSeen(session, key) : emptyClock;
 
 /** The context that the write replaces: what its client had read or seen, or else everything that this node knows. */
 function contextOf(request: ClientRequest, known: KeyState): VectorClock {
   const { context } = request;
-  const met = metOf(request);
+  const met = sessionContextOf(request);
   if (context) return merge(context, met);
   return met !== emptyClock && Object.keys(met).length > 0 ? met : known.context;
 }

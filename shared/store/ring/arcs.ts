@@ -108,30 +108,30 @@ export function coarse<Kind extends Arc>(
 }
 
 /** A virtual node on the clockwise walk from a key. */
-export interface Step {
+export interface WalkStep {
   readonly position: number;
   readonly node: string;
   /** A place is passed over when its node was met before, or has nothing to do with the key. */
   readonly role: "owner" | "stand-in" | "passed";
 }
 
-/** Walks clockwise from `position` until it has met `owners` different nodes, and then on to the stand-ins. */
+/** Walks clockwise from `position` until it has met `owners` different nodes, and then on to the fallbacks. */
 export function walk(
   points: readonly RingPoint[],
   position: number,
   owners: number,
-  standIns: readonly string[] = [],
-): Step[] {
+  fallbacks: readonly string[] = [],
+): WalkStep[] {
   const start = Math.max(
     0,
     points.findIndex((point) => point.position >= position),
   );
-  const steps: Step[] = [];
+  const steps: WalkStep[] = [];
   const met = new Set<string>();
-  const isOver = () => met.size >= owners && standIns.every((node) => met.has(node));
+  const isOver = () => met.size >= owners && fallbacks.every((node) => met.has(node));
   for (let i = 0; i < points.length && !isOver(); i++) {
     const point = points[(start + i) % points.length]!;
-    const later = standIns.includes(point.node) ? "stand-in" : "passed";
+    const later = fallbacks.includes(point.node) ? "stand-in" : "passed";
     steps.push({ ...point, role: met.has(point.node) ? "passed" : met.size < owners ? "owner" : later });
     met.add(point.node);
   }
@@ -139,5 +139,5 @@ export function walk(
   return steps.slice(0, steps.findLastIndex(({ role }) => role !== "passed") + 1);
 }
 
-export const ownersOn = (steps: readonly Step[]): string[] =>
+export const ownersOn = (steps: readonly WalkStep[]): string[] =>
   steps.filter(({ role }) => role === "owner").map(({ node }) => node);

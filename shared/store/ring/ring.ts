@@ -33,7 +33,7 @@ export const moduloOwner = (position: number, nodes: readonly NodeId[]): NodeId 
   nodes[position % nodes.length];
 
 /** A cache of up to `max` results. Results never change, so the whole process shares them. */
-class Known<Result extends object | number> {
+class Cache<Result extends object | number> {
   readonly #max: number;
   readonly #results = new Map<string, Result>();
 
@@ -41,22 +41,22 @@ class Known<Result extends object | number> {
     this.#max = max;
   }
 
-  of(name: string, workOut: () => Result): Result {
+  of(name: string, compute: () => Result): Result {
     const known = this.#results.get(name);
     if (known !== undefined) return known;
     if (this.#results.size >= this.#max) this.#results.clear();
-    const result = workOut();
+    const result = compute();
     this.#results.set(name, result);
     return result;
   }
 }
 
 /** Positions of keys, so that a busy key is hashed once. */
-const keyPositions = new Known<number>(10_000);
+const keyPositions = new Cache<number>(10_000);
 /** Positions of the virtual nodes of each node: a cluster in one process hashes them once, and not once per member. */
-const nodePositions = new Known<Float64Array>(2_000);
+const nodePositions = new Cache<Float64Array>(2_000);
 /** Members that know the same nodes share one ring. */
-const rings = new Known<Ring>(200);
+const rings = new Cache<Ring>(200);
 
 const positionsOf = (node: NodeId, virtualNodes: number) =>
   nodePositions.of(`${virtualNodes} ${node}`, () =>

@@ -1,4 +1,4 @@
-/** An operator's orders for a group: who leads it, and who votes. Operators name nodes; Raft knows members. */
+/** Admin commands for a group: who leads it, and who votes. Operators name nodes; Raft knows members. */
 import { isQuorum, membersOf } from "../raft/quorum.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { MemberId } from "../raft/types.ts";
@@ -6,10 +6,10 @@ import type { NodeId } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { Chunk } from "./machine.ts";
-import type { Command, Order } from "./operations.ts";
+import type { Command, AdminCommand } from "./operations.ts";
 
-/** True when this member sees what the order asks for. */
-export function isCarriedOut(order: Order, { log, leader, term }: Raft<Command, Chunk>): boolean {
+/** True when this member sees what the admin command asks for. */
+export function isApplied(order: AdminCommand, { log, leader, term }: Raft<Command, Chunk>): boolean {
   if (leader === null || log.termAt(log.commit) !== term) return false;
   if (order.kind === "transfer") return nodeOfMember(leader) === order.to;
   const { voters, outgoing, isPinned } = log.configuration;
@@ -19,9 +19,9 @@ export function isCarriedOut(order: Order, { log, leader, term }: Raft<Command, 
 }
 
 /** Begins to carry out the order, unless the leader is busy. Returns the reason when it is refused. */
-export function obey(order: Order, raft: Raft<Command, Chunk>): string | null {
+export function applyAdminCommand(order: AdminCommand, raft: Raft<Command, Chunk>): string | null {
   const { leading, log } = raft;
-  if (leading === null || !leading.isSteady || isCarriedOut(order, raft)) return null;
+  if (leading === null || !leading.isSteady || isApplied(order, raft)) return null;
   const members = membersOf(log.configuration);
   const memberAt = (node: NodeId): MemberId | undefined => {
     const found = members.filter((member) => nodeOfMember(member) === node);

@@ -1,10 +1,10 @@
 /**
- * Finds the charter of the cluster, or founds the groups if there are none.
+ * Bootstrap of the Raft groups: finds the charter of the cluster, or creates the groups if there are none.
  *
  * Raft needs a first configuration on which everybody agrees, and gossip cannot give one. So a node asks every node on
- * its ring. Only the first node by name may found the groups, and only when all have answered that they have no charter
- * and see the same ring. A majority would not be enough: a node that lost its disk and a node that was away could then
- * found the groups a second time. This also makes a rolling upgrade wait for its last node.
+ * its ring. Only the first node by name may bootstrap the groups, and only when all have answered that they have no
+ * charter and see the same ring. A majority would not be enough: a node that lost its disk and a node that was away
+ * could then bootstrap the groups a second time. This also makes a rolling upgrade wait for its last node.
  *
  * Empty nodes that reach only each other have a ring of their own. So no node may have a silent seed either, however
  * long that takes: the seed may belong to groups that have granted a lock already.
@@ -14,27 +14,27 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import { itsSeeds, seedAdvice } from "../replication/rebalance/seeds.ts";
 import type { StrongSettings } from "../replication/strong-settings.ts";
 import { listed } from "../../text/listed.ts";
-import { type FoundedGroup, preferenceOf } from "./charter.ts";
+import { type GroupCharter, preferenceOf } from "./charter.ts";
 import type { Hello, StrongEffects } from "./types.ts";
 
-export interface FoundingOptions {
+export interface BootstrapOptions {
   readonly settings: StrongSettings;
   /** A node with fewer nodes on its ring may simply not have met the others yet. */
   readonly nodesMin: number;
-  /** True: found the groups as soon as the ring is at rest. False: only for a request. */
+  /** True: bootstrap the groups as soon as the ring is at rest. False: only for a request. */
   readonly isEager: boolean;
   readonly fx: StrongEffects;
   readonly ask: (node: NodeId, poll: string) => void;
 }
 
-/** How long the ring must stay the same before groups are founded without a request. */
+/** How long the ring must stay the same before groups are bootstrapped without a request. */
 const restTime: TimeMs = 500;
 const overdueTime: TimeMs = 750;
 
-export class Founding {
+export class GroupBootstrap {
   /** When `tick` is due. */
   deadline: TimeMs;
-  readonly #options: FoundingOptions;
+  readonly #options: BootstrapOptions;
   /** The nodes that the present poll asks, as text. Answers count only for the poll that they name. */
   #nodes = "";
   #polls = 0;
@@ -46,7 +46,7 @@ export class Founding {
   /** Some client waits until then. */
   #wantedUntil: TimeMs = -Infinity;
 
-  constructor(options: FoundingOptions) {
+  constructor(options: BootstrapOptions) {
     this.#options = options;
     this.deadline = options.isEager ? 0 : Infinity;
   }
@@ -67,7 +67,7 @@ export class Founding {
     return `That needs an answer from every node, once, and there is none from ${listed(silent)}. Start or upgrade each node, or take it out.`;
   }
 
-  /** True when groups are wanted, and the founding takes longer than it does among nodes that all answer. */
+  /** True when groups are wanted, and the bootstrap takes longer than it does among nodes that all answer. */
   get isOverdue(): boolean {
     return (
       this.deadline !== Infinity && this.#polls > 0 && this.#options.fx.now >= this.#pollBegunAt + overdueTime
@@ -75,7 +75,7 @@ export class Founding {
   }
 
   /** The fields of this node's hello while it has no charter. */
-  get told(): Pick<Hello, "silentSeeds"> {
+  get helloFields(): Pick<Hello, "silentSeeds"> {
     const { silent } = this.#options.fx.seeds;
     return silent.length > 0 ? { silentSeeds: silent } : {};
   }
@@ -87,10 +87,10 @@ export class Founding {
   }
 
   /** Takes the hello of a node without a charter. `until`: how long its client may wait. */
-  heard(from: NodeId, { member, nodes, asks, answers, silentSeeds }: Hello, until: TimeMs): void {
+  receiveHello(from: NodeId, { member, nodes, asks, answers, silentSeeds }: Hello, until: TimeMs): void {
     const { fx } = this.#options;
     if (asks !== undefined) fx.seeds.ask(fx.now);
-    if (asks !== undefined && this.#isFounder) this.want(until);
+    if (asks !== undefined && this.#isBootstrapNode) this.want(until);
     if (answers !== this.#poll || nodes.join() !== this.#nodes) return;
     if (silentSeeds !== undefined) return void this.#unsure.set(from, silentSeeds);
     this.#unsure.delete(from);
@@ -98,8 +98,8 @@ export class Founding {
     if (this.#silent.length === 0) this.deadline = fx.now;
   }
 
-  /** Asks those that have not answered. Returns the groups when this node may found them now. */
-  tick(self: MemberId, roundTrip: TimeMs): FoundedGroup[] | null {
+  /** Asks those that have not answered. Returns the groups when this node may bootstrap them now. */
+  tick(self: MemberId, roundTrip: TimeMs): GroupCharter[] | null {
     const { fx, settings, nodesMin, isEager, ask } = this.#options;
     const { nodes } = fx.ring;
     const isWanted = fx.now < this.#wantedUntil;
@@ -114,13 +114,13 @@ export class Founding {
     }
     if (!isWanted && fx.now < this.#pollBegunAt + restTime) return null;
     fx.seeds.ask(fx.now);
-    if (!isWanted && !this.#isFounder) return null;
+    if (!isWanted && !this.#isBootstrapNode) return null;
     this.#hasAsked = true;
     const silent = this.#silent;
     for (const node of silent) ask(node, this.#poll);
     this.deadline += roundTrip;
     if (silent.length > 0 || fx.seeds.silent.length > 0) return null;
-    if (!this.#isFounder || !fx.isServing || nodes.length < nodesMin) return null;
+    if (!this.#isBootstrapNode || !fx.isServing || nodes.length < nodesMin) return null;
     return ["", ...settings.splits].map((from, group) => {
       const chosen = preferenceOf(fx.ring, group).slice(0, settings.voters).sort();
       return { from, voters: chosen.map((node) => this.#answers.get(node) ?? self), index: 1 };
@@ -131,7 +131,7 @@ export class Founding {
     return `${this.#options.fx.life}.${this.#polls}`;
   }
 
-  get #isFounder(): boolean {
+  get #isBootstrapNode(): boolean {
     const { ring, node } = this.#options.fx;
     return ring.nodes[0] === node;
   }

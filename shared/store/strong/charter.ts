@@ -1,10 +1,10 @@
 /**
  * The charter says which Raft groups a cluster has, and who their first voters are. It never changes. Every message
- * names the charter that founded its group, so the terms and logs of two foundings cannot be confused.
+ * names the charter that bootstrapped its group, so the terms and logs of two bootstraps cannot be confused.
  *
  * A recovery makes a new charter, which replaces only those that it was recovered from. Any other one is a rival.
  *
- * A member is a node together with one memory: `node-1/k3x9a2`. A node that lost its disk may have forgotten a vote or
+ * A member is a node together with one disk: `node-1/k3x9a2`. A node that lost its disk may have forgotten a vote or
  * an entry, so it comes back as a new member, first as a learner.
  */
 import type { MemberId } from "../raft/types.ts";
@@ -18,22 +18,22 @@ export interface Charter {
   /** The ids of all charters that this one was recovered from. Version 0.1.0 did not record them. */
   readonly replaces?: readonly string[];
   /** In the order of their keys. Each has the keys from `from` up to those of the next group. */
-  readonly groups: readonly FoundedGroup[];
+  readonly groups: readonly GroupCharter[];
 }
 
-export interface FoundedGroup {
+export interface GroupCharter {
   readonly from: string;
   readonly voters: readonly MemberId[];
   /**
-   * The base of the first voters' logs; at least 1. Everybody else begins at 0, and so with a snapshot, which replaces
-   * whatever rows it had before.
+   * The base of the first voters' logs; at least 1. Members that join later have an empty log, so they get a snapshot
+   * first. It replaces the rows that they had.
    */
   readonly index: number;
-  /** The earlier charter that founded this group, if a recovery has kept it. It has no first voters then. */
+  /** The earlier charter that bootstrapped this group, if a recovery has kept it. It has no first voters then. */
   readonly keptFrom?: string;
 }
 
-/** The id of the charter that founded the group; undefined when there is no such group. */
+/** The id of the charter that bootstrapped the group; undefined when there is no such group. */
 export function originOf(charter: Charter | null, group: number): string | undefined {
   const founded = charter?.groups[group];
   return founded && (founded.keptFrom ?? charter.id);
@@ -64,7 +64,7 @@ export const memberName = (node: NodeId, memory: string): MemberId => `${node}/$
 export const nodeOfMember = (member: MemberId): NodeId => asNodeId(member.slice(0, member.indexOf("/")));
 
 export const groupOfKey = (
-  { groups }: { readonly groups: readonly Pick<FoundedGroup, "from">[] },
+  { groups }: { readonly groups: readonly Pick<GroupCharter, "from">[] },
   key: string,
 ): number => groups.findLastIndex(({ from }) => from <= key);
 

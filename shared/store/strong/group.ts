@@ -11,7 +11,7 @@ import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { isOfKey, tracedEntry, tracedKeys, tracedLog, tracedMembers } from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";
-import { LeaderDesk } from "./leader-requests.ts";
+import { LeaderRequests } from "./leader-requests.ts";
 import { type Chunk, Machine, mutationOfRow } from "./machine.ts";
 import { type Command, failure, isRead, sizeOf } from "./operations.ts";
 import { Requests } from "./requests.ts";
@@ -41,7 +41,7 @@ export class Group {
   violation: string | null = null;
   readonly #options: GroupOptions;
   readonly #disk: GroupDisk;
-  readonly #desk: LeaderDesk;
+  readonly #leaderRequests: LeaderRequests;
   readonly #purposes = new HeartbeatPurposes();
   /** How much of the log stays for a follower that catches up. Beyond a snapshot's size, a new one is cheaper. */
   #catchUpSizeMax = keptSizeMax;
@@ -64,13 +64,13 @@ export class Group {
       this.#effects(),
     );
     const send = (to: MemberId, body: GroupBody) => this.#send(to, body);
-    const desk = new LeaderDesk({ raft, fx, send, machine: () => this.machine });
+    const leaderRequests = new LeaderRequests({ raft, fx, send, machine: () => this.machine });
     this.raft = raft;
-    this.#desk = desk;
+    this.#leaderRequests = leaderRequests;
     this.requests = new Requests({
       group: number,
       raft,
-      desk,
+      leaderRequests,
       fx,
       send,
       read: (read) => this.machine.read(read, raft.log.commit),
@@ -118,7 +118,7 @@ export class Group {
       case "PROPOSE":
       case "READ_INDEX":
       case "STEER":
-        this.#desk.receive(from, message);
+        this.#leaderRequests.receive(from, message);
         break;
       case "READ_INDEX_REPLY":
         if (message.life === this.#options.fx.life) this.requests.confirmed(message.number, message.index);
@@ -135,7 +135,7 @@ export class Group {
         if (isBehind && !this.raft.isBehind) this.requests.wake();
       }
     }
-    this.#desk.announceCommit();
+    this.#leaderRequests.announceCommit();
     this.#compact();
   }
 
@@ -170,7 +170,7 @@ export class Group {
       apply: (index, entries) => this.#committed(index, entries),
       changed: () => {
         this.#noteRole();
-        if (this.raft.role === "leader") this.#desk.open(this.machine.age);
+        if (this.raft.role === "leader") this.#leaderRequests.open(this.machine.age);
         this.requests.wake();
       },
     };

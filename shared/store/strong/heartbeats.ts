@@ -8,7 +8,7 @@ import type { GroupBody } from "./types.ts";
 export type Marked<Message> = Message & { readonly purpose?: "read" | "commit" };
 
 export class HeartbeatPurposes {
-  readonly #toldCommits = new Map<MemberId, number>();
+  readonly #sentCommits = new Map<MemberId, number>();
   #isAnsweringRead = false;
 
   received(body: Marked<GroupBody>): void {
@@ -19,8 +19,8 @@ export class HeartbeatPurposes {
   marked(to: MemberId, body: Marked<GroupBody>, hasReads: boolean): Marked<GroupBody> {
     if (body.kind === "HEARTBEAT_ACK" && this.#isAnsweringRead) return { ...body, purpose: "read" };
     if (!("commit" in body)) return body;
-    const isNews = body.commit !== this.#toldCommits.get(to);
-    this.#toldCommits.set(to, body.commit);
+    const isNews = body.commit !== this.#sentCommits.get(to);
+    this.#sentCommits.set(to, body.commit);
     if (body.kind !== "HEARTBEAT" || !(hasReads || isNews)) return body;
     return { ...body, purpose: hasReads ? "read" : "commit" };
   }

@@ -1,6 +1,6 @@
 /**
- * Tells the retry of a named write (Idempotency-Key) from another write under the same name, which is refused. As with
- * eventual writes, a name belongs to a key: the first one of a transaction, and "" for calls.
+ * Idempotency: distinguishes the retry of a write from another write with the same name (Idempotency-Key), which is
+ * refused. As with eventual writes, a name belongs to a key: the first one of a transaction, and "" for calls.
  *
  * Members of version 0.1.0 apply the same log, and must change the same keys and tables. They remember a name for each
  * kind of write, without a digest. So there are two cases:

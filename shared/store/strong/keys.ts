@@ -7,7 +7,7 @@ import type { Mutation, Row } from "../../node/tables/types.ts";
 import {
   operationSizeMax,
   sizeOf,
-  type Step,
+  type TransactionStep,
   type Transaction,
   type TransactionResult,
   type Versioned,
@@ -28,7 +28,7 @@ export const readKey = (tables: Tables, key: string): Versioned =>
 const holds = (expected: Expected, found: Versioned): boolean =>
   "version" in expected ? expected.version === found.version : expected.value === found.value;
 
-function mutationOf(step: Exclude<Step, { kind: "get" }>, version: number, at: TimeMs): Mutation {
+function mutationOf(step: Exclude<TransactionStep, { kind: "get" }>, version: number, at: TimeMs): Mutation {
   const row = step.kind === "put" ? { value: step.value, version, at } : undefined;
   return { module: "strong", table: "keys", key: step.key, row };
 }

@@ -1,21 +1,21 @@
-/** What the leader of a group does with the requests of all nodes: proposals, read indexes and orders. */
+/** What the leader of a group does with the requests of all nodes: proposals, read indexes and admin commands. */
 import type { Raft } from "../raft/raft.ts";
 import type { MemberId } from "../raft/types.ts";
 import type { TimeMs } from "../../ids.ts";
 import type { Chunk, Machine } from "./machine.ts";
 import { refused } from "./idempotency.ts";
-import { type Command, inBatches, operationSizeMax, type Order, type Proposal } from "./operations.ts";
-import { obey } from "./admin-commands.ts";
+import { type Command, inBatches, operationSizeMax, type AdminCommand, type Proposal } from "./operations.ts";
+import { applyAdminCommand } from "./admin-commands.ts";
 import type { ForwardMessage, StrongEffects } from "./types.ts";
 
-export interface DeskOptions {
+export interface LeaderRequestsOptions {
   readonly raft: Raft<Command, Chunk>;
   readonly fx: StrongEffects;
   readonly send: (to: MemberId, message: ForwardMessage) => void;
   readonly machine: () => Machine;
 }
 
-type Question = Extract<ForwardMessage, { kind: "PROPOSE" | "READ_INDEX" | "STEER" }>;
+type ForwardedRequest = Extract<ForwardMessage, { kind: "PROPOSE" | "READ_INDEX" | "STEER" }>;
 
 /** One life of a node that forwards proposals. */
 interface Origin {
@@ -30,15 +30,15 @@ interface Origin {
 const commandOf = ({ request, write, at, token }: Proposal, age: TimeMs): Command =>
   token === undefined ? { request, write, at, age } : { request, write, at, token, age };
 
-export class LeaderDesk {
-  readonly #options: DeskOptions;
+export class LeaderRequests {
+  readonly #options: LeaderRequestsOptions;
   readonly #origins = new Map<MemberId, Origin>();
   /** The age of the group minus this node's clock. */
   #ageOffset: TimeMs = 0;
   /** The last term whose first commit was announced. */
   #announcedTerm = 0;
 
-  constructor(options: DeskOptions) {
+  constructor(options: LeaderRequestsOptions) {
     this.#options = options;
   }
 
@@ -65,11 +65,11 @@ export class LeaderDesk {
   }
 
   /** Returns the reason when the order is refused. */
-  obey(order: Order): string | null {
-    return obey(order, this.#options.raft);
+  applyAdminCommand(order: AdminCommand): string | null {
+    return applyAdminCommand(order, this.#options.raft);
   }
 
-  receive(from: MemberId, question: Question): void {
+  receive(from: MemberId, question: ForwardedRequest): void {
     const { raft, send } = this.#options;
     const { term } = question;
     if (raft.role !== "leader" || term !== raft.term)
@@ -84,7 +84,7 @@ export class LeaderDesk {
         });
         return;
       case "STEER": {
-        const why = this.obey(question.order);
+        const why = this.applyAdminCommand(question.order);
         if (why !== null) send(from, { kind: "STEER_REFUSED", term, request: question.request, why });
       }
     }
@@ -108,7 +108,7 @@ export class LeaderDesk {
     }
   }
 
-  #take(from: MemberId, { life, floor, proposals }: Extract<Question, { kind: "PROPOSE" }>): void {
+  #take(from: MemberId, { life, floor, proposals }: Extract<ForwardedRequest, { kind: "PROPOSE" }>): void {
     if (life > (this.#origins.get(from)?.life ?? -Infinity))
       this.#origins.set(from, { life, floor, taken: new Set(), awaited: [] });
     const origin = this.#origins.get(from)!;

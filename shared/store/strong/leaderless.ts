@@ -11,7 +11,7 @@ export class Leaderless {
   readonly #since = new WeakMap<Group, TimeMs>();
 
   /** To be called a few times a second. */
-  look(groups: readonly Group[], now: TimeMs): void {
+  check(groups: readonly Group[], now: TimeMs): void {
     for (const group of groups) {
       if (group.raft.leader !== null) this.#since.delete(group);
       else if (!this.#since.has(group)) this.#since.set(group, now);

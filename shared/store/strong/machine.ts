@@ -4,12 +4,13 @@
  * Applying a command uses nothing but the command and the rows, so all members get the same rows and results. A command
  * makes all its changes or none.
  *
- * The result of a named write is a row too. So a retry is recognised by any leader, after any restart or snapshot. The
- * row expires by the age of the group, which passes only while there is a leader and never faster than real time.
+ * The result of an idempotent write is a row too. So a retry is recognised by any leader, after any restart or
+ * snapshot. The row expires by the age of the group, which passes only while there is a leader and never faster than
+ * real time.
  *
  * Source: Ongaro 2014, "Consensus: Bridging Theory and Practice", §6.3.
  */
-import { marksAge } from "../../clock/dotted.ts";
+import { idempotencyWindow } from "../../clock/dotted.ts";
 import type { TimeMs } from "../../ids.ts";
 import { createRandom } from "../../random.ts";
 import { type Module, ReducerError } from "../../node/tables/module.ts";
@@ -37,7 +38,7 @@ export interface Chunk {
 }
 
 /** A row of `strong.requests`. `key` decides its group. */
-interface Remembered {
+interface IdempotencyRow {
   readonly key: string;
   readonly age: TimeMs;
   readonly outcome: Outcome;
@@ -60,10 +61,10 @@ export const mutationOfRow = ([module, table, key, row]: StoredRow): Mutation =>
 });
 
 /** The strong key by which a row belongs to a group; "" for the rows of group 0 that have none. */
-export function placeOf({ module, table, key, row }: Mutation): string {
+export function groupKeyOf({ module, table, key, row }: Mutation): string {
   if (module !== "strong") return "";
   if (table === "facts") return key.startsWith(offsetPrefix) ? key.slice(offsetPrefix.length) : "";
-  return table === "keys" ? key : (row as unknown as Remembered).key;
+  return table === "keys" ? key : (row as unknown as IdempotencyRow).key;
 }
 
 export class Machine {
@@ -90,7 +91,7 @@ export class Machine {
       if (key.startsWith(offsetPrefix)) this.versionOffset = Math.max(this.versionOffset, Number(row));
     const ages = Array.from(
       this.tables.rows("strong", "requests"),
-      ({ key, row }) => [key, (row as unknown as Remembered).age] as const,
+      ({ key, row }) => [key, (row as unknown as IdempotencyRow).age] as const,
     );
     this.#requestAges = new Map(ages.sort(([, a], [, b]) => a - b));
   }
@@ -117,7 +118,7 @@ export class Machine {
     if (token === undefined) return false;
     const [key = ""] = keysOf(write);
     const isKnown = (kind: Write["kind"]): boolean =>
-      (this.#requestAges.get(requestName(kind, token, key)) ?? -Infinity) + marksAge >= age;
+      (this.#requestAges.get(requestName(kind, token, key)) ?? -Infinity) + idempotencyWindow >= age;
     return !isKnown(write.kind) && namedKinds.some(isKnown);
   }
 
@@ -134,13 +135,13 @@ export class Machine {
     const table = isForGood ? "facts" : "requests";
     const name = isForGood ? `take-over ${write.id}` : requestName(write.kind, token!, key);
     const digest = isForGood ? undefined : digestOf(write);
-    const earlier = this.tables.row("strong", table, name) as unknown as Remembered | undefined;
-    if (earlier !== undefined && (isForGood || earlier.age + marksAge >= this.age)) {
+    const earlier = this.tables.row("strong", table, name) as unknown as IdempotencyRow | undefined;
+    if (earlier !== undefined && (isForGood || earlier.age + idempotencyWindow >= this.age)) {
       if ((earlier.digest ?? digest) !== digest) return nameTaken;
       return earlier.outcome.ok ? { ...earlier.outcome, repeated: true } : earlier.outcome;
     }
     const outcome = this.#carryOut(index, command, changes);
-    const row: Remembered = { key, age: this.age, outcome, ...(digest !== undefined && { digest }) };
+    const row: IdempotencyRow = { key, age: this.age, outcome, ...(digest !== undefined && { digest }) };
     this.#change({ module: "strong", table, key: name, row: row as unknown as Row }, changes);
     this.#requestAges.delete(name);
     if (!isForGood) this.#requestAges.set(name, this.age);
@@ -204,7 +205,7 @@ export class Machine {
   #expire(changes: Mutation[]): void {
     if (this.#requestAges.size === 0) return;
     for (const [key, age] of this.#requestAges.entries().take(expiredAtOnce)) {
-      if (age + marksAge >= this.age) return;
+      if (age + idempotencyWindow >= this.age) return;
       this.#requestAges.delete(key);
       this.#change({ module: "strong", table: "requests", key, row: undefined }, changes);
     }

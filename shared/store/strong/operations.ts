@@ -7,7 +7,7 @@ import type { Row } from "../../node/tables/types.ts";
 /** A strong key. `version` rises with the index of the entry that wrote it; an absent key has null and version 0. */
 export type Versioned = { readonly value: string | null; readonly version: number; readonly at: TimeMs };
 
-export type Step =
+export type TransactionStep =
   | { readonly kind: "get"; readonly key: string }
   | { readonly kind: "put"; readonly key: string; readonly value: string }
   | { readonly kind: "delete"; readonly key: string };
@@ -16,8 +16,8 @@ export type Step =
 export interface Transaction {
   readonly kind: "transaction";
   readonly compare: readonly ({ readonly key: string } & Expected)[];
-  readonly success: readonly Step[];
-  readonly failure: readonly Step[];
+  readonly success: readonly TransactionStep[];
+  readonly failure: readonly TransactionStep[];
 }
 
 /** `results` has one item for each step that was carried out; only those of gets have a value. */
@@ -44,7 +44,7 @@ export interface RaiseVersions {
 
 /** Operations that go through the log. */
 export type Write =
-  | (Exclude<Step, { kind: "get" }> & { readonly expected?: Expected })
+  | (Exclude<TransactionStep, { kind: "get" }> & { readonly expected?: Expected })
   | Transaction
   /** Every member runs the reducer, with the time, the random seed and the name of the node that was asked. */
   | {
@@ -70,16 +70,16 @@ export type Write =
 
 /** Operations that are answered from the state machine after a read index. */
 export type Read =
-  | Extract<Step, { kind: "get" }>
+  | Extract<TransactionStep, { kind: "get" }>
   | { readonly kind: "query"; readonly module: string; readonly query: string; readonly args: Row };
 
-/** Orders of an operator, which the leader of a group carries out. */
-export type Order =
+/** Admin commands, which the leader of a group carries out. */
+export type AdminCommand =
   | { readonly kind: "transfer"; readonly group: number; readonly to: NodeId }
   /** Null lets the cluster choose the voters again. */
   | { readonly kind: "voters"; readonly group: number; readonly nodes: readonly NodeId[] | null };
 
-export type Operation = Write | Read | Order;
+export type Operation = Write | Read | AdminCommand;
 
 /** A write on its way to the leader. */
 export interface Proposal {
@@ -117,7 +117,7 @@ export const operationSizeMax = 3 * 2 ** 20;
 export const isRead = (operation: Operation): operation is Read =>
   operation.kind === "get" || operation.kind === "query";
 
-export const isOrder = (operation: Operation): operation is Order =>
+export const isAdminCommand = (operation: Operation): operation is AdminCommand =>
   operation.kind === "transfer" || operation.kind === "voters";
 
 /** The keys that decide the group. Operations without keys belong to group 0. */

@@ -1,12 +1,12 @@
 /**
- * Decides what a recovery does, from the answers of the nodes in reach, and says it in words.
+ * Decides what a recovery does, from the answers of the nodes in reach, and describes it.
  *
- * A group that can go on by itself is kept. Any other is founded again, with the member that has its best copy as the
- * only voter. Rivals in reach are replaced, because the operator has chosen the side that was asked.
+ * A group that can go on by itself is kept. Any other is bootstrapped again, with the member that has its best copy as
+ * the only voter. Rivals in reach are replaced, because the operator has chosen the side that was asked.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
-import { type Charter, type FoundedGroup, nodeOfMember, originOf } from "./charter.ts";
+import { type Charter, type GroupCharter, nodeOfMember, originOf } from "./charter.ts";
 import { bestOf, canGoOn, type Copy } from "./copy.ts";
 import type { Hello } from "./types.ts";
 
@@ -46,7 +46,7 @@ export function planRecovery({ charter, answers, silent, wall }: Findings): Reco
   const unanswered = `There is no answer from ${listed(silent)}.`;
   if (refusal !== null) return { next: null, text: silent.length > 0 ? `${refusal} ${unanswered}` : refusal };
 
-  const groups = charter.groups.map(({ from }, group): FoundedGroup => {
+  const groups = charter.groups.map(({ from }, group): GroupCharter => {
     const source = sources[group]!;
     return source === null
       ? { from, voters: [], index: 1, keptFrom: originOf(charter, group)! }

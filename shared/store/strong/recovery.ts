@@ -40,7 +40,7 @@ export class Recovery {
     this.deadline = options.fx.now;
   }
 
-  heard(from: NodeId, hello: Hello): void {
+  receiveHello(from: NodeId, hello: Hello): void {
     if (hello.answers !== this.#poll) return;
     this.#answers.set(from, hello);
     if (this.#silent.length === 0) this.deadline = this.#options.fx.now;

@@ -12,34 +12,34 @@ import type { Raft } from "../raft/raft.ts";
 import type { MemberId } from "../raft/types.ts";
 import type { RequestId, TimeMs } from "../../ids.ts";
 import { nodeOfMember } from "./charter.ts";
-import type { LeaderDesk } from "./leader-requests.ts";
+import type { LeaderRequests } from "./leader-requests.ts";
 import type { Chunk } from "./machine.ts";
 import {
   type Command,
   failure,
   inBatches,
-  isOrder,
+  isAdminCommand,
   isRead,
   operationSizeMax,
-  type Order,
+  type AdminCommand,
   type Outcome,
   type Proposal,
   type Read,
   type Write,
 } from "./operations.ts";
-import { isCarriedOut } from "./admin-commands.ts";
+import { isApplied } from "./admin-commands.ts";
 import type { ForwardMessage, StrongEffects, Ticket } from "./types.ts";
 
 export interface RequestsOptions {
   readonly group: number;
   readonly raft: Raft<Command, Chunk>;
-  readonly desk: LeaderDesk;
+  readonly leaderRequests: LeaderRequests;
   readonly fx: StrongEffects;
   readonly send: (to: MemberId, message: ForwardMessage) => void;
   readonly read: (read: Read) => Outcome;
 }
 
-interface Waiting<Asked extends Write | Read | Order = Write | Read | Order> {
+interface Waiting<Asked extends Write | Read | AdminCommand = Write | Read | AdminCommand> {
   readonly ticket: Ticket<Asked>;
   /** The term of the leader that got it. Null when no leader can carry it out without being asked again. */
   term: number | null;
@@ -56,8 +56,8 @@ export class Requests {
   /** Each map is in the order of the tickets' numbers. */
   readonly #writes = new Map<RequestId, Waiting<Write>>();
   readonly #reads = new Map<RequestId, Waiting<Read>>();
-  readonly #orders = new Map<RequestId, Waiting<Order>>();
-  readonly #all: readonly Map<RequestId, Waiting>[] = [this.#writes, this.#reads, this.#orders];
+  readonly #adminCommands = new Map<RequestId, Waiting<AdminCommand>>();
+  readonly #all: readonly Map<RequestId, Waiting>[] = [this.#writes, this.#reads, this.#adminCommands];
   #appliedTerm = 0;
 
   constructor(options: RequestsOptions) {
@@ -73,8 +73,8 @@ export class Requests {
     const { operation } = ticket;
     const list: Map<RequestId, Waiting> = isRead(operation)
       ? this.#reads
-      : isOrder(operation)
-        ? this.#orders
+      : isAdminCommand(operation)
+        ? this.#adminCommands
         : this.#writes;
     list.set(ticket.id, { ticket, term: null, retryAt: 0, index: Infinity });
     this.wake();
@@ -98,7 +98,7 @@ export class Requests {
     }
     this.#sendWrites();
     this.#sendReads();
-    this.#sendOrders();
+    this.#sendAdminCommands();
     if (this.isIdle) this.deadline = Infinity;
   }
 
@@ -119,7 +119,7 @@ export class Requests {
       for (const write of this.#writes.values()) if ((write.term ?? term) < term) write.term = null;
       this.wake();
     }
-    if (this.#orders.size > 0) this.wake();
+    if (this.#adminCommands.size > 0) this.wake();
     this.#answerReads();
   }
 
@@ -168,7 +168,7 @@ export class Requests {
   }
 
   #sendWrites(): void {
-    const { raft, desk, fx, send } = this.#options;
+    const { raft, leaderRequests, fx, send } = this.#options;
     // A snapshot does not say which proposals it contains, so new ones wait for it. Otherwise their outcome
     // would be unknown.
     const mayLeave = (write: Waiting) => (write.term === null ? !raft.isBehind : write.term === term);
@@ -184,7 +184,7 @@ export class Requests {
       ...(token !== undefined && { token }),
     });
     if (leader === raft.self) {
-      const taken = desk.propose(due.map(proposalOf));
+      const taken = leaderRequests.propose(due.map(proposalOf));
       for (const write of due.slice(taken)) write.term = null;
       return;
     }
@@ -203,22 +203,22 @@ export class Requests {
     else send(raft.leader!, { kind: "READ_INDEX", term: raft.term, life: fx.life, number });
   }
 
-  /** An order is repeated until this node sees its result, because a busy leader does not keep it. */
-  #sendOrders(): void {
-    const { raft, desk, fx, send } = this.#options;
-    for (const [request, waiting] of this.#orders) {
+  /** An admin command is repeated until this node sees its result, because a busy leader does not keep it. */
+  #sendAdminCommands(): void {
+    const { raft, leaderRequests, fx, send } = this.#options;
+    for (const [request, waiting] of this.#adminCommands) {
       const order = waiting.ticket.operation;
-      if (isCarriedOut(order, raft)) {
+      if (isApplied(order, raft)) {
         this.settle(request, { ok: true, result: null, changed: 0, index: raft.log.commit });
       } else if (this.#takeDue([waiting]).length > 0) {
         waiting.retryAt = fx.now + raft.timers.heartbeat;
-        if (raft.role === "leader") this.refused(request, desk.obey(order));
+        if (raft.role === "leader") this.refused(request, leaderRequests.applyAdminCommand(order));
         else send(raft.leader!, { kind: "STEER", term: raft.term, request, order });
       }
     }
   }
 
-  /** `why`: the leader's reason for refusing an order, or null when it did not. */
+  /** `why`: the leader's reason for refusing an admin command, or null when it did not. */
   refused(request: RequestId, why: string | null): void {
     if (why !== null) this.settle(request, failure("refused", why));
   }
@@ -240,7 +240,9 @@ export class Requests {
         : `${nodeOfMember(raft.leader)}, the leader of Raft group ${group}, did not confirm the request in time.`;
     if (term === null || isRead(ticket.operation))
       return failure("quorum_not_met", `${cause} The request had no effect: try again, or ask another node.`);
-    const advice = isOrder(ticket.operation) ? "It may still happen: see GET /api/v1/raft." : mayHaveHappened;
+    const advice = isAdminCommand(ticket.operation)
+      ? "It may still happen: see GET /api/v1/raft."
+      : mayHaveHappened;
     return failure("timed_out", `${cause} ${advice}`, false);
   }
 }

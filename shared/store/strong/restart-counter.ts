@@ -9,7 +9,7 @@ import type { MemberId } from "../raft/types.ts";
 import type { NodeId } from "../../ids.ts";
 import type { Hello, Start } from "./types.ts";
 
-export class Lives {
+export class RestartCounter {
   /** How often this node's member was started again. It is durable before any message with it leaves. */
   restarts = 0;
   /** The latest known start of each member. */
@@ -18,12 +18,12 @@ export class Lives {
   readonly #ofNode = new Map<NodeId, Start>();
 
   /** The fields of a hello from `member` to the node `to`. */
-  told(member: MemberId, to: NodeId): Pick<Hello, "start" | "seen"> {
+  helloFields(member: MemberId, to: NodeId): Pick<Hello, "start" | "seen"> {
     const seen = this.#ofNode.get(to);
     return { start: { member, restarts: this.restarts }, ...(seen && { seen }) };
   }
 
-  heard(from: NodeId, { start }: Hello): void {
+  receiveHello(from: NodeId, { start }: Hello): void {
     if (start === undefined) return;
     if (start.restarts > (this.#latest.get(start.member)?.restarts ?? -1))
       this.#latest.set(start.member, start);

@@ -1,8 +1,8 @@
 /**
  * The strong store of one node: its member, the charter, and one ./group for each key range.
  *
- * It costs nothing until it is needed: a cluster without strong settings founds its groups at the first strong request
- * (./bootstrap). From then on, every node is a member of every group, and the leaders keep it so (./placement).
+ * It costs nothing until it is needed: a cluster without strong settings bootstraps its groups at the first strong
+ * request (./bootstrap). From then on, every node is a member of every group, and the leaders keep it so (./placement).
  *
  * When a majority of disks is lost for good, Raft cannot go on, and nothing here decides otherwise. An operator can
  * `recover` (./recovery), which makes the next charter.
@@ -27,13 +27,13 @@ import {
   succeeds,
 } from "./charter.ts";
 import { copyOf } from "./copy.ts";
-import { Founding } from "./bootstrap.ts";
+import { GroupBootstrap } from "./bootstrap.ts";
 import { emptyBase, firstRows } from "./group-disk.ts";
 import { Group } from "./group.ts";
 import { Leaderless } from "./leaderless.ts";
-import { Lives } from "./restart-counter.ts";
-import { placeOf } from "./machine.ts";
-import { failure, isOrder, keysOf, operationSizeMax, type Outcome, sizeOf } from "./operations.ts";
+import { RestartCounter } from "./restart-counter.ts";
+import { groupKeyOf } from "./machine.ts";
+import { failure, isAdminCommand, keysOf, operationSizeMax, type Outcome, sizeOf } from "./operations.ts";
 import { isVoteMoving, nextConfiguration } from "./placement.ts";
 import { Recovery } from "./recovery.ts";
 import { deletionOf, isOfMember, raftRow } from "./rows.ts";
@@ -52,7 +52,7 @@ export interface StoreOptions {
 const placementInterval: TimeMs = 200;
 /** The leaders of rival groups keep introducing themselves. After this long without that, the rival is gone. */
 const rivalLifetime: TimeMs = 5_000;
-/** On slow links, a request gets time for a founding or an election, and then for its own way. */
+/** On slow links, a request gets time for a bootstrap or an election, and then for its own way. */
 const roundTripsOfRequest = 5;
 
 export class StrongStore {
@@ -60,8 +60,8 @@ export class StrongStore {
   charter: Charter | null = null;
   readonly #options: StoreOptions;
   readonly #fx: StrongEffects;
-  readonly #founding: Founding;
-  readonly #lives = new Lives();
+  readonly #bootstrap: GroupBootstrap;
+  readonly #restartCounter = new RestartCounter();
   readonly #leaderless = new Leaderless();
   #member: MemberId | null = null;
   /** Rows of state machines that belong to no group yet. Only damage can leave rows without a charter. */
@@ -81,11 +81,11 @@ export class StrongStore {
   constructor(options: StoreOptions) {
     this.#options = options;
     this.#fx = options.fx;
-    this.#founding = new Founding({ ...options, ask: (node, asks) => this.#hello(node, { asks }) });
+    this.#bootstrap = new GroupBootstrap({ ...options, ask: (node, asks) => this.#hello(node, { asks }) });
   }
 
   get deadline(): TimeMs {
-    if (this.charter === null) return Math.min(this.#founding.deadline, this.#early[0]?.until ?? Infinity);
+    if (this.charter === null) return Math.min(this.#bootstrap.deadline, this.#early[0]?.until ?? Infinity);
     let deadline = Infinity;
     for (const recovery of this.#recoveries) deadline = Math.min(deadline, recovery.deadline);
     for (const group of this.groups) {
@@ -97,12 +97,12 @@ export class StrongStore {
   /** One sentence for each thing that the Raft groups of this node wait for. */
   get waitsFor(): readonly string[] {
     const { rival } = this;
-    if (rival !== null) return [this.#apartFrom(rival)];
+    if (rival !== null) return [this.#describeRival(rival)];
     if (this.charter !== null) return this.#leaderless.sentences(this.groups, this.#introduced, this.#fx.now);
-    return this.#founding.isOverdue ? [this.#notFounded] : [];
+    return this.#bootstrap.isOverdue ? [this.#notBootstrapped] : [];
   }
 
-  /** A node whose groups were founded apart from this node's; null when none is known. */
+  /** A node whose groups were bootstrapped apart from this node's; null when none is known. */
   get rival(): NodeId | null {
     return this.#rival !== null && this.#fx.now < this.#rival.until ? this.#rival.node : null;
   }
@@ -135,8 +135,8 @@ export class StrongStore {
     if (keepsGroups && found.row("raft", "state", "kept-under") !== charter.id) this.#member = null;
     if (this.#member === null) this.#fx.save(saved.filter(isOfMember).map(deletionOf));
     else {
-      this.#lives.restarts = Number(found.row("raft", "state", "restarts") ?? 0) + 1;
-      this.#fx.save([raftRow("state", "restarts", this.#lives.restarts)]);
+      this.#restartCounter.restarts = Number(found.row("raft", "state", "restarts") ?? 0) + 1;
+      this.#fx.save([raftRow("state", "restarts", this.#restartCounter.restarts)]);
     }
     if (charter === undefined) return;
     if (this.#member === null)
@@ -152,7 +152,7 @@ export class StrongStore {
     return this.#introduced.get(node);
   }
 
-  /** The group of a key; undefined before the founding. */
+  /** The group of a key; undefined before the bootstrap. */
   groupOf(key: string): Group | undefined {
     return this.charter === null ? undefined : this.groups[groupOfKey(this.charter, key)];
   }
@@ -169,14 +169,14 @@ export class StrongStore {
 
   tick(): void {
     const { now } = this.#fx;
-    if (this.charter === null) return this.#search();
+    if (this.charter === null) return this.#tickBootstrap();
     if (this.#recoveries.length > 0) {
       for (const recovery of this.#recoveries) recovery.tick();
       this.#recoveries = this.#recoveries.filter(({ deadline }) => deadline !== Infinity);
     }
     const isPlacing = now >= this.#placeAt;
     if (isPlacing) this.#placeAt = now + placementInterval + this.#roundTrip;
-    if (isPlacing) this.#leaderless.look(this.groups, now);
+    if (isPlacing) this.#leaderless.check(this.groups, now);
     if (isPlacing) for (const node of this.#fx.ring.nodes) this.#seenOnRing.add(node);
     for (const group of this.groups) {
       this.#run(group, () => {
@@ -187,7 +187,7 @@ export class StrongStore {
   }
 
   receive(from: NodeId, message: StrongMessage): void {
-    if (message.kind === "RAFT_HELLO") return this.#greeted(from, message);
+    if (message.kind === "RAFT_HELLO") return this.#receiveHello(from, message);
     if (message.charter !== originOf(this.charter, message.group) || message.to !== this.#member)
       return this.#hello(from, { asks: "" });
     const group = this.groups[message.group]!;
@@ -226,7 +226,7 @@ export class StrongStore {
       patience: this.#timeLimit - this.#fx.now,
       own: () => ({ ...this.#introduction, copies: this.groups.map(copyOf) }),
       ask: (node, asks) => this.#hello(node, { asks, wantsCopies: true }),
-      found: (next) => this.#found({ id: this.#uniqueName(), ...next }),
+      found: (next) => this.#announce({ id: this.#uniqueName(), ...next }),
     });
     this.#recoveries = [...this.#recoveries, recovery];
   }
@@ -248,11 +248,11 @@ export class StrongStore {
     const { operation, done } = ticket;
     if (charter === null) {
       this.#early.push(ticket);
-      return this.#founding.want(ticket.until);
+      return this.#bootstrap.want(ticket.until);
     }
-    if (rival !== null) return done(failure("unavailable", this.#apartFrom(rival)));
+    if (rival !== null) return done(failure("unavailable", this.#describeRival(rival)));
     const [first = "", ...others] = keysOf(operation);
-    const number = isOrder(operation) ? operation.group : groupOfKey(charter, first);
+    const number = isAdminCommand(operation) ? operation.group : groupOfKey(charter, first);
     const apart = others.find((key) => groupOfKey(charter, key) !== number);
     if (apart !== undefined) {
       const message = `The keys "${first}" and "${apart}" belong to different Raft groups. Nothing was written: a transaction must stay within one group.`;
@@ -262,7 +262,7 @@ export class StrongStore {
     else done(this.#noSuchGroup(number));
   }
 
-  #apartFrom(rival: NodeId): string {
+  #describeRival(rival: NodeId): string {
     return `${this.#fx.node} and ${rival} belong to Raft groups that were founded apart. Choose the side whose strong keys stay, and send POST /api/v1/raft/recover to one of its nodes.`;
   }
 
@@ -273,29 +273,29 @@ export class StrongStore {
     return failure("no_such_group", `There is no Raft group ${number}. ${known}`);
   }
 
-  get #notFounded(): string {
-    return `The Raft groups are not founded yet. ${this.#founding.obstacle}`;
+  get #notBootstrapped(): string {
+    return `The Raft groups are not founded yet. ${this.#bootstrap.obstacle}`;
   }
 
-  #search(): void {
+  #tickBootstrap(): void {
     const { now } = this.#fx;
     while ((this.#early[0]?.until ?? Infinity) <= now) {
-      const message = `${this.#notFounded} The request had no effect.`;
+      const message = `${this.#notBootstrapped} The request had no effect.`;
       this.#early.shift()!.done(failure("quorum_not_met", message));
     }
-    if (now < this.#founding.deadline) return;
-    const groups = this.#founding.tick(this.#self(), this.#roundTrip);
+    if (now < this.#bootstrap.deadline) return;
+    const groups = this.#bootstrap.tick(this.#self(), this.#roundTrip);
     // Rows without a charter are on this node only, so the others must begin with a snapshot of them.
     const alone = this.#looseRows.length > 0 && { voters: [this.#self()] };
     if (groups !== null)
-      this.#found({
+      this.#announce({
         id: this.#uniqueName(),
         generation: 1,
         groups: groups.map((group) => ({ ...group, ...alone })),
       });
   }
 
-  #found(charter: Charter): void {
+  #announce(charter: Charter): void {
     for (const node of this.#fx.ring.nodes) this.#hello(node, { charter });
     this.#advanceTo(charter);
   }
@@ -308,18 +308,22 @@ export class StrongStore {
       hasData: this.#hasData,
       nodes: this.#fx.ring.nodes,
       rumours: [],
-      ...(this.charter === null && this.#founding.told),
+      ...(this.charter === null && this.#bootstrap.helloFields),
     };
   }
 
   #hello(to: NodeId, more: Partial<Hello>): void {
-    this.#fx.send(to, { ...this.#introduction, ...this.#lives.told(this.#self(), to), ...more });
+    this.#fx.send(to, {
+      ...this.#introduction,
+      ...this.#restartCounter.helloFields(this.#self(), to),
+      ...more,
+    });
   }
 
-  #greeted(from: NodeId, hello: Hello): void {
+  #receiveHello(from: NodeId, hello: Hello): void {
     const { charter, asks } = hello;
-    this.#lives.heard(from, hello);
-    if (this.charter !== null && this.#lives.provesOldDisk(hello, this.#member))
+    this.#restartCounter.receiveHello(from, hello);
+    if (this.charter !== null && this.#restartCounter.provesOldDisk(hello, this.#member))
       this.#startOver(this.charter, "It was started on an old copy of its disk.");
     if (charter !== null && this.#givesWayTo(charter)) this.#advanceTo(charter);
     const own = this.charter;
@@ -331,7 +335,7 @@ export class StrongStore {
       const copies = hello.wantsCopies && { copies: this.groups.map(copyOf) };
       this.#hello(from, { answers: asks, ...copies, ...(mayFollow && { asks: "" }) });
     }
-    for (const recovery of this.#recoveries) recovery.heard(from, hello);
+    for (const recovery of this.#recoveries) recovery.receiveHello(from, hello);
     if (mayFollow) return;
     if (isApart) {
       if (this.rival === null) this.#fx.note("raft-rival", () => ({ node: from }));
@@ -343,7 +347,7 @@ export class StrongStore {
     for (const { raft } of this.groups)
       for (const [member, follower] of raft.leading?.followers ?? [])
         if (nodeOfMember(member) === from && member !== hello.member) follower.isDoubted = true;
-    if (this.charter === null) this.#founding.heard(from, hello, this.#timeLimit);
+    if (this.charter === null) this.#bootstrap.receiveHello(from, hello, this.#timeLimit);
   }
 
   #givesWayTo(next: Charter): boolean {
@@ -399,7 +403,7 @@ export class StrongStore {
     const { id, generation } = charter;
     const splits = charter.groups.slice(1).map(({ from }) => from);
     this.#fx.note("raft-charter", () => ({ charter: id, generation, splits }));
-    const rows = Map.groupBy(this.#looseRows, (row) => groupOfKey(charter, placeOf(row)));
+    const rows = Map.groupBy(this.#looseRows, (row) => groupOfKey(charter, groupKeyOf(row)));
     this.#looseRows = [];
     this.charter = charter;
     this.groups = charter.groups.map((_, number) => {

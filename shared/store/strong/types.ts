@@ -9,7 +9,7 @@ import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
 import type { Charter } from "./charter.ts";
 import type { Copy } from "./copy.ts";
 import type { Chunk } from "./machine.ts";
-import type { Command, Operation, Order, Outcome, Proposal } from "./operations.ts";
+import type { Command, Operation, AdminCommand, Outcome, Proposal } from "./operations.ts";
 
 /** Between the node that a client asked and the leader. `life` and `number` identify a request at that node. */
 export type ForwardMessage = { readonly term: number } & (
@@ -28,7 +28,7 @@ export type ForwardMessage = { readonly term: number } & (
       readonly number: number;
       readonly index: number;
     }
-  | { readonly kind: "STEER"; readonly request: RequestId; readonly order: Order }
+  | { readonly kind: "STEER"; readonly request: RequestId; readonly order: AdminCommand }
   | { readonly kind: "STEER_REFUSED"; readonly request: RequestId; readonly why: string }
   /** `term` is that of the question. */
   | { readonly kind: "NOT_LEADER"; readonly leader: MemberId | null }

@@ -1,4 +1,4 @@
-/** Whether a member has its place in a group, so that the disk of another node may be replaced. */
+/** Whether a member has caught up with its group, so that the disk of another node may be replaced. */
 import { membersOf } from "../raft/quorum.ts";
 import type { Ring } from "../ring/ring.ts";
 import { nodeOfMember, preferenceOf } from "./charter.ts";
@@ -6,10 +6,10 @@ import type { Group } from "./group.ts";
 import { nextConfiguration } from "./placement.ts";
 
 /**
- * Says why this member does not have its place in the group; null when it has. It has its place when it has the log of
+ * Says why this member is not ready; null when it is. It is ready when it has the log of
  * the present leader, and either votes or is a learner for which no vote is free.
  */
-export function lackOfPlace(
+export function describeUnreadyMember(
   { number, raft, violation }: Group,
   ring: Ring,
   votersMax: number,

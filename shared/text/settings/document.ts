@@ -16,7 +16,7 @@ import {
   type YAMLMap,
 } from "yaml";
 import { LookAlikes } from "../look-alikes.ts";
-import { nameMeant } from "../names.ts";
+import { matchName } from "../names.ts";
 import { type Path, ScenarioError } from "./problem.ts";
 
 const lengthMax = 1024 * 1024;
@@ -193,7 +193,7 @@ function placeOf(
     } else if (isMap(node) && typeof part === "string") {
       const names = node.items.map(({ key }) => (isScalar(key) ? String(key.value) : ""));
       // In the file, the name may be written differently than in the schema.
-      const written = names.includes(part) ? part : names.find((name) => nameMeant(name, [part]) === part);
+      const written = names.includes(part) ? part : names.find((name) => matchName(name, [part]) === part);
       const pair = node.items[names.indexOf(written ?? part)];
       if (pair === undefined) return { node, offset, isWhole: false };
       offset = startOf(pair.key) ?? offset;

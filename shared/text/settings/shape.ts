@@ -3,7 +3,7 @@
  * Used for scenarios, cluster files, and settings in flags or commands.
  */
 import type { z } from "zod";
-import { meant } from "../spelling.ts";
+import { normaliseSpelling } from "../spelling.ts";
 import { suggestion } from "../names.ts";
 import { listed } from "../listed.ts";
 import { type Path, placeOf, type Problem, subjectOf } from "./problem.ts";
@@ -24,7 +24,7 @@ export function shaped<Schema extends z.ZodType>(
   written: Written,
   whole: string,
 ): { readonly value: z.infer<Schema> } | { readonly problems: readonly Problem[] } {
-  const { source, twice } = meant(schema, written.source);
+  const { source, twice } = normaliseSpelling(schema, written.source);
   const spelledTwice = twice.map(({ path, names: [one, other] }) => ({
     path,
     message: `"${one}" and "${other}" are the same field of ${placeOf(path.slice(0, -1), whole)}: keep one`,

@@ -21,7 +21,7 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/rebalance/bootstrap.ts",
-        find: "this.#options.writer.forgot(fx);",
+        find: "this.#options.writer.startNewActorEpoch(fx);",
         put: "",
       },
     ],
@@ -95,7 +95,7 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/rebalance/required-owners.ts",
-        find: "return other === undefined || !isTakenOut(other);",
+        find: "return other === undefined || !isEvicted(other);",
         put: "return true;",
       },
     ],
@@ -122,7 +122,7 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/purge/candidates.ts",
-        find: "Math.max(this.#lifetime, marksAge)",
+        find: "Math.max(this.#lifetime, idempotencyWindow)",
         put: "this.#lifetime",
       },
     ],
@@ -135,8 +135,8 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/coordinator.ts",
-        find: "else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, opening);",
-        put: "else if (request.key !== undefined) this.#writes.begin(fx, opening);",
+        find: "else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, start);",
+        put: "else if (request.key !== undefined) this.#writes.begin(fx, start);",
       },
     ],
     scenario: "lww-retry",
@@ -187,13 +187,13 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/rebalance/bootstrap.ts",
-        find: 'aside.bringBack(fx);\n    fx.rare.reached("a cluster that comes back");',
-        put: "aside.drop(fx);",
+        find: 'quarantine.restore(fx);\n    fx.rare.reached("a cluster that comes back");',
+        put: "quarantine.drop(fx);",
       },
       {
         file: "shared/store/replication/rebalance/rebalancer.ts",
-        find: "else aside.bringBack(fx);",
-        put: "else aside.drop(fx);",
+        find: "else quarantine.restore(fx);",
+        put: "else quarantine.drop(fx);",
       },
     ],
     scenario: "last-copies-are-old-ones",
@@ -225,7 +225,7 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/rebalance/handover-reports.ts",
-        find: " && epoch >= word.epoch",
+        find: " && epoch >= report.epoch",
         put: "",
       },
     ],
@@ -316,7 +316,7 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/rebalance/placements.ts",
-        find: 'record.phase === "rebuilding" || isTakenOut(record)',
+        find: 'record.phase === "rebuilding" || isEvicted(record)',
         put: 'record.phase === "rebuilding"',
       },
     ],
@@ -329,7 +329,7 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/read-path.ts",
-        find: "(haveAllSpoken(read) || fx.now >= this.#halfTime(read))",
+        find: "(haveAllAnswered(read) || fx.now >= this.#halfTime(read))",
         put: "fx.now > 0",
       },
     ],
@@ -403,7 +403,13 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "last-one-forgets",
     rule: "nothing is forgotten by so few nodes that the others may go on without them",
-    edits: [{ file: "shared/store/replication/purge.ts", find: " && missed.wouldBeHeard(config)", put: "" }],
+    edits: [
+      {
+        file: "shared/store/replication/purge.ts",
+        find: " && missed.wouldReachDecommissioned(config)",
+        put: "",
+      },
+    ],
     scenario: "last-one-runs-alone",
     within: 3,
   },

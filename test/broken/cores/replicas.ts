@@ -21,13 +21,13 @@ export const replicaCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/pending.ts",
-        find: "if (answered(pending) < needed) return false;",
-        put: "if (answered(pending) < 1) return false;",
+        find: "if (answerCount(pending) < needed) return false;",
+        put: "if (answerCount(pending) < 1) return false;",
       },
       {
         file: "shared/store/replication/read-path.ts",
-        find: "if (answered(read) < read.needed ||",
-        put: "if (answered(read) < 1 ||",
+        find: "if (answerCount(read) < read.needed ||",
+        put: "if (answerCount(read) < 1 ||",
       },
     ],
     scenario: "storm-kv",
@@ -71,8 +71,8 @@ export const replicaCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/pending.ts",
-        find: "if (!isSloppy || standIns.length === 0) return successful.length;",
-        put: "if (standIns.length === 0) return successful.length;",
+        find: "if (!isSloppy || fallbacks.length === 0) return successful.length;",
+        put: "if (fallbacks.length === 0) return successful.length;",
       },
       {
         file: "shared/store/replication/pending.ts",
@@ -81,8 +81,8 @@ export const replicaCores: readonly BrokenCore[] = [
       },
       {
         file: "shared/store/replication/pending.ts",
-        find: "if (!isSloppy || standIns.length === 0) return possible;",
-        put: "if (standIns.length === 0) return possible;",
+        find: "if (!isSloppy || fallbacks.length === 0) return possible;",
+        put: "if (fallbacks.length === 0) return possible;",
       },
       {
         file: "shared/store/replication/write-path.ts",
@@ -99,7 +99,7 @@ export const replicaCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/store/replication/write-path.ts",
-        find: "write.successful.length > 1 && write.standIns.length === 0",
+        find: "write.successful.length > 1 && write.fallbacks.length === 0",
         put: "true",
       },
     ],
@@ -126,7 +126,7 @@ export const replicaCores: readonly BrokenCore[] = [
       {
         file: "shared/store/replication/hinted-handoff.ts",
         find: "queue.batch = { number, to, hints, retryAt };",
-        put: "for (const { key } of hints) this.#forget(fx, target, queue, key);",
+        put: "for (const { key } of hints) this.#remove(fx, target, queue, key);",
       },
     ],
     scenario: "hints-alone",

@@ -12,9 +12,9 @@ import {
   joinMarks,
   type KeyState,
   liveVersions,
-  type Mark,
+  type IdempotencyRecord,
   marksMax,
-  standingVersions,
+  deduplicatedVersions,
   sync,
   write,
 } from "../../../shared/clock/dotted.ts";
@@ -221,7 +221,9 @@ describe("requests with a token", () => {
     const twice = [mark("twice", 1), { ...mark("twice", 2), dot: { node: nodes[1]!, counter: 1 } }];
     const later = Array.from({ length: marksMax + 4 }, (_, i) => mark(`t${i}`, i + 3));
     const kept = [...twice, ...later.slice(-marksMax)];
-    expect(later.reduce<readonly Mark[]>((marks, each) => joinMarks(marks, [each])!, twice)).toEqual(kept);
+    expect(
+      later.reduce<readonly IdempotencyRecord[]>((marks, each) => joinMarks(marks, [each])!, twice),
+    ).toEqual(kept);
     expect(joinMarks(later, twice)).toEqual(kept);
   });
 
@@ -255,14 +257,14 @@ describe("requests with a token", () => {
     twin.write(1, emptyClock, "y", "u");
     twin.write(1, twin.replicas[1]!.state.context, "x", "t");
     twin.receive(0, twin.seen.at(-1)!);
-    expect(standingVersions(twin.replicas[0]!.state)).toHaveLength(2);
+    expect(deduplicatedVersions(twin.replicas[0]!.state)).toHaveLength(2);
   });
 
   it("never leave a reader without a value, and never hide one that is alone in its request", () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         for (const { state } of run(steps).seen) {
-          const standing = standingVersions(state);
+          const standing = deduplicatedVersions(state);
           expect(standing.length > 0).toBe(state.versions.length > 0);
           for (const version of state.versions) {
             const token = state.marks?.find((mark) => formatDot(mark.dot) === formatDot(version.dot))?.token;

@@ -6,7 +6,7 @@ import { liveDiskFaultSchema, storageSettingsSchema } from "../../../shared/cont
 import { membershipSchema } from "../../../shared/store/membership/settings.ts";
 import { settingsSchema } from "../../../shared/store/replication/settings.ts";
 import { scenarioSchema } from "../../../shared/scenario/schema.ts";
-import { meant } from "../../../shared/text/spelling.ts";
+import { normaliseSpelling } from "../../../shared/text/spelling.ts";
 
 const schemas = {
   scenario: scenarioSchema,
@@ -20,20 +20,20 @@ describe("a name", () => {
   it.each([["hintLifetime"], ["hint_lifetime"], ["hint-lifetime"], ["HINT_LIFETIME"], ["HintLifetime"]])(
     "%s is hintLifetime",
     (name) => {
-      expect(meant(settingsSchema, { [name]: "5s" }).source).toEqual({ hintLifetime: "5s" });
+      expect(normaliseSpelling(settingsSchema, { [name]: "5s" }).source).toEqual({ hintLifetime: "5s" });
     },
   );
 
   it("in two spellings is told of", () => {
-    const { twice } = meant(settingsSchema, { sloppy: true, Sloppy: false });
+    const { twice } = normaliseSpelling(settingsSchema, { sloppy: true, Sloppy: false });
     expect(twice).toEqual([{ path: ["Sloppy"], names: ["sloppy", "Sloppy"] }]);
   });
 
   it("that people gave stays", () => {
     const conflicts = { "Cart:": "set", "cart:": "counter", "a b": "map" };
-    expect(meant(settingsSchema, { conflicts }).source).toEqual({ conflicts });
+    expect(normaliseSpelling(settingsSchema, { conflicts }).source).toEqual({ conflicts });
     const label = { "First-Write": { node: "Node-1", detail: { text: "yes" } } };
-    expect(meant(scenarioSchema, { label }).source).toEqual({ label });
+    expect(normaliseSpelling(scenarioSchema, { label }).source).toEqual({ label });
   });
 });
 
@@ -45,7 +45,7 @@ describe("a word", () => {
     ["COUNTER", "counter"],
     ["custom:union", "custom:union"],
   ])("%s is %s", (written, word) => {
-    const { source } = meant(settingsSchema, { conflicts: { "": written } });
+    const { source } = normaliseSpelling(settingsSchema, { conflicts: { "": written } });
     expect(source).toEqual({ conflicts: { "": word } });
   });
 
@@ -58,17 +58,19 @@ describe("a word", () => {
     ["off", false],
     ["perhaps", "perhaps"],
   ])("%s is %s where true or false is meant", (written, value) => {
-    expect(meant(settingsSchema, { sloppy: written }).source).toEqual({ sloppy: value });
+    expect(normaliseSpelling(settingsSchema, { sloppy: written }).source).toEqual({ sloppy: value });
   });
 
   it("tells alternatives apart", () => {
-    expect(meant(liveDiskFaultSchema, { Kind: "Full" }).source).toEqual({ kind: "full" });
-    expect(meant(liveDiskFaultSchema, { kind: "Power_Cut" }).source).toEqual({ kind: "power-cut" });
+    expect(normaliseSpelling(liveDiskFaultSchema, { Kind: "Full" }).source).toEqual({ kind: "full" });
+    expect(normaliseSpelling(liveDiskFaultSchema, { kind: "Power_Cut" }).source).toEqual({
+      kind: "power-cut",
+    });
     const steps = [
       { Do: { Restart: { node: "A", Clock: "Lose" } } },
       { do: [{ Old_Disk: { node: "A", of: "Yes" } }] },
     ];
-    expect(meant(scenarioSchema, { steps }).source).toEqual({
+    expect(normaliseSpelling(scenarioSchema, { steps }).source).toEqual({
       steps: [
         { do: { restart: { node: "A", clock: "lose" } } },
         { do: [{ "old-disk": { node: "A", of: "Yes" } }] },
@@ -78,7 +80,7 @@ describe("a word", () => {
 
   it("that is a text of the user's stays", () => {
     const steps = [{ do: { put: { node: "A", key: "Yes", value: "NO" } } }, { do: { kill: "Yes" } }];
-    expect(meant(scenarioSchema, { steps }).source).toEqual({ steps });
+    expect(normaliseSpelling(scenarioSchema, { steps }).source).toEqual({ steps });
   });
 });
 

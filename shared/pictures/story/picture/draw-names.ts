@@ -1,5 +1,5 @@
 /** Draws the names of a story's lanes and clients. */
-import { toldApart } from "../../../text/abbreviate.ts";
+import { abbreviate } from "../../../text/abbreviate.ts";
 import type { Row } from "./rows.ts";
 import type { Font, Shape } from "./shapes.ts";
 import { clientFont, type Frame, laneFont, type Sheet } from "./sheet.ts";
@@ -55,7 +55,7 @@ function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
 
 function fitted(name: string, font: Font, room: number, { lanes, measure }: Frame): string {
   const letters = Math.floor((Array.from(name).length * room) / measure(name, font));
-  return toldApart(
+  return abbreviate(
     name,
     lanes.map((lane) => lane.name),
     letters,

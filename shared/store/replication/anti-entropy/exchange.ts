@@ -16,7 +16,7 @@ import type { ReplicationEffects } from "../types.ts";
 import { keysUnder, ownDigest, type Question } from "./answer.ts";
 import type { AntiEntropyMessage } from "./messages.ts";
 import type { KeyRanges } from "./ranges.ts";
-import { accept, batchGap, batchKeysMax, type Holding } from "./repair.ts";
+import { accept, batchGap, batchKeysMax, type LocalData } from "./repair.ts";
 import { internal, sendSized, type Unsized } from "./wire.ts";
 
 /** Most tree nodes or leaves in one question. */
@@ -35,7 +35,7 @@ export interface ExchangeOptions {
   readonly peer: NodeId;
   readonly reason: "interval" | "command";
   readonly ranges: KeyRanges;
-  readonly holding: Holding;
+  readonly data: LocalData;
   /** Time-out for an answer. */
   readonly answerWithin: TimeMs;
 }
@@ -55,7 +55,7 @@ type Waiting =
   /** Waits for the turn of the next batch. */
   | { readonly for: "turn"; readonly until: TimeMs };
 
-export class Exchange {
+export class MerkleExchange {
   readonly id: string;
   readonly peer: NodeId;
   readonly #options: ExchangeOptions;
@@ -120,7 +120,7 @@ export class Exchange {
         fx.rare.reached("a comparison declined");
         return this.giveUp(fx);
     }
-    if (this.#waiting === null) this.#goOn(fx);
+    if (this.#waiting === null) this.#advance(fx);
   }
 
   tick(fx: ReplicationEffects): void {
@@ -131,14 +131,14 @@ export class Exchange {
       fx.rare.reached("an exchange given up");
       this.giveUp(fx);
     } else if (waitedFor === "settling") this.#askAgain(fx);
-    else this.#goOn(fx);
+    else this.#advance(fx);
   }
 
   giveUp(fx: ReplicationEffects): void {
     this.#end(fx, "given up");
   }
 
-  #goOn(fx: ReplicationEffects): void {
+  #advance(fx: ReplicationEffects): void {
     const isFull = this.#suspects.size >= suspectsMax;
     if (this.#damaged.size > 0) this.#repair(fx);
     else if (this.#suspects.size > 0 && (isFull || this.#branches.length === 0)) this.#settle(fx);
@@ -244,7 +244,7 @@ export class Exchange {
   }
 
   #repair(fx: ReplicationEffects): void {
-    const { store } = this.#options.holding;
+    const { store } = this.#options.data;
     const keysMax = fx.rare.buggify("repairs of one key") ? 1 : batchKeysMax;
     const items = takeBatch(this.#damaged, store, keysMax);
     this.#ask(fx, { kind: "REPAIR", ...this.#next(), items });
@@ -255,7 +255,7 @@ export class Exchange {
   #sent: readonly Key[] = [];
 
   #accept(fx: ReplicationEffects, { items, rest }: Extract<AntiEntropyMessage, { kind: "REPAIRED" }>): void {
-    accept(fx, this.#options.holding, this.peer, items);
+    accept(fx, this.#options.data, this.peer, items);
     const again = new Set(rest);
     for (const key of this.#sent) {
       if (again.has(key)) continue;

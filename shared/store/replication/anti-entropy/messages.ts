@@ -9,7 +9,7 @@ import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key } from "../../../ids.ts";
 
 /** Fields of all messages of an exchange. */
-interface Step {
+interface ExchangeHeader {
   /** The name of the exchange in the trace. It is unique over all nodes and lives. */
   readonly exchange: string;
   /** An answer has the same number as its question. */
@@ -27,7 +27,7 @@ export type AntiEntropyMessage =
    * name "". Level 1: the roots of these ranges, by range. Level 2 and higher: nodes in the tree of one range, by
    * prefix. A prefix has one hexadecimal digit less than the level.
    */
-  | (Step & {
+  | (ExchangeHeader & {
       readonly kind: "COMPARE";
       /** The ring of the asking node. On another ring, ranges have other keys. */
       readonly ring: string;
@@ -37,14 +37,14 @@ export type AntiEntropyMessage =
       readonly nodes: readonly (readonly [name: string, hash: string])[];
     })
   /** The hashes that differ, with those of the answering node, and whether it has a leaf there. */
-  | (Step & {
+  | (ExchangeHeader & {
       readonly kind: "COMPARED";
       readonly level: number;
       readonly range: string;
       readonly differ: readonly (readonly [name: string, hash: string, isLeaf: boolean])[];
     })
   /** The asking node's keys under these prefixes. With `again`, these are single keys that differed a moment ago. */
-  | (Step & {
+  | (ExchangeHeader & {
       readonly kind: "COMPARE_KEYS";
       readonly ring: string;
       readonly range: string;
@@ -53,25 +53,25 @@ export type AntiEntropyMessage =
       readonly again: boolean;
     })
   /** The keys that differ, with the digest from the question and that of the answering node. */
-  | (Step & {
+  | (ExchangeHeader & {
       readonly kind: "COMPARED_KEYS";
       readonly range: string;
       readonly differ: readonly (readonly [Key, asked: string, own: string])[];
     })
   /** Asks the receiver to merge these states of keys that differ. */
-  | (Step & { readonly kind: "REPAIR"; readonly items: readonly (readonly [Key, KeyState])[] })
+  | (ExchangeHeader & { readonly kind: "REPAIR"; readonly items: readonly (readonly [Key, KeyState])[] })
   /**
    * The states are durable. `items`: states of which the answering node knew more. `rest`: such states that did not
    * fit, to be asked for again.
    */
-  | (Step & {
+  | (ExchangeHeader & {
       readonly kind: "REPAIRED";
       readonly items: readonly (readonly [Key, KeyState])[];
       readonly rest: readonly Key[];
     })
   /** The comparison is not possible now, because the rings differ. */
-  | (Step & { readonly kind: "DECLINE"; readonly reason: "ring" })
+  | (ExchangeHeader & { readonly kind: "DECLINE"; readonly reason: "ring" })
   /** Keys that the sender holds and the receiver owns, with the writes that the sender has seen. */
-  | (Step & { readonly kind: "OFFER"; readonly keys: readonly (readonly [Key, VectorClock])[] })
+  | (ExchangeHeader & { readonly kind: "OFFER"; readonly keys: readonly (readonly [Key, VectorClock])[] })
   /** The offered keys for which the receiver lacks a write. */
-  | (Step & { readonly kind: "WANTED"; readonly keys: readonly Key[] });
+  | (ExchangeHeader & { readonly kind: "WANTED"; readonly keys: readonly Key[] });

@@ -6,7 +6,7 @@
  */
 import type { Key, NodeId } from "../../../ids.ts";
 import { asKey } from "../../../ids.ts";
-import { MerkleForest, type Place } from "../../merkle/forest.ts";
+import { MerkleForest, type KeyPosition } from "../../merkle/forest.ts";
 import { emptyHash, hashOfHashes } from "../../merkle/tree.ts";
 import type { KeyStore } from "../key-store.ts";
 import type { ClusterView } from "../types.ts";
@@ -106,7 +106,7 @@ export class KeyRanges {
     return view.placement(someKey, view.ring.nodes.length).owners;
   }
 
-  #place(key: Key): Place {
+  #place(key: Key): KeyPosition {
     const { view, n, node } = this.#options;
     const { owners } = view.placement(key, n);
     let name = this.#names.get(owners);

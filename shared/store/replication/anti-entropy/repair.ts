@@ -20,7 +20,7 @@ export const batchKeysMax = 100;
  */
 export const batchGap = 50;
 
-export interface Holding {
+export interface LocalData {
   readonly n: number;
   readonly view: ClusterView;
   readonly store: KeyStore;
@@ -29,7 +29,7 @@ export interface Holding {
 /** Merges the states into this node's data. */
 export function accept(
   fx: ReplicationEffects,
-  { n, view, store }: Holding,
+  { n, view, store }: LocalData,
   from: NodeId,
   items: readonly KeyItem[],
 ): void {
@@ -44,7 +44,7 @@ export function accept(
 }
 
 /** After the states were merged: those of which this node knows more, as many as fit, and the keys of the others. */
-export function knownBeyond(store: KeyStore, items: readonly KeyItem[]): { items: KeyItem[]; rest: Key[] } {
+export function newerStates(store: KeyStore, items: readonly KeyItem[]): { items: KeyItem[]; rest: Key[] } {
   const more: Key[] = [];
   for (const [key, theirs] of items) {
     const state = store.get(key);

@@ -12,14 +12,14 @@ import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { type KeyItem, takeBatch } from "../batch.ts";
 import type { ReplicationEffects } from "../types.ts";
 import type { AntiEntropyMessage } from "./messages.ts";
-import { accept, batchGap, batchKeysMax, type Holding } from "./repair.ts";
+import { accept, batchGap, batchKeysMax, type LocalData } from "./repair.ts";
 import { sendSized } from "./wire.ts";
 
 export interface StraysOptions {
   readonly node: NodeId;
-  readonly holding: Holding;
+  readonly data: LocalData;
   readonly answerWithin: TimeMs;
-  readonly isInReach: (node: NodeId) => boolean;
+  readonly isReachable: (node: NodeId) => boolean;
   nextId(): string;
 }
 
@@ -62,16 +62,16 @@ export class Strays {
   turn(fx: ReplicationEffects): void {
     this.#nextAt = null;
     if (this.#offer !== null || this.#waiting.size === 0) return;
-    const { node, holding, isInReach } = this.#options;
-    const { view, store, n } = holding;
+    const { node, data, isReachable } = this.#options;
+    const { view, store, n } = data;
     let owner: NodeId | undefined;
     const items = new Map<Key, KeyItem[1]>();
-    let looked = 0;
+    let checked = 0;
     for (const key of this.#waiting) {
-      if (items.size >= batchKeysMax || (looked += 1) > 10 * batchKeysMax) break;
+      if (items.size >= batchKeysMax || (checked += 1) > 10 * batchKeysMax) break;
       const { owners, pending } = view.placement(key, n);
       // A joining node gets the key from its owners, so it does not have to offer anything.
-      const found = pending.includes(node) ? undefined : owners.find(isInReach);
+      const found = pending.includes(node) ? undefined : owners.find(isReachable);
       owner ??= found;
       if (found !== undefined && found === owner) items.set(key, store.get(key));
       else {
@@ -97,27 +97,27 @@ export class Strays {
   receive(fx: ReplicationEffects, from: NodeId, message: AntiEntropyMessage): void {
     const offer = this.#offer;
     if (offer?.id !== message.exchange || offer.owner !== from) return;
-    const { holding } = this.#options;
+    const { data } = this.#options;
     if (message.kind === "WANTED" && message.step === 1) {
       const wanted = new Set(message.keys.filter((key) => offer.items.has(key)));
       for (const key of offer.items.keys()) if (!wanted.has(key)) this.#settled(offer, key);
       if (wanted.size === 0) return this.#done(fx);
       fx.rare.reached("a stray key sent to its owner");
-      const items = takeBatch(wanted, holding.store, batchKeysMax);
+      const items = takeBatch(wanted, data.store, batchKeysMax);
       const sent = new Map(items);
       this.#offer = { ...offer, items: sent, until: fx.now + this.#options.answerWithin };
       sendSized(fx, from, { kind: "REPAIR", exchange: offer.id, step: 2, items });
     } else if (message.kind === "REPAIRED" && message.step === 2) {
       // Newer writes of the owner are not needed here, because the owner has everything now.
       for (const key of offer.items.keys()) this.#settled(offer, key);
-      accept(fx, holding, from, message.items);
+      accept(fx, data, from, message.items);
       this.#done(fx);
     }
   }
 
   /** If the key has changed since the offer, it is offered again. */
   #settled({ items }: Offer, key: Key): void {
-    if (this.#options.holding.store.get(key) === items.get(key)) this.#waiting.delete(key);
+    if (this.#options.data.store.get(key) === items.get(key)) this.#waiting.delete(key);
   }
 
   #done(fx: ReplicationEffects): void {
@@ -128,7 +128,7 @@ export class Strays {
 
 /** The offered keys for which this node lacks a write. */
 export function lacking(
-  { store }: Holding,
+  { store }: LocalData,
   keys: Extract<AntiEntropyMessage, { kind: "OFFER" }>["keys"],
 ): Key[] {
   return keys.filter(([key, context]) => !descends(store.get(key).context, context)).map(([key]) => key);

@@ -1,19 +1,19 @@
 /**
- * The keys that may be tidied up, with the time from which each may go: keys that have only tombstones, and keys whose
+ * The keys that may be purged, with the time from which each may go: keys that have only tombstones, and keys whose
  * context names nodes that left.
  *
- * A key may go when it has not changed for the tombstones' lifetime. A deleted key whose state has names of requests stays
- * for a day at least: a retry would otherwise be carried out again, because nothing else remembers these names.
+ * A key may go when it has not changed for the tombstones' lifetime. A deleted key whose state has idempotency records
+ * stays for a day at least: a retry would otherwise be carried out again, because nothing else remembers its token.
  *
  * The list follows the store change by change. All keys are gone through only at the start and, in slices, when a node
  * has left. Times belong to this life of the node. How long an earlier life held a state is not known, so it does not
  * count.
  */
-import { type KeyState, marksAge } from "../../../clock/dotted.ts";
+import { type KeyState, idempotencyWindow } from "../../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../../ids.ts";
 import { hasDeparted } from "./departed.ts";
 
-export type Chore = "reap" | "prune";
+export type PurgeKind = "reap" | "prune";
 
 /** True when only tombstones of the key are left. */
 const isDeleted = ({ versions }: KeyState) =>
@@ -23,7 +23,7 @@ export class Candidates {
   readonly #lifetime: TimeMs;
   /** Each in the order of its times, because a changed key moves to the end. */
   readonly #due = new Map<Key, TimeMs>();
-  /** Deleted keys with names of requests. */
+  /** Deleted keys with idempotency records. */
   readonly #dueNamed = new Map<Key, TimeMs>();
   #members: ReadonlySet<string>;
   /** The keys that have not been checked since the members changed. */
@@ -51,13 +51,13 @@ export class Candidates {
     return next === Infinity ? null : next;
   }
 
-  /** The time from which `key` may go; null when it does not have to be tidied up. */
+  /** The time from which `key` may go; null when it does not have to be purged. */
   due(key: Key): TimeMs | null {
     return this.#due.get(key) ?? this.#dueNamed.get(key) ?? null;
   }
 
   /** The task for a key in this state. */
-  chore(state: KeyState): Chore | null {
+  purgeKind(state: KeyState): PurgeKind | null {
     if (isDeleted(state)) return "reap";
     return hasDeparted(state, this.#members) ? "prune" : null;
   }
@@ -65,21 +65,21 @@ export class Candidates {
   changed(key: Key, state: KeyState, at: TimeMs): void {
     if (this.#due.size > 0) this.#due.delete(key);
     if (this.#dueNamed.size > 0) this.#dueNamed.delete(key);
-    const chore = this.chore(state);
-    if (chore === null) return;
-    const isNamed = chore === "reap" && state.marks !== undefined;
-    if (isNamed) this.#dueNamed.set(key, at + Math.max(this.#lifetime, marksAge));
+    const purgeKind = this.purgeKind(state);
+    if (purgeKind === null) return;
+    const isNamed = purgeKind === "reap" && state.marks !== undefined;
+    if (isNamed) this.#dueNamed.set(key, at + Math.max(this.#lifetime, idempotencyWindow));
     else this.#due.set(key, at + this.#lifetime);
   }
 
-  /** Must be called when the members have changed. If a node has left, `look` then checks all of `keys`. */
+  /** Must be called when the members have changed. If a node has left, `scan` then checks all of `keys`. */
   membersChanged(members: readonly string[], keys: ReadonlyMap<Key, KeyState>): void {
     const before = this.#members;
     this.#members = new Set(members);
     if ([...before].some((node) => !this.#members.has(node)) && keys.size > 0) this.#search = keys.entries();
   }
 
-  look(keysAtMost: number, now: TimeMs): void {
+  scan(keysAtMost: number, now: TimeMs): void {
     for (let seen = 0; this.#search !== null && seen < keysAtMost; seen++) {
       const { done, value } = this.#search.next();
       if (done) this.#search = null;
@@ -88,7 +88,7 @@ export class Candidates {
   }
 
   /** The keys that may go at the time `latest`, those that have waited longest first. */
-  *ripe(latest: TimeMs): Generator<Key> {
+  *dueBy(latest: TimeMs): Generator<Key> {
     for (const queue of [this.#due, this.#dueNamed]) {
       for (const [key, due] of queue) {
         if (due > latest) break;

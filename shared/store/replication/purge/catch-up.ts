@@ -1,6 +1,6 @@
 /**
  * Updates copies on nodes that owned a key earlier. Writes go to the present owners, and comparisons are made between
- * owners. So such a copy would stay old, and the members could never agree to forget the key.
+ * owners. So such a copy would stay old, and the members could never agree to purge the key.
  */
 import type { Key, NodeId } from "../../../ids.ts";
 import { type KeyItem, takeBatch } from "../batch.ts";
@@ -10,7 +10,7 @@ import type { About, ClusterView, ReplicationConfig, ReplicationEffects } from "
 const internal: About = { op: "internal" };
 
 /** Sends this node's states of `keys`, as many as fit into one message. The rest follows in the next round. */
-export function catchUp(fx: ReplicationEffects, store: KeyStore, to: NodeId, keys: readonly Key[]): void {
+export function sendCatchUp(fx: ReplicationEffects, store: KeyStore, to: NodeId, keys: readonly Key[]): void {
   const items = takeBatch(keys, store, keys.length);
   if (items.length > 0) fx.send(to, { kind: "CATCH_UP", items }, internal);
 }
@@ -22,7 +22,7 @@ export interface CatchingUp {
 }
 
 /** Merges the states that `from` has sent, but only for keys that this node already holds. */
-export function caughtUp(
+export function mergeCatchUp(
   fx: ReplicationEffects,
   { store, view, config }: CatchingUp,
   from: NodeId,

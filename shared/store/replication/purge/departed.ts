@@ -22,7 +22,7 @@ export function departedIn(state: KeyState, members: ReadonlySet<string>): NodeI
 
 /**
  * Returns the state without these entries. The result depends only on the arguments, so it is the same on all members.
- * Marks of requests stay: without them, a version that repeats a request of the departed node would be shown again.
+ * Idempotency records stay: without them, a version that repeats a request of the departed node would be shown again.
  * They are few, and are dropped with age.
  */
 export function withoutDeparted(state: KeyState, members: ReadonlySet<string>): KeyState {

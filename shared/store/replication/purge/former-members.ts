@@ -10,7 +10,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "../types.ts";
 
 /** How often entries are checked in a lifetime, because other nodes may bring old entries again. */
-const looksPerLifetime = 4;
+const checksPerLifetime = 4;
 
 const internal: About = { op: "internal" };
 
@@ -37,7 +37,7 @@ export class FormerMembers implements ReplicationPart {
   readonly #lifetime: TimeMs;
   /** Nodes that have an entry but no place on the ring, with the time since when. */
   readonly #goneSince = new Map<NodeId, TimeMs>();
-  #lookAt: TimeMs | null = null;
+  #checkAt: TimeMs | null = null;
 
   constructor({ node, config, view, stamps, now }: FormerMembersOptions) {
     this.#node = node;
@@ -49,7 +49,7 @@ export class FormerMembers implements ReplicationPart {
 
   /** Null for a single node, because no other node could bring it an entry. */
   get deadline(): TimeMs | null {
-    return this.#lookAt;
+    return this.#checkAt;
   }
 
   receive(): void {
@@ -68,11 +68,11 @@ export class FormerMembers implements ReplicationPart {
       if (!present.has(node) && !this.#goneSince.has(node)) this.#goneSince.set(node, now);
     }
     const isAlone = nodes.length <= 1 && this.#goneSince.size === 0;
-    this.#lookAt = isAlone ? null : now + this.#lifetime / looksPerLifetime;
+    this.#checkAt = isAlone ? null : now + this.#lifetime / checksPerLifetime;
   }
 
   tick(fx: ReplicationEffects): void {
-    if (this.#lookAt === null || fx.now < this.#lookAt) return;
+    if (this.#checkAt === null || fx.now < this.#checkAt) return;
     this.ringChanged(fx.now);
     const isLong = ([, since]: readonly [NodeId, TimeMs]) => since + this.#lifetime <= fx.now;
     const nodes = [...this.#goneSince].filter(isLong).map(([node]) => node);

@@ -1,9 +1,9 @@
 /**
  * Bootstrap: how a ring begins when there is no node that could let this one in.
  *
- * If no node counts yet, all nodes begin to serve together once they know the same about each other. A node that has no
- * other nodes to look for serves at once. A node that finds no others serves alone after a while, and says so: it
- * cannot distinguish a wrong address from a network that is cut, and eventual keys are meant to stay available.
+ * If no node counts yet, all nodes begin to serve together once they know the same about each other. A node without
+ * seeds serves at once. A node that finds no others serves alone after a while, and says so: it cannot distinguish a
+ * wrong address from a network that is cut, and eventual keys are meant to stay available.
  *
  * An empty node that was told that its cluster exists begins no new one while a seed is silent, because that seed may
  * have the data. After the same while, it is what it knows itself to be: a node without its data (`rebuilding`). It
@@ -15,10 +15,10 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import type { ReplicationEffects } from "../types.ts";
-import type { MovesOptions } from "./options.ts";
+import type { RebalanceOptions } from "./options.ts";
 import { canRefill, hasData, isCounted, isReturning, type TopologyRecord } from "./records.ts";
 import { itsSeeds, seedAdvice } from "./seeds.ts";
-import type { Spread } from "./topology-broadcast.ts";
+import type { TopologyBroadcast } from "./topology-broadcast.ts";
 import type { Transition } from "./transitions.ts";
 
 /** How long a node looks for others before it serves alone. */
@@ -26,8 +26,8 @@ const searchTime: TimeMs = 30_000;
 /** Nodes that are started together find each other within this time, so a shorter silence means nothing. */
 const startTime: TimeMs = 1_000;
 
-interface BootstrapOptions extends MovesOptions {
-  readonly spread: Spread;
+interface BootstrapOptions extends RebalanceOptions {
+  readonly broadcast: TopologyBroadcast;
   readonly transition: Transition;
 }
 
@@ -110,9 +110,9 @@ export class Bootstrap {
 
   /** Takes the steps that are possible now. Not for a node that leaves. */
   advance(fx: ReplicationEffects): void {
-    this.#giveWay(fx);
-    this.#found(fx);
-    this.#takeWrites(fx);
+    this.#yieldToDataHolder(fx);
+    this.#bootstrapCluster(fx);
+    this.#serveWritesOnly(fx);
   }
 
   get #own(): TopologyRecord | undefined {
@@ -138,8 +138,9 @@ export class Bootstrap {
    * No reachable node serves, and all of them know the same about each other. The nodes that bring the most data begin
    * together, and the others join them. In a new cluster, all nodes begin without data.
    */
-  #found(fx: ReplicationEffects): void {
-    const { records, audience, aside, seeds, isClusterExisting, writer, spread, transition } = this.#options;
+  #bootstrapCluster(fx: ReplicationEffects): void {
+    const { records, audience, quarantine, seeds, isClusterExisting, writer, broadcast, transition } =
+      this.#options;
     const own = this.#own;
     if (own?.phase !== "joining") return;
     const others = audience().map((each) => records.get(each));
@@ -148,28 +149,28 @@ export class Bootstrap {
         other !== undefined &&
         (other.phase === "joining" || isReturning(other)) &&
         rankOf(other) <= rankOf(own) &&
-        spread.agrees(other.node),
+        broadcast.agrees(other.node),
     );
     if (!isKnown || (others.length === 0 && !this.#isAlone)) return;
     if (own.holds === undefined) {
       if (records.all.some(isCounted) || this.#awaitsSeeds) return;
-      // Nodes that are not seeds may know writes under this node's name, and nobody is there to say so.
-      if (isClusterExisting) writer.forgot(fx);
+      // Unreachable nodes may have writes of this actor from a lost disk.
+      if (isClusterExisting) writer.startNewActorEpoch(fx);
       this.#hasBegunEarly = seeds.silent.length > 0;
       return transition(fx, "serving", "bootstrap");
     }
     // Old data may hold deleted keys. It counts only when no node has current data, in reach or not.
     if (own.holds === "old" && records.all.some(canRefill)) return;
-    aside.bringBack(fx);
+    quarantine.restore(fx);
     fx.rare.reached("a cluster that comes back");
     transition(fx, "rebuilding", "cluster restart", { holds: "all" });
   }
 
-  /** The search is over, and the cluster of this empty node has not been found. */
-  #takeWrites(fx: ReplicationEffects): void {
+  /** Lets an empty node take writes, but no reads, when the search for its cluster has ended without a result. */
+  #serveWritesOnly(fx: ReplicationEffects): void {
     if (this.#own?.phase !== "joining" || !this.#isAlone || !this.#knowsNoData || !this.#awaitsSeeds) return;
     // The cluster may know writes under this node's name.
-    this.#options.writer.forgot(fx);
+    this.#options.writer.startNewActorEpoch(fx);
     this.#options.transition(fx, "rebuilding", "cluster not found");
   }
 
@@ -177,7 +178,7 @@ export class Bootstrap {
    * This node counts but has lost its data, and so have all other counting nodes. If a node that does not count has
    * data, this node gives up its place and joins.
    */
-  #giveWay(fx: ReplicationEffects): void {
+  #yieldToDataHolder(fx: ReplicationEffects): void {
     const { records, transition } = this.#options;
     const own = this.#own;
     if (own?.phase !== "rebuilding" || hasData(own)) return;

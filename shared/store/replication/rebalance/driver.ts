@@ -7,36 +7,36 @@
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { ReplicationMessage } from "../messages.ts";
-import { isInReach } from "../reach.ts";
+import { isReachable } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
-import type { MovesOptions } from "./options.ts";
+import type { RebalanceOptions } from "./options.ts";
 import { agreementOf, ownersBefore } from "./required-owners.ts";
 import { nameOf } from "./placements.ts";
-import { internal, isAhead, type Move, type MoveProgress, notToldYet, phaseAfter } from "./progress.ts";
+import { internal, isAhead, type Move, type MoveProgress, initialProgress, phaseAfter } from "./progress.ts";
 import {
   canRefill,
   hasData,
   isCollecting,
   isCounted,
   isReturning,
-  isTakenOut,
+  isEvicted,
   type Phase,
   recordIn,
   type TopologyRecord,
 } from "./records.ts";
-import type { Spread } from "./topology-broadcast.ts";
+import type { TopologyBroadcast } from "./topology-broadcast.ts";
 
 type HandoverDone = Extract<ReplicationMessage, { kind: "HANDOVER_DONE" }>;
 
-export interface DriverOptions extends MovesOptions {
-  readonly spread: Spread;
+export interface MoveDriverOptions extends RebalanceOptions {
+  readonly broadcast: TopologyBroadcast;
   /** True when there are no other nodes to look for, or when the search for them is over. */
   readonly hasSearched: () => boolean;
   readonly raise: (fx: ReplicationEffects, phase: Phase, about: NodeId) => void;
 }
 
-export class Driver {
-  readonly #options: DriverOptions;
+export class MoveDriver {
+  readonly #options: MoveDriverOptions;
   /** By the node that moves. */
   readonly #moves = new Map<NodeId, Move>();
   /**
@@ -47,7 +47,7 @@ export class Driver {
   /** Time of the latest tick. */
   #now: TimeMs = 0;
 
-  constructor(options: DriverOptions) {
+  constructor(options: MoveDriverOptions) {
     this.#options = options;
   }
 
@@ -55,8 +55,8 @@ export class Driver {
   get deadline(): TimeMs {
     let earliest = Infinity;
     if (this.#moves.size === 0) return earliest;
-    for (const { patientUntil } of this.#moves.values()) {
-      if (patientUntil > this.#now) earliest = Math.min(earliest, patientUntil);
+    for (const { waitUntil } of this.#moves.values()) {
+      if (waitUntil > this.#now) earliest = Math.min(earliest, waitUntil);
     }
     return earliest;
   }
@@ -66,8 +66,8 @@ export class Driver {
   }
 
   /** The progress of the moves. */
-  get told(): readonly MoveProgress[] {
-    return [...this.#moves.values()].map(({ told }) => told);
+  get progress(): readonly MoveProgress[] {
+    return [...this.#moves.values()].map(({ progress }) => progress);
   }
 
   /** True while a move of `about` has not ended, or while not all reachable nodes know that it has. */
@@ -93,7 +93,7 @@ export class Driver {
     const wasWhole = sender === undefined || hasData(sender);
     if (move.agreed.get(from) === true || move.agreed.get(from) === wasWhole) return;
     move.agreed.set(from, wasWhole);
-    move.patientUntil = fx.now + this.#options.config.requestTimeout;
+    move.waitUntil = fx.now + this.#options.config.requestTimeout;
   }
 
   /** Takes all steps that are possible now. */
@@ -118,7 +118,7 @@ export class Driver {
     const isCollector = isCollecting(record);
     const hasAgreed = (owner: NodeId) => {
       if (owner === node) return !isCollector || isReturning(record) || handover.isDone(record);
-      if (!isCollector) return this.#options.spread.knows(owner, move.epoch);
+      if (!isCollector) return this.#options.broadcast.knows(owner, move.epoch);
       // An owner whose own rebuild has ended since its report has more to send.
       const wasWhole = move.agreed.get(owner);
       return wasWhole === false ? !hasData(this.#options.records.get(owner)!) : wasWhole === true;
@@ -129,41 +129,41 @@ export class Driver {
       config,
       this.#options.records,
       hasAgreed,
-      (each) => isInReach(view, node, each),
+      (each) => isReachable(view, node, each),
     );
-    if (!isEnough) move.patientUntil = Infinity;
-    else if (move.patientUntil === Infinity) move.patientUntil = fx.now + config.requestTimeout;
-    const isReady = missing.length === 0 || (isEnough && fx.now >= move.patientUntil);
+    if (!isEnough) move.waitUntil = Infinity;
+    else if (move.waitUntil === Infinity) move.waitUntil = fx.now + config.requestTimeout;
+    const isReady = missing.length === 0 || (isEnough && fx.now >= move.waitUntil);
     const ahead = isCollector ? this.#ahead(move) : [];
-    // Nodes that found a cluster wait for each other, and the last node of a cluster has no node to which it could
+    // Nodes that bootstrap a cluster wait for each other, and the last node of a cluster has no node to which it could
     // leave its keys.
     const isAmongNone = (phase === "joining" && before.nodes.length === 0) || after.nodes.length === 0;
     // When no counting node can refill it, a node that does not count yet may still come.
-    const isLooking =
+    const isSearching =
       phase === "rebuilding" &&
       !isReturning(record) &&
       !this.#options.hasSearched() &&
       !this.#options.records.all.some(canRefill);
-    if (isReady && ahead.length === 0 && !isAmongNone && !isLooking) {
+    if (isReady && ahead.length === 0 && !isAmongNone && !isSearching) {
       if (isCollector) {
         // The lists of a rebuild name only the other owners, but the node's own copies are lost too.
         const isLost = phase === "rebuilding" && !isReturning(record);
-        this.#sayWhatMayBeLost(fx, isLost ? lists.map((list) => [...list, about]) : lists);
+        this.#tracePossibleLoss(fx, isLost ? lists.map((list) => [...list, about]) : lists);
       }
       this.#options.raise(fx, phaseAfter(phase), about);
-    } else if (isReady) this.#tell(fx, move, "waiting", ahead);
-    else this.#tell(fx, move, isCollector ? "receiving" : "switching", missing);
+    } else if (isReady) this.#trace(fx, move, "waiting", ahead);
+    else this.#trace(fx, move, isCollector ? "receiving" : "switching", missing);
   }
 
   /**
    * A move does not wait for nodes that cannot answer. If a write quorum of them is gone, writes may be lost, and an
    * event says so once.
    */
-  #sayWhatMayBeLost(fx: ReplicationEffects, lists: readonly (readonly NodeId[])[]): void {
+  #tracePossibleLoss(fx: ReplicationEffects, lists: readonly (readonly NodeId[])[]): void {
     const { records, config } = this.#options;
     const isGone = (node: NodeId) => {
       const record = records.get(node);
-      return record !== undefined && (isTakenOut(record) || (isCounted(record) && !hasData(record)));
+      return record !== undefined && (isEvicted(record) || (isCounted(record) && !hasData(record)));
     };
     const gone = new Set(
       lists.flatMap((list) => {
@@ -172,7 +172,8 @@ export class Driver {
       }),
     );
     const nodes = [...gone].sort();
-    if (nodes.length === 0 || this.losses.some((told) => nodes.every((node) => told.includes(node)))) return;
+    if (nodes.length === 0 || this.losses.some((progress) => nodes.every((node) => progress.includes(node))))
+      return;
     this.losses.push(nodes);
     fx.local("may-be-lost", internal, { nodes });
   }
@@ -186,9 +187,9 @@ export class Driver {
       ring: nameOf(placements.ring.nodes),
       epoch: records.epoch,
       agreed: new Map(),
-      told: notToldYet(record),
+      progress: initialProgress(record),
       ranges: null,
-      patientUntil: Infinity,
+      waitUntil: Infinity,
       endedAt: null,
     };
     this.#moves.set(record.node, move);
@@ -200,28 +201,28 @@ export class Driver {
    * two that exit together would take along the keys that they have handed to each other.
    */
   #ahead({ record, epoch }: Move): NodeId[] {
-    const { records, view, node, placements, spread, audience } = this.#options;
+    const { records, view, node, placements, broadcast, audience } = this.#options;
     // The last node that counts cannot leave before another one has joined.
     const isLast = (other: TopologyRecord) => other.phase === "leaving" && placements.ring.nodes.length === 1;
     const isWaitedFor = (other: TopologyRecord) =>
-      isAhead(other, record) && !isLast(other) && isInReach(view, node, other.by);
+      isAhead(other, record) && !isLast(other) && isReachable(view, node, other.by);
     const moves = records.unfinished.filter(isWaitedFor).map((other) => other.node);
     if (moves.length > 0 || record.node !== node || record.phase !== "leaving") return moves;
-    return audience().filter((other) => !spread.knows(other, epoch) || spread.knowsMore(other));
+    return audience().filter((other) => !broadcast.knows(other, epoch) || broadcast.knowsMore(other));
   }
 
-  #tell(
+  #trace(
     fx: ReplicationEffects,
     move: Move,
-    phase: Move["told"]["phase"],
+    phase: MoveProgress["phase"],
     waitingFor: readonly NodeId[] = [],
   ): void {
     const { records, handover, node } = this.#options;
-    const { told } = move;
-    if (told.phase === phase && told.waitingFor?.join() === waitingFor.join()) return;
-    const keys = told.about === node ? { keys: handover.received } : {};
-    move.told = { ...told, phase, epoch: records.epoch, ...keys, waitingFor };
-    fx.local("move", internal, { ...move.told });
+    const { progress } = move;
+    if (progress.phase === phase && progress.waitingFor?.join() === waitingFor.join()) return;
+    const keys = progress.about === node ? { keys: handover.received } : {};
+    move.progress = { ...progress, phase, epoch: records.epoch, ...keys, waitingFor };
+    fx.local("move", internal, { ...move.progress });
   }
 
   /**
@@ -230,11 +231,11 @@ export class Driver {
    */
   #end(fx: ReplicationEffects, move: Move): void {
     const { records, node, audience } = this.#options;
-    const { about } = move.told;
+    const { about } = move.progress;
     const isOwn = records.get(about)!.by === node;
     const epoch = (move.endedAt ??= records.epoch);
-    if (isOwn && !audience().every((other) => this.#options.spread.knows(other, epoch))) return;
+    if (isOwn && !audience().every((other) => this.#options.broadcast.knows(other, epoch))) return;
     this.#moves.delete(about);
-    this.#tell(fx, move, isOwn ? "done" : "given up");
+    this.#trace(fx, move, isOwn ? "done" : "given up");
   }
 }

@@ -1,16 +1,16 @@
 /**
- * Tells the node that carries out a move that this node has sent all its keys for it. Repeats that until it is
- * acknowledged.
+ * Handover reports: this node has sent all its keys for a move. A report goes to the node that carries out the move,
+ * and is repeated until it is acknowledged.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import { isInReach } from "../reach.ts";
+import { isReachable } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
-import type { MovesOptions } from "./options.ts";
+import type { RebalanceOptions } from "./options.ts";
 import { nameOf } from "./placements.ts";
 import { internal } from "./progress.ts";
 import { isCollecting } from "./records.ts";
 
-interface Word {
+interface Report {
   /** Version of the record of the moving node. */
   readonly version: number;
   /** The nodes that counted when this node went through its keys. */
@@ -21,20 +21,20 @@ interface Word {
   retryAt: TimeMs;
 }
 
-export class Words {
-  readonly #options: MovesOptions;
+export class HandoverReports {
+  readonly #options: RebalanceOptions;
   /** By the moving node. */
-  readonly #words = new Map<NodeId, Word>();
+  readonly #reports = new Map<NodeId, Report>();
 
-  constructor(options: MovesOptions) {
+  constructor(options: RebalanceOptions) {
     this.#options = options;
   }
 
   /** When the next message must be repeated; Infinity when all are acknowledged. */
   get deadline(): TimeMs {
     let earliest = Infinity;
-    if (this.#words.size === 0) return earliest;
-    for (const { retryAt } of this.#words.values()) earliest = Math.min(earliest, retryAt);
+    if (this.#reports.size === 0) return earliest;
+    for (const { retryAt } of this.#reports.values()) earliest = Math.min(earliest, retryAt);
     return earliest;
   }
 
@@ -44,20 +44,21 @@ export class Words {
    */
   repeat(mover: NodeId): void {
     const { records } = this.#options;
-    for (const [about, word] of this.#words) if (records.get(about)?.by === mover) word.retryAt = 0;
+    for (const [about, report] of this.#reports) if (records.get(about)?.by === mover) report.retryAt = 0;
   }
 
-  heard(about: NodeId, version: number, ring: string, epoch: number): void {
-    const word = this.#words.get(about);
-    if (word?.version === version && word.ring === ring && epoch >= word.epoch) word.retryAt = Infinity;
+  acknowledged(about: NodeId, version: number, ring: string, epoch: number): void {
+    const report = this.#reports.get(about);
+    if (report?.version === version && report.ring === ring && epoch >= report.epoch)
+      report.retryAt = Infinity;
   }
 
   /** Sends all messages that are due. */
   tick(fx: ReplicationEffects): void {
     const { records, handover, placements, view, node, config, missed } = this.#options;
-    for (const about of this.#words.keys()) {
+    for (const about of this.#reports.keys()) {
       const record = records.get(about);
-      if (!record || !isCollecting(record) || record.by === node) this.#words.delete(about);
+      if (!record || !isCollecting(record) || record.by === node) this.#reports.delete(about);
     }
     const collecting = records.unfinished.filter((record) => isCollecting(record) && record.by !== node);
     if (collecting.length === 0) return;
@@ -65,15 +66,15 @@ export class Words {
     for (const record of collecting) {
       const { node: about, version, by } = record;
       if (!handover.isDone(record)) {
-        this.#words.delete(about);
+        this.#reports.delete(about);
         continue;
       }
-      let word = this.#words.get(about);
-      if (word?.version !== version || word.ring !== ring)
-        this.#words.set(about, (word = { version, ring, epoch: records.epoch, retryAt: 0 }));
-      if (word.retryAt > fx.now) continue;
-      const canHear = isInReach(view, node, by);
-      word.retryAt = canHear ? fx.now + config.requestTimeout : Infinity;
+      let report = this.#reports.get(about);
+      if (report?.version !== version || report.ring !== ring)
+        this.#reports.set(about, (report = { version, ring, epoch: records.epoch, retryAt: 0 }));
+      if (report.retryAt > fx.now) continue;
+      const canHear = isReachable(view, node, by);
+      report.retryAt = canHear ? fx.now + config.requestTimeout : Infinity;
       if (!canHear) continue;
       const message = {
         kind: "HANDOVER_DONE",
@@ -82,7 +83,7 @@ export class Words {
         ring,
         epoch: records.epoch,
         records: records.all,
-        ...missed.told,
+        ...missed.wireFields,
       } as const;
       fx.send(by, message, internal);
     }

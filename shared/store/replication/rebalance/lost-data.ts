@@ -4,16 +4,17 @@
  * The signs of a loss are damage that the start has found, and others that know more of this node than its disk does: a
  * newer record, another disk, or a later incarnation. The node then keeps its place, because otherwise others would
  * take it over without data. But it answers no reads until the other owners have refilled it (`rebuilding`), because it
- * does not know which of its keys are missing. It also writes under a new name (../actor).
+ * does not know which of its keys are missing. It also starts a new actor epoch (../actor).
  *
- * A node that was absent while deletions were forgotten joins as if it held nothing: see ./quarantine and ./missed-purges.
+ * A node that was absent while tombstones were purged joins as if it held nothing: see ./quarantine and
+ * ./missed-purges.
  */
 import type { ReplicationEffects } from "../types.ts";
-import type { MovesOptions } from "./options.ts";
+import type { RebalanceOptions } from "./options.ts";
 import { isCounted, isDisks, recordIn, type TopologyRecord } from "./records.ts";
 import type { Transition } from "./transitions.ts";
 
-interface LostDataOptions extends MovesOptions {
+interface LostDataOptions extends RebalanceOptions {
   readonly transition: Transition;
   readonly isLeaving: () => boolean;
 }
@@ -34,7 +35,7 @@ export class LostData {
   begin(fx: ReplicationEffects): void {
     const { hasLost, hasForgotten, writer, transition } = this.#options;
     const own = this.#own;
-    if (hasForgotten) writer.forgot(fx);
+    if (hasForgotten) writer.startNewActorEpoch(fx);
     if (!hasLost) {
       this.#isUnconfirmed = own?.phase === "serving";
       return;
@@ -44,17 +45,17 @@ export class LostData {
   }
 
   /** Others know a later incarnation of this node than its disk does. */
-  heardOfLaterLife(fx: ReplicationEffects): void {
+  onLaterIncarnation(fx: ReplicationEffects): void {
     const { writer, transition } = this.#options;
-    writer.forgot(fx);
+    writer.startNewActorEpoch(fx);
     if (this.#own !== undefined && isCounted(this.#own)) transition(fx, "rebuilding", "lost data");
   }
 
-  /** Others knew a newer record of this node. Either they took it out, or it has forgotten that record. */
-  heardOfNewerRecord(fx: ReplicationEffects): void {
+  /** Others knew a newer record of this node. Either they evicted it, or it has forgotten that record. */
+  onNewerRecord(fx: ReplicationEffects): void {
     const { writer, isLeaving, transition } = this.#options;
     const own = this.#own!;
-    if (own.by === own.node) writer.forgot(fx);
+    if (own.by === own.node) writer.startNewActorEpoch(fx);
     if (isLeaving()) return;
     fx.rare.reached("a record of this node's own that it did not know");
     if (isCounted(own)) transition(fx, "rebuilding", "lost data");
@@ -62,18 +63,21 @@ export class LostData {
   }
 
   /** If another node names a disk of this node that it does not know, the node lacks the data of that disk. */
-  heardOfDisks(fx: ReplicationEffects, told: unknown): void {
+  onDisks(fx: ReplicationEffects, received: unknown): void {
     const { writer, isLeaving, transition } = this.#options;
     const own = this.#own!;
-    if (!isDisks(told) || told.every((disk) => own.disks?.includes(disk))) return;
+    if (!isDisks(received) || received.every((disk) => own.disks?.includes(disk))) return;
     fx.rare.reached("a disk of this node's that it did not know");
-    writer.forgot(fx);
+    writer.startNewActorEpoch(fx);
     if (isLeaving()) return;
-    transition(fx, isCounted(own) ? "rebuilding" : "joining", "lost data", { disks: told, holds: own.holds });
+    transition(fx, isCounted(own) ? "rebuilding" : "joining", "lost data", {
+      disks: received,
+      holds: own.holds,
+    });
   }
 
   /**
-   * Another node knows the same record of this node as its disk. The node then raises the version of its record. So
+   * A peer has confirmed that this node's stored record is current. The node then raises the version of its record. So
    * each life leaves a version that earlier copies of the disk do not have, and a node with a restored disk hears of a
    * higher one.
    */
@@ -84,15 +88,15 @@ export class LostData {
   }
 
   /**
-   * The node had left, and joins with the data that it holds. If deletions were forgotten meanwhile, that data would
-   * bring deleted keys back, so it is set aside.
+   * The node had left, and joins with the data that it holds. If tombstones were purged meanwhile, that data would
+   * bring deleted keys back, so it is quarantined.
    */
   rejoin(fx: ReplicationEffects): void {
-    const { missed, aside, writer, transition } = this.#options;
+    const { missed, quarantine, writer, transition } = this.#options;
     if (missed.isOutdated) {
-      aside.take(fx);
-      writer.forgot(fx);
-      missed.makeUp(fx);
+      quarantine.take(fx);
+      writer.startNewActorEpoch(fx);
+      missed.markHandled(fx);
     }
     transition(fx, "joining", "rejoin");
   }
@@ -103,12 +107,12 @@ export class LostData {
 }
 
 /** The disks of the sender of `records` that this node knows, if the sender itself does not know them all. */
-export function forgottenDisks(
+export function disksUnknownToSender(
   known: TopologyRecord | undefined,
   records: unknown,
 ): { disks?: readonly string[] } {
-  const told = known && recordIn(records, known.node)?.disks;
+  const received = known && recordIn(records, known.node)?.disks;
   const disks = known?.disks;
-  const isForgotten = disks?.some((disk) => told?.includes(disk) !== true) === true;
+  const isForgotten = disks?.some((disk) => received?.includes(disk) !== true) === true;
   return isForgotten ? { disks } : {};
 }

@@ -1,11 +1,11 @@
 /**
- * Remembers which deletions were forgotten without an absent node.
+ * Missed purges: remembers which absent nodes were not asked when tombstones were purged.
  *
- * Tombstones and clock entries are forgotten when all members agree (see housekeeping). A node outside of the cluster
- * is not asked. If its old rows were merged, they would bring back keys that all others have deleted and forgotten. The
+ * Tombstones and clock entries are purged when all members agree (see replication/purge). A node outside of the cluster
+ * is not asked. If its old rows were merged, they would bring back keys that all others have deleted and purged. The
  * length of its absence does not tell whether that happened, and its own clock may be wrong. So the remaining nodes
- * remember it: each time they forget something, they note the record's version for every node that has left. A node
- * that comes back gets these notes, and sets its data aside if there is one for it. If nothing was forgotten without
+ * remember it: each time they purge something, they note the record's version for every node that has left. A node
+ * that comes back gets these notes, and quarantines its data if there is one for it. If nothing was purged without
  * it, it keeps its data, however long it was absent. A node that does not know that it has left may send keys before it
  * gets its note, so the others take none from it until it joins again.
  *
@@ -18,7 +18,7 @@ import type { Quorum, ReplicationEffects } from "../types.ts";
 import type { Records } from "./records.ts";
 
 export interface MissedState {
-  /** For each node, the version of its record when something was last forgotten without it. */
+  /** For each node, the version of its record when something was last purged without it. */
   readonly notes: Readonly<Record<string, number>>;
   /** The version of this node's own note that it has already handled. */
   readonly madeUpFor: number;
@@ -33,30 +33,30 @@ const kindsWithKeys: ReadonlySet<string> = new Set<ReplicationMessage["kind"]>([
   "CATCH_UP",
 ]);
 
-export class Missed {
+export class MissedPurges {
   readonly #node: NodeId;
   readonly #records: Records;
   readonly #notes: Map<string, number>;
-  #madeUpFor: number;
+  #handledVersion: number;
 
   constructor(node: NodeId, records: Records, restored: MissedState | undefined) {
     this.#node = node;
     this.#records = records;
     this.#notes = new Map(Object.entries(restored?.notes ?? {}));
-    this.#madeUpFor = restored?.madeUpFor ?? 0;
+    this.#handledVersion = restored?.madeUpFor ?? 0;
   }
 
   /** The notes to send together with records; empty when there are none. */
-  get told(): { readonly missed?: Readonly<Record<string, number>> } {
+  get wireFields(): { readonly missed?: Readonly<Record<string, number>> } {
     return this.#notes.size === 0 ? {} : { missed: Object.fromEntries(this.#notes) };
   }
 
-  /** True when something was forgotten without this node since it got its data. */
+  /** True when something was purged without this node since it got its data. */
   get isOutdated(): boolean {
-    return (this.#notes.get(this.#node) ?? 0) > this.#madeUpFor;
+    return (this.#notes.get(this.#node) ?? 0) > this.#handledVersion;
   }
 
-  /** True when the message has keys of a node that has not set its old data aside yet. */
+  /** True when the message has keys of a node that has not quarantined its old data yet. */
   bringsOldKeys(from: NodeId, kind: string): boolean {
     const note = this.#notes.get(from);
     if (note === undefined || !kindsWithKeys.has(kind)) return false;
@@ -64,17 +64,17 @@ export class Missed {
   }
 
   /**
-   * Whether a note would reach the nodes that were ended in peace. When they come back, they may go on without fewer
-   * than min(R, W) others (see ./required-owners). So few nodes must not forget anything.
+   * False if decommissioned nodes could restart without ever meeting this node, so that they would miss its note.
+   * They may continue without fewer than min(R, W) others (see ./required-owners), so that few must not purge.
    */
-  wouldBeHeard({ r, w }: Quorum): boolean {
+  wouldReachDecommissioned({ r, w }: Quorum): boolean {
     const { all } = this.#records;
     const gone = all.filter(({ phase }) => phase === "left");
     return all.length - gone.length >= Math.min(r, w) || gone.every(({ node, by }) => by !== node);
   }
 
-  /** Must be called in the step in which something is forgotten. */
-  forgetting(fx: ReplicationEffects): void {
+  /** Must be called in the step in which something is purged. */
+  recordPurge(fx: ReplicationEffects): void {
     const gone = this.#records.all.filter(({ phase }) => phase === "left");
     this.#note(
       fx,
@@ -83,18 +83,18 @@ export class Missed {
   }
 
   /** Learns the notes of another node. */
-  learn(fx: ReplicationEffects, told: unknown): void {
-    if (typeof told !== "object" || told === null) return;
-    const notes = Object.entries(told).filter(
+  learn(fx: ReplicationEffects, received: unknown): void {
+    if (typeof received !== "object" || received === null) return;
+    const notes = Object.entries(received).filter(
       ([node, version]) => isNodeId(node) && Number.isSafeInteger(version),
     );
     this.#note(fx, notes as [string, number][]);
   }
 
-  /** The note for this node is handled: from now on it has data from other nodes, or its data has been set aside. */
-  makeUp(fx: ReplicationEffects): void {
+  /** The note for this node is handled: from now on it has data from other nodes, or its data has been quarantined. */
+  markHandled(fx: ReplicationEffects): void {
     if (!this.isOutdated) return;
-    this.#madeUpFor = this.#notes.get(this.#node)!;
+    this.#handledVersion = this.#notes.get(this.#node)!;
     this.#keep(fx);
   }
 
@@ -108,7 +108,7 @@ export class Missed {
   #keep(fx: ReplicationEffects): void {
     fx.record({
       kind: "missed",
-      state: { notes: Object.fromEntries(this.#notes), madeUpFor: this.#madeUpFor },
+      state: { notes: Object.fromEntries(this.#notes), madeUpFor: this.#handledVersion },
     });
   }
 }

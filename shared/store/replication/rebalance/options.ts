@@ -1,16 +1,16 @@
-/** The options of moves: the node, its view of the ring, and the data that it holds. */
+/** The options of the rebalancer and its parts: the node, its view of the ring, and the data that it holds. */
 import type { NodeId } from "../../../ids.ts";
 import type { Handover } from "../handover.ts";
 import type { KeyStore } from "../key-store.ts";
 import type { ClusterView, ReplicationConfig } from "../types.ts";
-import type { Writer } from "../actor.ts";
-import type { Missed } from "./missed-purges.ts";
+import type { Actor } from "../actor.ts";
+import type { MissedPurges } from "./missed-purges.ts";
 import type { Placements } from "./placements.ts";
 import type { Records } from "./records.ts";
 import type { Seeds } from "./seeds.ts";
-import type { SetAside } from "./quarantine.ts";
+import type { Quarantine } from "./quarantine.ts";
 
-export interface MovesOptions {
+export interface RebalanceOptions {
   readonly node: NodeId;
   readonly address: string;
   readonly config: ReplicationConfig;
@@ -19,9 +19,9 @@ export interface MovesOptions {
   readonly placements: Placements;
   readonly store: KeyStore;
   readonly handover: Handover;
-  readonly aside: SetAside;
-  readonly missed: Missed;
-  readonly writer: Writer;
+  readonly quarantine: Quarantine;
+  readonly missed: MissedPurges;
+  readonly writer: Actor;
   /** A name for this node's disk, used if the disk is new. */
   readonly disk: string;
   /** True when there are no other nodes to look for, so that the node serves at once. */

@@ -22,7 +22,7 @@
  * joining. So it serves only when, in each O, fewer than R owners have not heard that it enters. An owner that has heard
  * of it refuses reads from nodes that have not. ./driver counts both.
  *
- * A node that returns while it is being taken out keeps its place. But the node that carries out its leave may already
+ * A node that returns while it is being evicted keeps its place. But the node that carries out its leave may already
  * have all reports, and go on before it hears of the return. So writes need both O and P until the node is rebuilt.
  *
  * Not covered: requests with R + W ≤ N; two moves that begin so closely together that neither node has heard of the
@@ -35,7 +35,7 @@
 import type { Key, NodeId } from "../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import type { Placement } from "../types.ts";
-import { isCounted, isMoving, isTakenOut, mayLeave, type Records, type TopologyRecord } from "./records.ts";
+import { isCounted, isMoving, isEvicted, mayLeave, type Records, type TopologyRecord } from "./records.ts";
 
 const nobody: readonly NodeId[] = Object.freeze([]);
 /** Number of keys whose placements are cached, for each number of replicas. */
@@ -63,7 +63,7 @@ export class Placements {
    * Cached placements while no node moves. The key is the preference list, because a ring has one list object for all
    * keys with the same owners.
    */
-  #calm = new Map<readonly NodeId[], Placement>();
+  #stable = new Map<readonly NodeId[], Placement>();
 
   constructor(records: Records, virtualNodes: number) {
     this.#records = records;
@@ -90,7 +90,7 @@ export class Placements {
     if (!known) this.#known.set(replicas, (known = new Map()));
     let placement = known.get(key);
     if (placement) return placement;
-    placement = this.#workOut(key, n);
+    placement = this.#compute(key, n);
     if (known.size >= keptMax) known.clear();
     known.set(key, placement);
     return placement;
@@ -105,14 +105,14 @@ export class Placements {
     return isAhead ? { before: ring, after: other } : { before: other, after: ring };
   }
 
-  #workOut(key: Key, n: number): Placement {
+  #compute(key: Key, n: number): Placement {
     const owners = this.#ring.owners(key, n);
     if (this.#others.length > 0) {
       const lists = this.#others.map((ring) => ring.owners(key, n));
       return this.#placement(owners, lists);
     }
-    let placement = this.#calm.get(owners);
-    if (!placement) this.#calm.set(owners, (placement = this.#placement(owners, [])));
+    let placement = this.#stable.get(owners);
+    if (!placement) this.#stable.set(owners, (placement = this.#placement(owners, [])));
     return placement;
   }
 
@@ -135,15 +135,15 @@ export class Placements {
     if (revision === this.#revision) return;
     this.#revision = revision;
     this.#known = new Map();
-    this.#calm = new Map();
+    this.#stable = new Map();
     const nodes = all.filter(isCounted).map(({ node }) => node);
     this.#ring = Ring.of(nodes, this.#virtualNodes);
     const present = all.filter(({ phase }) => phase !== "left").map(({ node }) => node);
     this.#everybody = Ring.of(present, this.#virtualNodes);
     const moving = all.filter((record) => isMoving(record) || mayLeave(record));
     this.#others = moving.map((record) => toggled(this.#ring, record));
-    // A node whose leave another one carries out is gone, or was not refilled before it left.
-    const lost = all.filter((record) => record.phase === "rebuilding" || isTakenOut(record));
+    // An evicted node is gone, or was not refilled before it left.
+    const lost = all.filter((record) => record.phase === "rebuilding" || isEvicted(record));
     this.#rebuilding = new Set(lost.map(({ node }) => node));
   }
 }

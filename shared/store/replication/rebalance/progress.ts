@@ -28,11 +28,11 @@ export interface Move {
   readonly epoch: number;
   /** Owners that have sent all their keys. False for one that was itself being rebuilt, and had only some. */
   readonly agreed: Map<NodeId, boolean>;
-  told: MoveProgress;
+  progress: MoveProgress;
   /** The lists of owners that must agree, calculated for these rings. */
   ranges: (Rings & { readonly lists: OwnerLists }) | null;
-  /** Until this time, the move also waits for owners beyond those that are enough. */
-  patientUntil: TimeMs;
+  /** Until this time, the move also waits for the owners that are not required. */
+  waitUntil: TimeMs;
   /** Nodes that have acknowledged this epoch know that the move has ended. Null before the end. */
   endedAt: number | null;
 }
@@ -49,7 +49,7 @@ export interface TopologyView {
   readonly losses: readonly (readonly NodeId[])[];
 }
 
-export function notToldYet({ node, phase }: TopologyRecord): MoveProgress {
+export function initialProgress({ node, phase }: TopologyRecord): MoveProgress {
   const isJoin = phase === "joining" || phase === "entering";
   const kind = phase === "rebuilding" ? "rebuild" : isJoin ? "join" : "leave";
   return { about: node, kind, phase: "", epoch: 0, waitingFor: [] };

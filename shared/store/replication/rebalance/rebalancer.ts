@@ -1,5 +1,6 @@
 /**
- * How a node gets its place in the ring, and gives it up, while reads and writes continue.
+ * Rebalancing: how a node joins the ring, is decommissioned (leaves) or is evicted, while reads and writes continue.
+ * One such change of one node is a move.
  *
  * A joining node first announces itself (`joining`). From then on it gets all writes for its future keys, and each
  * present owner sends it the keys that it holds and reports when that is done. When enough owners have reported, reads
@@ -9,7 +10,7 @@
  * "enough" means is explained in ./required-owners, why every read meets every acknowledged write in ./placements, and how nodes
  * tell each other in ./topology-broadcast.
  *
- * - If a node was taken out by an operator, or disappeared without leaving, another node carries out its move.
+ * - If a node was evicted by an operator, or disappeared without leaving, another node carries out its move.
  * - A node that lost data keeps its place and is refilled (./lost-data). The first nodes have nobody to let them in
  *   (./bootstrap). All changes of a phase are listed in ./transitions.
  * - Moves wait for each other. Before a move changes the counting ring, it waits for each reachable move that is ahead
@@ -24,34 +25,34 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import type { ReplicationMessage, TopologyMessage } from "../messages.ts";
-import { isInReach } from "../reach.ts";
+import { isReachable } from "../reach.ts";
 import type { ReplicationEffects, ReplicationPart } from "../types.ts";
 import { Bootstrap } from "./bootstrap.ts";
-import { Driver, type DriverOptions } from "./driver.ts";
-import { forgottenDisks, LostData } from "./lost-data.ts";
-import type { MovesOptions } from "./options.ts";
+import { MoveDriver, type MoveDriverOptions } from "./driver.ts";
+import { disksUnknownToSender, LostData } from "./lost-data.ts";
+import type { RebalanceOptions } from "./options.ts";
 import { internal, type TopologyView } from "./progress.ts";
 import {
   hasData,
   isCounted,
   isReturning,
-  isTakenOut,
+  isEvicted,
   isUnfinished,
   mayLeave,
   type Phase,
   recordIn,
   type TopologyRecord,
 } from "./records.ts";
-import { aboutTopology, Spread } from "./topology-broadcast.ts";
+import { aboutTopology, TopologyBroadcast } from "./topology-broadcast.ts";
 import { assertTransition, type Transition } from "./transitions.ts";
-import { Words } from "./handover-reports.ts";
+import { HandoverReports } from "./handover-reports.ts";
 
-export class Moves implements ReplicationPart {
+export class Rebalancer implements ReplicationPart {
   readonly kinds = ["TOPOLOGY", "TOPOLOGY_ACK", "HANDOVER_DONE", "HANDOVER_DONE_ACK"] as const;
-  readonly #options: MovesOptions;
-  readonly #spread: Spread;
-  readonly #driver: Driver;
-  readonly #words: Words;
+  readonly #options: RebalanceOptions;
+  readonly #broadcast: TopologyBroadcast;
+  readonly #driver: MoveDriver;
+  readonly #reports: HandoverReports;
   readonly #bootstrap: Bootstrap;
   readonly #lostData: LostData;
   /** Nodes that are gone and whose move no node carries out, with the time at which another node takes over. */
@@ -60,32 +61,37 @@ export class Moves implements ReplicationPart {
   /** True when this life has exchanged records with another node. */
   #hasExchanged = false;
 
-  constructor(options: MovesOptions) {
+  constructor(options: RebalanceOptions) {
     this.#options = options;
     const { records, config, audience } = options;
-    const spread = new Spread({
+    const broadcast = new TopologyBroadcast({
       records,
       missed: options.missed,
       retryAfter: config.requestTimeout,
       audience,
     });
-    this.#spread = spread;
+    this.#broadcast = broadcast;
     const transition = this.#transition;
-    this.#bootstrap = new Bootstrap({ ...options, spread, transition });
+    this.#bootstrap = new Bootstrap({ ...options, broadcast, transition });
     this.#lostData = new LostData({ ...options, transition, isLeaving: () => this.#isLeaving });
-    const raise: DriverOptions["raise"] = (fx, phase, node) =>
+    const raise: MoveDriverOptions["raise"] = (fx, phase, node) =>
       transition(fx, phase, "owners agreed", { node });
-    this.#driver = new Driver({ ...options, spread, raise, hasSearched: () => this.#bootstrap.hasSearched });
-    this.#words = new Words(options);
+    this.#driver = new MoveDriver({
+      ...options,
+      broadcast,
+      raise,
+      hasSearched: () => this.#bootstrap.hasSearched,
+    });
+    this.#reports = new HandoverReports(options);
   }
 
   get deadline(): TimeMs | null {
     let earliest = Math.min(
       this.#bootstrap.deadline,
-      this.#spread.deadline,
+      this.#broadcast.deadline,
       this.#driver.deadline,
-      this.#words.deadline,
-      this.#options.aside.deadline,
+      this.#reports.deadline,
+      this.#options.quarantine.deadline,
     );
     if (this.#orphans.size > 0) earliest = Math.min(earliest, ...this.#orphans.values());
     return earliest === Infinity ? null : earliest;
@@ -99,7 +105,7 @@ export class Moves implements ReplicationPart {
     return {
       epoch: records.epoch,
       nodes: records.all,
-      moves: this.#driver.told,
+      moves: this.#driver.progress,
       losses: this.#driver.losses,
     };
   }
@@ -107,8 +113,8 @@ export class Moves implements ReplicationPart {
   /** One sentence for each thing that this node's place in the ring waits for. */
   get waitsFor(): readonly string[] {
     const { node, view } = this.#options;
-    const move = this.#driver.told.find(({ about, kind }) => about === node && kind !== "leave");
-    const absent = move?.waitingFor.filter((other) => !isInReach(view, node, other)) ?? [];
+    const move = this.#driver.progress.find(({ about, kind }) => about === node && kind !== "leave");
+    const absent = move?.waitingFor.filter((other) => !isReachable(view, node, other)) ?? [];
     if (absent.length === 0) return this.#bootstrap.waitsFor;
     return [
       ...this.#bootstrap.waitsFor,
@@ -124,7 +130,8 @@ export class Moves implements ReplicationPart {
   /** True when no known node is moving, and all reachable nodes know this node's records. */
   get isSettled(): boolean {
     const { records, audience } = this.#options;
-    if (!this.#driver.isIdle || !this.#spread.hasToldAll || records.all.some(isUnfinished)) return false;
+    if (!this.#driver.isIdle || !this.#broadcast.isAcknowledgedByAll || records.all.some(isUnfinished))
+      return false;
     return audience().every((node) => records.get(node) !== undefined);
   }
 
@@ -154,15 +161,15 @@ export class Moves implements ReplicationPart {
     this.#lostData.begin(fx);
     if (own === undefined) this.#bootstrap.enter(fx);
     else if (!this.#options.hasLost) this.#resume(fx, own);
-    if (own !== undefined && isRefilled(own)) this.#options.aside.drop(fx);
+    if (own !== undefined && isRefilled(own)) this.#options.quarantine.drop(fx);
     this.tick(fx);
   }
 
-  /** A node that is started again does not go on with its leave. */
+  /** A restart cancels a decommission. */
   #resume(fx: ReplicationEffects, { node, phase, by }: TopologyRecord): void {
     if (phase === "exiting" || phase === "left") this.#lostData.rejoin(fx);
     else if (phase === "leaving" && by === node) this.#transition(fx, "serving", "restart");
-    else if (phase === "leaving") this.#transition(fx, "rebuilding", "back while taken out");
+    else if (phase === "leaving") this.#transition(fx, "rebuilding", "back while evicted");
   }
 
   /** The seed address is the node's own, so there are no other nodes to look for. */
@@ -173,18 +180,18 @@ export class Moves implements ReplicationPart {
 
   /** `node` has become reachable. */
   met(node: NodeId): void {
-    this.#spread.met(node);
-    this.#words.repeat(node);
+    this.#broadcast.met(node);
+    this.#reports.repeat(node);
   }
 
   /** `from` knows more than this node. It gets this node's records, and answers with newer ones. */
   behind(from: NodeId): void {
-    this.#spread.ask(from);
+    this.#broadcast.ask(from);
   }
 
-  /** This node has had a life that its disk does not know. It keeps its keys, and gets those of that life. */
+  /** This node was started on an old copy of its disk. It keeps its keys, and gets the newer ones from the others. */
   forgot(fx: ReplicationEffects): void {
-    this.#lostData.heardOfLaterLife(fx);
+    this.#lostData.onLaterIncarnation(fx);
   }
 
   leave(fx: ReplicationEffects): void {
@@ -192,7 +199,7 @@ export class Moves implements ReplicationPart {
     this.#isLeaving = true;
     if (own === undefined || this.#successors().length === 0) return;
     // A node that is cut off would raise its record with each stop and start, until it is above the one that says that
-    // it was taken out. It would then count again with its old data.
+    // it was evicted. It would then count again with its old data.
     if (isCounted(own) && !this.#hasExchanged) return;
     if (!isCounted(own)) this.#transition(fx, "left", "leave");
     else if (!hasData(own)) this.#transition(fx, "leaving", "leave", { by: this.#successors()[0] });
@@ -217,41 +224,41 @@ export class Moves implements ReplicationPart {
     switch (message.kind) {
       case "TOPOLOGY":
         this.#learn(fx, message.records, message.missed);
-        if (records.winsTie(message.records)) this.#spread.ask(from);
-        else this.#spread.heard(from, epoch);
-        this.#words.repeat(from);
-        this.#exchanged(fx);
+        if (records.winsTie(message.records)) this.#broadcast.ask(from);
+        else this.#broadcast.heard(from, epoch);
+        this.#reports.repeat(from);
+        this.#recordsExchanged(fx);
         fx.send(
           from,
           {
             kind: "TOPOLOGY_ACK",
             of: epoch,
             epoch: records.epoch,
-            ...this.#options.missed.told,
+            ...this.#options.missed.wireFields,
             ...(records.unfinished.length > 0 && { handedOver: this.#options.handover.sent }),
-            ...forgottenDisks(records.get(from), message.records),
+            ...disksUnknownToSender(records.get(from), message.records),
           },
           aboutTopology,
         );
         break;
       case "TOPOLOGY_ACK":
         this.#learn(fx, [], message.missed);
-        this.#lostData.heardOfDisks(fx, message.disks);
-        this.#spread.acknowledged(from, message.of, epoch);
+        this.#lostData.onDisks(fx, message.disks);
+        this.#broadcast.acknowledged(from, message.of, epoch);
         if (epoch <= records.epoch) this.#lostData.confirmLife(fx);
-        this.#exchanged(fx);
+        this.#recordsExchanged(fx);
         break;
       case "HANDOVER_DONE": {
         this.#learn(fx, message.records, message.missed);
         const { about, version, ring } = message;
         this.#driver.agree(fx, from, message);
         fx.send(from, { kind: "HANDOVER_DONE_ACK", about, version, ring, epoch: records.epoch }, internal);
-        this.#spread.spoke(from, epoch);
+        this.#broadcast.noteEpoch(from, epoch);
         break;
       }
       case "HANDOVER_DONE_ACK":
-        this.#words.heard(message.about, message.version, message.ring, epoch);
-        this.#spread.spoke(from, epoch);
+        this.#reports.acknowledged(message.about, message.version, message.ring, epoch);
+        this.#broadcast.noteEpoch(from, epoch);
         break;
       default:
         return;
@@ -268,9 +275,9 @@ export class Moves implements ReplicationPart {
       if (!this.#isLeaving) this.#bootstrap.advance(fx);
       this.#driver.tick(fx);
     }
-    this.#spread.tick(fx);
-    this.#words.tick(fx);
-    this.#options.aside.tick(fx);
+    this.#broadcast.tick(fx);
+    this.#reports.tick(fx);
+    this.#options.quarantine.tick(fx);
   }
 
   get #own(): TopologyRecord | undefined {
@@ -304,7 +311,7 @@ export class Moves implements ReplicationPart {
     const known = records.get(node);
     assertTransition(node, known?.phase ?? "new", phase, reason);
     const isOwn = node === self;
-    const holds = "holds" in fields || !isOwn ? fields.holds : this.#holding(phase);
+    const holds = "holds" in fields || !isOwn ? fields.holds : this.#announcedData(phase);
     const disks = fields.disks ?? (isOwn && known?.disks === undefined ? [disk] : undefined);
     records.learn({
       node,
@@ -318,28 +325,28 @@ export class Moves implements ReplicationPart {
     });
     this.#changed(fx);
     if (isOwn && isRefilled(this.#own!)) this.#refilled(fx);
-    this.#spread.tellAll();
+    this.#broadcast.sendToAll();
   };
 
   /**
-   * The data that this node announces to bring along. A rebuilt node has none; see ./bootstrap for nodes that return.
+   * The value of `holds` in this node's join record. A rebuilt node has none; see ./bootstrap for nodes that return.
    */
-  #holding(phase: Phase): TopologyRecord["holds"] {
-    const { store, aside } = this.#options;
+  #announcedData(phase: Phase): TopologyRecord["holds"] {
+    const { store, quarantine } = this.#options;
     if (phase !== "joining") return undefined;
-    if (aside.isHolding) return "old";
+    if (quarantine.hasData) return "old";
     return store.all.size > 0 ? "all" : undefined;
   }
 
   /**
-   * The node counts now and has got its keys from the others. Data that was set aside is dropped only if another node
+   * The node counts now and has got its keys from the others. Data that was quarantined is dropped only if another node
    * had data to send.
    */
   #refilled(fx: ReplicationEffects): void {
-    const { node, records, aside, missed } = this.#options;
-    if (records.all.some((other) => other.node !== node && hasData(other))) aside.drop(fx);
-    else aside.bringBack(fx);
-    missed.makeUp(fx);
+    const { node, records, quarantine, missed } = this.#options;
+    if (records.all.some((other) => other.node !== node && hasData(other))) quarantine.drop(fx);
+    else quarantine.restore(fx);
+    missed.markHandled(fx);
   }
 
   #changed(fx: ReplicationEffects): void {
@@ -351,33 +358,33 @@ export class Moves implements ReplicationPart {
    * Learns the records of another node. Others cannot know a newer record of this node, unless this node has forgotten
    * it.
    */
-  #learn(fx: ReplicationEffects, heard: readonly TopologyRecord[], notes: unknown): void {
+  #learn(fx: ReplicationEffects, received: readonly TopologyRecord[], notes: unknown): void {
     const { records, missed } = this.#options;
     missed.learn(fx, notes);
     const before = this.#own!;
-    const told = recordIn(heard, before.node)?.disks;
+    const ownDisks = recordIn(received, before.node)?.disks;
     const { isWithoutCluster } = this;
     const wasKnown = new Set(records.all.map(({ node }) => node));
-    const news = (Array.isArray(heard) ? heard : []).filter((record) => records.learn(record));
+    const news = (Array.isArray(received) ? received : []).filter((record) => records.learn(record));
     if (news.length > 0) this.#changed(fx);
-    if (this.#own !== before) return this.#lostData.heardOfNewerRecord(fx);
+    if (this.#own !== before) return this.#lostData.onNewerRecord(fx);
     const isComing = before.phase === "joining" || isReturning(before);
     if (missed.isOutdated && isComing && !this.#isLeaving) return this.#lostData.rejoin(fx);
-    this.#lostData.heardOfDisks(fx, told);
+    this.#lostData.onDisks(fx, ownDisks);
     if (news.length === 0) return;
     const counted = news.filter((record) => isCounted(record) && !wasKnown.has(record.node));
-    if (this.#own !== before) this.#lostData.heardOfNewerRecord(fx);
+    if (this.#own !== before) this.#lostData.onNewerRecord(fx);
     else this.#bootstrap.met(fx, counted, isWithoutCluster);
   }
 
   /** A leave that has waited for the first exchange of records begins now. */
-  #exchanged(fx: ReplicationEffects): void {
+  #recordsExchanged(fx: ReplicationEffects): void {
     if (this.#hasExchanged) return;
     this.#hasExchanged = true;
     if (this.#isLeaving && isCounted(this.#own!)) this.leave(fx);
   }
 
-  /** The first serving node takes out nodes that left or are gone for good without a record that says so. */
+  /** The first serving node evicts nodes that left or are gone for good without a record that says so. */
   #adoptOrphans(fx: ReplicationEffects): void {
     const { records, view, node, config } = this.#options;
     for (const record of records.all) {
@@ -386,9 +393,8 @@ export class Moves implements ReplicationPart {
       // A joining or exiting node that died blocks writes, because they also need a quorum that includes it. No read
       // depends on it, and if it comes back, it joins again.
       const isLost = !isCounted(record) && status === "dead";
-      const isGone =
-        phase !== "left" && about !== node && (status === "left" || isLost || isTakenOut(record));
-      const isCaredFor = by !== about && isInReach(view, node, by);
+      const isGone = phase !== "left" && about !== node && (status === "left" || isLost || isEvicted(record));
+      const isCaredFor = by !== about && isReachable(view, node, by);
       if (!isGone || isCaredFor) {
         this.#orphans.delete(about);
         continue;
@@ -403,7 +409,7 @@ export class Moves implements ReplicationPart {
   #adopt(fx: ReplicationEffects, record: TopologyRecord): void {
     if (record.phase === "left") return;
     const phase = record.phase === "exiting" ? "exiting" : isCounted(record) ? "leaving" : "left";
-    this.#transition(fx, phase, "taken out", { node: record.node });
+    this.#transition(fx, phase, "evicted", { node: record.node });
   }
 }
 

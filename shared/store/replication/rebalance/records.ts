@@ -7,7 +7,7 @@
  * order in which it hears records, and the sum of all versions, the epoch, only grows. If two nodes have different
  * records, comparing epochs shows at least one of them that it is behind.
  *
- * Two nodes may raise the same record to the same version, for example when both take out a third node. Then the later
+ * Two nodes may raise the same record to the same version, for example when both evict a third node. Then the later
  * phase counts, and after that the name, so that all nodes choose the same record. Their epochs are equal all the same.
  */
 import { isNodeId, type NodeId } from "../../../ids.ts";
@@ -34,7 +34,7 @@ export interface TopologyRecord {
   readonly by: NodeId;
   /**
    * For a node that joins or is rebuilt, the data that it brings: `all` that it held when it went down, or `old` data
-   * that is set aside. Absent when it brings none. Nodes of an older version leave this out.
+   * that is quarantined. Absent when it brings none. Nodes of an older version leave this out.
    */
   readonly holds?: "all" | "old";
   /**
@@ -44,7 +44,7 @@ export interface TopologyRecord {
    */
   readonly disks?: readonly string[];
   /**
-   * For a node that is rebuilt: it came back while it was being taken out. The node that carries out that move may not
+   * For a node that is rebuilt: it came back while it was being evicted. The node that carries out that move may not
    * have heard of the return, and may still end it. Nodes of an older version leave this out.
    */
   readonly wasLeaving?: true;
@@ -75,22 +75,22 @@ export const isReturning = ({ phase, holds }: TopologyRecord) => phase === "rebu
 export const hasData = (record: TopologyRecord) =>
   isCounted(record) && (record.phase !== "rebuilding" || isReturning(record));
 /** True when an operator has said that the node will not come back, so that nobody waits for it. */
-export const isTakenOut = ({ node, by, phase }: TopologyRecord) =>
+export const isEvicted = ({ node, by, phase }: TopologyRecord) =>
   by !== node && (phase === "leaving" || phase === "exiting");
 /** True when others can expect to get current data from the node. */
-export const canRefill = (record: TopologyRecord) => hasData(record) && !isTakenOut(record);
+export const canRefill = (record: TopologyRecord) => hasData(record) && !isEvicted(record);
 /** True when a leave of the node may still end, so that its successors must get every write. */
 export const mayLeave = ({ phase, wasLeaving }: TopologyRecord) => phase === "leaving" || wasLeaving === true;
 export const isUnfinished = (record: TopologyRecord) => isMoving(record) || record.phase === "rebuilding";
 
-const listOf = (heard: unknown): readonly TopologyRecord[] => (Array.isArray(heard) ? heard : []);
+const listOf = (received: unknown): readonly TopologyRecord[] => (Array.isArray(received) ? received : []);
 
 /** The record of `node` among those that another process has sent. */
-export const recordIn = (heard: unknown, node: NodeId): TopologyRecord | undefined =>
-  listOf(heard).find((record) => record?.node === node);
+export const recordIn = (received: unknown, node: NodeId): TopologyRecord | undefined =>
+  listOf(received).find((record) => record?.node === node);
 
 /** Checks a record, because it comes from another process. Invalid records are dropped. */
-function isSane({ node, address, phase, version, by, holds, disks }: TopologyRecord): boolean {
+function isValid({ node, address, phase, version, by, holds, disks }: TopologyRecord): boolean {
   return (
     (disks === undefined || isDisks(disks)) &&
     (holds === undefined || holds === "all" || holds === "old") &&
@@ -113,8 +113,8 @@ export const isDisks = (names: unknown): names is readonly string[] =>
   names.every((name) => typeof name === "string" && name.length > 0 && name.length <= diskNameMax);
 
 /** The disks that either record knows, so that no disk is forgotten when one record replaces another. */
-const joinDisks = (known: readonly string[] = [], heard: readonly string[] = []) =>
-  [...new Set([...known, ...heard])].slice(-disksMax);
+const joinDisks = (known: readonly string[] = [], received: readonly string[] = []) =>
+  [...new Set([...known, ...received])].slice(-disksMax);
 
 /** True when `one` is newer than `other`. */
 function replaces(one: TopologyRecord, other: TopologyRecord): boolean {
@@ -163,8 +163,8 @@ export class Records {
    * True when one of the records that another process has sent has the same version as this node's, but does not count.
    * Epochs do not show that the sender is behind then.
    */
-  winsTie(heard: unknown): boolean {
-    return listOf(heard).some((other) => {
+  winsTie(received: unknown): boolean {
+    return listOf(received).some((other) => {
       const known = this.#records.get(other?.node);
       return known !== undefined && known.version === other.version && replaces(known, other);
     });
@@ -172,7 +172,7 @@ export class Records {
 
   /** Returns false when the record is not new. */
   learn(record: TopologyRecord): boolean {
-    if (!isSane(record)) return false;
+    if (!isValid(record)) return false;
     const known = this.#records.get(record.node);
     if (known && !replaces(record, known)) return false;
     const { node, address, phase, version, by, holds } = record;

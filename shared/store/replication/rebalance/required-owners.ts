@@ -7,7 +7,7 @@
  *
  * If R + W ≤ N, reads were never promised to meet all writes, so the move does not wait for unreachable owners.
  *
- * A move does not wait for nodes that an operator has taken out. All remaining owners are enough then. Data that only
+ * A move does not wait for nodes that an operator has evicted. All remaining owners are enough then. Data that only
  * the lost nodes had is lost in any case.
  *
  * A rebuild does not wait for the end of other rebuilds. But a node that is being rebuilt acknowledges writes. So when
@@ -20,7 +20,7 @@
 import type { NodeId } from "../../../ids.ts";
 import type { Quorum } from "../types.ts";
 import { nameOf, type Rings } from "./placements.ts";
-import { hasData, isReturning, isTakenOut, type Records, type TopologyRecord } from "./records.ts";
+import { hasData, isReturning, isEvicted, type Records, type TopologyRecord } from "./records.ts";
 
 export interface Agreement {
   /** True when no acknowledged write can be missed. */
@@ -57,7 +57,7 @@ export function ownersBefore(
 }
 
 /** How many owners of a list must agree. */
-function enoughOf(list: readonly NodeId[], record: TopologyRecord, { n, r, w }: Quorum): number {
+function requiredCount(list: readonly NodeId[], record: TopologyRecord, { n, r, w }: Quorum): number {
   if (r + w <= n) return 0;
   const isLeftOut = record.phase === "rebuilding" && !isReturning(record) && list.length < n;
   const owners = isLeftOut ? list.length + 1 : list.length;
@@ -70,27 +70,27 @@ export function agreementOf(
   quorum: Quorum,
   records: Records,
   hasAgreed: (node: NodeId) => boolean,
-  isInReach: (node: NodeId) => boolean,
+  isReachable: (node: NodeId) => boolean,
 ): Agreement {
   const missing = new Set<NodeId>();
   let isEnough = true;
   const mayAnswer = (node: NodeId) => {
     const other = records.get(node);
-    return other === undefined || !isTakenOut(other);
+    return other === undefined || !isEvicted(other);
   };
   const isWhole = (node: NodeId) => {
     const other = records.get(node);
     return other === undefined || record.phase !== "rebuilding" || hasData(other);
   };
   for (const all of lists) {
-    const enough = enoughOf(all, record, quorum);
+    const enough = requiredCount(all, record, quorum);
     const remaining = all.filter(mayAnswer);
     const whole = remaining.filter(isWhole);
     const list = whole.length >= enough ? whole : remaining;
     const silent = list.filter((node) => !hasAgreed(node));
     const isListEnough = list.length - silent.length >= (whole.length >= enough ? enough : list.length);
     isEnough &&= isListEnough;
-    for (const node of silent) if (!isListEnough || isInReach(node)) missing.add(node);
+    for (const node of silent) if (!isListEnough || isReachable(node)) missing.add(node);
   }
   return { isEnough, missing: [...missing].sort() };
 }

@@ -2,7 +2,7 @@
  * The seeds that this node has not heard of yet.
  *
  * A silent seed may belong to a cluster with data, of which a node on an empty disk knows nothing else. A seed is heard
- * of when there is a record of its node. From then on that node is waited for by its name, or taken out. A seed may be
+ * of when there is a record of its node. From then on that node is waited for by its name, or evicted. A seed may be
  * another spelling of the address in the record, such as `localhost`, so the host reports who answers at an address.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";

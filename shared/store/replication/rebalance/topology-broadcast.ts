@@ -1,5 +1,5 @@
 /**
- * Sends records to all reachable members until each has acknowledged them.
+ * Topology broadcast: sends records to all reachable members until each has acknowledged them.
  *
  * Rumours would also reach all members, but nobody would know when, and a move continues only when the necessary nodes
  * have confirmed that they know. So a node that raises a record sends it to each member itself, again and again, until
@@ -10,7 +10,7 @@
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { About, ReplicationEffects } from "../types.ts";
-import type { Missed } from "./missed-purges.ts";
+import type { MissedPurges } from "./missed-purges.ts";
 import type { Records } from "./records.ts";
 
 /** The trace lists these messages as membership, because they say who is there and do not follow from a request. */
@@ -28,30 +28,30 @@ interface Peer {
   retryAt: TimeMs;
 }
 
-export interface SpreadOptions {
+export interface TopologyBroadcastOptions {
   readonly records: Records;
-  readonly missed: Missed;
+  readonly missed: MissedPurges;
   readonly retryAfter: TimeMs;
   /** Members that are reachable, without this node, by name. */
   readonly audience: () => readonly NodeId[];
 }
 
-export class Spread {
-  readonly #options: SpreadOptions;
+export class TopologyBroadcast {
+  readonly #options: TopologyBroadcastOptions;
   readonly #peers = new Map<NodeId, Peer>();
   /** Members that have not acknowledged all records yet. Normally this is empty, so a tick has nothing to do. */
-  readonly #untold = new Set<NodeId>();
+  readonly #unacknowledged = new Set<NodeId>();
   #reminderAt: TimeMs | null = null;
   #turn = 0;
 
-  constructor(options: SpreadOptions) {
+  constructor(options: TopologyBroadcastOptions) {
     this.#options = options;
   }
 
   /** When records are sent again next; Infinity when all members have them. */
   get deadline(): TimeMs {
     let earliest = this.#reminderAt ?? Infinity;
-    if (this.#untold.size === 0) return earliest;
+    if (this.#unacknowledged.size === 0) return earliest;
     for (const node of this.#options.audience()) {
       const peer = this.#peers.get(node);
       if (peer && peer.acked < peer.wanted) earliest = Math.min(earliest, peer.retryAt);
@@ -59,7 +59,7 @@ export class Spread {
     return earliest;
   }
 
-  get hasToldAll(): boolean {
+  get isAcknowledgedByAll(): boolean {
     return this.#options.audience().every((node) => {
       const peer = this.#peers.get(node);
       return peer === undefined || peer.acked >= peer.wanted;
@@ -67,11 +67,11 @@ export class Spread {
   }
 
   /** All reachable members must learn the present records. Members that come later get them too. */
-  tellAll(): void {
-    for (const node of this.#options.audience()) this.tell(node);
+  sendToAll(): void {
+    for (const node of this.#options.audience()) this.sendTo(node);
   }
 
-  tell(node: NodeId): void {
+  sendTo(node: NodeId): void {
     const peer = this.#peer(node);
     peer.wanted = Math.max(peer.wanted, this.#options.records.epoch);
     peer.retryAt = 0;
@@ -81,7 +81,7 @@ export class Spread {
   /** The member is new or has come back, so its earlier acknowledgements do not count. */
   met(node: NodeId): void {
     this.#peers.delete(node);
-    this.tell(node);
+    this.sendTo(node);
   }
 
   /** Sends the records to a member, so that it answers with those that it knows in addition. */
@@ -89,7 +89,7 @@ export class Spread {
     const peer = this.#peer(node);
     if (peer.acked < peer.wanted) return;
     peer.acked = -1;
-    this.tell(node);
+    this.sendTo(node);
   }
 
   /** True when `node` has acknowledged all records up to `epoch`. */
@@ -113,7 +113,7 @@ export class Spread {
     const peer = this.#peer(from);
     peer.acked = Math.max(peer.acked, Math.min(of, this.#options.records.epoch));
     this.#account(from, peer);
-    this.spoke(from, epoch);
+    this.noteEpoch(from, epoch);
   }
 
   /** This node has learned all records of `from`, whose epoch is `epoch`. */
@@ -123,33 +123,33 @@ export class Spread {
       peer.acked = epoch;
       this.#account(from, peer);
     }
-    this.spoke(from, epoch);
+    this.noteEpoch(from, epoch);
   }
 
   /**
    * The epoch of `from` is `epoch`. If that is lower than this node's, the member gets the records, even those that it
    * once had, because it may have an old disk.
    */
-  spoke(from: NodeId, epoch: number): void {
+  noteEpoch(from: NodeId, epoch: number): void {
     const peer = this.#peer(from);
     const mine = this.#options.records.epoch;
     peer.epoch = epoch;
     if (epoch >= mine || (peer.acked < peer.wanted && peer.wanted === mine)) return;
     peer.acked = -1;
-    this.tell(from);
+    this.sendTo(from);
   }
 
   tick(fx: ReplicationEffects): void {
     const { records, retryAfter, audience, missed } = this.#options;
     this.#remind(fx.now);
-    if (this.#untold.size === 0) return;
+    if (this.#unacknowledged.size === 0) return;
     for (const node of audience()) {
       const peer = this.#peers.get(node);
       if (!peer || peer.acked >= peer.wanted || peer.retryAt > fx.now) continue;
       peer.retryAt = fx.now + retryAfter;
       fx.send(
         node,
-        { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.told },
+        { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.wireFields },
         aboutTopology,
       );
     }
@@ -165,12 +165,12 @@ export class Spread {
     if (now < this.#reminderAt) return;
     this.#reminderAt = now + reminderInterval;
     const others = audience().filter((node) => !this.agrees(node));
-    if (others.length > 0) this.tell(others[this.#turn++ % others.length]!);
+    if (others.length > 0) this.sendTo(others[this.#turn++ % others.length]!);
   }
 
   #account(node: NodeId, { acked, wanted }: Peer): void {
-    if (acked < wanted) this.#untold.add(node);
-    else this.#untold.delete(node);
+    if (acked < wanted) this.#unacknowledged.add(node);
+    else this.#unacknowledged.delete(node);
   }
 
   #peer(node: NodeId): Peer {

@@ -37,11 +37,11 @@ export const transitions = {
     exiting: "left",
   },
   restart: { serving: "serving", leaving: "serving" },
-  "back while taken out": { leaving: "rebuilding" },
+  "back while evicted": { leaving: "rebuilding" },
   rejoin: { ...toJoining, rebuilding: "joining" },
   "lost data": { ...toRebuilding, ...toJoining },
   leave: { ...toLeaving, joining: "left", exiting: "left", left: "left" },
-  "taken out": { ...toLeaving, leaving: "leaving", exiting: "exiting", joining: "left" },
+  evicted: { ...toLeaving, leaving: "leaving", exiting: "exiting", joining: "left" },
 } as const satisfies Record<string, Edges>;
 
 export type Reason = keyof typeof transitions;

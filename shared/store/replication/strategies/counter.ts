@@ -9,8 +9,8 @@
  * A delete clears what its client had seen: for each node's total, it stores the amount that is gone. Two concurrent
  * deletes clear the same amount only once, and additions that the deletes had not seen remain.
  *
- * If two coordinators carried out the same request without knowing of each other, it is in both their totals. The marks
- * of the request contain the amount, and it is subtracted again for all copies but one.
+ * If two coordinators carried out the same request without knowing of each other, it is in both their totals. The
+ * idempotency records of the request contain the amount, and it is subtracted again for all copies but one.
  *
  * What a client with an old context had seen is calculated from earlier totals and deletes, so the newest ones are
  * kept. Older contexts are refused.
@@ -18,11 +18,11 @@
  * Source: Shapiro, Preguiça, Baquero, Zawirski 2011, "A comprehensive study of Convergent and Commutative Replicated
  * Data Types", §3.1 (PN-Counter: a vector of totals, joined node by node).
  */
-import type { Mark, Version } from "../../../clock/dotted.ts";
+import type { IdempotencyRecord, Version } from "../../../clock/dotted.ts";
 import { merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { TimeMs } from "../../../ids.ts";
 import type { Refusal } from "./behaviour.ts";
-import { type Again, merged } from "./merged.ts";
+import { type DuplicateWrites, merged } from "./merged.ts";
 
 /** The total of a node after its write with this dot counter. */
 type Total = readonly [counter: number, total: number];
@@ -66,15 +66,16 @@ export const counter = merged<Facts>({
     const facts = joined(all);
     const seen = withDeparted(context, known.context, facts);
     const shown = totalsSeen(facts, seen);
-    if (shown === null) return forgotten;
+    if (shown === null) return contextTooOld;
     if (version.value === null) return { ...version, facts: afterDeletion(facts, version, shown) };
     const target = integerOf(version.value);
     if (target === null) return badValue("A counter takes a whole number of at most 15 digits, like 42.");
     const { deletions, cleared } = facts;
     const seenDeletions = deletions.filter(([node, counter]) => counter <= (seen[node] ?? 0));
-    const difference = target - sumOf(shown, clearedBy(seenDeletions, cleared), facts.totals, known.again);
+    const difference =
+      target - sumOf(shown, clearedBy(seenDeletions, cleared), facts.totals, known.duplicates);
     const after = { ...facts, totals: withOwn(facts.totals, version, difference) };
-    const sum = valueOf(after, known.again);
+    const sum = valueOf(after, known.duplicates);
     if (
       !Number.isSafeInteger(sum) ||
       !newestTotals(after).every(([, [, total]]) => Number.isSafeInteger(total))
@@ -84,7 +85,7 @@ export const counter = merged<Facts>({
     return { ...version, value: String(sum), facts: after };
   },
 
-  read: (all, _, again) => String(valueOf(joined(all), again)),
+  read: (all, _, duplicates) => String(valueOf(joined(all), duplicates)),
 });
 
 /** The amount by which this version has changed the counter. */
@@ -96,7 +97,7 @@ export function addedBy({ dot, facts }: Version): number | undefined {
 
 const badValue = (message: string): Refusal => ({ code: "bad_value", message });
 
-const forgotten: Refusal = {
+const contextTooOld: Refusal = {
   code: "bad_context",
   message:
     "The context is older than what this counter remembers: read it again and write with the context you get.",
@@ -172,8 +173,13 @@ function later(a: Cleared, b: Cleared): Cleared {
 }
 
 /** The sum of all totals, without the amounts that were cleared or counted several times. */
-function sumOf(totals: Cleared, cleared: Cleared, all: readonly Totals[], again: Again): number {
-  let sum = -countedAgain(totals, cleared, all, again);
+function sumOf(
+  totals: Cleared,
+  cleared: Cleared,
+  all: readonly Totals[],
+  duplicates: DuplicateWrites,
+): number {
+  let sum = -overcount(totals, cleared, all, duplicates);
   for (const [node, [, total]] of Object.entries(totals)) {
     const born = all.find((each) => each[0] === node)?.[3] ?? 0;
     const gone = cleared[node];
@@ -186,10 +192,15 @@ function sumOf(totals: Cleared, cleared: Cleared, all: readonly Totals[], again:
  * The amount that repeated requests have added too much. Of each request, one write counts, or none if a delete has
  * seen any of them.
  */
-function countedAgain(totals: Cleared, cleared: Cleared, all: readonly Totals[], again: Again): number {
+function overcount(
+  totals: Cleared,
+  cleared: Cleared,
+  all: readonly Totals[],
+  duplicates: DuplicateWrites,
+): number {
   let sum = 0;
-  for (const marks of again) {
-    const isCleared = ({ dot: { node, counter } }: Mark) => counter <= (cleared[node]?.[0] ?? 0);
+  for (const marks of duplicates) {
+    const isCleared = ({ dot: { node, counter } }: IdempotencyRecord) => counter <= (cleared[node]?.[0] ?? 0);
     const there = marks.filter(({ dot: { node, counter } }) => {
       const born = all.find((each) => each[0] === node)?.[3] ?? 0;
       return counter >= born && counter <= (totals[node]?.[0] ?? 0);
@@ -202,9 +213,9 @@ function countedAgain(totals: Cleared, cleared: Cleared, all: readonly Totals[],
   return sum;
 }
 
-function valueOf(facts: Facts, again: Again): number {
+function valueOf(facts: Facts, duplicates: DuplicateWrites): number {
   const cleared = clearedBy(facts.deletions, facts.cleared);
-  return sumOf(Object.fromEntries(newestTotals(facts)), cleared, facts.totals, again);
+  return sumOf(Object.fromEntries(newestTotals(facts)), cleared, facts.totals, duplicates);
 }
 
 /** The totals that a client with context `seen` had read. Null when they are older than the remembered ones. */

@@ -3,7 +3,7 @@ import type { Version } from "../../../clock/dotted.ts";
 import { emptyClock } from "../../../clock/vector-clock.ts";
 import type { Behaviour, Refusal } from "./behaviour.ts";
 import { merged } from "./merged.ts";
-import { againIn, countedOnce, withCopies } from "./duplicates.ts";
+import { duplicatesSeen, countedOnce, withCopies } from "./duplicates.ts";
 import { type Facts, factsOf, type Item, itemsMax, itemsSeen, joined, withDeparted } from "./observed.ts";
 
 /** The changes that a client made to the items that it had read. */
@@ -29,7 +29,7 @@ export interface ItemKind<Payload> {
   readonly nameOf: (payload: Payload) => string;
 }
 
-const forgotten: Refusal = {
+const contextTooOld: Refusal = {
   code: "bad_context",
   message:
     "The context is older than what this key remembers of its past: read the key again and write with the context you get.",
@@ -52,23 +52,23 @@ export function ofItems<Payload>(kind: ItemKind<Payload>): Behaviour {
     write(all, version, context, known) {
       const seen = withDeparted(context, known.context, all);
       const there = itemsSeen(all, seen);
-      if (there === null) return forgotten;
-      const seenAgain = againIn(known.again, seen);
-      const shown = countedOnce(there, seenAgain, kind.nameOf);
+      if (there === null) return contextTooOld;
+      const seenDuplicates = duplicatesSeen(known.duplicates, seen);
+      const shown = countedOnce(there, seenDuplicates, kind.nameOf);
       const none: Change<Payload> = { kept: [], added: [] };
       const change = version.value === null ? none : kind.change(shown, version.value, version);
       if (typeof change === "string") return { code: "bad_value", message: change };
-      const kept = withCopies(change.kept, there, seenAgain, kind.nameOf);
+      const kept = withCopies(change.kept, there, seenDuplicates, kind.nameOf);
       const facts = factsOf(all, version, seen, there, kept, change.added);
       if (facts.items.length > itemsMax) {
         return { code: "bad_value", message: tooMany(kind, facts.items.length) };
       }
       if (version.value === null) return { ...version, facts };
-      return { ...version, value: kind.show(countedOnce(facts.items, known.again, kind.nameOf)), facts };
+      return { ...version, value: kind.show(countedOnce(facts.items, known.duplicates, kind.nameOf)), facts };
     },
 
-    read(all, isDeleted, again) {
-      const items = countedOnce(joined(all), again, kind.nameOf);
+    read(all, isDeleted, duplicates) {
+      const items = countedOnce(joined(all), duplicates, kind.nameOf);
       return items.length === 0 && isDeleted ? null : kind.show(items);
     },
   });

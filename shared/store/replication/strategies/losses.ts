@@ -30,14 +30,14 @@ export class Losses {
   found(before: KeyState, state: KeyState): readonly Version[] {
     const winner = state.versions[0];
     if (winner === undefined) return none;
-    const held = before.versions.filter((version) => isLost(version, winner));
+    const stored = before.versions.filter((version) => isLost(version, winner));
     const passing = this.#known(state).filter(
       (version) =>
         !isAmong(version.dot, before.versions) &&
         !isSeen(version.dot, before.context) &&
         isLost(version, winner),
     );
-    return [...held, ...passing];
+    return [...stored, ...passing];
   }
 
   #known(state: KeyState): readonly Version[] {

@@ -12,8 +12,8 @@
  */
 import {
   type KeyState,
-  madeAgain,
-  standingVersions,
+  findDuplicates,
+  deduplicatedVersions,
   sync,
   type Version,
   write,
@@ -29,16 +29,16 @@ export interface Kind<Known> {
   /** Returns the version as it is stored, with its value and facts. */
   write(known: readonly Known[], version: Version, seen: VectorClock, state: Replicated): Version | Refusal;
   /** Returns null when nothing is left. At least one version was not deleted. `isDeleted`: another one was. */
-  read(known: readonly Known[], isDeleted: boolean, again: Again): string | null;
+  read(known: readonly Known[], isDeleted: boolean, duplicates: DuplicateWrites): string | null;
 }
 
-/** See {@link madeAgain}. Such a request counts once, or not at all when one of its writes was deleted. */
-export type Again = ReturnType<typeof madeAgain>;
+/** See {@link findDuplicates}. Such a request counts once, or not at all when one of its writes was deleted. */
+export type DuplicateWrites = ReturnType<typeof findDuplicates>;
 
 /** The state that the coordinator knows of the key besides its versions. */
 interface Replicated {
   readonly context: VectorClock;
-  readonly again: Again;
+  readonly duplicates: DuplicateWrites;
 }
 
 const notYet: Refusal = {
@@ -52,8 +52,8 @@ export function merged<Known>(kind: Kind<Known>): Behaviour {
     write(known, version, context) {
       if (!descends(known.context, context)) return notYet;
       const parts = known.versions.map((version) => kind.known(version)).filter(isKnown);
-      const again = madeAgain(known.marks);
-      const written = kind.write(parts, version, context, { context: known.context, again });
+      const duplicates = findDuplicates(known.marks);
+      const written = kind.write(parts, version, context, { context: known.context, duplicates });
       return "code" in written ? written : write(known, written, context);
     },
 
@@ -72,11 +72,11 @@ export function merged<Known>(kind: Kind<Known>): Behaviour {
           parts.push(known);
         }
       }
-      const standing = standingVersions(state);
-      const asTheyAre = others.filter((version) => standing.includes(version)).map(({ value }) => value!);
+      const distinct = deduplicatedVersions(state);
+      const asTheyAre = others.filter((version) => distinct.includes(version)).map(({ value }) => value!);
       if (readable.every(({ value }) => value === null)) return asTheyAre;
       const isDeleted = readable.some(({ value }) => value === null);
-      const value = kind.read(parts, isDeleted, madeAgain(state.marks));
+      const value = kind.read(parts, isDeleted, findDuplicates(state.marks));
       return value === null ? asTheyAre : [value, ...asTheyAre];
     }),
   };

@@ -6,7 +6,7 @@
  * items were removed, new items were added, and all others were not touched, whatever others did to them meanwhile. So
  * a version contains not only its value, but also its items with their tags, and the context that its writer had seen.
  * Two versions are merged item by item. An item that both have stays. If only one version has it, it depends on the
- * writer of the other: if he had not seen its tag, the item is new and stays, and if he had seen it, he removed it. An
+ * writer of the other: if it had not seen the tag, the item is new and stays, and if it had, it removed the item. An
  * item that is added again has a new tag, so adding wins over a concurrent removal.
  *
  * A context may be old: the version it came from may have been overwritten, perhaps by this node. To know what that

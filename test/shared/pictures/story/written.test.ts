@@ -1,7 +1,7 @@
 /** The pictures, sentences and axis of imported sessions. */
 import { expect, it } from "vitest";
 import type { Span } from "../../../../shared/formats/import/spans/span.ts";
-import { toldApart } from "../../../../shared/text/abbreviate.ts";
+import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import { firstTrace } from "../../../../shared/trace/highlights.ts";
 import { queryOf, termsOf } from "../../../../shared/trace/query.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
@@ -89,7 +89,7 @@ it.each([
   [["kv-replica-east-1.internal.org", "kv-replica-east-2.internal.org", "kv-replica-west-1.internal.org"]],
   [["service-east-cluster-1", "service-east-cluster-2", "service-west-cluster-1", "service-west-cluster-2"]],
 ])("shortens %j so that they still differ", (names) => {
-  const short = names.map((name) => toldApart(name, names, 12));
+  const short = names.map((name) => abbreviate(name, names, 12));
   expect(new Set(short).size).toBe(names.length);
   expect(short.filter((name) => Array.from(name).length > 12)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { incarnationMax, isSaneClaim, supersedes } from "../../../../shared/store/membership/claims.ts";
+import { incarnationMax, isValidClaim, supersedes } from "../../../../shared/store/membership/claims.ts";
 import { Membership } from "../../../../shared/store/membership/membership.ts";
 import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
 import type { Claim, MembershipEffects } from "../../../../shared/store/membership/types.ts";
@@ -97,16 +97,16 @@ describe("claims", () => {
 
   it("drops what is not sane", () => {
     const sane = claimOf("b", "alive", 1);
-    expect(isSaneClaim(sane)).toBe(true);
-    expect(isSaneClaim({ ...sane, incarnation: incarnationMax })).toBe(true);
+    expect(isValidClaim(sane)).toBe(true);
+    expect(isValidClaim({ ...sane, incarnation: incarnationMax })).toBe(true);
     for (const incarnation of [-1, 0.5, Number.NaN, Infinity, incarnationMax + 1, 2 ** 60]) {
-      expect(isSaneClaim({ ...sane, incarnation }), String(incarnation)).toBe(false);
+      expect(isValidClaim({ ...sane, incarnation }), String(incarnation)).toBe(false);
     }
-    expect(isSaneClaim({ ...sane, node: asNodeId("") })).toBe(false);
-    expect(isSaneClaim({ ...sane, from: asNodeId("not a name") })).toBe(false);
-    expect(isSaneClaim({ ...sane, address: "" })).toBe(false);
-    expect(isSaneClaim({ ...sane, address: "x".repeat(1000) })).toBe(false);
-    expect(isSaneClaim({ ...sane, status: "undead" as MemberStatus })).toBe(false);
+    expect(isValidClaim({ ...sane, node: asNodeId("") })).toBe(false);
+    expect(isValidClaim({ ...sane, from: asNodeId("not a name") })).toBe(false);
+    expect(isValidClaim({ ...sane, address: "" })).toBe(false);
+    expect(isValidClaim({ ...sane, address: "x".repeat(1000) })).toBe(false);
+    expect(isValidClaim({ ...sane, status: "undead" as MemberStatus })).toBe(false);
   });
 
   it("stays within bounds whatever is claimed of the node itself", () => {

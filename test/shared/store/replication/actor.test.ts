@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
-import { Writer } from "../../../../shared/store/replication/actor.ts";
+import { Actor } from "../../../../shared/store/replication/actor.ts";
 import { writeVersion } from "../../../../shared/store/replication/writing.ts";
 import { Effects, request } from "./effects.ts";
 
@@ -20,7 +20,7 @@ const earlier: KeyState = {
 function emptyNode() {
   const fx = new Effects(node);
   const store = new KeyStore([], { wall: 0 });
-  const writer = new Writer({ node, store, restored: null, unique: 7, counter: 0 });
+  const writer = new Actor({ node, store, restored: null, unique: 7, counter: 0 });
   return {
     write(value: string) {
       const written = writeVersion(fx, store, writer.name, request("put", { key, value, context: {} }));
@@ -31,7 +31,7 @@ function emptyNode() {
       const merged = store.merge(key, store.get(key), state);
       store.replace(fx, key, merged, { op: "put" }, { op: "hint", origin: node, replicas: [] });
     },
-    forgot: () => writer.forgot(fx),
+    forgot: () => writer.startNewActorEpoch(fx),
     /** The values and their writers, after a merge with the other replicas. */
     read: () => store.merge(key, store.get(key), earlier).versions.map(({ dot, value }) => [dot.node, value]),
   };

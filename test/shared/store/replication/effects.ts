@@ -11,7 +11,7 @@ import {
 } from "../../../../shared/ids.ts";
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import { Coordinator } from "../../../../shared/store/replication/coordinator.ts";
-import { HintKeeper } from "../../../../shared/store/replication/hinted-handoff.ts";
+import { HintedHandoff } from "../../../../shared/store/replication/hinted-handoff.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
 import { Memory } from "../../../../shared/store/replication/memory.ts";
 import { OperationLog } from "../../../../shared/store/replication/operation-log.ts";
@@ -128,7 +128,7 @@ export function coordinatorOfA(
   const store = new KeyStore(keys);
   const operations = new OperationLog(a, []);
   const config = { ...replicationDefaults, ...settings, ...quorum, requestTimeout: 1_000 };
-  const hints = new HintKeeper({ node: a, config, view, store, restored: [] });
+  const hints = new HintedHandoff({ node: a, config, view, store, restored: [] });
   const coordinator = new Coordinator({
     node: a,
     config,

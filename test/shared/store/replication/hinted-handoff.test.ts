@@ -1,7 +1,7 @@
 /** What becomes of a hint, at the node that keeps it and at its owner. */
 import { describe, expect, it } from "vitest";
 import { absentKey, sync, write } from "../../../../shared/clock/dotted.ts";
-import { HintKeeper } from "../../../../shared/store/replication/hinted-handoff.ts";
+import { HintedHandoff } from "../../../../shared/store/replication/hinted-handoff.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
 import { replicationDefaults } from "../../../../shared/store/replication/settings.ts";
 import type { ClusterView } from "../../../../shared/store/replication/types.ts";
@@ -117,7 +117,7 @@ describe("a hint", () => {
     };
     const fx = new Effects(a);
     const config = { ...replicationDefaults, n: 2, r: 1, w: 1, requestTimeout: 1_000 };
-    const keeper = new HintKeeper({ node: a, config, view, store: new KeyStore([]), restored: [] });
+    const keeper = new HintedHandoff({ node: a, config, view, store: new KeyStore([]), restored: [] });
     for (const target of [b, c]) keeper.keep(fx, target, keyNumber(0), stateOf(1), internal);
     keeper.tick(fx);
     expect(keeper.progress().map(({ target }) => target)).toEqual([d]);

@@ -2,9 +2,9 @@
 import { type KeyState, write } from "../../../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import type { Key, NodeId } from "../../../../shared/ids.ts";
-import { Housekeeping } from "../../../../shared/store/replication/purge.ts";
+import { TombstonePurge } from "../../../../shared/store/replication/purge.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
-import { Missed } from "../../../../shared/store/replication/rebalance/missed-purges.ts";
+import { MissedPurges } from "../../../../shared/store/replication/rebalance/missed-purges.ts";
 import { Records } from "../../../../shared/store/replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../../../../shared/store/replication/messages.ts";
 import { replicationDefaults } from "../../../../shared/store/replication/settings.ts";
@@ -19,7 +19,7 @@ const internal = { op: "internal" } as const;
 interface Home {
   readonly fx: Effects;
   store: KeyStore;
-  part: Housekeeping;
+  part: TombstonePurge;
   readonly hints: Set<Key>;
 }
 
@@ -172,13 +172,13 @@ export class Household {
     const hasHint = (key: Key) => hints.has(key);
     const fx = new Effects(node);
     fx.now = this.now;
-    const part = new Housekeeping({
+    const part = new TombstonePurge({
       node,
       config,
       view,
       store,
       hasHint,
-      missed: new Missed(node, new Records([]), undefined),
+      missed: new MissedPurges(node, new Records([]), undefined),
       now: this.now,
     });
     return { fx, store, part, hints };

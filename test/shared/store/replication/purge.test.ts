@@ -1,6 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type KeyState, liveVersions, type Mark, marksAge } from "../../../../shared/clock/dotted.ts";
+import {
+  type KeyState,
+  liveVersions,
+  type IdempotencyRecord,
+  idempotencyWindow,
+} from "../../../../shared/clock/dotted.ts";
 import { asKey, type Key, type NodeId } from "../../../../shared/ids.ts";
 import type { ReplicationMessage } from "../../../../shared/store/replication/messages.ts";
 import { nodes } from "./effects.ts";
@@ -58,12 +63,12 @@ describe("a tombstone", () => {
   it("stays for a day when it has names of requests, because retries may still come", () => {
     const household = deleted();
     const { context, versions } = household.state(a, key);
-    const marks: Mark[] = [{ token: "once", dot: versions[0]!.dot, at: 0 }];
+    const marks: IdempotencyRecord[] = [{ token: "once", dot: versions[0]!.dot, at: 0 }];
     for (const node of [a, b, c]) household.copy(node, key, { context, versions, marks });
     const other = asKey("shape");
     household.write(a, other, null);
     household.converge(other);
-    household.pass(marksAge);
+    household.pass(idempotencyWindow);
     expect([household.holders(key), household.holders(other)]).toEqual([[a, b, c], []]);
     const said = household.said.length;
     household.pass(0.2 * lifetime);
@@ -271,7 +276,7 @@ describe("the deleted thing", () => {
     household.converge(key);
     household.write(b, key, null);
     household.converge(key, [a, b]);
-    for (const node of [a, b]) household.home(node).store.forget(household.home(node).fx, key);
+    for (const node of [a, b]) household.home(node).store.purge(household.home(node).fx, key);
     household.converge(key);
     expect(live(household, a)).toEqual(["red"]);
   });

@@ -1,4 +1,4 @@
-/** Reads that write back, reads through stand-ins, and reads of causal sessions. */
+/** Reads that write back, reads through fallbacks, and reads of causal sessions. */
 import { describe, expect, it } from "vitest";
 import { absentKey, type KeyState, write } from "../../../../shared/clock/dotted.ts";
 import type { NodeId } from "../../../../shared/ids.ts";

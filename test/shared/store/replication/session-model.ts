@@ -7,7 +7,7 @@ import { absentKey, type KeyState, sync, write } from "../../../../shared/clock/
 import { merge } from "../../../../shared/clock/vector-clock.ts";
 import type { Operation } from "../../../../shared/checks/types.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
-import { contextMet, sessionAfter, sessionAllows } from "../../../../shared/store/replication/session.ts";
+import { contextSeen, sessionAfter, sessionAllows } from "../../../../shared/store/replication/session.ts";
 import type { Session } from "../../../../shared/store/replication/types.ts";
 
 export const guarantees = [
@@ -93,7 +93,7 @@ export class Model {
       at: 0,
       ...(this.#isCausal && { after: session }),
     };
-    const met = this.#isCausal ? contextMet(session, key) : {};
+    const met = this.#isCausal ? contextSeen(session, key) : {};
     const state = write(here.state, version, merge(here.state.context, met));
     const written: Write = { value, key, owed: new Map(owed), met: client.met };
     this.#writes.set(`${nodes[at]}:${counter}`, written);

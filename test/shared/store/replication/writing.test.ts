@@ -1,7 +1,7 @@
 /** A write becomes a version: dots, stamps, tokens and losses, on single stores without a cluster around them. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { marksAge, marksMin, formatDot, type KeyState } from "../../../../shared/clock/dotted.ts";
+import { idempotencyWindow, marksMin, formatDot, type KeyState } from "../../../../shared/clock/dotted.ts";
 import { emptyClock } from "../../../../shared/clock/vector-clock.ts";
 import { asKey, asNodeId, type Key, type NodeId } from "../../../../shared/ids.ts";
 import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
@@ -149,7 +149,7 @@ describe("a request with a token", () => {
     for (let i = 1; i <= 100; i++) b.write(`v${i}`, { token: `t${i}` });
     const newest = b.store.get(key);
     expect(b.write("milk", { token: "t0" })).toBe(newest);
-    b.fx.now += marksAge + 1;
+    b.fx.now += idempotencyWindow + 1;
     for (let i = 101; i <= 100 + marksMin; i++) b.write(`v${i}`, { token: `t${i}` });
     expect(b.store.get(key).marks).toHaveLength(marksMin);
     const last = b.store.get(key);

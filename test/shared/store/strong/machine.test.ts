@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { marksAge } from "../../../../shared/clock/dotted.ts";
+import { idempotencyWindow } from "../../../../shared/clock/dotted.ts";
 import { asRequestId } from "../../../../shared/ids.ts";
 import { builtInModules } from "../../../../shared/store/tables/modules.ts";
 import { Machine, mutationOfRow } from "../../../../shared/store/strong/machine.ts";
 import { refused } from "../../../../shared/store/strong/idempotency.ts";
-import type { Command, Step, Write } from "../../../../shared/store/strong/operations.ts";
+import type { Command, TransactionStep, Write } from "../../../../shared/store/strong/operations.ts";
 
 function scene(machine = new Machine(builtInModules, [], 0)) {
   let index = 0;
@@ -15,7 +15,12 @@ function scene(machine = new Machine(builtInModules, [], 0)) {
 
 const put = { kind: "put", key: "k", value: "v" } as const;
 const get = { kind: "get", key: "k" } as const;
-const steps = (...success: Step[]): Write => ({ kind: "transaction", compare: [], success, failure: [] });
+const steps = (...success: TransactionStep[]): Write => ({
+  kind: "transaction",
+  compare: [],
+  success,
+  failure: [],
+});
 
 it("a version tells a value that was written again from the one that was read", () => {
   const { apply } = scene();
@@ -43,8 +48,10 @@ it("a name is kept for 24 hours of the group's age, through a snapshot and whate
   first.apply(put, { token: "t" });
   const rows = first.machine.snapshot(1).flatMap((chunk) => chunk.rows.map(mutationOfRow));
   const { machine, apply } = scene(new Machine(builtInModules, rows, 0));
-  expect(apply(put, { token: "t", age: marksAge, at: 100 * marksAge })).toMatchObject({ repeated: true });
-  apply(put, { age: marksAge + 1 });
+  expect(apply(put, { token: "t", age: idempotencyWindow, at: 100 * idempotencyWindow })).toMatchObject({
+    repeated: true,
+  });
+  apply(put, { age: idempotencyWindow + 1 });
   expect(machine.tables.size("strong", "requests")).toBe(0);
 });
 

@@ -143,7 +143,7 @@ export class Group {
 
   forget(node: string, key: string): void {
     const machine = this.#machine(node);
-    machine.store.forget(this.#effects(machine), asKey(key));
+    machine.store.purge(this.#effects(machine), asKey(key));
   }
 
   compare(node: string, peer: string | null): string {

@@ -1,7 +1,7 @@
 /** A node that keeps hints, written down, for tests without a replica around it. */
 import { absentKey, type KeyState, write } from "../../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type NodeId } from "../../../../../shared/ids.ts";
-import { HintKeeper } from "../../../../../shared/store/replication/hinted-handoff.ts";
+import { HintedHandoff } from "../../../../../shared/store/replication/hinted-handoff.ts";
 import { KeyStore } from "../../../../../shared/store/replication/key-store.ts";
 import {
   replicationDefaults,
@@ -20,7 +20,7 @@ export const stateOf = (counter: number, value = `v${counter}`): KeyState =>
   write(absentKey, { dot: { node: d, counter }, value, at: 0 }, {});
 
 export interface Scene {
-  readonly keeper: HintKeeper;
+  readonly keeper: HintedHandoff;
   readonly fx: Effects;
   readonly store: KeyStore;
   readonly statuses: Map<NodeId, ReturnType<ClusterView["status"]>>;
@@ -50,7 +50,7 @@ export function scene(
   const store = new KeyStore([]);
   const config = { ...replicationDefaults, ...settings, n: 2, r: 1, w: 1, requestTimeout: 1_000 };
   return {
-    keeper: new HintKeeper({ node, config, view, store, restored }),
+    keeper: new HintedHandoff({ node, config, view, store, restored }),
     fx: new Effects(node),
     store,
     statuses,

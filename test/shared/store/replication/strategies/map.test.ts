@@ -43,7 +43,7 @@ function shown(heard: readonly Written[]): Map<string, Field> {
   return fields;
 }
 
-/** Values that nobody has replaced or taken out who had seen them; he who keeps a field keeps the value he was shown. */
+/** Values that nobody has replaced or evicted who had seen them; he who keeps a field keeps the value he was shown. */
 function standing(heard: readonly Written[]): Field[] {
   const all = heard.flatMap((by) =>
     by.meant === null ? [] : [...(by.meant as Meant).changed].map(([name, value]) => ({ name, value, by })),

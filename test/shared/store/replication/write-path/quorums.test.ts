@@ -1,4 +1,4 @@
-/** What counts towards W: owners, and stand-ins where the write is sloppy. */
+/** What counts towards W: owners, and fallbacks where the write is sloppy. */
 import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../../shared/ids.ts";
 import { coordinatorOfA } from "../effects.ts";
