@@ -130,9 +130,9 @@ describe("acts", () => {
       ["C", true],
     ]);
     expect((final[0] as StoreView).ring).toEqual(["A", "B", "C"]);
-    expect((final[0] as StoreView).members.filter(({ status }) => status === "alive").map(({ node }) => node)).toEqual(
-      expect.arrayContaining(["A", "B", "C"]),
-    );
+    expect(
+      (final[0] as StoreView).members.filter(({ status }) => status === "alive").map(({ node }) => node),
+    ).toEqual(expect.arrayContaining(["A", "B", "C"]));
     const broadcast = events.find(({ node, name }) => node === "B" && name === "broadcast")!;
     expect(Number(broadcast.detail!["wall"]) - broadcast.at).toBeGreaterThan(50_000);
     const ids = events.map(({ id }) => id);
