@@ -11,8 +11,8 @@ import type {
   NodeView,
   StepTold,
 } from "../../shared/scenario/run.types.ts";
-import { quorumOf } from "../../shared/scenario/quorum.ts";
-import { RaftGroups } from "../../shared/scenario/raft-groups.ts";
+import { quorumOf } from "../../shared/scenario/store/quorum.ts";
+import { RaftGroups } from "../../shared/scenario/store/raft-groups.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Cluster } from "../lab/cluster.ts";

@@ -1,7 +1,7 @@
 /** Changes one thing in a lesson: the scenario of one of its `changes`. */
 import type { ParsedText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
-import { runProblems } from "./parse/sense.ts";
+import { runProblems } from "./parse/problems.ts";
 import { shaped } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 

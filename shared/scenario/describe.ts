@@ -3,8 +3,8 @@ import type { TimeMs } from "../ids.ts";
 import { listed } from "../text/listed.ts";
 import { describeMatch } from "./expectations/describe-match.ts";
 import type { Action, Condition, Step } from "./schema.ts";
-import type { StrongCallName } from "./schema/strong.ts";
-import { transactionOf } from "./transactions.ts";
+import type { StrongCallName } from "./store/schema/actions.ts";
+import { transactionOf } from "./store/transactions.ts";
 import { keysOf } from "../store/strong/operations.ts";
 
 /** Most actions in the text of a step. */

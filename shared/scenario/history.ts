@@ -3,7 +3,7 @@ import type { NodeId, RequestId } from "../ids.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { EventRef, History, Operation } from "../checks/types.ts";
 import type { CallRecord, RunRecord } from "./run.types.ts";
-import { historySteps } from "./transactions.ts";
+import { historySteps } from "./store/transactions.ts";
 
 const nsPerMs = 1e6;
 /** The dot of a strong value is its version. */

@@ -2,7 +2,7 @@
 import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
-import { sensible } from "./parse/sense.ts";
+import { sensible } from "./parse/problems.ts";
 import { shaped } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 

@@ -10,7 +10,7 @@
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent, TraceEvent } from "../trace/event.ts";
 import { planOf } from "./plan.ts";
-import { RaftGroups } from "./raft-groups.ts";
+import { RaftGroups } from "./store/raft-groups.ts";
 import type { CallRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
 import { Acts } from "./run/acts.ts";
 import { ClusterWatch } from "./run/cluster.ts";

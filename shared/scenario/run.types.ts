@@ -14,7 +14,7 @@ import type { Consistency, DataOperation, Expected, Quorum, Session } from "../s
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { Action, Show } from "./schema.ts";
-import type { LeaderFaultName, StrongCallName, TransactionBody } from "./schema/strong.ts";
+import type { LeaderFaultName, StrongCallName, TransactionBody } from "./store/schema/actions.ts";
 import type { AdminCommand, TransactionResult } from "../store/strong/operations.ts";
 
 export interface TransactionRequest {

@@ -15,7 +15,7 @@ import { duration } from "../text/duration.ts";
 import { actionSchema } from "./schema/actions.ts";
 import { expectationSchema } from "./schema/expectations.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
-import { group, someNode } from "./schema/strong.ts";
+import { group, someNode } from "./store/schema/actions.ts";
 import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { showSchema } from "./schema/show.ts";
 import {

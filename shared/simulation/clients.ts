@@ -10,7 +10,7 @@ import { valuesShown } from "../store/replication/shown.ts";
 import { writtenDot } from "../store/replication/written.ts";
 import { actAnswered, dataAnswered, failed, harmless, strongAnswered } from "../scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
-import { transactionOf } from "../scenario/transactions.ts";
+import { transactionOf } from "../scenario/store/transactions.ts";
 import type { CallOutcome } from "../store/tables/runtime.ts";
 import type { TransactionResult } from "../store/strong/operations.ts";
 import type { Caller, SimulatedHost } from "./host.ts";

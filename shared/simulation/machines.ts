@@ -12,7 +12,7 @@ import { recoveredEvent } from "../store/replica/recovered-event.ts";
 import { Replica } from "../store/replica/replica.ts";
 import { agreementOf } from "../store/replication/agreement.ts";
 import type { Emitted, OutgoingMessage, ReplicaConfig } from "../store/replica/types.ts";
-import { quorumOf } from "../scenario/quorum.ts";
+import { quorumOf } from "../scenario/store/quorum.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";
 import type { Detail } from "../trace/event.ts";

@@ -8,7 +8,7 @@
  * again and again until nothing more can be removed, or the budget is spent.
  */
 import type { NodeId } from "../ids.ts";
-import { sensible } from "../scenario/parse/sense.ts";
+import { sensible } from "../scenario/parse/problems.ts";
 import { expand } from "../scenario/plan.ts";
 import type { Action, Expectation, Scenario, Step } from "../scenario/schema.ts";
 

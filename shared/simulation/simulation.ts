@@ -8,7 +8,7 @@ import { createRarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import type { Emitted } from "../store/replica/types.ts";
 import { judge, judgeEndedEarly, readsMessages } from "../scenario/expectations/judge.ts";
-import { isRaftEvent, RaftGroups } from "../scenario/raft-groups.ts";
+import { isRaftEvent, RaftGroups } from "../scenario/store/raft-groups.ts";
 import { ScenarioRun } from "../scenario/run.ts";
 import type { RunInput, RunOutput } from "../scenario/run.types.ts";
 import type { RecordedEvent } from "../trace/event.ts";

@@ -10,7 +10,7 @@ import type { NodeId } from "../ids.ts";
 import { aboutMessage } from "../store/replica/describe.ts";
 import type { Emitted } from "../store/replica/types.ts";
 import type { FaultAction, StoreView } from "../scenario/run.types.ts";
-import { quorumOf } from "../scenario/quorum.ts";
+import { quorumOf } from "../scenario/store/quorum.ts";
 import { type ActiveRule, type Decision, RuleSet } from "../lab/network/rules.ts";
 import type { MessageRule, Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";

@@ -1,12 +1,12 @@
 /** The figures that a lesson can ask for, by their names in its file. */
 import type { PictureOptions } from "../../scenario/schema/pictures.ts";
-import { diagramOf } from "./figures/diagram.ts";
-import { linksOf } from "./figures/links.ts";
-import { logsOf } from "./figures/logs.ts";
-import { disksOf } from "./figures/disks.ts";
-import { merkleOf } from "./figures/merkle.ts";
-import { ringOf } from "./figures/ring.ts";
-import { spreadOf } from "./figures/spread.ts";
+import { diagramOf } from "./diagram/figure.ts";
+import { linksOf } from "./store/links.ts";
+import { logsOf } from "./store/logs.ts";
+import { disksOf } from "./store/disks.ts";
+import { merkleOf } from "./store/merkle.ts";
+import { ringOf } from "./store/ring.ts";
+import { spreadOf } from "./store/spread.ts";
 import type { Shot } from "./shot.ts";
 import type { Figure } from "./types.ts";
 

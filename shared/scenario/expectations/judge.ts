@@ -8,24 +8,39 @@
 import type { Limits } from "../../checks/types.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";
 import type { Expectation, Scenario } from "../schema.ts";
-import { isStrongCall } from "../strong.ts";
-import { judgeDeliveryViolations, judgeHeld } from "./broadcasts.ts";
-import { judgeCheck, judgeConverged, judgeMembership, judgeUniqueIds } from "./checkers.ts";
+import { isStrongCall } from "../store/strong.ts";
+import { judgeDeliveryViolations, judgeHeld } from "../store/expectations/broadcasts.ts";
+import {
+  judgeCheck,
+  judgeConverged,
+  judgeMembership,
+  judgeUniqueIds,
+} from "../store/expectations/checkers.ts";
 import { judgeOperations } from "./clients.ts";
-import { judgeEarlierByWallClock, judgeLamportWithoutCause, judgeSortedBy, judgeStamps } from "./clocks.ts";
-import { judgeCuts } from "./cuts.ts";
-import { judgeExchange } from "./exchanges.ts";
-import { judgeCaughtUp, judgeLeader, judgeNewTerms, judgeNextWrite } from "./leaders.ts";
-import { judgeRaftInvariants } from "./raft-invariants.ts";
-import { judgeFreshReads, judgeLostWrites, judgeNoLostWrites, judgeStaleReads } from "./losses.ts";
+import {
+  judgeEarlierByWallClock,
+  judgeLamportWithoutCause,
+  judgeSortedBy,
+  judgeStamps,
+} from "../store/expectations/clocks.ts";
+import { judgeCuts } from "../store/expectations/cuts.ts";
+import { judgeExchange } from "../store/expectations/exchanges.ts";
+import { judgeCaughtUp, judgeLeader, judgeNewTerms, judgeNextWrite } from "../store/expectations/leaders.ts";
+import { judgeRaftInvariants } from "../store/expectations/raft-invariants.ts";
+import {
+  judgeFreshReads,
+  judgeLostWrites,
+  judgeNoLostWrites,
+  judgeStaleReads,
+} from "../store/expectations/losses.ts";
 import { judgeBefore, judgeConcurrent, judgeEvent, judgeOrder, judgePast } from "./order.ts";
-import { judgeMoved, judgeState } from "./replicas.ts";
-import { judgeSpread } from "./spread.ts";
+import { judgeMoved, judgeState } from "../store/expectations/replicas.ts";
+import { judgeSpread } from "../store/expectations/spread.ts";
 import { Subject, type ExpectationName, type Judge } from "./subject.ts";
-import { judgeCausalSessions } from "./sessions.ts";
-import { judgeExplainedReads } from "./told.ts";
-import { judgeLatestValues } from "./values.ts";
-import { judgeSameView, judgeSettled } from "./views.ts";
+import { judgeCausalSessions } from "../store/expectations/sessions.ts";
+import { judgeExplainedReads } from "../store/expectations/explained-reads.ts";
+import { judgeLatestValues } from "../store/expectations/values.ts";
+import { judgeSameView, judgeSettled } from "../store/expectations/views.ts";
 
 const judges: { readonly [Name in ExpectationName]: Judge<Name> } = {
   event: judgeEvent,

@@ -9,7 +9,7 @@ import { History } from "../../trace/history.ts";
 import { candidates } from "../match.ts";
 import type { ExpectationResult, RunRecord, StoreView } from "../run.types.ts";
 import type { Expectation, Scenario } from "../schema.ts";
-import { Application } from "./application.ts";
+import { Application } from "../store/expectations/application.ts";
 
 type KeysOf<One> = One extends unknown ? keyof One : never;
 export type ExpectationName = KeysOf<Expectation>;

@@ -1,9 +1,9 @@
 /** Turns the requests of clients and operators into steps, each with the answer that was seen. */
 import type { NodeId } from "../../ids.ts";
 import type { Quorum } from "../../store/replication/types.ts";
-import { quorumOf } from "../quorum.ts";
+import { quorumOf } from "../store/quorum.ts";
 import type { Action, Scenario } from "../schema.ts";
-import { isStrong } from "../strong.ts";
+import { isStrong } from "../store/strong.ts";
 import { isRecord, text, texts } from "../../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../../trace/event.ts";
 import { answerSeen } from "./outcomes.ts";

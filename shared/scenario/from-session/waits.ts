@@ -6,7 +6,7 @@
  */
 import type { TimeMs } from "../../ids.ts";
 import { membershipPresets } from "../../store/membership/presets.ts";
-import { RaftGroups } from "../raft-groups.ts";
+import { RaftGroups } from "../store/raft-groups.ts";
 import { ClusterWatch } from "../run/cluster.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
 import { texts } from "../../trace/detail.ts";

@@ -8,9 +8,9 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, FaultKind, Plan, Scenario } from "../schema.ts";
 import type { Draw } from "./draw.ts";
-import { Majority } from "./majority.ts";
-import { type OperatorFault, operatorFault } from "./operators.ts";
-import { type RaftFault, raftFault } from "./raft.ts";
+import { Majority } from "../store/plan/majority.ts";
+import { type OperatorFault, operatorFault } from "../store/plan/operators.ts";
+import { type RaftFault, raftFault } from "../store/plan/raft.ts";
 
 /** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */
 export interface Fault {

@@ -6,14 +6,14 @@ import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { Expected } from "../../store/replication/types.ts";
 import type { ClientCall, FaultAction, NodeView, RunOutput } from "../run.types.ts";
-import { isStrong } from "../strong.ts";
+import { isStrong } from "../store/strong.ts";
 import type { Action, Scenario } from "../schema.ts";
-import type { LeaderFaultName } from "../schema/strong.ts";
-import { listsAppended, listsRead } from "../transactions.ts";
+import type { LeaderFaultName } from "../store/schema/actions.ts";
+import { listsAppended, listsRead } from "../store/transactions.ts";
 import { actionWords, durationWords } from "../describe.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
-import { leaderFaults, steeringOf } from "./raft-acts.ts";
+import { leaderFaults, steeringOf } from "../store/acts.ts";
 import { Timers } from "./timers.ts";
 
 /** If a world has not carried out an action after this time, it never will. */

@@ -9,7 +9,7 @@ import type { NodeId } from "../../ids.ts";
 import { Beliefs } from "../../trace/store/beliefs.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../trace/event.ts";
-import { isRaftEvent, type RaftGroups } from "../raft-groups.ts";
+import { isRaftEvent, type RaftGroups } from "../store/raft-groups.ts";
 import type { FaultAction } from "../run.types.ts";
 
 export type NodeStatus = "running" | "paused" | "down";

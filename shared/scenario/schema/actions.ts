@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { broadcastOrders } from "../../store/broadcast/types.ts";
 import { duration, offset } from "../../text/duration.ts";
-import { comparisonSchema, leaderFaultSchemas, strongCallSchemas } from "./strong.ts";
+import { comparisonSchema, leaderFaultSchemas, strongCallSchemas } from "../store/schema/actions.ts";
 import {
   asked,
   count,

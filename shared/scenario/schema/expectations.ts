@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { broadcastOrders } from "../../store/broadcast/types.ts";
 import { duration } from "../../text/duration.ts";
-import { group, someNode } from "./strong.ts";
+import { group, someNode } from "../store/schema/actions.ts";
 import { count, eventMatchSchema, key, label, nodeId, one, share } from "./terms.ts";
 
 const modelNames = [

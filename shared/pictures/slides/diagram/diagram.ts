@@ -7,7 +7,7 @@ import type { History } from "../../../trace/history.ts";
 import { type Canvas, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";
-import { tell } from "./tell.ts";
+import { tell } from "./story.ts";
 
 /** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
 const ems = [28, 25, 22] as const;

@@ -1,0 +1,48 @@
+/** The space-time diagram of a lesson: its options become the script of a diagram. */
+import type { Key } from "../../../ids.ts";
+import { matches } from "../../../scenario/match.ts";
+import type { DiagramOptions } from "../../../scenario/schema/pictures/diagram.ts";
+import { isRequest } from "../../story/marks.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { timeOrder } from "../../../trace/history.ts";
+import { clientsOf } from "./clients.ts";
+import { Diagram } from "./diagram.ts";
+import { filledIn } from "./fill-in.ts";
+import type { Shot } from "../shot.ts";
+import type { Figure } from "../types.ts";
+
+export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
+  const { history, whole, scenario, look } = shot;
+  const one = (name = "") => shot.labelled(name);
+  const all = (names: readonly string[] = []): RecordedEvent[] => names.flatMap((name) => one(name) ?? []);
+  const longer = history.all.length > whole.all.length ? history : whole;
+  const from = one(options.from) ?? shot.start;
+  const firstKey = whole.all.find((event) => isRequest(event) && timeOrder(from, event) <= 0)?.key;
+  const matching = (wanted: DiagramOptions["hide"] = []) =>
+    wanted.flatMap((match) => {
+      const found = longer.all.filter((event) => matches(event, match));
+      return match.nth === undefined ? found : found.slice(match.nth - 1, match.nth);
+    });
+  const said = Object.entries(options.say ?? {}).flatMap(([name, words]) =>
+    all([name]).map((event) => [event.id, filledIn(words, event, shot)] as const),
+  );
+  return new Diagram(history, {
+    whole,
+    from,
+    look,
+    keys: (options.keys as Key[] | undefined) ?? (firstKey === undefined ? [] : [firstKey]),
+    lanes: options.lanes?.map((node) => ({ name: node, nodes: [node] })),
+    hidden: matching(options.hide),
+    also: matching(options.also),
+    only: options.only && all(options.only),
+    said: new Map(said),
+    clients: options.clients === true ? clientsOf(scenario, longer) : undefined,
+    hasTombstones: scenario.cluster.replication?.tombstones,
+    hasRoles: options.roles,
+    clocks: options.clocks,
+    cone: one(options.cone),
+    concurrent: all(options.concurrent),
+    next: all(options.next),
+    cut: options.cut && all(options.cut),
+  });
+}

@@ -1,0 +1,71 @@
+/** Expectations about the progress of Raft groups: leaders, terms, and the time until writes go on. */
+import { raftEventOf, RaftGroups } from "../raft-groups.ts";
+import { durationWords, ofGroup } from "../../describe.ts";
+import { amountOf, rangeOf, verdictOn } from "../../expectations/ranges.ts";
+import { byTime, type Judge, result, type Subject } from "../../expectations/subject.ts";
+import { isWrite } from "./writes.ts";
+
+/** A world stops its nodes after the run. So only the nodes that did not run at its last look count as ended. */
+function groupsAtEnd({ scenario, record, running }: Subject): RaftGroups {
+  const groups = new RaftGroups(scenario.cluster);
+  const nodes = new Set(running.map(({ node }) => node));
+  for (const event of record.events) if (nodes.has(event.node)) groups.see(event);
+  return groups;
+}
+
+export const judgeLeader: Judge<"leader"> = (value, subject) => {
+  const words = `at the end ${[value.is].flat().join(" or ")} is the leader${ofGroup(value)}`;
+  const groups = groupsAtEnd(subject);
+  const amiss = groups.unled(value.is, value.group);
+  if (amiss !== null) return result(words, "violated", `${amiss}.`);
+  const { node, term } = groups.leaderOf(value.group)!;
+  return result(words, "holds", `${node} leads term ${term}.`);
+};
+
+export const judgeCaughtUp: Judge<"caught-up"> = (_, subject) => {
+  const words = "at the end every running node has the whole Raft log";
+  const lag = groupsAtEnd(subject).lag(subject.running.map(({ node }) => node));
+  return lag === null
+    ? result(words, "holds", "All of it is committed.")
+    : result(words, "violated", `${lag}.`);
+};
+
+export const judgeNewTerms: Judge<"new-terms"> = (value, subject) => {
+  const { after, group = 0 } = value;
+  const range = rangeOf(value);
+  const words = `${amountOf(range, "new term")}${ofGroup(value)} after "${after}"`;
+  const since = subject.labelled(after);
+  if ("found" in since) return result(words, since.verdict, since.found);
+  let [before, highest] = [0, 0];
+  const rises: number[] = [];
+  for (const recorded of subject.inTime) {
+    const event = raftEventOf(recorded);
+    if (event?.name !== "raft-role" || event.detail.group !== group || event.detail.term <= highest) continue;
+    highest = event.detail.term;
+    if (byTime(recorded, since) <= 0) before = highest;
+    else rises.push(recorded.id);
+  }
+  if (highest === 0) return result(words, "unknown", `Raft group ${group} never had an election.`);
+  const found =
+    highest === before ? `The term stayed ${before}.` : `The term rose from ${before} to ${highest}.`;
+  return result(words, verdictOn(range, highest - before), found, rises);
+};
+
+export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) => {
+  const words = `a new write is acknowledged within ${durationWords(within)} after "${after}"`;
+  const since = subject.labelled(after);
+  if ("found" in since) return result(words, since.verdict, since.found);
+  const writes = subject.record.calls.filter(isWrite);
+  const askedAt = new Map(
+    writes.flatMap(({ call, answer }) => (answer?.ok ? [[answer.request, call.node] as const] : [])),
+  );
+  const later = subject.inTime.filter(
+    (event) => askedAt.get(event.request) === event.node && byTime(event, since) > 0,
+  );
+  const begun = new Set(later.filter(({ name }) => name === "request").map(({ request }) => request));
+  const reply = later.find(({ name, request }) => name === "reply" && begun.has(request));
+  if (reply === undefined) return result(words, "violated", "No later write was acknowledged.", [since]);
+  const took = reply.at - since.at;
+  const found = `${reply.node} acknowledged one after ${durationWords(Math.round(took))}.`;
+  return result(words, took <= within ? "holds" : "violated", found, [since, reply]);
+};
