@@ -302,7 +302,7 @@ const storeImporters = [
 
   "shared/contract",
 
-  "shared/pictures/slides",
+  "shared/pictures/slides/store",
 
   "main/worker",
 

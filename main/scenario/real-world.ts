@@ -9,7 +9,7 @@ import type {
   ClientCall,
   FaultAction,
   NodeView,
-  StepTold,
+  StepBegun,
 } from "../../shared/scenario/run.types.ts";
 import { quorumOf } from "../../shared/scenario/store/quorum.ts";
 import { RaftGroups } from "../../shared/scenario/store/raft-groups.ts";
@@ -124,7 +124,7 @@ export class RealWorld {
     }
   }
 
-  recordStep(step: StepTold): void {
+  recordStep(step: StepBegun): void {
     this.#cluster.recorder.lab("step", step);
   }
 

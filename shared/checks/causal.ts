@@ -136,11 +136,11 @@ function findPattern(
  */
 function nearest(read: Access, source: Access | null, order: CausalOrder, stale: StaleReads): Newer {
   const isNewer = (write: Access) => (source ? order.isBefore(source, write) : stale.isOlder(read, write));
-  const told = [...stale.firstWrites(read.key, (lane) => order.reach(read, lane), isNewer)].map((write) => {
+  const chains = [...stale.firstWrites(read.key, (lane) => order.reach(read, lane), isNewer)].map((write) => {
     const before = source ? pathBetween(source, write)! : [];
     return { write, length: before.length + pathBetween(write, read)!.length };
   });
-  return { source, write: told.reduce((a, b) => (b.length < a.length ? b : a)).write };
+  return { source, write: chains.reduce((a, b) => (b.length < a.length ? b : a)).write };
 }
 
 /** No limits: for the few operations of one anomaly. */

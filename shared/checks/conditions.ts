@@ -39,7 +39,7 @@ export function withConditionsAsCas(history: History, startsEmpty: boolean): Con
   const converted = merged.map((given): Operation => {
     const ofKey = versions.get(given.key);
     if (ofKey === undefined) return given;
-    const operation = ofKey.toldApart(given);
+    const operation = ofKey.distinguished(given);
     if (!isConditional(operation)) return operation;
     const from = ofKey.expectedBy(operation.if!);
     if (from !== undefined)
@@ -94,7 +94,7 @@ class Versions {
   }
 
   /** The operation with a value that no other write has, if its version can make it so. */
-  toldApart(operation: Operation): Operation {
+  distinguished(operation: Operation): Operation {
     const { f, input } = operation;
     if (this.#repeated.get(canonical(valueOf(operation))) !== true) return operation;
     const value = this.#nameOf(operation);

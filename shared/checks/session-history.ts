@@ -95,8 +95,8 @@ export class SessionHistory {
       ...calls.filter((call) => !saysValues(call)).map(keyOf),
       ...this.#inTransactions,
     ]);
-    const told = calls.filter((call) => !silentKeys.has(keyOf(call)));
-    if (silent !== undefined && told.length === 0) {
+    const recorded = calls.filter((call) => !silentKeys.has(keyOf(call)));
+    if (silent !== undefined && recorded.length === 0) {
       const { op, key } = silent.request;
       throw new HistoryError(
         this.#file,
@@ -104,14 +104,14 @@ export class SessionHistory {
         `the events of this session do not say which value the ${op} of ${key ?? "a key"} ${op === "put" ? "wrote" : "returned"}; check the history.jsonl of the run instead`,
       );
     }
-    if (told.length === 0) {
+    if (recorded.length === 0) {
       throw new HistoryError(
         this.#file,
         null,
         "transactions used all keys of this session, and its events do not hold their values; take the history.jsonl of the run instead",
       );
     }
-    if (needsSessions && told.some(({ request }) => text(request.detail?.["client"]) === null)) {
+    if (needsSessions && recorded.some(({ request }) => text(request.detail?.["client"]) === null)) {
       throw new HistoryError(
         this.#file,
         null,
@@ -119,7 +119,7 @@ export class SessionHistory {
       );
     }
     this.#leftOut = [...silentKeys];
-    return inOrder(told, this.#repeated);
+    return inOrder(recorded, this.#repeated);
   }
 }
 

@@ -43,10 +43,10 @@ export function checkSetFull(history: History, limits: Limits): Verdict {
   let stale = 0;
   let elements = 0;
   /**
-   * `changed`: elements with an acknowledged change. `told`: those of them about which some later read says something.
+   * `changed`: elements with an acknowledged change. `observed`: those of them about which some later read says something.
    */
   let changed = 0;
-  let told = 0;
+  let observed = 0;
   for (const operations of sets.values()) {
     const set = elementsOf(operations);
     const readings: Reading[] = [];
@@ -73,24 +73,24 @@ export function checkSetFull(history: History, limits: Limits): Verdict {
       if (judged.isStale) stale += 1;
       if (element.changes.every(({ outcome }) => outcome !== "ok")) continue;
       changed += 1;
-      if (judged.isTold) told += 1;
+      if (judged.isObserved) observed += 1;
     }
   }
-  if (changed > 0 && told === 0) {
+  if (changed > 0 && observed === 0) {
     return unknown(
       checker,
       history.length,
       `No read began after an element had been added or removed, so nothing shows whether ${changed === 1 ? "it was" : "they were"} kept; read the set once more at the end.`,
     );
   }
-  const untold =
-    changed === told ? "" : `; no read could tell of ${changed - told} more, added or removed too late`;
-  const staleWords =
+  const unobserved =
+    changed === observed ? "" : `; no read could tell of ${changed - observed} more, added or removed too late`;
+  const staleText =
     stale === 0 ? "" : `; ${plural(stale, "was", "were")} missing or still there for a while (stale)`;
   return valid(
     checker,
     history.length,
-    `No element is lost, back or doubled among ${elements - changed + told}${staleWords}${untold}.`,
+    `No element is lost, back or doubled among ${elements - changed + observed}${staleText}${unobserved}.`,
   );
 }
 
@@ -166,11 +166,11 @@ function judge(
   name: string,
   element: Element,
   readings: readonly Reading[],
-): { last: Fault | null; isStale: boolean; isTold: boolean } {
+): { last: Fault | null; isStale: boolean; isObserved: boolean } {
   let last: Fault | null = null;
   let isStale = false;
   const acknowledged = element.changes.filter(({ outcome }) => outcome === "ok");
-  const isTold = readings.some(
+  const isObserved = readings.some(
     ({ read, elements }) =>
       elements.has(name) || acknowledged.some(({ returned }) => returned < read.invoked),
   );
@@ -181,7 +181,7 @@ function judge(
     if (!isRight) isStale = true;
     last = isRight ? null : { element, read, change };
   }
-  return { last, isStale, isTold };
+  return { last, isStale, isObserved };
 }
 
 /** The acknowledged change that determines what `read` must answer. Null while both answers are possible. */

@@ -14,32 +14,32 @@ const textMax = 60;
 const quoted = (text: string) => `"${text.length > textMax ? `${text.slice(0, textMax - 1)}…` : text}"`;
 
 /** Describes the actions of a step: "A tells B "m1", then kill A". */
-export function stepWords({ do: actions, repeat }: Step): string {
-  const shown = actions.slice(0, actsMax).map(actionWords);
+export function describeStep({ do: actions, repeat }: Step): string {
+  const shown = actions.slice(0, actsMax).map(describeAction);
   const more = actions.length - shown.length;
   const all = `${shown.join(", then ")}${more > 0 ? `, and ${more} more` : ""}`;
   return repeat === undefined || repeat.times === 1 ? all : `${repeat.times} times: ${all}`;
 }
 
 /** 250 ms, 5 s, 24 h. */
-export function durationWords(ms: TimeMs): string {
+export function formatDuration(ms: TimeMs): string {
   const [amount, unit] =
     ms >= 3_600_000 ? [ms / 3_600_000, "h"] : ms >= 1_000 ? [ms / 1_000, "s"] : [ms, "ms"];
   return `${Number(amount.toFixed(3))} ${unit}`;
 }
 
 /** Describes one action: "put "v" under k at A". */
-export function actionWords(action: Action): string {
+export function describeAction(action: Action): string {
   const { name } = action;
   switch (name) {
     case "put": {
       const { node, key, value } = action.value;
-      return `put ${quoted(value)} under ${key} at ${node}${ifWords(action.value.if)}`;
+      return `put ${quoted(value)} under ${key} at ${node}${describeIf(action.value.if)}`;
     }
     case "get":
       return `get ${action.value.key} at ${action.value.node}`;
     case "delete":
-      return `delete ${action.value.key} at ${action.value.node}${ifWords(action.value.if)}`;
+      return `delete ${action.value.key} at ${action.value.node}${describeIf(action.value.if)}`;
     case "transaction":
       return `a transaction on ${listed([...new Set(keysOf(transactionOf(action.value)))])} at ${action.value.node}`;
     case "append":
@@ -77,14 +77,14 @@ export function actionWords(action: Action): string {
     case "snapshot":
       return `snapshot ${quoted(action.value)}`;
     default:
-      return faultWords(action);
+      return describeFault(action);
   }
 }
 
 export const ofGroup = ({ group }: { readonly group?: number | undefined }): string =>
   group === undefined ? "" : ` of group ${group}`;
 
-function ifWords(expected: Extract<Action, { readonly name: "put" }>["value"]["if"]): string {
+function describeIf(expected: Extract<Action, { readonly name: "put" }>["value"]["if"]): string {
   if (expected === undefined) return "";
   if ("read" in expected) return ` if it is unchanged since ${quoted(expected.read)}`;
   if ("version" in expected) return ` if it has version ${expected.version}`;
@@ -107,7 +107,7 @@ type CallName =
   | "snapshot";
 type Fault = Exclude<Action, { readonly name: CallName }>;
 
-function faultWords(action: Fault): string {
+function describeFault(action: Fault): string {
   const { name } = action;
   switch (name) {
     case "kill":
@@ -121,7 +121,7 @@ function faultWords(action: Fault): string {
     case "kill-leader":
     case "pause-leader":
     case "isolate-leader": {
-      const lasting = action.value.for === undefined ? "" : ` for ${durationWords(action.value.for)}`;
+      const lasting = action.value.for === undefined ? "" : ` for ${formatDuration(action.value.for)}`;
       return `${name.replace("-", " the ")}${ofGroup(action.value)}${lasting}`;
     }
     case "wipe":
@@ -141,23 +141,23 @@ function faultWords(action: Fault): string {
       return `${action.value.node} compares its Merkle trees with ${action.value.with}`;
     case "flap": {
       const { from, to, up, down } = action.value;
-      return `flap ${from} ↔ ${to}, ${durationWords(down)} down and ${durationWords(up)} up`;
+      return `flap ${from} ↔ ${to}, ${formatDuration(down)} down and ${formatDuration(up)} up`;
     }
     case "heal":
       return action.value === "all" ? "heal everything" : "heal the cuts";
     case "end-rule":
       return `end the rule ${quoted(action.value)}`;
     case "link":
-      return linkWords(action.value);
+      return describeLink(action.value);
     case "rule":
-      return ruleWords(action.value);
+      return describeRule(action.value);
     case "clock": {
       const { node, offset, drift } = action.value;
       const drifting = drift === 0 ? "" : `, drifting by ${drift} ppm`;
-      return `set the clock of ${node} ${offset < 0 ? "back" : "forward"} by ${durationWords(Math.abs(offset))}${drifting}`;
+      return `set the clock of ${node} ${offset < 0 ? "back" : "forward"} by ${formatDuration(Math.abs(offset))}${drifting}`;
     }
     case "disk":
-      return diskWords(action.value);
+      return describeDisk(action.value);
     case "settings": {
       const { node, ...settings } = action.value;
       const values = Object.entries(settings).map(([name, value]) => `${name} = ${value}`);
@@ -168,13 +168,13 @@ function faultWords(action: Fault): string {
 
 type ValueOf<Name extends Fault["name"]> = Extract<Fault, { readonly name: Name }>["value"];
 
-function linkWords({ from, to, latency, loss, duplicate, reorder, blocked }: ValueOf<"link">): string {
+function describeLink({ from, to, latency, loss, duplicate, reorder, blocked }: ValueOf<"link">): string {
   const changes: string[] = [];
   if (latency === null) changes.push("no delay");
-  else if (latency?.kind === "constant") changes.push(`delay ${durationWords(latency.ms)}`);
+  else if (latency?.kind === "constant") changes.push(`delay ${formatDuration(latency.ms)}`);
   else if (latency?.kind === "uniform")
-    changes.push(`delay ${durationWords(latency.minMs)} to ${durationWords(latency.maxMs)}`);
-  else if (latency !== undefined) changes.push(`delay ${durationWords(latency.meanMs)} on average`);
+    changes.push(`delay ${formatDuration(latency.minMs)} to ${formatDuration(latency.maxMs)}`);
+  else if (latency !== undefined) changes.push(`delay ${formatDuration(latency.meanMs)} on average`);
   if (loss !== undefined) changes.push(`loss ${percent(loss)}`);
   if (duplicate !== undefined) changes.push(`duplicates ${percent(duplicate)}`);
   if (reorder !== undefined) changes.push(`reordering ${percent(reorder)}`);
@@ -186,7 +186,7 @@ function linkWords({ from, to, latency, loss, duplicate, reorder, blocked }: Val
 
 const percent = (share: number) => `${Number((100 * share).toFixed(2))} %`;
 
-function ruleWords({ do: what, message, from, to, key, nth, times, by }: ValueOf<"rule">): string {
+function describeRule({ do: what, message, from, to, key, nth, times, by }: ValueOf<"rule">): string {
   const which =
     nth === undefined ? (times === undefined ? "every" : `the first ${times}`) : `message ${nth} of`;
   const words = [what, which, message ?? "message"];
@@ -194,34 +194,34 @@ function ruleWords({ do: what, message, from, to, key, nth, times, by }: ValueOf
   if (key !== undefined) words.push(`for ${key}`);
   if (from !== undefined) words.push(`from ${from}`);
   if (to !== undefined) words.push(`to ${to}`);
-  if (what === "delay") words.push(`by ${durationWords(by ?? 0)}`);
+  if (what === "delay") words.push(`by ${formatDuration(by ?? 0)}`);
   return words.join(" ");
 }
 
-function diskWords({ node, slow, full, fail, tear, rot }: ValueOf<"disk">): string {
+function describeDisk({ node, slow, full, fail, tear, rot }: ValueOf<"disk">): string {
   const changes: string[] = [];
-  if (slow !== undefined) changes.push(slow === 0 ? "as fast as ever" : `${durationWords(slow)} a flush`);
+  if (slow !== undefined) changes.push(slow === 0 ? "as fast as ever" : `${formatDuration(slow)} a flush`);
   if (full !== undefined) changes.push(full ? "full" : "no longer full");
-  if (fail !== undefined) changes.push(failureWords(fail));
+  if (fail !== undefined) changes.push(describeFailure(fail));
   if (tear !== undefined) changes.push(tear ? "tears at the next crash" : "no longer tears");
   if (rot !== undefined) changes.push(`${rot} values rot`);
   return `disk of ${node}: ${listed(changes)}`;
 }
 
-const operationWords = {
+const operationLabels = {
   write: ["write", "writes"],
   sync: ["flush", "flushes"],
   rename: ["rename", "renames"],
 } as const;
 
-function failureWords({ operation, nth, lasts }: NonNullable<ValueOf<"disk">["fail"]>): string {
-  const [one, several] = operationWords[operation];
+function describeFailure({ operation, nth, lasts }: NonNullable<ValueOf<"disk">["fail"]>): string {
+  const [one, several] = operationLabels[operation];
   const which = nth === 1 ? `the next ${one}` : `number ${nth} of the next ${several}`;
   return `${which} fails${lasts === "always" ? ", and all after it" : ""}`;
 }
 
 /** Describes the condition for which a `when` waits. */
-export function conditionWords(condition: Condition): string {
+export function describeCondition(condition: Condition): string {
   if ("event" in condition) {
     const { nth = 1, ...match } = condition.event;
     return `${nth === 1 ? "" : `number ${nth} of `}${describeMatch(match)}`;

@@ -2,7 +2,7 @@
 import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
-import { sensible } from "./parse/problems.ts";
+import { semanticProblems } from "./parse/problems.ts";
 import { shaped } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 
@@ -36,7 +36,7 @@ export function parseLesson(text: string, fileName: string): ParsedLesson {
     refuse(shape.problems);
     throw new Error("A scenario was refused without a reason.");
   }
-  refuse(sensible(shape.value));
+  refuse(semanticProblems(shape.value));
   const twins = (shape.value.changes ?? []).map((_, index) => changed(parsed, fileName, index));
   return { scenario: shape.value, twins, lineOf: (path) => parsed.lineOf(path) };
 }

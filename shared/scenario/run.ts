@@ -22,7 +22,7 @@ import type { Scenario } from "./schema.ts";
 /** How long the run waits for calls at the end. It is longer than any world lets a client wait for an answer. */
 const answerLimitMs = 15_000;
 /** The label of the last request for the nodes' states. */
-const lastLook = "end";
+const finalLabel = "end";
 
 export class ScenarioRun {
   readonly #scenario: Scenario;
@@ -32,7 +32,7 @@ export class ScenarioRun {
   readonly #steps: Steps;
   readonly #planned: Planned;
   #outputs: RunOutput[] = [];
-  #phase: "new" | "playing" | "answers" | "end" | "looking" | "over" = "new";
+  #phase: "new" | "playing" | "answers" | "end" | "observing" | "over" = "new";
   #broken: string | null = null;
   #final: readonly NodeView[] = [];
 
@@ -47,14 +47,14 @@ export class ScenarioRun {
     this.#cluster = new ClusterWatch(nodes, groups, { gossip, areBeliefsWanted });
     const timers = this.#timers;
     const emit = (output: RunOutput) => {
-      if (this.#phase !== "looking" && this.#phase !== "over") this.#outputs.push(output);
+      if (this.#phase !== "observing" && this.#phase !== "over") this.#outputs.push(output);
     };
     this.#acts = new Acts({ scenario, timers, cluster: this.#cluster, emit });
     const parts = { timers, acts: this.#acts, cluster: this.#cluster };
     this.#steps = new Steps({
       ...parts,
       scenario,
-      began: ({ step, ...told }) => emit({ kind: "step", number: step, ...told }),
+      began: ({ step, ...progress }) => emit({ kind: "step", number: step, ...progress }),
       failed: (why) => this.#end(why),
     });
     this.#planned = new Planned({ ...parts, plan: planOf(scenario, seed), calm: scenario.calm ?? 0 });
@@ -125,7 +125,7 @@ export class ScenarioRun {
   }
 
   #take(input: RunInput): void {
-    if (this.#phase === "over" || (this.#phase === "looking" && !isLastWord(input))) return;
+    if (this.#phase === "over" || (this.#phase === "observing" && !endsObservation(input))) return;
     switch (input.kind) {
       case "tick":
         return;
@@ -178,16 +178,16 @@ export class ScenarioRun {
 
   /** Asks for the nodes' states once more and ends the run. */
   #end(broken: string | null): void {
-    if (this.#phase === "looking") return;
+    if (this.#phase === "observing") return;
     this.#broken ??= broken;
     this.#timers.clear();
-    this.#acts.observe(lastLook, (views) => {
+    this.#acts.observe(finalLabel, (views) => {
       this.#final = views;
       this.#phase = "over";
     });
-    this.#phase = "looking";
+    this.#phase = "observing";
   }
 }
 
 /** While the run waits for the last states, all other inputs are ignored. */
-const isLastWord = ({ kind }: RunInput) => kind === "observed" || kind === "broken";
+const endsObservation = ({ kind }: RunInput) => kind === "observed" || kind === "broken";

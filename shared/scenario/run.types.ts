@@ -118,7 +118,7 @@ export type FaultAction = Exclude<
 >;
 
 /** A step as the recording describes it. */
-export type StepTold = {
+export type StepBegun = {
   readonly number: number;
   readonly of: number;
   readonly words: string;
@@ -130,7 +130,7 @@ export type RunOutput =
   | { readonly kind: "call"; readonly call: ClientCall }
   | { readonly kind: "fault"; readonly id: number; readonly action: FaultAction }
   /** A step begins. The world records it on the lab's lane as event "step" with these details. There is no answer. */
-  | ({ readonly kind: "step" } & StepTold)
+  | ({ readonly kind: "step" } & StepBegun)
   /**
    * Asks for the state of all nodes, which is answered with `observed`. A simulated world also saves the disks under
    * `label`, for old-disk.

@@ -8,7 +8,7 @@
  * again and again until nothing more can be removed, or the budget is spent.
  */
 import type { NodeId } from "../ids.ts";
-import { sensible } from "../scenario/parse/problems.ts";
+import { semanticProblems } from "../scenario/parse/problems.ts";
 import { expand } from "../scenario/plan.ts";
 import type { Action, Expectation, Scenario, Step } from "../scenario/schema.ts";
 
@@ -120,7 +120,7 @@ class Search {
 
   /** Whether a candidate fails. If it does, the caller must continue with it, because it is the smallest so far. */
   isFailing(candidate: Scenario): boolean {
-    if (sensible(candidate).length > 0) return false;
+    if (semanticProblems(candidate).length > 0) return false;
     const options = this.#options;
     if (this.tried >= options.budget) this.isSpent = true;
     if (this.isSpent) return false;

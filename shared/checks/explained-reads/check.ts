@@ -11,7 +11,7 @@
  */
 import type { Operation, Verdict } from "../types.ts";
 import { invalid, plural, unknown, valid } from "../describe.ts";
-import { KeyHistory, type Told, type Unexplained } from "./key-history.ts";
+import { KeyHistory, type ClientOperation, type Unexplained } from "./key-history.ts";
 import { unexplainedElement, unexplainedSum } from "./parts.ts";
 import { unexplainedVersion } from "./versions.ts";
 
@@ -20,10 +20,10 @@ const checker = "told";
 /** How the writes of a key are combined for a reader. */
 export type KeyKind = "siblings" | "last-write-wins" | "counter" | "set";
 
-export interface ToldKey {
+export interface KeyOperations {
   readonly kind: KeyKind;
   /** In the order of invocation. */
-  readonly all: readonly Told[];
+  readonly all: readonly ClientOperation[];
 }
 
 const judges: { readonly [Kind in KeyKind]: (history: KeyHistory) => Unexplained | "unsaid" | null } = {
@@ -35,7 +35,7 @@ const judges: { readonly [Kind in KeyKind]: (history: KeyHistory) => Unexplained
 
 /** The first read of one key that cannot be explained. `meets`: see {@link KeyHistory}. */
 export function unexplainedIn(
-  { kind, all }: ToldKey,
+  { kind, all }: KeyOperations,
   meets: (read: Operation, write: Operation) => boolean,
 ): Unexplained | null {
   const found = judges[kind](new KeyHistory(all, meets));
@@ -43,8 +43,8 @@ export function unexplainedIn(
 }
 
 /** `meets`: see {@link KeyHistory}. */
-export function checkTold(
-  keys: readonly ToldKey[],
+export function checkExplainedReads(
+  keys: readonly KeyOperations[],
   meets: (read: Operation, write: Operation) => boolean,
 ): Verdict {
   let operations = 0;

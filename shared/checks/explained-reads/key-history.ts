@@ -7,13 +7,13 @@
  */
 import type { Operation } from "../types.ts";
 
-export interface Told {
+export interface ClientOperation {
   /** Attempts with the same token are one operation (see ../attempts). */
   readonly operation: Operation;
   /** The values in the answer. Empty when the key was absent or no answer came. */
   readonly shown: readonly string[];
   /** For a write: the operation whose answer its client had read, and whose context it sent. */
-  readonly basis: Told | null;
+  readonly basis: ClientOperation | null;
   /**
    * For a write: it has not seen operations that began after this position, so it did not replace them. -Infinity for a
    * write that was meant to stand beside all others.
@@ -31,17 +31,17 @@ export interface Unexplained {
 }
 
 export class KeyHistory {
-  readonly reads: readonly Told[];
+  readonly reads: readonly ClientOperation[];
   /** The writes that may have had an effect. */
-  readonly writes: readonly Told[];
-  readonly failed: readonly Told[];
+  readonly writes: readonly ClientOperation[];
+  readonly failed: readonly ClientOperation[];
   readonly #meets: (read: Operation, write: Operation) => boolean;
 
   /**
    * `meets` must return true when the replicas that answered the read and those that took the write are certain to have
    * one in common.
    */
-  constructor(all: readonly Told[], meets: (read: Operation, write: Operation) => boolean) {
+  constructor(all: readonly ClientOperation[], meets: (read: Operation, write: Operation) => boolean) {
     this.reads = all.filter(({ operation: { f, outcome } }) => f === "get" && outcome === "ok");
     const writes = all.filter(({ operation }) => operation.f !== "get");
     this.writes = writes.filter(({ operation }) => operation.outcome !== "fail");
@@ -53,19 +53,19 @@ export class KeyHistory {
    * True when the read must know of the write: the write was acknowledged before the read began, and a replica that
    * knows it answered the read.
    */
-  isOwed({ operation: read }: Told, { operation: write }: Told): boolean {
+  isOwed({ operation: read }: ClientOperation, { operation: write }: ClientOperation): boolean {
     if (write === read) return true;
     return write.outcome === "ok" && write.returned < read.invoked && this.#meets(read, write);
   }
 }
 
 /** True when the write began early enough for the read to find its effect. */
-export const isInTime = ({ operation: read }: Told, { operation: write }: Told) =>
+export const isInTime = ({ operation: read }: ClientOperation, { operation: write }: ClientOperation) =>
   write.invoked < read.returned;
 
 /** True when `other` may have seen `write`, and so may have replaced it. */
-export const mayReplace = (other: Told, write: Told) =>
+export const mayReplace = (other: ClientOperation, write: ClientOperation) =>
   other !== write && write.operation.invoked < other.sawUntil;
 
-export const isDelete = ({ operation }: Told) => operation.f === "delete";
-export const isPut = ({ operation }: Told) => operation.f === "put";
+export const isDelete = ({ operation }: ClientOperation) => operation.f === "delete";
+export const isPut = ({ operation }: ClientOperation) => operation.f === "put";

@@ -10,12 +10,12 @@ import { memoise } from "../../memoise.ts";
 import type { Operation } from "../types.ts";
 import { canonical, isList, parseJson, type Value } from "../value.ts";
 import { did, sentence } from "../describe.ts";
-import { isInTime, isPut, type KeyHistory, mayReplace, type Told, type Unexplained } from "./key-history.ts";
+import { isInTime, isPut, type KeyHistory, mayReplace, type ClientOperation, type Unexplained } from "./key-history.ts";
 import { isLost, outOfNowhere } from "./versions.ts";
 
 /** The part that one write added: an element of a set, or an amount of a counter. */
 interface Part<Added> {
-  readonly write: Told;
+  readonly write: ClientOperation;
   readonly added: Added;
 }
 
@@ -45,7 +45,7 @@ export function unexplainedSum(history: KeyHistory): Unexplained | "unsaid" | nu
 }
 
 /** A put changes a counter but does not clear it. */
-const removes = ({ operation }: Told) => operation.f === "delete";
+const removes = ({ operation }: ClientOperation) => operation.f === "delete";
 
 /** Whether some of the amounts add up to `wanted`. */
 function isSum(wanted: number, amounts: readonly number[]): boolean {
@@ -62,7 +62,7 @@ function isSum(wanted: number, amounts: readonly number[]): boolean {
 }
 
 function wrongSum(
-  read: Told,
+  read: ClientOperation,
   found: number,
   certain: number,
   open: readonly number[],
@@ -111,19 +111,19 @@ const elementsOf = (text: string | undefined): string[] => {
   return isList(value) ? value.map(canonical) : [];
 };
 
-const elementsIn = memoise(({ operation }: Told) =>
+const elementsIn = memoise(({ operation }: ClientOperation) =>
   operation.f === "put" ? elementsOf(operation.input as string) : [],
 );
 
 /** The elements that the write added: those that its client had not read before. */
-function addedBy(write: Told): Part<string>[] {
+function addedBy(write: ClientOperation): Part<string>[] {
   const before = new Set(elementsOf(write.basis?.shown[0]));
   return elementsIn(write)
     .filter((element) => !before.has(element))
     .map((added) => ({ write, added }));
 }
 
-const isBack = (read: Told, element: string, adds: readonly Part<string>[]): Unexplained => ({
+const isBack = (read: ClientOperation, element: string, adds: readonly Part<string>[]): Unexplained => ({
   summary: `${element} had been taken out of ${read.operation.key} and is back.`,
   proof: [...adds.map(({ write }): Operation => write.operation), read.operation],
   why: [
@@ -135,9 +135,9 @@ const isBack = (read: Told, element: string, adds: readonly Part<string>[]): Une
 /** `mayRemove`: whether a write removes this part if it has seen it. */
 function fateOf(
   history: KeyHistory,
-  read: Told,
+  read: ClientOperation,
   { write }: Part<unknown>,
-  mayRemove: (write: Told) => boolean,
+  mayRemove: (write: ClientOperation) => boolean,
 ): Fate {
   if (!isInTime(read, write)) return "gone";
   let isOpen = !history.isOwed(read, write);

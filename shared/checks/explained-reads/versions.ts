@@ -17,26 +17,26 @@ import {
   isPut,
   type KeyHistory,
   mayReplace,
-  type Told,
+  type ClientOperation,
   type Unexplained,
 } from "./key-history.ts";
 
 export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Unexplained | null {
   const puts = Map.groupBy(history.writes.filter(isPut), ({ operation }) => operation.input as string);
-  const mayEnd = (other: Told, write: Told) => (isLastOnly ? other !== write : mayReplace(other, write));
+  const mayEnd = (other: ClientOperation, write: ClientOperation) => (isLastOnly ? other !== write : mayReplace(other, write));
   /** True when `other` may explain why `read` does not show `write`. */
-  const isEnder = (other: Told, read: Told, write: Told) => isInTime(read, other) && mayEnd(other, write);
+  const isEnder = (other: ClientOperation, read: ClientOperation, write: ClientOperation) => isInTime(read, other) && mayEnd(other, write);
   /** The writes are in the order of invocation: if any ender is in time for a read, the first one is. */
   const firstEnders = new Map(
     history.writes.map((write) => [write, history.writes.find((other) => mayEnd(other, write))]),
   );
-  const hasEnder = (read: Told, write: Told) => {
+  const hasEnder = (read: ClientOperation, write: ClientOperation) => {
     const first = firstEnders.get(write);
     return first !== undefined && isInTime(read, first);
   };
 
   for (const read of history.reads) {
-    const sources: Told[] = [];
+    const sources: ClientOperation[] = [];
     for (const value of read.shown) {
       const source = puts.get(value)?.find((put) => isInTime(read, put));
       if (source === undefined) return outOfNowhere(history, read, value);
@@ -48,7 +48,7 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
   }
   return null;
 
-  function missing(read: Told, sources: readonly Told[]): Unexplained | null {
+  function missing(read: ClientOperation, sources: readonly ClientOperation[]): Unexplained | null {
     const owed = history.writes.filter((write) => isPut(write) && history.isOwed(read, write));
     const lost = owed.find((write) => !sources.includes(write) && !hasEnder(read, write));
     if (lost !== undefined)
@@ -59,19 +59,19 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
       if (sources.length > 0 || isDeleted || any === undefined) return null;
       return isLost(read, any, "Nobody deleted the key.");
     }
-    const last = owed.reduce<Told | null>(
+    const last = owed.reduce<ClientOperation | null>(
       (newest, write) =>
         newest !== null && newest.operation.invoked > write.operation.invoked ? newest : write,
       null,
     );
     if (last === null) return null;
-    const isAfter = ({ operation }: Told) => operation.returned > last.operation.invoked;
+    const isAfter = ({ operation }: ClientOperation) => operation.returned > last.operation.invoked;
     const deletes = history.writes.filter((write) => isDelete(write) && isInTime(read, write));
     if (sources.some(isAfter) || deletes.some(isAfter)) return null;
     return isLost(read, last, "All that was read had been written before it was asked for.");
   }
 
-  function returned(read: Told, sources: readonly Told[]): Unexplained | null {
+  function returned(read: ClientOperation, sources: readonly ClientOperation[]): Unexplained | null {
     for (const source of sources) {
       const value = source.operation.input as string;
       if (puts.get(value)!.length > 1) continue;
@@ -90,7 +90,7 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
   }
 }
 
-export function outOfNowhere({ failed }: KeyHistory, read: Told, value: string): Unexplained {
+export function outOfNowhere({ failed }: KeyHistory, read: ClientOperation, value: string): Unexplained {
   const refused = failed.find(({ operation }) => operation.input === value);
   return {
     summary: `A read found ${inShort(value)}, which nobody had written.`,
@@ -106,7 +106,7 @@ export function outOfNowhere({ failed }: KeyHistory, read: Told, value: string):
   };
 }
 
-export const isLost = (read: Told, write: Told, why: string): Unexplained => ({
+export const isLost = (read: ClientOperation, write: ClientOperation, why: string): Unexplained => ({
   summary: `A read of ${read.operation.key} misses a write that was acknowledged before.`,
   isLoss: true,
   proof: [write.operation, read.operation],
@@ -117,7 +117,7 @@ export const isLost = (read: Told, write: Told, why: string): Unexplained => ({
   ],
 });
 
-const isBack = (read: Told, source: Told, between: Told, how: string): Unexplained => ({
+const isBack = (read: ClientOperation, source: ClientOperation, between: ClientOperation, how: string): Unexplained => ({
   summary: `${inShort(source.operation.input)} had been replaced and is back.`,
   proof: [source.operation, between.operation, read.operation],
   why: [
@@ -127,7 +127,7 @@ const isBack = (read: Told, source: Told, between: Told, how: string): Unexplain
   ],
 });
 
-const notOne = (read: Told, sources: readonly Told[]): Unexplained => ({
+const notOne = (read: ClientOperation, sources: readonly ClientOperation[]): Unexplained => ({
   summary: `A read of ${read.operation.key} found ${sources.length} values, and only the last one is kept there.`,
   proof: [...sources, read].map(({ operation }) => operation),
   why: [sentence(did(read.operation))],

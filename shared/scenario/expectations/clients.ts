@@ -1,6 +1,6 @@
 /** Expectations about the requests of clients and their answers. */
 import type { CallRecord } from "../run.types.ts";
-import { operationsFound, operationWords } from "./describe-operations.ts";
+import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, verdictOn } from "./ranges.ts";
 import { result, type Judge } from "./subject.ts";
 
@@ -46,5 +46,5 @@ export const judgeOperations: Judge<"operations"> = (value, { record }) => {
   const kinds = new Set(asked.map(functionOf));
   const kind = f ?? (kinds.size === 1 ? [...kinds][0]! : "operation");
   const found = operationsFound(value, asked, sure, open, kind);
-  return result(operationWords(value, range, kind), verdictOn(range, sure, open), found);
+  return result(describeOperations(value, range, kind), verdictOn(range, sure, open), found);
 };

@@ -23,9 +23,9 @@ const ends = {
 } as const satisfies Record<string, Verb>;
 
 /** `kind` is what all of them are: "get", or "operation" where they differ. */
-export function operationWords(wanted: Wanted, range: Range, kind: string): string {
+export function describeOperations(wanted: Wanted, range: Range, kind: string): string {
   const { key, node, client, error, outcome = error === undefined ? undefined : "fail", as } = wanted;
-  const value = valueWords(wanted);
+  const value = describeValue(wanted);
   const verb = value === undefined ? (outcome === undefined ? happens : ends[outcome]) : verbOf(kind);
   const what = [
     ...(value === undefined ? [] : [value]),
@@ -51,16 +51,16 @@ export function operationsFound(
   open: number,
   kind: string,
 ): string {
-  if (wanted.outcome === undefined && wanted.error === undefined && valueWords(wanted) === undefined)
+  if (wanted.outcome === undefined && wanted.error === undefined && describeValue(wanted) === undefined)
     return asked.length === 1 ? "There was 1." : `There were ${asked.length}.`;
   const [only] = asked;
   if (only === undefined) return `There was no such ${kind}.`;
-  if (asked.length === 1) return answerWords(only, kind);
+  if (asked.length === 1) return describeAnswer(only, kind);
   const underWay = open === 0 ? "" : ` ${open} more had not returned at the end.`;
   return `${sure} of ${counted(asked.length, kind)} did.${underWay}`;
 }
 
-function answerWords({ answer, returnedAt }: CallRecord, kind: string): string {
+function describeAnswer({ answer, returnedAt }: CallRecord, kind: string): string {
   if (returnedAt === null) return "It had not returned at the end.";
   if (answer === null) return "It was not answered.";
   if (!answer.ok) return `It failed: ${answer.message}`;
@@ -68,7 +68,7 @@ function answerWords({ answer, returnedAt }: CallRecord, kind: string): string {
   return `It read ${quoted(answer.values)}.`;
 }
 
-function valueWords({ value, values }: Wanted): string | undefined {
+function describeValue({ value, values }: Wanted): string | undefined {
   if (values !== undefined) return values.length === 0 ? quoted(values) : `exactly ${quoted(values)}`;
   return value === undefined ? undefined : quoted([value]);
 }

@@ -135,13 +135,13 @@ export function judge(scenario: Scenario, record: RunRecord, limits: Limits): Ru
  * violations that nothing can undo remain, and everything else is unknown.
  */
 export function judgeEndedEarly({ expect }: Scenario, { results }: RunVerdict, why: string): RunVerdict {
-  const told = results.map((result, index) =>
+  const kept = results.map((result, index) =>
     result.verdict === "violated" && !isForGood(expect[index]!)
       ? { ...result, verdict: "unknown" as const }
       : result,
   );
-  const isViolated = told.some(({ verdict }) => verdict === "violated");
-  return { verdict: isViolated ? "violated" : "unknown", results: told, broken: why };
+  const isViolated = kept.some(({ verdict }) => verdict === "violated");
+  return { verdict: isViolated ? "violated" : "unknown", results: kept, broken: why };
 }
 
 /** True when a violation of this expectation cannot be undone by later events. */

@@ -56,7 +56,7 @@ export const judgeBefore: Judge<"before"> = (names, subject) => {
     if (relation === "before") continue;
     const pair = `${names[index - 1]} and ${names[index]}`;
     if (relation === "concurrent" && hole !== null) return result(words, "unknown", hole, [a, b]);
-    return result(words, "violated", `${pair}: ${inWords(relation, names[index - 1]!, names[index]!)}`, [
+    return result(words, "violated", `${pair}: ${describeRelation(relation, names[index - 1]!, names[index]!)}`, [
       a,
       b,
     ]);
@@ -74,7 +74,7 @@ export const judgeConcurrent: Judge<"concurrent"> = (names, subject) => {
       const other = names[index + 1 + offset]!;
       const relation = related(subject, a, b);
       if (relation.relation === "concurrent") hole ??= relation.hole;
-      else return result(words, "violated", inWords(relation.relation, names[index]!, other), [a, b]);
+      else return result(words, "violated", describeRelation(relation.relation, names[index]!, other), [a, b]);
     }
   }
   if (hole !== null) return result(words, "unknown", hole, events);
@@ -153,7 +153,7 @@ function missingFrom(lane: readonly RecordedEvent[], isMeant: (id: number) => bo
   return missing;
 }
 
-function inWords(relation: Relation, a: string, b: string): string {
+function describeRelation(relation: Relation, a: string, b: string): string {
   if (relation === "before") return `${a} → ${b}: a chain of messages leads from ${a} to ${b}.`;
   if (relation === "after") return `${b} → ${a}: a chain of messages leads from ${b} to ${a}.`;
   return relation === "same"

@@ -81,11 +81,11 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   if (timed.every(({ actions }) => actions[0]!.name === "note")) throw nothingToSave(notes);
   const parts = { name: wish.name, cluster, events, requests, keys, timed, loadKeys: hand.loadKeys };
   const { scenario, unsteady } = checked((isPatient) => scenarioOf(parts, isPatient), warn);
-  const told = [...new Set(notes)];
+  const distinct = [...new Set(notes)];
   const isOnCommand =
     scenario.cluster.replication?.antiEntropyInterval !== cluster.replication?.antiEntropyInterval;
-  const comments = isOnCommand ? [...told, onCommand] : told;
-  return { text: fileOf(scenario, comments, unsteady), notes: shortened(told) };
+  const comments = isOnCommand ? [...distinct, onCommand] : distinct;
+  return { text: fileOf(scenario, comments, unsteady), notes: shortened(distinct) };
 }
 
 const shortened = (notes: readonly string[]) =>

@@ -5,7 +5,7 @@ import { labLane } from "../../trace/event.ts";
 import { quorumOf } from "../store/quorum.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
 import { isStrong } from "../store/strong.ts";
-import { durationWords } from "../describe.ts";
+import { formatDuration } from "../describe.ts";
 import { latencyProblems } from "./actions.ts";
 import { type Path, type Problem } from "../../text/settings/problem.ts";
 
@@ -115,7 +115,7 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
   if (total > operationsMax) {
     yield {
       path: ["load"],
-      message: `${load.rate} operations a second for ${durationWords(load.for)} are ${total}, more than ${operationsMax}: lower "rate" or "for"`,
+      message: `${load.rate} operations a second for ${formatDuration(load.for)} are ${total}, more than ${operationsMax}: lower "rate" or "for"`,
     };
   }
   if (Object.values(load.mix).every((share) => share === 0)) {
@@ -140,7 +140,7 @@ function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {
   } else if (storm.for / storm.every > faultsMax) {
     yield {
       path: ["storm"],
-      message: `a fault every ${durationWords(storm.every)} for ${durationWords(storm.for)} makes more than ${faultsMax} faults: raise "every" or lower "for"`,
+      message: `a fault every ${formatDuration(storm.every)} for ${formatDuration(storm.for)} makes more than ${faultsMax} faults: raise "every" or lower "for"`,
     };
   }
   if (storm.kinds !== undefined && storm.kinds > storm.faults.length) {

@@ -6,7 +6,7 @@ import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
 
 /** Every action of the steps, with its path. */
-export function* actsOf(scenario: Scenario): Generator<{ action: Action; path: Path; step: number }> {
+export function* actionsOf(scenario: Scenario): Generator<{ action: Action; path: Path; step: number }> {
   for (const [step, { do: actions }] of scenario.steps.entries()) {
     for (const [index, action] of actions.entries()) {
       yield { action, path: ["steps", step, "do", index], step };
@@ -30,7 +30,7 @@ export class Names {
     const nodes = new Set<string>(scenario.cluster.nodes);
     const snapshots = new Set<string>();
     const operations = new Set<string>();
-    for (const { action } of actsOf(scenario)) {
+    for (const { action } of actionsOf(scenario)) {
       if (action.name === "add") nodes.add(action.value);
       else if (action.name === "snapshot") snapshots.add(action.value);
       const as = asOf(action);

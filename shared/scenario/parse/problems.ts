@@ -9,7 +9,7 @@ import { slideProblems } from "./slides.ts";
 import { stepProblems } from "./steps.ts";
 
 /** All problems of a scenario that is valid by its schema. */
-export const sensible = (scenario: Scenario): Problem[] => [
+export const semanticProblems = (scenario: Scenario): Problem[] => [
   ...runProblems(scenario),
   ...slideProblems(scenario),
 ];

@@ -1,11 +1,11 @@
 /** Checks whether the steps can be played one after the other. */
 import type { Action, Scenario, Step } from "../schema.ts";
 import { isStrong } from "../store/strong.ts";
-import { durationWords } from "../describe.ts";
+import { formatDuration } from "../describe.ts";
 import type { Path, Problem } from "../../text/settings/problem.ts";
 import { actionProblems } from "./actions.ts";
 import { quorumProblems } from "./cluster.ts";
-import { actsOf, asOf, type Names, undefinedName } from "./names.ts";
+import { actionsOf, asOf, type Names, undefinedName } from "./names.ts";
 
 /** Most actions in the steps. More are a mistake, and their records would fill the memory. */
 const actsMax = 1_000_000;
@@ -17,7 +17,7 @@ export function stepProblems(scenario: Scenario, names: Names): Problem[] {
     ...timeProblems(scenario.steps),
     ...scenario.steps.flatMap((step, index) => conditionProblems(step, ["steps", index], scenario, names)),
     ...orderProblems(scenario),
-    ...[...actsOf(scenario)].flatMap(({ action, path }) => [
+    ...[...actionsOf(scenario)].flatMap(({ action, path }) => [
       ...actionProblems(action, path, names),
       ...names.unknownGroup(action.value, [...path, action.name]),
     ]),
@@ -30,7 +30,7 @@ function* timeProblems(steps: readonly Step[]): Generator<Problem> {
     if (at !== undefined && at < latest) {
       yield {
         path: ["steps", index, "at"],
-        message: `step ${index + 1} is at ${durationWords(at)}, before step ${from + 1} at ${durationWords(latest)}: steps follow each other in time`,
+        message: `step ${index + 1} is at ${formatDuration(at)}, before step ${from + 1} at ${formatDuration(latest)}: steps follow each other in time`,
       };
     } else if (at !== undefined) [latest, from] = [at, index];
     if (within !== undefined && when === undefined) {
@@ -79,7 +79,7 @@ function* orderProblems(scenario: Scenario): Generator<Problem> {
   const operations = new Set<string>();
   const snapshots = new Set<string>();
   const rules = new Set<string>();
-  for (const { action, path } of actsOf(scenario)) {
+  for (const { action, path } of actionsOf(scenario)) {
     const at = (...parts: Path): Path => [...path, action.name, ...parts];
     switch (action.name) {
       case "add":

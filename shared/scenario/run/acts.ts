@@ -10,7 +10,7 @@ import { isStrong } from "../store/strong.ts";
 import type { Action, Scenario } from "../schema.ts";
 import type { LeaderFaultName } from "../store/schema/actions.ts";
 import { listsAppended, listsRead } from "../store/transactions.ts";
-import { actionWords, durationWords } from "../describe.ts";
+import { describeAction, formatDuration } from "../describe.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import { leaderFaults, steeringOf } from "../store/acts.ts";
@@ -253,7 +253,7 @@ export class Acts {
     const id = this.#nextId();
     const limit = timers.set(timers.now + actLimitMs, () => {
       this.#acts.set(id, () => undefined);
-      done(`nothing came of "${actionWords(action)}" within ${durationWords(actLimitMs)}`);
+      done(`nothing came of "${describeAction(action)}" within ${formatDuration(actLimitMs)}`);
     });
     this.#acts.set(id, (error) => {
       limit();
@@ -271,14 +271,14 @@ export class Acts {
       takeBack?.();
       this.#flaps.delete(stop);
     };
-    const turn = (blocked: boolean, told: Done) => {
+    const turn = (blocked: boolean, turned: Done) => {
       takeBack = timers.set(timers.now + (blocked ? down : up), () => turn(!blocked, stopOnError));
       // Both directions change together. Otherwise a heal in between would leave one direction blocked.
       let open = 2;
       let failed: string | undefined;
       const oneDone: Done = (error) => {
         failed ??= error;
-        if (--open === 0) told(failed);
+        if (--open === 0) turned(failed);
       };
       this.#fault({ name: "link", value: { from, to, blocked } }, oneDone);
       this.#fault({ name: "link", value: { from: to, to: from, blocked } }, oneDone);

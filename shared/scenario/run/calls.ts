@@ -72,9 +72,9 @@ export class Calls {
 
   /** Throws a RangeError when the call is not under way, because a world must answer each call only once. */
   returned(id: number, answer: CallAnswer, now: TimeMs): void {
-    const told = this.#open.get(id);
+    const returned = this.#open.get(id);
     const record = this.#records[id - 1];
-    if (told === undefined || record === undefined)
+    if (returned === undefined || record === undefined)
       throw new RangeError(`Call ${id} is not under way, and was answered.`);
     this.#open.delete(id);
     this.#position += 1;
@@ -90,7 +90,7 @@ export class Calls {
     const isNewest = request.kind === "data" && request.session === this.#sessions.get(client);
     if (answer.ok && answer.session !== undefined && isNewest) this.#sessions.set(client, answer.session);
     this.#goOn(client, now);
-    told(undefined, answer);
+    returned(undefined, answer);
   }
 
   /** Drops requests that have not begun. */

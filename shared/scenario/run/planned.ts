@@ -8,7 +8,7 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, Plan } from "../schema.ts";
-import { actionWords } from "../describe.ts";
+import { describeAction } from "../describe.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import type { Timers } from "./timers.ts";
@@ -125,7 +125,7 @@ export class Planned {
   #leftOut(action: Action, error: string | undefined): void {
     // If even a note fails, there is nobody to tell.
     if (error === undefined || action.name === "note") return;
-    this.#perform({ name: "note", value: `Left out: ${actionWords(action)}. ${error}`.slice(0, 1_000) });
+    this.#perform({ name: "note", value: `Left out: ${describeAction(action)}. ${error}`.slice(0, 1_000) });
   }
 
   /**

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { Scenario, Show, Step } from "../schema.ts";
-import { actionWords, conditionWords, durationWords, stepWords } from "../describe.ts";
+import { describeAction, describeCondition, formatDuration, describeStep } from "../describe.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import { Watch } from "./conditions.ts";
@@ -88,14 +88,14 @@ export class Steps {
     const { timers } = this.#options;
     const limit = step.within ?? withinMs;
     return timers.set(timers.now + limit, () => {
-      const waited = `waited ${durationWords(limit)} for ${conditionWords(step.when!)}`;
+      const waited = `waited ${formatDuration(limit)} for ${describeCondition(step.when!)}`;
       this.#fail(step, `${waited}, and ${this.#watch!.missing}`);
     });
   }
 
   #fail(step: Step, why: string): void {
     const number = this.#steps.indexOf(step) + 1;
-    this.#options.failed(`Step ${number} (${stepWords(step)}) ${why}.`);
+    this.#options.failed(`Step ${number} (${describeStep(step)}) ${why}.`);
   }
 
   /** Sets the timer for the next step, or lets it begin at once. */
@@ -124,7 +124,7 @@ export class Steps {
     this.#progress = {
       step: this.#index,
       of: this.#steps.length,
-      words: stepWords(step),
+      words: describeStep(step),
       ...(show !== undefined && { show }),
     };
     this.#options.began(this.#progress);
@@ -159,7 +159,7 @@ export class Steps {
       if (error === undefined) this.#perform(step, index + 1, done);
       else {
         // For a step with one action, the text of the step already describes the action.
-        const which = step.do.length === 1 ? "" : `${actionWords(action)}: `;
+        const which = step.do.length === 1 ? "" : `${describeAction(action)}: `;
         this.#fail(step, `could not be carried out: ${which}${withoutStop(error)}`);
       }
     });

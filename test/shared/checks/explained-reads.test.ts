@@ -1,8 +1,8 @@
 /** What clients read, against a store that has one copy and makes no mistake. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkTold, type KeyKind } from "../../../shared/checks/explained-reads/check.ts";
-import type { Told } from "../../../shared/checks/explained-reads/key-history.ts";
+import { checkExplainedReads, type KeyKind } from "../../../shared/checks/explained-reads/check.ts";
+import type { ClientOperation } from "../../../shared/checks/explained-reads/key-history.ts";
 import type { Operation, Outcome } from "../../../shared/checks/types.ts";
 
 const kinds: readonly KeyKind[] = ["siblings", "last-write-wins", "counter", "set"];
@@ -71,10 +71,10 @@ class OneCopy {
 }
 
 /** Adds are blind, as a client's are that wants no more than to add. */
-function play(kind: KeyKind, plans: readonly Plan[]): Told[] {
+function play(kind: KeyKind, plans: readonly Plan[]): ClientOperation[] {
   const store = new OneCopy(kind);
-  const seenBy = new Map<Told, ReadonlySet<number>>();
-  const reads: Told[] = [];
+  const seenBy = new Map<ClientOperation, ReadonlySet<number>>();
+  const reads: ClientOperation[] = [];
   const told = plans.map((plan, id) => {
     const effect = 10 * id;
     const isWrite = plan.f !== "get";
@@ -105,7 +105,7 @@ function play(kind: KeyKind, plans: readonly Plan[]): Told[] {
     const isDone = outcome === "ok" || (outcome === "unknown" && plan.isDone);
     const seen = basis !== null ? seenBy.get(basis)! : isBlind ? new Set<number>() : null;
     if (isWrite && isDone) store.write(id, plan.f === "put" ? value : null, seen);
-    const one: Told = {
+    const one: ClientOperation = {
       operation,
       shown: isWrite ? [] : store.shown,
       basis,
@@ -123,7 +123,7 @@ function play(kind: KeyKind, plans: readonly Plan[]): Told[] {
 const always = () => true;
 
 describe.each(kinds)("reads of a key that is kept as %s", (kind) => {
-  const check = (all: readonly Told[]) => checkTold([{ kind, all }], always);
+  const check = (all: readonly ClientOperation[]) => checkExplainedReads([{ kind, all }], always);
 
   it("are explained where one copy answers, whatever overlaps and whatever is never answered", () => {
     const outcome = fc.constantFrom<Outcome>("ok", "ok", "ok", "unknown", "fail");

@@ -4,7 +4,7 @@ import type { History, Limits, Operation, Outcome } from "../../../shared/checks
 
 export const noLimits: Limits = { states: 10_000_000, isTimeUp: () => false };
 
-interface Told {
+interface ClientOperation {
   readonly process: string;
   readonly f: string;
   readonly key?: string | null;
@@ -14,7 +14,7 @@ interface Told {
 }
 
 /** One after the other: each returns before the next begins. */
-export function sequential(told: readonly Told[]): History {
+export function sequential(told: readonly ClientOperation[]): History {
   return told.map(({ process, f, key = null, input = null, output = null, outcome = "ok" }, id) => ({
     id,
     process,
@@ -38,7 +38,7 @@ export function sequential(told: readonly Told[]): History {
 export function told(text: string): History {
   const lines = text.trim().split("\n");
   return sequential(
-    lines.map((line): Told => {
+    lines.map((line): ClientOperation => {
       const [process = "", f = "", key = "", value = "-", mark = ""] = line
         .trim()
         .replace(/([?!])$/, " $1")

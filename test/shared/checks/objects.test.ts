@@ -134,12 +134,12 @@ describe("set-full", () => {
           const after = reads.filter((read) => own.some((add) => add.returned <= read.invoked));
           return isPhantom || (after.length > 0 && !holds(after.at(-1)!));
         });
-        const isTold = adds.some(({ input, returned }) =>
+        const isObserved = adds.some(({ input, returned }) =>
           reads.some(
             (read) => returned <= read.invoked || (read.output as number[]).includes(input as number),
           ),
         );
-        const right = isTold || adds.length === 0 ? "valid" : "unknown";
+        const right = isObserved || adds.length === 0 ? "valid" : "unknown";
         expect(checkSetFull(history, noLimits).verdict).toBe(isWrong ? "invalid" : right);
       }),
       { numRuns: 500 },

@@ -66,11 +66,11 @@ const keysOf: Readonly<Record<"wall" | "lamport" | "vector", (event: RecordedEve
   },
 };
 
-const clockWords = { wall: "wall clock", lamport: "Lamport clock", vector: "vector clock" } as const;
+const clockLabels = { wall: "wall clock", lamport: "Lamport clock", vector: "vector clock" } as const;
 
 export const judgeSortedBy: Judge<"sorted-by"> = ({ clock, reversals }, subject) => {
   const range = rangeOf(reversals);
-  const words = `sorted by ${clockWords[clock]}, ${amountOf(range, "pair")} of cause and effect ${isSingular(range) ? "stands" : "stand"} the wrong way round`;
+  const words = `sorted by ${clockLabels[clock]}, ${amountOf(range, "pair")} of cause and effect ${isSingular(range) ? "stands" : "stand"} the wrong way round`;
   const pairs = pairsWhere(
     subject,
     keysOf[clock],

@@ -14,7 +14,7 @@ import { emptyClock, merge } from "../../../clock/vector-clock.ts";
 import { isStrongCall } from "../strong.ts";
 import { judgeCheck } from "./checkers.ts";
 import type { Subject } from "../../expectations/subject.ts";
-import { toldIn } from "./explained-reads.ts";
+import { operationsIn } from "./explained-reads.ts";
 import { accessesOf } from "./writes.ts";
 
 export interface Doubt {
@@ -25,7 +25,7 @@ export interface Doubt {
 }
 
 /** Which reads must show every acknowledged write: one of all nodes at the end, or those of the clients. */
-export type Readers = "last look" | "clients";
+export type Readers = "final read" | "clients";
 
 /**
  * Losses come first. `isWanted`: the keys to look at. `isExplained`: the keys whose dots already show a missing write,
@@ -39,11 +39,11 @@ export function doubtsOf(
 ): Doubt[] {
   const { scenario, record } = subject;
   const calls = record.calls.filter((call) => !isStrongCall(call, scenario.cluster));
-  const byValues = toldIn(subject).keys.flatMap(({ key, kind, all, lastLook }) => {
+  const byValues = operationsIn(subject).keys.flatMap(({ key, kind, all, finalRead }) => {
     if (!isWanted(key) || isExplained(key)) return [];
-    const told =
-      readers === "clients" ? all : [...all.filter(({ operation }) => operation.f !== "get"), ...lastLook];
-    const unexplained = unexplainedIn({ kind, all: told }, () => true);
+    const operations =
+      readers === "clients" ? all : [...all.filter(({ operation }) => operation.f !== "get"), ...finalRead];
+    const unexplained = unexplainedIn({ kind, all: operations }, () => true);
     return unexplained === null ? [] : contradiction(unexplained);
   });
   // The answer to a repeated write has the dot of the first attempt.

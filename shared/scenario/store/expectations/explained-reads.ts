@@ -6,8 +6,8 @@
  * the end. It must show every write that was acknowledged with any quorum.
  */
 import { oneWritePerToken } from "../../../checks/attempts.ts";
-import { checkTold, type KeyKind, type ToldKey } from "../../../checks/explained-reads/check.ts";
-import type { Told } from "../../../checks/explained-reads/key-history.ts";
+import { checkExplainedReads, type KeyKind, type KeyOperations } from "../../../checks/explained-reads/check.ts";
+import type { ClientOperation } from "../../../checks/explained-reads/key-history.ts";
 import type { Operation } from "../../../checks/types.ts";
 import type { Key } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
@@ -27,14 +27,14 @@ const words = "what clients read can be explained by what clients were told";
 const kinds: ReadonlySet<string> = new Set<KeyKind>(["siblings", "last-write-wins", "counter", "set"]);
 
 /** What the clients of a run asked and were told. */
-interface ToldRun {
-  /** The keys whose strategy can be judged. `lastLook` is empty when no node runs at the end. */
-  readonly keys: readonly (ToldKey & { readonly key: Key; readonly lastLook: readonly Told[] })[];
+interface RunOperations {
+  /** The keys whose strategy can be judged. `finalRead` is empty when no node runs at the end. */
+  readonly keys: readonly (KeyOperations & { readonly key: Key; readonly finalRead: readonly ClientOperation[] })[];
   readonly callOf: ReadonlyMap<number, CallRecord>;
 }
 
 /** Only eventual keys. */
-export function toldIn({ record, scenario, running }: Subject): ToldRun {
+export function operationsIn({ record, scenario, running }: Subject): RunOperations {
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
   const calls = record.calls
     .filter((call) => call.call.request.kind === "data" && !isStrongCall(call, scenario.cluster))
@@ -48,21 +48,21 @@ export function toldIn({ record, scenario, running }: Subject): ToldRun {
     return {
       key,
       kind: kind as KeyKind,
-      all: toldOf(ofKey, callOf),
-      lastLook: lastLook(key, strategies, running),
+      all: withBases(ofKey, callOf),
+      finalRead: finalRead(key, strategies, running),
     };
   });
   return { keys, callOf };
 }
 
 export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
-  const { keys: told, callOf } = toldIn(subject);
+  const { keys: every, callOf } = operationsIn(subject);
   const lost = how === true ? [] : [...lostKeys(subject.inTime, quorumOf(subject.scenario.cluster).w)];
-  const keys = told
+  const keys = every
     .filter(({ key }) => !lost.includes(key))
-    .map(({ kind, all, lastLook }): ToldKey => ({ kind, all: [...all, ...lastLook] }));
+    .map(({ kind, all, finalRead }): KeyOperations => ({ kind, all: [...all, ...finalRead] }));
   if (keys.length === 0) return result(words, "unknown", "No client wrote a key that can be judged.");
-  const judged = asResult(words, checkTold(keys, meetsIn(subject, callOf)), subject);
+  const judged = asResult(words, checkExplainedReads(keys, meetsIn(subject, callOf)), subject);
   if (lost.length === 0) return judged;
   return {
     ...judged,
@@ -71,15 +71,15 @@ export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
 };
 
 /** The operations on one key, each with the answer on which it was based. */
-function toldOf(operations: readonly Operation[], callOf: ReadonlyMap<number, CallRecord>): Told[] {
-  const byCall = new Map<number, Told>();
+function withBases(operations: readonly Operation[], callOf: ReadonlyMap<number, CallRecord>): ClientOperation[] {
+  const byCall = new Map<number, ClientOperation>();
   return operations.map((operation) => {
     const { call, basis, answer } = callOf.get(operation.id)!;
     const request = call.request as Extract<CallRecord["call"]["request"], { kind: "data" }>;
     const read = basis === undefined ? null : (byCall.get(basis) ?? null);
     const isBlind = request.context !== undefined && basis === undefined;
     const hasSession = request.consistency === "causal";
-    const told: Told = {
+    const based: ClientOperation = {
       operation,
       shown: answer?.ok === true ? answer.values : [],
       basis: read,
@@ -90,13 +90,13 @@ function toldOf(operations: readonly Operation[], callOf: ReadonlyMap<number, Ca
             ? -Infinity
             : (read?.operation.returned ?? operation.returned),
     };
-    byCall.set(call.id, told);
-    return told;
+    byCall.set(call.id, based);
+    return based;
   });
 }
 
 /** A read of all running nodes together at the end. Undefined when no node runs. */
-function lastLook(key: Key, strategies: Strategies, running: readonly StoreView[]): Told[] {
+function finalRead(key: Key, strategies: Strategies, running: readonly StoreView[]): ClientOperation[] {
   if (running.length === 0) return [];
   const { merge, values } = behaviourOf(strategies.of(key));
   const states = running.flatMap(({ keys }) =>

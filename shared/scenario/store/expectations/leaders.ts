@@ -1,6 +1,6 @@
 /** Expectations about the progress of Raft groups: leaders, terms, and the time until writes go on. */
 import { raftEventOf, RaftGroups } from "../raft-groups.ts";
-import { durationWords, ofGroup } from "../../describe.ts";
+import { formatDuration, ofGroup } from "../../describe.ts";
 import { amountOf, rangeOf, verdictOn } from "../../expectations/ranges.ts";
 import { byTime, type Judge, result, type Subject } from "../../expectations/subject.ts";
 import { isWrite } from "./writes.ts";
@@ -52,7 +52,7 @@ export const judgeNewTerms: Judge<"new-terms"> = (value, subject) => {
 };
 
 export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) => {
-  const words = `a new write is acknowledged within ${durationWords(within)} after "${after}"`;
+  const words = `a new write is acknowledged within ${formatDuration(within)} after "${after}"`;
   const since = subject.labelled(after);
   if ("found" in since) return result(words, since.verdict, since.found);
   const writes = subject.record.calls.filter(isWrite);
@@ -66,6 +66,6 @@ export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) 
   const reply = later.find(({ name, request }) => name === "reply" && begun.has(request));
   if (reply === undefined) return result(words, "violated", "No later write was acknowledged.", [since]);
   const took = reply.at - since.at;
-  const found = `${reply.node} acknowledged one after ${durationWords(Math.round(took))}.`;
+  const found = `${reply.node} acknowledged one after ${formatDuration(Math.round(took))}.`;
   return result(words, took <= within ? "holds" : "violated", found, [since, reply]);
 };

@@ -58,7 +58,7 @@ export const judgeNoLostWrites: Judge<"no-lost-writes"> = (_, subject) => {
       `${verdict.summary} Without events nobody can say whether a write without an answer overwrote it.`,
     );
   }
-  return unlessDoubted(words, verdict, subject, "last look");
+  return unlessDoubted(words, verdict, subject, "final read");
 };
 
 export const judgeFreshReads: Judge<"fresh-reads"> = (_, subject) => {
@@ -113,7 +113,7 @@ export const judgeLostWrites: Judge<"lost-writes"> = ({ key, ...numbers }, subje
   if (subject.running.length === 0) return result(words, "unknown", "No node was running at the end.");
   const lost = lostWrites(writtenVersions(subject), subject.running).filter(isOf(key));
   const found = `${counted(lost.length, "acknowledged write")} lost.`;
-  return judgeCount({ words, found, range, key, operations: lost }, subject, "last look");
+  return judgeCount({ words, found, range, key, operations: lost }, subject, "final read");
 };
 
 export const judgeStaleReads: Judge<"stale-reads"> = ({ key, ...numbers }, subject) => {

@@ -39,14 +39,14 @@ export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
   const traced = tracedWrites(subject);
   /** The answer to a repeated write shows the present state of the key, not the state of the first attempt. */
   const overwroteFirst = (dot: string | undefined) => traced.find((write) => write.dot === dot)?.overwrote;
-  const told = historyOf({ calls, events: record.events }).map((operation, index): WrittenVersion => {
+  const requested = historyOf({ calls, events: record.events }).map((operation, index): WrittenVersion => {
     const { call, answer } = calls[index]!;
     const context = call.request.kind === "data" ? call.request.context : undefined;
     const answered = answer?.ok === true ? answer : null;
     const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
     return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
   });
-  const known = new Set(told.map(({ dot }) => dot));
+  const known = new Set(requested.map(({ dot }) => dot));
   // It is not known which of the unanswered writes had their own context. So for their keys, none of these writes
   // explains a missing version.
   const guarded = new Set(
@@ -54,10 +54,10 @@ export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
       request.kind === "data" && request.context !== undefined && outcome !== "ok" ? [request.key] : [],
     ),
   );
-  const untold = traced.filter(
+  const unanswered = traced.filter(
     ({ dot, operation }) => !known.has(dot) && !(guarded as ReadonlySet<string | null>).has(operation.key),
   );
-  return [...told, ...untold];
+  return [...requested, ...unanswered];
 }
 
 /** The versions that each node had stored, calculated from the events of the trace. */

@@ -104,13 +104,13 @@ describe("sorted by", () => {
   });
 });
 
-function sideBySide(isTold: boolean) {
+function sideBySide(isObserved: boolean) {
   const trace = new ApplicationTrace();
   trace.event("A", "a");
-  if (isTold) trace.tell("A", "B", "m");
-  if (isTold) trace.told("B", "m");
+  if (isObserved) trace.tell("A", "B", "m");
+  if (isObserved) trace.told("B", "m");
   trace.event("B", "x");
-  if (!isTold) trace.event("B", "b");
+  if (!isObserved) trace.event("B", "b");
   return trace.events;
 }
 
