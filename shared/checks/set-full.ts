@@ -84,7 +84,9 @@ export function checkSetFull(history: History, limits: Limits): Verdict {
     );
   }
   const unobserved =
-    changed === observed ? "" : `; no read could tell of ${changed - observed} more, added or removed too late`;
+    changed === observed
+      ? ""
+      : `; no read could tell of ${changed - observed} more, added or removed too late`;
   const staleText =
     stale === 0 ? "" : `; ${plural(stale, "was", "were")} missing or still there for a while (stale)`;
   return valid(

@@ -10,7 +10,14 @@ import { memoise } from "../../memoise.ts";
 import type { Operation } from "../types.ts";
 import { canonical, isList, parseJson, type Value } from "../value.ts";
 import { did, sentence } from "../describe.ts";
-import { isInTime, isPut, type KeyHistory, mayReplace, type ClientOperation, type Unexplained } from "./key-history.ts";
+import {
+  isInTime,
+  isPut,
+  type KeyHistory,
+  mayReplace,
+  type ClientOperation,
+  type Unexplained,
+} from "./key-history.ts";
 import { isLost, outOfNowhere } from "./versions.ts";
 
 /** The part that one write added: an element of a set, or an amount of a counter. */

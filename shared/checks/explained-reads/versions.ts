@@ -23,9 +23,11 @@ import {
 
 export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Unexplained | null {
   const puts = Map.groupBy(history.writes.filter(isPut), ({ operation }) => operation.input as string);
-  const mayEnd = (other: ClientOperation, write: ClientOperation) => (isLastOnly ? other !== write : mayReplace(other, write));
+  const mayEnd = (other: ClientOperation, write: ClientOperation) =>
+    isLastOnly ? other !== write : mayReplace(other, write);
   /** True when `other` may explain why `read` does not show `write`. */
-  const isEnder = (other: ClientOperation, read: ClientOperation, write: ClientOperation) => isInTime(read, other) && mayEnd(other, write);
+  const isEnder = (other: ClientOperation, read: ClientOperation, write: ClientOperation) =>
+    isInTime(read, other) && mayEnd(other, write);
   /** The writes are in the order of invocation: if any ender is in time for a read, the first one is. */
   const firstEnders = new Map(
     history.writes.map((write) => [write, history.writes.find((other) => mayEnd(other, write))]),
@@ -117,7 +119,12 @@ export const isLost = (read: ClientOperation, write: ClientOperation, why: strin
   ],
 });
 
-const isBack = (read: ClientOperation, source: ClientOperation, between: ClientOperation, how: string): Unexplained => ({
+const isBack = (
+  read: ClientOperation,
+  source: ClientOperation,
+  between: ClientOperation,
+  how: string,
+): Unexplained => ({
   summary: `${inShort(source.operation.input)} had been replaced and is back.`,
   proof: [source.operation, between.operation, read.operation],
   why: [

@@ -56,10 +56,12 @@ export const judgeBefore: Judge<"before"> = (names, subject) => {
     if (relation === "before") continue;
     const pair = `${names[index - 1]} and ${names[index]}`;
     if (relation === "concurrent" && hole !== null) return result(words, "unknown", hole, [a, b]);
-    return result(words, "violated", `${pair}: ${describeRelation(relation, names[index - 1]!, names[index]!)}`, [
-      a,
-      b,
-    ]);
+    return result(
+      words,
+      "violated",
+      `${pair}: ${describeRelation(relation, names[index - 1]!, names[index]!)}`,
+      [a, b],
+    );
   }
   return result(words, "holds", "A chain of messages leads from each to the next.", events);
 };
@@ -74,7 +76,8 @@ export const judgeConcurrent: Judge<"concurrent"> = (names, subject) => {
       const other = names[index + 1 + offset]!;
       const relation = related(subject, a, b);
       if (relation.relation === "concurrent") hole ??= relation.hole;
-      else return result(words, "violated", describeRelation(relation.relation, names[index]!, other), [a, b]);
+      else
+        return result(words, "violated", describeRelation(relation.relation, names[index]!, other), [a, b]);
     }
   }
   if (hole !== null) return result(words, "unknown", hole, events);

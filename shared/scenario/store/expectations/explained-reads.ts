@@ -6,7 +6,11 @@
  * the end. It must show every write that was acknowledged with any quorum.
  */
 import { oneWritePerToken } from "../../../checks/attempts.ts";
-import { checkExplainedReads, type KeyKind, type KeyOperations } from "../../../checks/explained-reads/check.ts";
+import {
+  checkExplainedReads,
+  type KeyKind,
+  type KeyOperations,
+} from "../../../checks/explained-reads/check.ts";
 import type { ClientOperation } from "../../../checks/explained-reads/key-history.ts";
 import type { Operation } from "../../../checks/types.ts";
 import type { Key } from "../../../ids.ts";
@@ -29,7 +33,10 @@ const kinds: ReadonlySet<string> = new Set<KeyKind>(["siblings", "last-write-win
 /** What the clients of a run asked and were told. */
 interface RunOperations {
   /** The keys whose strategy can be judged. `finalRead` is empty when no node runs at the end. */
-  readonly keys: readonly (KeyOperations & { readonly key: Key; readonly finalRead: readonly ClientOperation[] })[];
+  readonly keys: readonly (KeyOperations & {
+    readonly key: Key;
+    readonly finalRead: readonly ClientOperation[];
+  })[];
   readonly callOf: ReadonlyMap<number, CallRecord>;
 }
 
@@ -71,7 +78,10 @@ export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
 };
 
 /** The operations on one key, each with the answer on which it was based. */
-function withBases(operations: readonly Operation[], callOf: ReadonlyMap<number, CallRecord>): ClientOperation[] {
+function withBases(
+  operations: readonly Operation[],
+  callOf: ReadonlyMap<number, CallRecord>,
+): ClientOperation[] {
   const byCall = new Map<number, ClientOperation>();
   return operations.map((operation) => {
     const { call, basis, answer } = callOf.get(operation.id)!;
