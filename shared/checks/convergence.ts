@@ -61,7 +61,9 @@ export function checkConvergence(
       `Replicas of ${key} differ at the end.`,
       [],
       [
-        ...[0, other].map((index) => `${holders[index]} holds ${inWords(versions[index]!)} for ${key}.`),
+        ...[0, other].map(
+          (index) => `${holders[index]} holds ${describeVersions(versions[index]!)} for ${key}.`,
+        ),
         "Nothing is written any more, so they should hold the same.",
       ],
     );
@@ -78,7 +80,7 @@ const fingerprint = (versions: readonly FinalVersion[]) =>
     .sort()
     .join();
 
-const inWords = (versions: readonly FinalVersion[]) =>
+const describeVersions = (versions: readonly FinalVersion[]) =>
   versions.length === 0
     ? "nothing"
     : versions

@@ -30,10 +30,10 @@ export const did = (operation: Operation) => `process ${operation.process} ${dee
 /** The same clause without the process. */
 export function deed(operation: Operation): string {
   const { line } = operation;
-  return `${deedWords(operation)}${line === undefined ? "" : ` (line ${line})`}`;
+  return `${describeCall(operation)}${line === undefined ? "" : ` (line ${line})`}`;
 }
 
-function deedWords(operation: Operation): string {
+function describeCall(operation: Operation): string {
   const { f, key, input, output, outcome } = operation;
   if (f === "read" || f === "get") {
     return `read ${output === null ? "nothing" : inShort(output)}${key === null ? "" : ` from ${key}`}`;

@@ -9,7 +9,7 @@ import type {
   RunOutput,
 } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
-import { actionWords } from "../../../shared/scenario/describe.ts";
+import { describeAction } from "../../../shared/scenario/describe.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 
 const answerMs = 2;
@@ -108,7 +108,7 @@ export class ScriptedWorld {
         break;
       }
       case "fault":
-        this.#say(`act ${output.id}: ${actionWords(output.action)}`);
+        this.#say(`act ${output.id}: ${describeAction(output.action)}`);
         this.#act(output.id, output.action);
         break;
       case "observe":
