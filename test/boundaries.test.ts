@@ -56,7 +56,7 @@ const allowed: Record<string, readonly string[]> = {
   // The lab.
   "shared/trace": [],
   "shared/trace/causes": ["shared/trace", "shared/checks"],
-  "shared/trace/store/divergence": ["shared/trace", "shared/store/ring", "shared/store/merkle"],
+  "shared/trace/store": ["shared/trace", "shared/store"],
   "shared/checks": ["shared/trace"],
   "shared/scenario": ["shared/node", "shared/kinds.ts", "shared/store", "shared/trace", "shared/checks"],
   "shared/scenario/from-session": [

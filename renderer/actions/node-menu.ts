@@ -2,7 +2,7 @@ import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { actionEntries } from "./act.ts";
 import { diskEntries } from "./disk-menu.ts";
-import { raftMenus } from "./raft-actions.ts";
+import { raftMenus } from "./store/raft-actions.ts";
 
 /**
  * The context menu of a node, on the map and on the timeline. The entries `more` come after the actions on its links.

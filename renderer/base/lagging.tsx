@@ -7,7 +7,7 @@ import { createStore } from "zustand/vanilla";
 import { beforeNextFrame } from "./next-frame.ts";
 import { labStore, ShownStore } from "./store.ts";
 
-import { useComingPart } from "./session/stretches.ts";
+import { useComingPart } from "./session/session-pager.ts";
 
 const restMs = 100;
 

@@ -3,7 +3,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import { groupOfKey, groupsOf, leadWords } from "../../shared/trace/store/raft/groups.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import { type Doubt, doubtsAbout, doubtText } from "./beliefs.ts";
-import { type Held, heldBy, strongHeldBy } from "./held.ts";
+import { type Held, heldBy, strongHeldBy } from "./value-chips.ts";
 import type { KeyVersions } from "./use-copies.ts";
 
 export interface NodeFacts extends ShownNode {

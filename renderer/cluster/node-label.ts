@@ -2,7 +2,7 @@
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
-import type { Held } from "./held.ts";
+import type { Held } from "./value-chips.ts";
 import { clipped, type Extent, textWidth } from "./labels.ts";
 import type { NodeFacts } from "./node-facts.ts";
 

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { modelAt } from "../../shared/trace/model.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { actionOf, perform } from "../actions/act.ts";
-import { raftCommands, raftMenus } from "../actions/raft-actions.ts";
+import { raftCommands, raftMenus } from "../actions/store/raft-actions.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";

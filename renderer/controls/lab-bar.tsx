@@ -8,7 +8,7 @@ import { Popover } from "../base/ui/popover.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { DataForm } from "../data/data-form.tsx";
-import { useData } from "../data/exchanges.ts";
+import { useData } from "../data/operations.ts";
 import { closeRequest, type FormName, openRequest, requestCommands } from "../data/requests.ts";
 import { ChipRow } from "./chip-row.tsx";
 import { ClusterMenu } from "./cluster-menu.tsx";

@@ -6,7 +6,7 @@ import { cx } from "../base/ui/cx.ts";
 import { consequence, contextText, type Exchange, headline, isMerged, replicaMarks } from "./answers.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./data.module.css";
-import { requestEventOf, sentBack, useData } from "./exchanges.ts";
+import { requestEventOf, sentBack, useData } from "./operations.ts";
 import { sendRequest } from "./requests.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 

@@ -8,7 +8,7 @@ import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./conflicts.module.css";
 import { openKey, openWhy } from "../base/chosen-key.ts";
-import { useData } from "./exchanges.ts";
+import { useData } from "./operations.ts";
 import { showRead } from "./show-read.ts";
 
 /** Keys with concurrent versions at the time of the cursor, and versions that last-write-wins dropped. */

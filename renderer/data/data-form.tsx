@@ -13,7 +13,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
-import { changedCount, contextFor, contextOf, isStrong, useData } from "./exchanges.ts";
+import { changedCount, contextFor, contextOf, isStrong, useData } from "./operations.ts";
 import { MoreFields } from "./more-fields.tsx";
 import { type FormName, formOf, sendRequest } from "./requests.ts";
 import { StrongFields } from "./strong-fields.tsx";

@@ -1,6 +1,6 @@
 import { Field, Input, Select } from "../base/ui/field.tsx";
 import styles from "./data-form.module.css";
-import { type Asked, useData } from "./exchanges.ts";
+import { type Asked, useData } from "./operations.ts";
 
 /**
  * Settings of a request that are rarely needed: its number of replicas, its consistency, and the token that prevents a

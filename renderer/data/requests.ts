@@ -6,7 +6,7 @@ import { strokeOwner } from "../base/keys.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { type Exchange, summary } from "./answers.ts";
-import { ask, useData } from "./exchanges.ts";
+import { ask, useData } from "./operations.ts";
 
 export type FormName = "put" | "get";
 export const formOf = (op: DataOperation): FormName => (op === "get" ? "get" : "put");

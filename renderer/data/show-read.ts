@@ -2,7 +2,7 @@
 import { modelAt } from "../../shared/trace/model.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { labStore } from "../base/store.ts";
-import { readKey, runningOf, useData } from "./exchanges.ts";
+import { readKey, runningOf, useData } from "./operations.ts";
 import { openRequest } from "./requests.ts";
 
 export function showRead(key: string): void {

@@ -1,6 +1,6 @@
 import { Choice } from "../base/ui/toggle.tsx";
 import styles from "./data-form.module.css";
-import { type Condition, expectedVersion, useData } from "./exchanges.ts";
+import { type Condition, expectedVersion, useData } from "./operations.ts";
 
 const conditions: readonly { readonly name: Condition; readonly label: string }[] = [
   { name: "always", label: "Always" },

@@ -1,13 +1,13 @@
 import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
-import { conflictWords } from "../../shared/trace/causes/describe-conflict.ts";
+import { conflictWords } from "../../shared/trace/store/causes/describe-conflict.ts";
 import { eventsIn, Inquiry, type Sentence } from "../../shared/trace/causes/explanation.ts";
 import { momentOf } from "../../shared/trace/causes/moment.ts";
 import { asKey } from "../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../shared/trace/store/conflict.ts";
 import { copiesAt } from "../../shared/trace/store/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { versionWords } from "../../shared/trace/store/describe-version.ts";
+import { versionWords } from "../../shared/trace/describe-version.ts";
 import { useAskedWhy } from "../base/chosen-key.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { labStore, useLab } from "../base/store.ts";

@@ -3,7 +3,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import type { RaftGroup } from "../../shared/trace/store/raft/groups.ts";
 import type { RaftMember } from "../../shared/trace/store/raft/state.ts";
 import { actionEntries } from "../actions/act.ts";
-import { memberEntries } from "../actions/raft-actions.ts";
+import { memberEntries } from "../actions/store/raft-actions.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Menu } from "../base/ui/menu.tsx";
 import { useSize } from "../base/ui/use-size.ts";

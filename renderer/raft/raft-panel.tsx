@@ -2,7 +2,7 @@ import { ChevronDown, Crown } from "lucide-react";
 import { useState } from "react";
 import { groupOfKey, groupsOf, type RaftGroup, rangeWords } from "../../shared/trace/store/raft/groups.ts";
 import { perform } from "../actions/act.ts";
-import { groupActions, memberActions } from "../actions/raft-actions.ts";
+import { groupActions, memberActions } from "../actions/store/raft-actions.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";

@@ -5,7 +5,7 @@ import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { scaleOf } from "../../shared/trace/waits.ts";
 import { isImported } from "../base/session/imported.ts";
 import { labStore, type LabStore, showsMembership } from "../base/store.ts";
-import { useComingPart } from "../base/session/stretches.ts";
+import { useComingPart } from "../base/session/session-pager.ts";
 
 export const speeds = [0.1, 0.5, 1, 2, 10] as const;
 

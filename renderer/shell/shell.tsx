@@ -25,7 +25,7 @@ import { TopBar } from "./top-bar.tsx";
 import { causeCommands } from "../causes/asking.ts";
 import { useComparing } from "../compare/comparing.ts";
 import { ComparisonView } from "../compare/comparison-view.tsx";
-import { raftCommands, raftCommandsOf } from "../actions/raft-actions.ts";
+import { raftCommands, raftCommandsOf } from "../actions/store/raft-actions.ts";
 import { slideCommands } from "../slides/commands.ts";
 import { Player } from "../slides/player.tsx";
 import { watchPresenting } from "../slides/present.ts";

@@ -1,6 +1,6 @@
 import { behindText, usePast } from "../base/session/past.ts";
 import { labStore, useLab } from "../base/store.ts";
-import { useComingPart } from "../base/session/stretches.ts";
+import { useComingPart } from "../base/session/session-pager.ts";
 import styles from "./timeline.module.css";
 
 /** Says which events are still being read. It changes with each piece, and the timeline around it does not. */

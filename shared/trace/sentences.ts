@@ -10,7 +10,7 @@ import { isSimulatedLab } from "./simulated.ts";
 import { duration } from "../text/time.ts";
 import { raftMeaning, raftSentence } from "./store/raft/sentences.ts";
 import { isSketched, sketchSentence } from "./sketched.ts";
-import { versionAt } from "./store/describe-version.ts";
+import { versionAt } from "./describe-version.ts";
 import { writtenSentence } from "./written.ts";
 
 export { stepText } from "./lab-sentences.ts";

@@ -7,7 +7,7 @@ import type { Key, MessageId, NodeId } from "../ids.ts";
 import { type Density, DensityCount } from "./density.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
-import { isEmptying, isTelling } from "./store/holdings.ts";
+import { isEmptying, isTelling } from "./holdings.ts";
 import { Keyframes } from "./keyframes.ts";
 
 /** Older events of a key tell nothing about its versions that newer ones do not tell. */

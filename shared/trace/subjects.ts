@@ -15,7 +15,7 @@ import type { Key, NodeId, RequestId } from "../ids.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, timeOrder } from "./history.ts";
-import { isEmptying, isTelling } from "./store/holdings.ts";
+import { isEmptying, isTelling } from "./holdings.ts";
 
 const none: readonly RecordedEvent[] = Object.freeze([]);
 

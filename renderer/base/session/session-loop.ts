@@ -8,7 +8,7 @@ import { createMeter } from "../meter.ts";
 import { beforeNextFrame } from "../next-frame.ts";
 import { Reading } from "./reading.ts";
 import { emptyHistory, labStore, type LabStore, lacksCluster, sentenceOf } from "../store.ts";
-import { Stretches } from "./stretches.ts";
+import { Stretches } from "./session-pager.ts";
 import { showToast } from "../toasts.ts";
 
 const measureEveryMs = 1_000;

@@ -11,9 +11,9 @@ import { type StorageForm, StorageFields } from "../../storage/storage-fields.ts
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
 import styles from "../dialogs.module.css";
-import { clusterProblem, quorumHint } from "./quorum.ts";
-import { ReplicationFields } from "./replication-fields.tsx";
-import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
+import { clusterProblem, quorumHint } from "./store/quorum.ts";
+import { ReplicationFields } from "./store/replication-fields.tsx";
+import { firstReplication, replicationProblem, settingsFrom } from "./store/replication.ts";
 import type { ClusterConsistency } from "../../../shared/store/replication/strong-settings.ts";
 
 const close = () => labStore.getState().openOverlay(null);

@@ -7,7 +7,7 @@ import type { Causality } from "../causality.ts";
 import type { RecordedEvent } from "../event.ts";
 import { type History, lowerBound, programOrder, timeOrder } from "../history.ts";
 import { sentenceOf } from "../sentences.ts";
-import { KeyStory } from "./key-story.ts";
+import { KeyStory } from "../store/causes/key-story.ts";
 
 export interface Sentence {
   readonly words: string;

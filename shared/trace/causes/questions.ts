@@ -6,15 +6,15 @@ import type { RecordedEvent } from "../event.ts";
 import { failureOf } from "../imported.ts";
 import { reasonOf } from "../sentences.ts";
 import { eventsOfRequest } from "../subjects.ts";
-import { versionWords } from "../store/describe-version.ts";
+import { versionWords } from "../describe-version.ts";
 import { causeOf } from "./cause.ts";
-import { conflictWords } from "./describe-conflict.ts";
+import { conflictWords } from "../store/causes/describe-conflict.ts";
 import type { Explanation, Inquiry } from "./explanation.ts";
 import { hindranceOf } from "./hindrance.ts";
-import { explainCopy, explainRead } from "./origin.ts";
-import { explainRefusal } from "./refusal.ts";
-import { explainStaleRead } from "./stale-read.ts";
-import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
+import { explainCopy, explainRead } from "../store/causes/origin.ts";
+import { explainRefusal } from "../store/causes/refusal.ts";
+import { explainStaleRead } from "../store/causes/stale-read.ts";
+import { explainSuspicion, isSuspicion, rumourFor } from "../store/causes/suspicion.ts";
 import { beginsStrong, isReply, requestOf, strongFlowOf } from "../store/raft/flow.ts";
 import { explainFailure } from "./failure.ts";
 import {
@@ -22,7 +22,7 @@ import {
   explainStrongRefusal,
   explainStrongStaleRead,
   missedStrongWrite,
-} from "./strong.ts";
+} from "../store/causes/strong.ts";
 
 export const questionTitles = {
   conflict: "Why is there a conflict?",

@@ -14,7 +14,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { number, text, texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { type History, lowerBound, naturalOrder, programOrder, timeOrder } from "../history.ts";
-import { heldOf, holderOf, isEmptying, isTelling } from "./holdings.ts";
+import { heldOf, holderOf, isEmptying, isTelling } from "../holdings.ts";
 import { holdingsOf, eventsOfKey, inTime } from "../subjects.ts";
 
 /** One write of the key: a version came into being. */

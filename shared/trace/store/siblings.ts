@@ -9,7 +9,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { number, texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import type { ModelConflict, ModelNode } from "../model.ts";
-import { heldOf, holderOf, isEmptying, isTelling } from "./holdings.ts";
+import { heldOf, holderOf, isEmptying, isTelling } from "../holdings.ts";
 
 interface Siblings {
   readonly dots: readonly string[];

@@ -11,7 +11,7 @@
 import type { Key } from "../../../ids.ts";
 import { text, texts } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { holderOf, isEmptying } from "../../../trace/store/holdings.ts";
+import { holderOf, isEmptying } from "../../../trace/holdings.ts";
 
 interface Copies {
   readonly key: Key;

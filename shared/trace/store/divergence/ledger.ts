@@ -13,7 +13,7 @@ import { copiesAt } from "../copies.ts";
 import { isRecord, number, text, texts } from "../../detail.ts";
 import { labLane, type RecordedEvent } from "../../event.ts";
 import { Following, type History, insertSorted, lowerBound, timeOrder } from "../../history.ts";
-import { holderOf, isEmptying, isTelling } from "../holdings.ts";
+import { holderOf, isEmptying, isTelling } from "../../holdings.ts";
 import type { Keyframe } from "../../keyframes.ts";
 
 /** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */

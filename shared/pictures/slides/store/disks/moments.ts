@@ -4,7 +4,7 @@ import { stepOf } from "../../../story/steps.ts";
 import { keyPast } from "../../../../trace/store/copies.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { type History, timeOrder } from "../../../../trace/history.ts";
-import { holderOf } from "../../../../trace/store/holdings.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
 
 /** The ways in which a process ends. After "failed flush", it has ended itself. */
 const endings = ["power cut", "failed flush", "killed", "stopped"] as const;

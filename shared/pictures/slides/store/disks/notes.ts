@@ -6,7 +6,7 @@ import { listed } from "../../../../text/listed.ts";
 import { texts } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { type History, timeOrder } from "../../../../trace/history.ts";
-import { holderOf } from "../../../../trace/store/holdings.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
 import { filledIn } from "../../diagram/fill-in.ts";
 import type { Shot } from "../../shot.ts";
 import type { Moment } from "./moments.ts";

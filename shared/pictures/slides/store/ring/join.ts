@@ -6,7 +6,7 @@ import { nodeTone } from "../../../story/tones.ts";
 import { listed } from "../../../../text/listed.ts";
 import { texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { holderOf } from "../../../../trace/store/holdings.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
 import type { Shot } from "../../shot.ts";
 
 export interface PlacedKey {

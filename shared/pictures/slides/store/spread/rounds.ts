@@ -4,7 +4,7 @@ import { membershipWith } from "../../../../store/membership/settings.ts";
 import { isBelief, statusOf } from "../../../../scenario/store/expectations/views.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/history.ts";
-import { holderOf } from "../../../../trace/store/holdings.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
 import { carries, tellerOf } from "../../../../trace/store/news.ts";
 import type { Shot } from "../../shot.ts";
 

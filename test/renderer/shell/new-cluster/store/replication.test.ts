@@ -3,7 +3,7 @@ import {
   firstReplication,
   replicationProblem,
   settingsFrom,
-} from "../../../../renderer/shell/new-cluster/replication.ts";
+} from "../../../../../renderer/shell/new-cluster/store/replication.ts";
 
 describe("the replication part of a new cluster", () => {
   it("sends nothing while all is as usual", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { heldBy } from "../../../renderer/cluster/held.ts";
+import { heldBy } from "../../../renderer/cluster/value-chips.ts";
 import { asKey, asNodeId, asRequestId, type NodeId } from "../../../shared/ids.ts";
 import { copiesAt } from "../../../shared/trace/store/copies.ts";
 import { recorded, TraceBuilder } from "../../shared/trace/events.ts";

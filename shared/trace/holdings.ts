@@ -2,9 +2,9 @@
  * Events that change everything a node holds at once, and not key by key: its disk was wiped, or its new process
  * reports what it found there.
  */
-import type { Key, NodeId } from "../../ids.ts";
-import { text, texts } from "../detail.ts";
-import { type Json, labLane, type RecordedEvent } from "../event.ts";
+import type { Key, NodeId } from "../ids.ts";
+import { text, texts } from "./detail.ts";
+import { type Json, labLane, type RecordedEvent } from "./event.ts";
 
 /** Whether the node holds nothing after this event. */
 export function isEmptying({ node, type, name, detail }: RecordedEvent): boolean {

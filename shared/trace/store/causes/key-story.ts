@@ -1,12 +1,12 @@
 /** The story of one key: its writes, when each was acknowledged, and what each replica contributed to a read. */
-import type { Key, NodeId } from "../../ids.ts";
-import { type Holding, isSeen, keyPast, type KeyPast, partsOf, type Write } from "../store/copies.ts";
-import { text, texts } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import { flowOf, type RequestFlow } from "../store/flow.ts";
-import { type History, lowerBound, timeOrder } from "../history.ts";
-import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../subjects.ts";
-import { holderOf, isEmptying, isTelling } from "../store/holdings.ts";
+import type { Key, NodeId } from "../../../ids.ts";
+import { type Holding, isSeen, keyPast, type KeyPast, partsOf, type Write } from "../copies.ts";
+import { text, texts } from "../../detail.ts";
+import type { RecordedEvent } from "../../event.ts";
+import { flowOf, type RequestFlow } from "../flow.ts";
+import { type History, lowerBound, timeOrder } from "../../history.ts";
+import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../subjects.ts";
+import { holderOf, isEmptying, isTelling } from "../../holdings.ts";
 
 export interface Acknowledged {
   readonly write: Write;

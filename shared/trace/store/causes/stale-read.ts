@@ -2,14 +2,14 @@
  * Explains a stale read: one that missed a write which was acknowledged before it began. The explanation has that
  * acknowledgement, and for each replica that answered the read, the reason why the write was not there.
  */
-import { listed } from "../../text/listed.ts";
-import { duration } from "../../text/time.ts";
-import { texts } from "../detail.ts";
-import { holderOf } from "../store/holdings.ts";
-import { eventsOfRequest, holdingsOf } from "../subjects.ts";
-import { versionWords } from "../store/describe-version.ts";
-import { type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
-import { avoidanceOf, hindranceOf } from "./hindrance.ts";
+import { listed } from "../../../text/listed.ts";
+import { duration } from "../../../text/time.ts";
+import { texts } from "../../detail.ts";
+import { holderOf } from "../../holdings.ts";
+import { eventsOfRequest, holdingsOf } from "../../subjects.ts";
+import { versionWords } from "../../describe-version.ts";
+import { type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
+import { avoidanceOf, hindranceOf } from "../../causes/hindrance.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Explanation {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { clusterProblem, quorumHint } from "../../../../renderer/shell/new-cluster/quorum.ts";
+import { clusterProblem, quorumHint } from "../../../../../renderer/shell/new-cluster/store/quorum.ts";
 
 const quorum = (n: number, r: number, w: number) => ({ n, r, w });
 

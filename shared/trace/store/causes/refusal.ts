@@ -1,11 +1,11 @@
 /** Explains a request that failed: what its error means, and why each replica that did not count was missing. */
-import { listed } from "../../text/listed.ts";
-import { text, texts } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import { flowOf, type Leg, type RequestFlow } from "../store/flow.ts";
-import { causeOf } from "./cause.ts";
-import { distinct, type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
-import { avoidanceOf, diskSentences, silenceOf } from "./hindrance.ts";
+import { listed } from "../../../text/listed.ts";
+import { text, texts } from "../../detail.ts";
+import type { RecordedEvent } from "../../event.ts";
+import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
+import { causeOf } from "../../causes/cause.ts";
+import { distinct, type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
+import { avoidanceOf, diskSentences, silenceOf } from "../../causes/hindrance.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],

@@ -1,9 +1,9 @@
 /** Names a version of a key as people know it: by its value. Its dot means nothing to them. */
-import type { Write } from "./copies.ts";
-import { text } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import { type History, lowerBound } from "../history.ts";
-import { eventsOfKey, eventsOfRequest } from "../subjects.ts";
+import type { Write } from "./store/copies.ts";
+import { text } from "./detail.ts";
+import type { RecordedEvent } from "./event.ts";
+import { type History, lowerBound } from "./history.ts";
+import { eventsOfKey, eventsOfRequest } from "./subjects.ts";
 
 /** The trace does not have long values. */
 export const versionWords = ({ op, value, node }: Pick<Write, "op" | "value" | "node">): string =>

@@ -2,12 +2,12 @@
  * Explains why a node believes that another one is suspect or dead. Rumours are followed back to the node whose own
  * probe failed, and the belief is compared with what had really happened.
  */
-import { listed } from "../../text/listed.ts";
-import { duration } from "../../text/time.ts";
-import { number, text, texts } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import { distinct, type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
-import { faultOn, faultSentences, silenceOf } from "./hindrance.ts";
+import { listed } from "../../../text/listed.ts";
+import { duration } from "../../../text/time.ts";
+import { number, text, texts } from "../../detail.ts";
+import type { RecordedEvent } from "../../event.ts";
+import { distinct, type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
+import { faultOn, faultSentences, silenceOf } from "../../causes/hindrance.ts";
 
 const statusOf = ({ detail }: RecordedEvent) => text(detail?.["status"]);
 const aboutOf = ({ detail }: RecordedEvent) => text(detail?.["about"]) ?? "a node";

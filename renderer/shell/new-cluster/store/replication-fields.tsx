@@ -1,10 +1,10 @@
 import { ChevronDown, ChevronRight, Plus, X } from "lucide-react";
 import { useState } from "react";
-import { conflictStrategies } from "../../../shared/clock/strategies.ts";
-import { Button, IconButton } from "../../base/ui/button.tsx";
-import { Field, Input, Select } from "../../base/ui/field.tsx";
-import { Toggle } from "../../base/ui/toggle.tsx";
-import styles from "../dialogs.module.css";
+import { conflictStrategies } from "../../../../shared/clock/strategies.ts";
+import { Button, IconButton } from "../../../base/ui/button.tsx";
+import { Field, Input, Select } from "../../../base/ui/field.tsx";
+import { Toggle } from "../../../base/ui/toggle.tsx";
+import styles from "../../dialogs.module.css";
 import type { ReplicationForm, Strategy } from "./replication.ts";
 
 const strategyWords: Record<Strategy, string> = {

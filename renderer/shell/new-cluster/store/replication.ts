@@ -1,7 +1,10 @@
 /** The replication part of the new-cluster form: its fields, their problems, and the settings that are sent. */
-import { conflictStrategies } from "../../../shared/clock/strategies.ts";
-import { replicationDefaults, type ReplicationSettings } from "../../../shared/store/replication/settings.ts";
-import type { ClusterConsistency } from "../../../shared/store/replication/strong-settings.ts";
+import { conflictStrategies } from "../../../../shared/clock/strategies.ts";
+import {
+  replicationDefaults,
+  type ReplicationSettings,
+} from "../../../../shared/store/replication/settings.ts";
+import type { ClusterConsistency } from "../../../../shared/store/replication/strong-settings.ts";
 
 export type Strategy = (typeof conflictStrategies)[number];
 

@@ -1,15 +1,22 @@
 /** Explains strong requests: why one failed, where a value came from, and why a read that skipped the leader was stale. */
-import type { Key } from "../../ids.ts";
-import { text } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import { lowerBound } from "../history.ts";
-import { type StrongFlow, strongFlowOf } from "../store/raft/flow.ts";
-import { numberIn } from "../store/raft/state.ts";
-import { type StrongVersion, strongVersions } from "../store/raft/versions.ts";
-import { eventsOfKey } from "../subjects.ts";
-import { causeOf } from "./cause.ts";
-import { distinct, eventsIn, type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
-import { faultOn, faultSentences, silenceOf } from "./hindrance.ts";
+import type { Key } from "../../../ids.ts";
+import { text } from "../../detail.ts";
+import type { RecordedEvent } from "../../event.ts";
+import { lowerBound } from "../../history.ts";
+import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
+import { numberIn } from "../raft/state.ts";
+import { type StrongVersion, strongVersions } from "../raft/versions.ts";
+import { eventsOfKey } from "../../subjects.ts";
+import { causeOf } from "../../causes/cause.ts";
+import {
+  distinct,
+  eventsIn,
+  type Explanation,
+  type Inquiry,
+  say,
+  type Sentence,
+} from "../../causes/explanation.ts";
+import { faultOn, faultSentences, silenceOf } from "../../causes/hindrance.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "The node reached no leader with a majority in time. The request had no effect."],

@@ -1,12 +1,12 @@
 /** Explains a conflict: first why neither write knew of the other, then the chain of events that proves it. */
-import { duration } from "../../text/time.ts";
-import type { ConflictProof, Reason, Side } from "../store/conflict.ts";
-import type { Write } from "../store/copies.ts";
-import { eventsOfKey } from "../subjects.ts";
-import { deedWords, versionWords } from "../store/describe-version.ts";
-import { faultBetween } from "./apart.ts";
-import { type Inquiry, say, type Sentence } from "./explanation.ts";
-import { toldAt } from "./hindrance.ts";
+import { duration } from "../../../text/time.ts";
+import type { ConflictProof, Reason, Side } from "../conflict.ts";
+import type { Write } from "../copies.ts";
+import { eventsOfKey } from "../../subjects.ts";
+import { deedWords, versionWords } from "../../describe-version.ts";
+import { faultBetween } from "../../causes/apart.ts";
+import { type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
+import { toldAt } from "../../causes/hindrance.ts";
 
 export interface ConflictWords {
   /** One sentence. */

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { conflictWords } from "../../../../shared/trace/causes/describe-conflict.ts";
-import { Inquiry } from "../../../../shared/trace/causes/explanation.ts";
-import { asKey, type RequestId } from "../../../../shared/ids.ts";
-import { proofOf } from "../../../../shared/trace/store/conflict.ts";
-import { recorded, TraceBuilder } from "../events.ts";
+import { conflictWords } from "../../../../../shared/trace/store/causes/describe-conflict.ts";
+import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
+import { asKey, type RequestId } from "../../../../../shared/ids.ts";
+import { proofOf } from "../../../../../shared/trace/store/conflict.ts";
+import { recorded, TraceBuilder } from "../../events.ts";
 
 type Act = (trace: TraceBuilder) => unknown;
 const key = asKey("cart");

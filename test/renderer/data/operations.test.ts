@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from "vitest";
 import { labStore } from "../../../renderer/base/store.ts";
-import { contextFor, runningOf, useData } from "../../../renderer/data/exchanges.ts";
+import { contextFor, runningOf, useData } from "../../../renderer/data/operations.ts";
 import type { Exchange } from "../../../renderer/data/answers.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
 

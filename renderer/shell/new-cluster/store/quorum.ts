@@ -1,7 +1,7 @@
 /** Notes about the quorum of a new cluster, while it is typed. */
-import { problemOf } from "../../../shared/store/replication/quorum.ts";
-import type { Quorum } from "../../../shared/store/replication/types.ts";
-import { plural } from "../../base/format.ts";
+import { problemOf } from "../../../../shared/store/replication/quorum.ts";
+import type { Quorum } from "../../../../shared/store/replication/types.ts";
+import { plural } from "../../../base/format.ts";
 
 /** Why the lab would refuse these settings, or null. */
 export function clusterProblem(nodes: number, quorum: Quorum): string | null {

@@ -2,14 +2,14 @@
  * Explains where a value came from: the client's write, and each node that kept it on its way to a replica or a reader.
  * Nodes that only passed a request on are left out.
  */
-import type { Key } from "../../ids.ts";
-import { listed } from "../../text/listed.ts";
-import { isSeen, type Write } from "../store/copies.ts";
-import { text, texts } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import { eventsOfRequest } from "../subjects.ts";
-import { deedWords, versionWords } from "../store/describe-version.ts";
-import { type Explanation, type Inquiry, say, type Sentence } from "./explanation.ts";
+import type { Key } from "../../../ids.ts";
+import { listed } from "../../../text/listed.ts";
+import { isSeen, type Write } from "../copies.ts";
+import { text, texts } from "../../detail.ts";
+import type { RecordedEvent } from "../../event.ts";
+import { eventsOfRequest } from "../../subjects.ts";
+import { deedWords, versionWords } from "../../describe-version.ts";
+import { type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
 import type { Read } from "./key-story.ts";
 
 const means: ReadonlyMap<string, string> = new Map([

@@ -11,7 +11,7 @@ import type { TimeMs } from "../../../shared/ids.ts";
 import type { Feed, FeedSink, FeedSource, SessionFeed } from "./feed.ts";
 import type { Reading } from "./reading.ts";
 import { labStore, type LabStore } from "../store.ts";
-import { StretchFeed } from "./stretch-feed.ts";
+import { StretchFeed } from "./part-feed.ts";
 
 /** What is read and shown at the moment. */
 export interface Readings {

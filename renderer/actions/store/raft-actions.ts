@@ -1,12 +1,12 @@
 /** The actions on a Raft group and on its members, for the Raft panel, the menus of nodes and the palette. */
-import { modelAt } from "../../shared/trace/model.ts";
-import { groupsOf, type RaftGroup } from "../../shared/trace/store/raft/groups.ts";
-import { nodeOf } from "../../shared/trace/store/raft/state.ts";
-import type { WindowCommand } from "../base/commands.ts";
-import { labStore } from "../base/store.ts";
-import type { MenuEntry } from "../base/ui/menu.tsx";
-import { perform } from "./act.ts";
-import type { Action } from "./actions.ts";
+import { modelAt } from "../../../shared/trace/model.ts";
+import { groupsOf, type RaftGroup } from "../../../shared/trace/store/raft/groups.ts";
+import { nodeOf } from "../../../shared/trace/store/raft/state.ts";
+import type { WindowCommand } from "../../base/commands.ts";
+import { labStore } from "../../base/store.ts";
+import type { MenuEntry } from "../../base/ui/menu.tsx";
+import { perform } from "../act.ts";
+import type { Action } from "../actions.ts";
 
 const common = { group: "run", words: "raft consensus strong" } as const;
 const nobody: RaftGroup = {
