@@ -1,5 +1,6 @@
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { groupOfKey, groupsOf } from "../../shared/trace/store/raft/groups.ts";
+import { formatIndex } from "../../shared/trace/store/raft/state.ts";
 import { type StrongVersion, versionAt } from "../../shared/trace/store/raft/versions.ts";
 import { labStore } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
@@ -54,7 +55,7 @@ export function StrongCopies(props: {
                     {version === versions.at(-1) ? (
                       "up to date"
                     ) : (
-                      <span className={styles["behind"]}>behind, at entry {member.commit}</span>
+                      <span className={styles["behind"]}>behind, at entry {formatIndex(member.commit)}</span>
                     )}
                   </td>
                 </tr>
@@ -91,7 +92,7 @@ function Version({ index, value, event }: StrongVersion) {
       onClick={() => labStore.getState().select({ kind: "event", id: event.id })}
     >
       <span className={styles["value"]}>{value === "" ? "(empty)" : (value ?? "deleted")}</span>
-      <code>raft:{index}</code>
+      <code title={`Version ${index}`}>raft:{formatIndex(index)}</code>
     </button>
   );
 }

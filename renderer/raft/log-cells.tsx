@@ -1,6 +1,6 @@
 /** A log as a row of cells that show their terms, as in the figures of the Raft paper. */
 import { Toolbar } from "radix-ui";
-import { type RaftMember, termAt } from "../../shared/trace/store/raft/state.ts";
+import { formatIndex, type RaftMember, termAt } from "../../shared/trace/store/raft/state.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { cellState, cellWords } from "./cells.ts";
 import styles from "./raft.module.css";
@@ -12,16 +12,13 @@ const hues = 6;
 
 type Columns = readonly (number | null)[];
 
-/** After a recovery, an index has 16 digits. Its cell's title has them all. */
-const shortened = (index: number): string => (index < 1e9 ? String(index) : `…${String(index).slice(-6)}`);
-
 /** Long numbers would touch, so only every third one is written. */
 export function Indexes({ columns }: { readonly columns: Columns }) {
   return (
     <div className={styles["cells"]} aria-hidden>
       {columns.map((index, place) => (
         <small key={place}>
-          {index === null ? "…" : (index < 1_000 || (columns.length - place) % 3 === 2) && shortened(index)}
+          {index === null ? "…" : (index < 1_000 || (columns.length - place) % 3 === 2) && formatIndex(index)}
         </small>
       ))}
     </div>

@@ -5,6 +5,7 @@ import { duration } from "../base/format.ts";
 import { text } from "../../shared/trace/detail.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { StrongFlow, StrongStep } from "../../shared/trace/store/raft/flow.ts";
+import { formatIndex } from "../../shared/trace/store/raft/state.ts";
 
 /** One sentence with the result of the request and the nodes whose answers decided it. */
 export function flowWords(flow: RequestFlow): string {
@@ -72,7 +73,9 @@ export function fateWords(leg: Leg): string {
 
 export function strongFlowWords({ began, reply, decided, index, steps }: StrongFlow): string {
   const commit =
-    decided === undefined || index === null ? "" : ` ${decided.node} committed it as entry ${index}.`;
+    decided === undefined || index === null
+      ? ""
+      : ` ${decided.node} committed it as entry ${formatIndex(index)}.`;
   if (reply === undefined) return `It has not been answered yet.${commit}`;
   const after = duration(reply.at - began.at);
   const error = text(reply.detail?.["error"]);

@@ -4,7 +4,7 @@ import { text } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { lowerBound } from "../../history.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
-import { numberIn } from "../raft/state.ts";
+import { formatIndex, indexIn, numberIn } from "../raft/state.ts";
 import { type StrongVersion, strongVersions } from "../raft/versions.ts";
 import { eventsOfKey } from "../../subjects.ts";
 import { causeOf } from "../../causes/cause.ts";
@@ -99,7 +99,7 @@ function obstacles(inquiry: Inquiry, { began, steps, group }: StrongFlow, reply:
 }
 
 const versionSentence = ({ index, value }: StrongVersion): string =>
-  `A client ${value === null ? "deleted the key" : `wrote “${value}”`}, as entry ${index} of the Raft log.`;
+  `A client ${value === null ? "deleted the key" : `wrote “${value}”`}, as entry ${formatIndex(index)} of the Raft log.`;
 
 /** `event`: the reply to a read, or the event at which a node applied the write. */
 export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedEvent): Explanation {
@@ -144,8 +144,7 @@ export function missedStrongWrite(
     );
 }
 
-const place = (event: RecordedEvent) =>
-  `entry ${numberIn(event, "index")}, in term ${numberIn(event, "term")}`;
+const place = (event: RecordedEvent) => `entry ${indexIn(event)}, in term ${numberIn(event, "term")}`;
 
 export function explainStrongStaleRead(
   inquiry: Inquiry,

@@ -12,7 +12,7 @@ import { type History, lowerBound, programOrder } from "../../history.ts";
 import { modelAt } from "../../model.ts";
 import { eventsOfRequest } from "../../subjects.ts";
 import { groupOfKey } from "./groups.ts";
-import { entriesIn, numberIn } from "./state.ts";
+import { entriesIn, formatIndex, indexIn, numberIn } from "./state.ts";
 
 export interface StrongStep {
   readonly words: string;
@@ -147,7 +147,9 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
     const term = number(entries[offset]?.["term"]) ?? 0;
     if (indexByTerm.has(term)) continue;
     indexByTerm.set(term, numberIn(append, "index") + offset);
-    steps.push(local(`${append.node} appends entry ${indexByTerm.get(term)} in term ${term}`, append));
+    steps.push(
+      local(`${append.node} appends entry ${formatIndex(indexByTerm.get(term)!)} in term ${term}`, append),
+    );
   }
   const sent = named("APPEND").filter(({ at }) => at <= (decided?.at ?? Infinity));
   for (const ofTerm of Map.groupBy(sent, (send) => numberIn(send, "term")).values())
@@ -195,7 +197,7 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
   }
   if (answered !== undefined)
     steps.push({
-      words: `${answered.node} gives the read index ${numberIn(answered, "index")}`,
+      words: `${answered.node} gives the read index ${indexIn(answered)}`,
       first: answered,
       last: answer,
     });

@@ -2,10 +2,12 @@
 import { listed } from "../../../text/listed.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
-import { entriesIn, nodeIn, numberIn, roleIn } from "./state.ts";
+import { entriesIn, formatIndex, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
 
 const entryWords = (first: number, count: number): string =>
-  count === 1 ? `entry ${first}` : `entries ${first} to ${first + count - 1}`;
+  count === 1
+    ? `entry ${formatIndex(first)}`
+    : `entries ${formatIndex(first)} to ${formatIndex(first + count - 1)}`;
 
 /** Most clusters have only group 0, so it is not named. */
 const inGroup = (event: RecordedEvent, sentence: string | null): string | null =>
@@ -31,8 +33,8 @@ function localSentence(event: RecordedEvent): string | null {
     }
     case "raft-log":
       if (detail["reason"] === "start")
-        return `${node} opened its Raft log, which ends at entry ${numberIn(event, "last")}.`;
-      return `${node} ${detail["reason"] === "snapshot" ? "installed the leader's snapshot" : "compacted its log"} up to entry ${numberIn(event, "base")}.`;
+        return `${node} opened its Raft log, which ends at entry ${indexIn(event, "last")}.`;
+      return `${node} ${detail["reason"] === "snapshot" ? "installed the leader's snapshot" : "compacted its log"} up to entry ${indexIn(event, "base")}.`;
     case "raft-role":
       return roleSentence(event);
     case "raft-append": {
@@ -41,9 +43,9 @@ function localSentence(event: RecordedEvent): string | null {
       return `${node} appended ${entryWords(index, entries.length)} to its log: ${first}${entries.length > 1 ? `, and ${entries.length - 1} more` : ""}.`;
     }
     case "raft-commit":
-      return `${node} knows that the log is committed up to entry ${index}, and applies it.`;
+      return `${node} knows that the log is committed up to entry ${indexIn(event)}, and applies it.`;
     case "raft-apply":
-      return `${node} applied entry ${index}, which changed ${listed(texts(detail["keys"]))}.`;
+      return `${node} applied entry ${indexIn(event)}, which changed ${listed(texts(detail["keys"]))}.`;
     case "raft-amnesia":
       return `${node} may have forgotten a vote or an entry, so it goes on as a new member: ${said("why").replace(/\.$/, "")}.`;
     case "raft-violation":
@@ -82,9 +84,9 @@ function meaning(event: RecordedEvent): string | null {
   const { name, detail = {} } = event;
   const of = (field: string) => numberIn(event, field);
   const term = `term ${of("term")}`;
-  const end = `The sender's log ends at entry ${of("lastIndex")} of term ${of("lastTerm")}.`;
+  const end = `The sender's log ends at entry ${indexIn(event, "lastIndex")} of term ${of("lastTerm")}.`;
   const isGranted = detail["granted"] === true;
-  const committed = `The log is committed up to entry ${of("commit")}.`;
+  const committed = `The log is committed up to entry ${indexIn(event, "commit")}.`;
   switch (name) {
     case "RAFT_HELLO":
       return "It tells which Raft groups the sender knows.";
@@ -101,14 +103,14 @@ function meaning(event: RecordedEvent): string | null {
         ? `The sender gives its vote in ${term}.`
         : `The sender refuses its vote in ${term}: it has voted already, or has a newer term or log.`;
     case "APPEND": {
-      const previous = `entry ${of("previousIndex")} of term ${of("previousTerm")}`;
+      const previous = `entry ${indexIn(event, "previousIndex")} of term ${of("previousTerm")}`;
       if (of("entries") === 0) return `The leader of ${term} asks whether the follower has ${previous}.`;
       return `The leader of ${term} sends ${entryWords(of("previousIndex") + 1, of("entries"))}, to follow ${previous}.`;
     }
     case "APPEND_ACK":
-      return `The follower has the leader's log on its disk up to entry ${of("match")}.`;
+      return `The follower has the leader's log on its disk up to entry ${indexIn(event, "match")}.`;
     case "APPEND_REJECT":
-      return `The follower lacks the leader's entry ${of("previousIndex")}, so the leader must go further back.`;
+      return `The follower lacks the leader's entry ${indexIn(event, "previousIndex")}, so the leader must go further back.`;
     case "HEARTBEAT":
       if (detail["purpose"] === "read")
         return `A read waits, so the sender checks that it still leads ${term}.`;
@@ -118,7 +120,7 @@ function meaning(event: RecordedEvent): string | null {
     case "COMMIT":
       return committed;
     case "SNAPSHOT":
-      return `It is chunk ${of("number") + 1} of ${of("total")} of a snapshot up to entry ${of("index")}.`;
+      return `It is chunk ${of("number") + 1} of ${of("total")} of a snapshot up to entry ${indexIn(event)}.`;
     case "SNAPSHOT_ACK":
       return `The follower asks for chunk ${of("next") + 1} of the snapshot.`;
     case "TIMEOUT_NOW":
@@ -132,7 +134,7 @@ function meaning(event: RecordedEvent): string | null {
     case "READ_INDEX":
       return "It asks the leader how much of the log a read must see.";
     case "READ_INDEX_REPLY":
-      return `The read must see the log up to entry ${of("index")}.`;
+      return `The read must see the log up to entry ${indexIn(event)}.`;
     case "STEER":
       return `It passes an operator's order on to the leader: ${text(detail["order"]) ?? "?"}.`;
     case "STEER_REFUSED":
@@ -157,7 +159,7 @@ export function raftLabel(event: RecordedEvent): string | null {
     case "raft-append":
     case "raft-commit":
     case "raft-apply":
-      return `${name.slice("raft-".length)} ${numberIn(event, "index")}`;
+      return `${name.slice("raft-".length)} ${indexIn(event)}`;
     case "PRE_VOTE_REPLY":
     case "VOTE_REPLY":
       return `${name === "VOTE_REPLY" ? "vote" : "pre-vote"} ${detail?.["granted"] === true ? "granted" : "refused"}`;

@@ -66,6 +66,11 @@ export const nodeIn = (member: Json | undefined): NodeId | null =>
   typeof member === "string" ? nodeOf(member) : null;
 /** A number in the detail of an event; 0 when it is missing. */
 export const numberIn = ({ detail }: RecordedEvent, field: string): number => number(detail?.[field]) ?? 0;
+/** After a recovery, an index has 16 digits. The last ones tell it from its neighbours. */
+export const formatIndex = (index: number): string =>
+  index < 1e9 ? String(index) : `…${String(index).slice(-6)}`;
+/** An index in the detail of an event, for a sentence. */
+export const indexIn = (event: RecordedEvent, field = "index"): string => formatIndex(numberIn(event, field));
 export const roleIn = ({ detail }: RecordedEvent): RaftRole =>
   roles.find((role) => role === detail?.["role"]) ?? "follower";
 const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
