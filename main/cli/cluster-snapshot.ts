@@ -11,8 +11,8 @@ import {
 import { listed } from "../../shared/text/listed.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { SnapshotClient } from "../lab/store/snapshots/client.ts";
-import { SnapshotFolder } from "../storage/cluster-snapshots/folder.ts";
-import { summaryOf } from "../storage/cluster-snapshots/manifest.ts";
+import { SnapshotFolder } from "../storage/store/cluster-snapshots/folder.ts";
+import { summaryOf } from "../storage/store/cluster-snapshots/manifest.ts";
 import { isDirectory } from "../storage/directory-contents.ts";
 import { print, printJson, StatusLine } from "../terminal/print.ts";
 import { refuse } from "./refuse.ts";

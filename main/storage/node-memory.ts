@@ -28,8 +28,8 @@ import {
 } from "./node-kinds.ts";
 import { NodeMeta } from "./node-meta.ts";
 import type { NodeSql } from "./node-sql.ts";
-import type { OldFormat } from "./old/old-formats.ts";
-import { upgrade } from "./old/upgrade.ts";
+import type { OldFormat } from "./store/old/old-formats.ts";
+import { upgrade } from "./store/old/upgrade.ts";
 import type { ReachedFile } from "./reached-file.ts";
 import { recovery } from "./recovery/recover.ts";
 import type { Recovered, RecoveryProgress } from "./recovery/recovered.ts";

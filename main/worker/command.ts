@@ -146,6 +146,6 @@ async function readClusterFile(
   flags: Readonly<Record<string, unknown>>,
   given: readonly string[],
 ) {
-  const { withClusterFile } = await import("./cluster-file.ts");
+  const { withClusterFile } = await import("./store/cluster-file.ts");
   return withClusterFile(path, Object.fromEntries(given.map((name) => [name, flags[name]])));
 }

@@ -43,7 +43,7 @@ import type { Transaction } from "../../shared/node/tables/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import { AskedDetails, type DataRequest, withoutMark } from "../../shared/store/replica/asked-detail.ts";
 import { notDurable } from "./store/call-errors.ts";
-import type { DataLimit } from "./limits/data-limit.ts";
+import type { DataLimit } from "./store/data-limit.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { type Answer, Pending } from "./pending.ts";
 import type { NodeStore } from "../storage/node-store.ts";

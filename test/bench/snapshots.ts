@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { SnapshotClient } from "../../main/lab/store/snapshots/client.ts";
 import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
-import { SnapshotFolder } from "../../main/storage/cluster-snapshots/folder.ts";
+import { SnapshotFolder } from "../../main/storage/store/cluster-snapshots/folder.ts";
 import { isRestoring } from "../../shared/contract/snapshots.ts";
 import { until, withCluster, withProcesses } from "./processes.ts";
 import { report } from "./report.ts";

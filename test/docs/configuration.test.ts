@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { lightconeProgram } from "../../main/cli/program.ts";
-import { clusterFileSchema, withClusterFile } from "../../main/worker/cluster-file.ts";
+import { clusterFileSchema, withClusterFile } from "../../main/worker/store/cluster-file.ts";
 import { parseNodeOptions } from "../../main/worker/options.ts";
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
 import { membershipSchema } from "../../shared/store/membership/settings.ts";

@@ -19,7 +19,7 @@ import { readSegments, type ReadableSegment } from "./segment-read.ts";
 import { makeSegment, segmentName } from "./segment-files.ts";
 import { headBytes, type SegmentHead } from "./segment-head.ts";
 import { SparseIndex } from "./sparse-index.ts";
-import { compacted, Holds, sameVersions, Standing } from "./standing.ts";
+import { compacted, Holds, sameVersions, Standing } from "./log-state.ts";
 import type { Durability, LogOwner, TransactionLog } from "./transaction-log.ts";
 
 const sealBytes = recordBytesMin;

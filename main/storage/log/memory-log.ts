@@ -7,7 +7,7 @@ import type { Committed, Position, SchemaVersions, Transaction } from "../../../
 import { missingStart, refuseDamaged } from "./damage.ts";
 import { RecordReader } from "./record-read.ts";
 import { RecordWriter } from "./record.ts";
-import { compacted, Holds, sameVersions, Standing, VersionHistory } from "./standing.ts";
+import { compacted, Holds, sameVersions, Standing, VersionHistory } from "./log-state.ts";
 import type {
   Durability,
   LogOwner,

@@ -12,7 +12,7 @@ import Database from "better-sqlite3";
 import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
 import { RecordWriter, versionsRecord } from "./record.ts";
-import { compacted, Holds, sameVersions, Standing } from "./standing.ts";
+import { compacted, Holds, sameVersions, Standing } from "./log-state.ts";
 import { readRows } from "./sqlite-rows.ts";
 import { prepareLog, type LogStatements, logTable } from "./sqlite-tables.ts";
 import type { Durability, TransactionLog } from "./transaction-log.ts";

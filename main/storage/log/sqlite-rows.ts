@@ -4,7 +4,7 @@ import type { FoundDamage } from "./damage.ts";
 import { positionAt, RecordReader, seedAt } from "./record-read.ts";
 import type { LogRow, LogStatements } from "./sqlite-tables.ts";
 import { logTable } from "./sqlite-tables.ts";
-import { compacted, VersionHistory } from "./standing.ts";
+import { compacted, VersionHistory } from "./log-state.ts";
 import { LogError } from "./transaction-log.ts";
 import { Walk } from "./walk.ts";
 

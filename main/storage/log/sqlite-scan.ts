@@ -6,7 +6,7 @@ import { RecordReader } from "./record-read.ts";
 import { checkHead } from "./segment-files.ts";
 import { checkRows, decode, readable, soundRows, unreadable, versionsOf } from "./sqlite-rows.ts";
 import { hasLogTables, type LogRow, logTable, prepareLog, versionsTable } from "./sqlite-tables.ts";
-import type { VersionHistory } from "./standing.ts";
+import type { VersionHistory } from "./log-state.ts";
 import { LogError, type LogOwner, type LogScan } from "./transaction-log.ts";
 
 export function cannotUse(database: Database.Database, error: unknown): LogError {

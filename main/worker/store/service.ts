@@ -3,15 +3,15 @@ import { isStrongKey } from "../../../shared/store/replication/strong-settings.t
 import type { OperationOutcome } from "../../../shared/store/replication/types.ts";
 import type { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Host } from "../host.ts";
-import { limitMetrics, type Limits } from "../limits/metrics.ts";
+import { limitMetrics, type Limits } from "./limit-metrics.ts";
 import { OperationMetrics, renderNodeMetrics, type ReplicationMetrics } from "./node-metrics.ts";
 import type { NodeStorage } from "../node-storage.ts";
 import type { Peers } from "../peers/peers.ts";
 import { raftMetrics } from "./raft-metrics.ts";
 import type { Service } from "./routes.ts";
-import type { Seeds } from "../peers/seeds.ts";
+import type { Seeds } from "./seeds.ts";
 import { storageMetrics } from "./storage-metrics.ts";
-import { storageService } from "./storage-view.ts";
+import { storageService } from "../http/storage-view.ts";
 import { Tokens } from "./tokens.ts";
 import { statusesOf, type Subject } from "./views.ts";
 

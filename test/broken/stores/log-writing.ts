@@ -51,7 +51,7 @@ export const logWritingStores: readonly BrokenStore[] = [
     rule: "nothing is dropped that a reader holds",
     edits: [
       log(
-        "standing",
+        "log-state",
         "return Math.min(position, ...[...this.#after.values()].map((after) => after + 1));",
         "return position;",
       ),
@@ -61,13 +61,13 @@ export const logWritingStores: readonly BrokenStore[] = [
   {
     name: "hold-one-too-late",
     rule: "the transaction after a held position stays",
-    edits: [log("standing", ".map((after) => after + 1)", ".map((after) => after + 2)")],
+    edits: [log("log-state", ".map((after) => after + 1)", ".map((after) => after + 2)")],
     foundBy: at("memory-log"),
   },
   {
     name: "hold-never-released",
     rule: "a reader that is gone holds nothing",
-    edits: [log("standing", "this.#after.delete(name);", "void name;")],
+    edits: [log("log-state", "this.#after.delete(name);", "void name;")],
     foundBy: at("memory-log"),
   },
   {
@@ -155,7 +155,7 @@ export const logWritingStores: readonly BrokenStore[] = [
   {
     name: "usable-after-failed-flush",
     rule: "after a failed flush nothing more is taken",
-    edits: [log("standing", 'this.#state = "failed";', "")],
+    edits: [log("log-state", 'this.#state = "failed";', "")],
     foundBy: at("file-log"),
   },
   {

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { withClusterFile } from "../../../main/worker/cluster-file.ts";
+import { withClusterFile } from "../../../main/worker/store/cluster-file.ts";
 import { OptionsError, parseNodeOptions } from "../../../main/worker/options.ts";
 
 const least = { nodeId: "node-1", dataDir: "somewhere", port: 0 };

@@ -5,8 +5,12 @@ import type {
   SnapshotResults,
   SnapshotSummary,
 } from "../../../../shared/contract/snapshots.ts";
-import type { SnapshotFolder } from "../../../storage/cluster-snapshots/folder.ts";
-import { checkedManifest, checkPart, type Manifest } from "../../../storage/cluster-snapshots/manifest.ts";
+import type { SnapshotFolder } from "../../../storage/store/cluster-snapshots/folder.ts";
+import {
+  checkedManifest,
+  checkPart,
+  type Manifest,
+} from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { errorSchema } from "../../exchange.ts";
 
 type Request = [

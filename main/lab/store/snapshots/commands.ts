@@ -7,8 +7,8 @@ import {
   type RestoreProgress,
   type SnapshotResults,
 } from "../../../../shared/contract/snapshots.ts";
-import { SnapshotFolder, snapshotsIn } from "../../../storage/cluster-snapshots/folder.ts";
-import { newestFirst, summaryOf } from "../../../storage/cluster-snapshots/manifest.ts";
+import { SnapshotFolder, snapshotsIn } from "../../../storage/store/cluster-snapshots/folder.ts";
+import { newestFirst, summaryOf } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { SnapshotError } from "../../../storage/snapshots/snapshot-store.ts";
 import type { Cluster } from "../../cluster.ts";
 import type { CommandContext } from "../../commands.ts";

@@ -8,7 +8,7 @@ import {
   newestFirst,
   type Part,
   summaryOf,
-} from "../../../storage/cluster-snapshots/manifest.ts";
+} from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { SnapshotError } from "../../../storage/snapshots/snapshot-store.ts";
 import { HttpError } from "../../http/http.ts";
 import { chunkBytes, type Holding } from "./keeper.ts";

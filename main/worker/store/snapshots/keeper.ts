@@ -6,8 +6,8 @@ import { epochOfSnapshot, snapshotIdPattern } from "../../../../shared/contract/
 import { isNodeId, type NodeId } from "../../../../shared/ids.ts";
 import type { SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import type { Cut, CutFacts } from "../../../../shared/store/cluster-snapshots/cut.ts";
-import { SnapshotFolder, snapshotsIn } from "../../../storage/cluster-snapshots/folder.ts";
-import type { Manifest, Part } from "../../../storage/cluster-snapshots/manifest.ts";
+import { SnapshotFolder, snapshotsIn } from "../../../storage/store/cluster-snapshots/folder.ts";
+import type { Manifest, Part } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { clusterSnapshotsFolder } from "../../../storage/directory-contents.ts";
 import { FrameEncoder } from "../../../storage/snapshots/frames.ts";
 import type { Subject } from "../views.ts";

@@ -27,7 +27,7 @@ import {
 } from "../../../../shared/store/cluster-snapshots/changes.ts";
 import { Content } from "../../../../shared/store/cluster-snapshots/content.ts";
 import { listed } from "../../../../shared/text/listed.ts";
-import type { Manifest } from "../../../storage/cluster-snapshots/manifest.ts";
+import type { Manifest } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { readHead, readRows } from "../../../storage/snapshots/frames.ts";
 import type { Host } from "../../host.ts";
 import { HttpError } from "../../http/http.ts";

@@ -9,7 +9,7 @@ import {
   type Manifest,
   type Part,
   summaryOf,
-} from "../../../storage/cluster-snapshots/manifest.ts";
+} from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { readBytes, readJson } from "../../http/body.ts";
 import { HttpError, send } from "../../http/http.ts";
 import { readBody } from "../raft-routes.ts";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import type { NodeId } from "../../../../shared/ids.ts";
 import { groupSources, uncoveredOwners } from "../../../../shared/store/cluster-snapshots/content.ts";
 import { listed } from "../../../../shared/text/listed.ts";
-import { type Manifest, sealed } from "../../../storage/cluster-snapshots/manifest.ts";
+import { type Manifest, sealed } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { HttpError } from "../../http/http.ts";
 import { askStrong, type RunStrong } from "../raft-routes.ts";
 import type { Subject } from "../views.ts";

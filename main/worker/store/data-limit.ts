@@ -7,7 +7,7 @@
  */
 import type { MemoryLevel } from "../../../shared/store/replication/memory.ts";
 import type { Mutation } from "../../../shared/node/tables/types.ts";
-import { mebibyte, sizeText } from "./heap.ts";
+import { mebibyte, sizeText } from "../limits/heap.ts";
 import { rowBytes } from "./row-bytes.ts";
 
 /** What the program takes without any data. */

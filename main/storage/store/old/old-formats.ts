@@ -6,13 +6,13 @@
  * tables are dropped. Old files must stay readable for ever; nothing else may use this module.
  */
 import type Database from "better-sqlite3";
-import type { BroadcastState } from "../../../shared/store/broadcast/types.ts";
-import { isVectorClock, type VectorClock } from "../../../shared/clock/vector-clock.ts";
-import { asKey, asNodeId, type TimeMs } from "../../../shared/ids.ts";
-import type { Claim } from "../../../shared/store/membership/types.ts";
-import type { DurableRecord } from "../../../shared/store/replica/types.ts";
-import type { TopologyRecord } from "../../../shared/store/replication/rebalance/records.ts";
-import type { LogEntry } from "../../../shared/store/replication/types.ts";
+import type { BroadcastState } from "../../../../shared/store/broadcast/types.ts";
+import { isVectorClock, type VectorClock } from "../../../../shared/clock/vector-clock.ts";
+import { asKey, asNodeId, type TimeMs } from "../../../../shared/ids.ts";
+import type { Claim } from "../../../../shared/store/membership/types.ts";
+import type { DurableRecord } from "../../../../shared/store/replica/types.ts";
+import type { TopologyRecord } from "../../../../shared/store/replication/rebalance/records.ts";
+import type { LogEntry } from "../../../../shared/store/replication/types.ts";
 import { parseOld, type StoredState, unpackState } from "./states.ts";
 
 /** The formats that this module reads. */

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { withClusterFile } from "../../../main/worker/cluster-file.ts";
-import { OptionsError, parseNodeOptions } from "../../../main/worker/options.ts";
-import { TestCluster } from "./cluster.ts";
+import { withClusterFile } from "../../../../main/worker/store/cluster-file.ts";
+import { OptionsError, parseNodeOptions } from "../../../../main/worker/options.ts";
+import { TestCluster } from "../cluster.ts";
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(join(tmpdir(), "lightcone-cluster-file-"))));

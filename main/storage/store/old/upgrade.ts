@@ -6,11 +6,11 @@
  * that transaction leaves the old file, which the next start reads again; a kill after it leaves the new one. So one of
  * the two is always complete.
  */
-import { mutationsOf } from "../../../shared/store/replica/durable.ts";
-import type { DurableRecord } from "../../../shared/store/replica/types.ts";
-import type { SchemaVersions } from "../../../shared/node/tables/types.ts";
-import type { NodeSql } from "../node-sql.ts";
-import type { SnapshotStore } from "../snapshots/snapshot-store.ts";
+import { mutationsOf } from "../../../../shared/store/replica/durable.ts";
+import type { DurableRecord } from "../../../../shared/store/replica/types.ts";
+import type { SchemaVersions } from "../../../../shared/node/tables/types.ts";
+import type { NodeSql } from "../../node-sql.ts";
+import type { SnapshotStore } from "../../snapshots/snapshot-store.ts";
 import {
   dropOldTables,
   newestOldEntry,

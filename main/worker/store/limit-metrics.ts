@@ -1,9 +1,9 @@
 /** Metrics of memory, uploads and connections, each beside its limit, for `/metrics`. */
 import { counter, gauge, type Metric } from "../http/metrics.ts";
-import type { ConnectionLimit } from "./connections.ts";
+import type { ConnectionLimit } from "../limits/connections.ts";
 import type { DataLimit } from "./data-limit.ts";
-import { heapBytesMax } from "./heap.ts";
-import { uploads } from "./uploads.ts";
+import { heapBytesMax } from "../limits/heap.ts";
+import { uploads } from "../limits/uploads.ts";
 
 export interface Limits {
   readonly data: DataLimit;

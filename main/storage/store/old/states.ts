@@ -2,9 +2,9 @@
  * Reads a key's state as node.db held it until format 3: as JSON text, or as a BLOB with that text compressed when it
  * was long. Formats 1 and 2 have only text, which reads the same.
  */
-import type { KeyState } from "../../../shared/clock/dotted.ts";
-import { decompress } from "../compression.ts";
-import { NodeStoreError } from "../node-store-error.ts";
+import type { KeyState } from "../../../../shared/clock/dotted.ts";
+import { decompress } from "../../compression.ts";
+import { NodeStoreError } from "../../node-store-error.ts";
 
 export type StoredState = string | Buffer;
 
@@ -28,7 +28,7 @@ function reading<Result>(what: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {
-    // The caller that opened the file adds its name, and says what to do (../rescue).
+    // The caller that opened the file adds its name, and says what to do (../../rescue).
     throw new NodeStoreError("damaged", `${what} cannot be read`, error);
   }
 }

@@ -17,21 +17,21 @@
  * Everything in the file can also be given as flags, and a given flag wins over the file.
  */
 import { z } from "zod";
-import { clockStoreKinds } from "../../shared/contract/state.ts";
-import { logKinds, recoveryModes, snapshotKinds, syncPolicies } from "../../shared/contract/storage.ts";
-import { withoutAbsent } from "../../shared/fields.ts";
-import { ackLevels } from "../../shared/store/replication/quorum.ts";
+import { clockStoreKinds } from "../../../shared/contract/state.ts";
+import { logKinds, recoveryModes, snapshotKinds, syncPolicies } from "../../../shared/contract/storage.ts";
+import { withoutAbsent } from "../../../shared/fields.ts";
+import { ackLevels } from "../../../shared/store/replication/quorum.ts";
 import {
   problemOfSettings,
   replicationDefaults,
   settingsSchema,
   strategySchema,
-} from "../../shared/store/replication/settings.ts";
-import { consistencyByPrefix } from "../../shared/store/replication/strong-settings.ts";
-import { parseText } from "../../shared/text/settings/document.ts";
-import { ScenarioError } from "../../shared/text/settings/problem.ts";
-import { shaped } from "../../shared/text/settings/shape.ts";
-import { OptionsError, readOptionText, replicationTyped } from "./options.ts";
+} from "../../../shared/store/replication/settings.ts";
+import { consistencyByPrefix } from "../../../shared/store/replication/strong-settings.ts";
+import { parseText } from "../../../shared/text/settings/document.ts";
+import { ScenarioError } from "../../../shared/text/settings/problem.ts";
+import { shaped } from "../../../shared/text/settings/shape.ts";
+import { OptionsError, readOptionText, replicationTyped } from "../options.ts";
 
 /** The file's words for the levels of acknowledgement. */
 const levels = { one: ackLevels.one, majority: ackLevels.quorum, all: ackLevels.all } as const;

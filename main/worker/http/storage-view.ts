@@ -8,8 +8,8 @@ import type { StorageView } from "../../../shared/contract/storage.ts";
 import type { SnapshotProgress } from "../../storage/snapshots/snapshotter.ts";
 import type { Host } from "../host.ts";
 import type { NodeStorage } from "../node-storage.ts";
-import type { StorageService } from "./storage-routes.ts";
-import type { Subject } from "./views.ts";
+import type { StorageService } from "../store/storage-routes.ts";
+import type { Subject } from "../store/views.ts";
 
 export function storageService(subject: Subject, host: Host, storage: NodeStorage): StorageService {
   const { store } = storage;

@@ -4,11 +4,11 @@
  */
 import { hash } from "node:crypto";
 import { z } from "zod";
-import { snapshotIdPattern, type SnapshotSummary } from "../../../shared/contract/snapshots.ts";
-import { isNodeId, type NodeId } from "../../../shared/ids.ts";
-import type { ConflictStrategy } from "../../../shared/store/replication/settings.ts";
-import { canonicalText } from "../../../shared/text/canonical.ts";
-import { SnapshotError } from "../snapshots/snapshot-store.ts";
+import { snapshotIdPattern, type SnapshotSummary } from "../../../../shared/contract/snapshots.ts";
+import { isNodeId, type NodeId } from "../../../../shared/ids.ts";
+import type { ConflictStrategy } from "../../../../shared/store/replication/settings.ts";
+import { canonicalText } from "../../../../shared/text/canonical.ts";
+import { SnapshotError } from "../../snapshots/snapshot-store.ts";
 
 const format = 1;
 
