@@ -291,6 +291,7 @@ const storeImporters = [
   "shared/trace/store",
   "shared/scenario/store",
   "shared/lab/store",
+  "main/storage/store",
   "main/worker/store",
   "main/lab/store",
   // Still to be freed from the store.
@@ -305,8 +306,6 @@ const storeImporters = [
   "shared/pictures/slides/store",
 
   "main/worker",
-
-  "main/storage",
 
   "main/lab",
 

@@ -62,7 +62,6 @@ function ofStopped(dataDir: string, { out }: SnapshotFlags): string[] {
       snapshots: node.snapshots,
       mode: "strict",
       schema: new Schema(builtInModules),
-      hasPeers: () => false,
       now: Date.now,
     });
     const lines = [...recovered.lines, ...taken(node, recovered)];

@@ -20,7 +20,7 @@ import type { TimeMs } from "../../shared/ids.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { SchemaVersions } from "../../shared/node/tables/types.ts";
 import type { TransactionLog } from "./log/transaction-log.ts";
-import { type StartKinds, type StorePlace, type Stores, storesOf } from "./node-kinds.ts";
+import { type StartKinds, type StoreContext, type Stores, storesOf } from "./node-kinds.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 
 /** Rows that a snapshot gets at a time. */
@@ -29,7 +29,7 @@ const rowsAtOnce = 1_000;
 export interface KindChange {
   readonly from: StartKinds;
   readonly to: StartKinds;
-  readonly place: StorePlace;
+  readonly context: StoreContext;
   readonly old: Stores;
   readonly log: TransactionLog;
   readonly tables: Tables;
@@ -48,9 +48,9 @@ export interface ChangedKind extends Stores {
 }
 
 export function changeKinds(change: KindChange): ChangedKind {
-  const { from, to, place, old, log, settle } = change;
+  const { from, to, context, old, log, settle } = change;
   const position = log.last;
-  const fresh = storesOf(to, place);
+  const fresh = storesOf(to, context);
   const isNewLog = to.log !== from.log;
   const isNewBase = to.base !== from.base;
   const lines = [

@@ -50,7 +50,12 @@ export interface Owner {
   readonly dataDir: string;
   readonly node: NodeId;
   readonly cluster: string;
+  /** The kind of node. Absent for commands that read the directory of any kind. */
+  readonly kind?: string;
 }
+
+/** The kind of a directory that names none. Earlier releases had no other, and it is still not written. */
+const unnamedKind = "store";
 
 /** Makes the directory if it is missing; its name is durable on return. Throws NodeStoreError "unreadable". */
 export function makeDataDirectory(dataDir: string): void {
@@ -127,6 +132,7 @@ function makeTables(database: Database.Database, owner: Owner): void {
   const put = database.prepare("INSERT INTO meta (name, value) VALUES (?, ?)");
   put.run("node", owner.node);
   put.run("cluster", owner.cluster);
+  if ((owner.kind ?? unnamedKind) !== unnamedKind) put.run("node-kind", owner.kind);
   database.exec("COMMIT");
 }
 
@@ -201,7 +207,7 @@ export function checkFormat(database: Database.Database): void {
   }
 }
 
-/** Throws NodeStoreError "other_node" or "other_cluster". */
+/** Throws NodeStoreError "other_node", "other_cluster" or "other_kind". */
 export function checkOwner(database: Database.Database, owner: Owner): void {
   const meta = database.prepare<[string], { value: string }>("SELECT value FROM meta WHERE name = ?");
   const node = meta.get("node")?.value;
@@ -216,6 +222,13 @@ export function checkOwner(database: Database.Database, owner: Owner): void {
     throw new NodeStoreError(
       "other_cluster",
       `The data directory ${owner.dataDir} belongs to cluster "${cluster}", not to "${owner.cluster}"; choose another --data-dir or --cluster=${cluster}.`,
+    );
+  }
+  const kind = meta.get("node-kind")?.value ?? unnamedKind;
+  if (owner.kind !== undefined && kind !== owner.kind) {
+    throw new NodeStoreError(
+      "other_kind",
+      `The data directory ${owner.dataDir} belongs to a node of kind ${kind}, not ${owner.kind}; choose another --data-dir or --kind=${kind}.`,
     );
   }
 }

@@ -34,7 +34,7 @@ export interface Stores {
   readonly snapshots: SnapshotStore;
 }
 
-export interface StorePlace {
+export interface StoreContext {
   readonly sql: NodeSql;
   readonly disk: Disk;
   readonly dataDir: string;
@@ -57,14 +57,14 @@ export interface StorePlace {
   readonly onBroken: (error: unknown) => void;
 }
 
-export function storesOf(kinds: StartKinds, place: StorePlace): Stores {
-  const snapshots = snapshotsOf(kinds.base, place);
-  const onShort = () => place.onShort?.(snapshots.list()[0]?.clock ?? {});
-  return { source: logSourceOf(kinds.log, place, onShort), snapshots };
+export function storesOf(kinds: StartKinds, context: StoreContext): Stores {
+  const snapshots = snapshotsOf(kinds.base, context);
+  const onShort = () => context.onShort?.(snapshots.list()[0]?.clock ?? {});
+  return { source: logSourceOf(kinds.log, context, onShort), snapshots };
 }
 
-function logSourceOf(kind: LogKind, place: StorePlace, onShort: () => void): LogSource {
-  const { sql, disk, dataDir, owner, now, segmentBytes, reached, reachedInDatabase, keepWal } = place;
+function logSourceOf(kind: LogKind, context: StoreContext, onShort: () => void): LogSource {
+  const { sql, disk, dataDir, owner, now, segmentBytes, reached, reachedInDatabase, keepWal } = context;
   switch (kind) {
     case "sqlite":
       return new SqliteLogSource({
@@ -82,8 +82,8 @@ function logSourceOf(kind: LogKind, place: StorePlace, onShort: () => void): Log
   }
 }
 
-export function snapshotsOf(kind: SnapshotKind, place: StorePlace): SnapshotStore {
-  const { sql, disk, dataDir, owner, now, onBroken } = place;
+export function snapshotsOf(kind: SnapshotKind, context: StoreContext): SnapshotStore {
+  const { sql, disk, dataDir, owner, now, onBroken } = context;
   switch (kind) {
     case "sqlite":
       return new SqliteSnapshotStore({ database: sql.database, disk: sql, owner, onBroken });
@@ -107,7 +107,7 @@ export const isSame = (a: StartKinds, b: StartKinds) => a.log === b.log && a.bas
  * Finds a log that lies there although node.db does not say so, as after node.db was lost. Null when there is none; an
  * empty folder does not count.
  */
-export function foundKinds({ disk, dataDir }: Pick<StorePlace, "disk" | "dataDir">): StartKinds | null {
+export function foundKinds({ disk, dataDir }: Pick<StoreContext, "disk" | "dataDir">): StartKinds | null {
   const isThere = segmentNumbers(disk, join(dataDir, logFolder)).length > 0;
   return isThere ? { log: "file", base: "file" } : null;
 }

@@ -4,10 +4,9 @@
  */
 import type { LogKind, RecoveryMode, SnapshotKind, SyncPolicy } from "../../shared/contract/storage.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
-import type { Schema } from "../../shared/node/tables/schema.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { Claim } from "../../shared/store/membership/types.ts";
+import type { DataLayout } from "./data-layout.ts";
 import { assertWhole } from "./database-damage.ts";
 import type { FaultyDisk } from "./disk/faulty-disk.ts";
 import type { LogSource, TransactionLog } from "./log/transaction-log.ts";
@@ -21,21 +20,19 @@ import {
   snapshotsOf,
   startKindsFor,
   type StartKinds,
-  type StorePlace,
+  type StoreContext,
   type Stores,
   storesOf,
   writeKinds,
 } from "./node-kinds.ts";
 import { NodeMeta } from "./node-meta.ts";
 import type { NodeSql } from "./node-sql.ts";
-import type { OldFormat } from "./store/old/old-formats.ts";
-import { upgrade } from "./store/old/upgrade.ts";
 import type { ReachedFile } from "./reached-file.ts";
 import { recovery } from "./recovery/recover.ts";
 import type { Recovered, RecoveryProgress } from "./recovery/recovered.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 
-export interface MemoryOptions {
+export interface MemoryOptions extends DataLayout {
   readonly dataDir: string;
   readonly node: NodeId;
   readonly cluster: string;
@@ -44,9 +41,6 @@ export interface MemoryOptions {
   readonly sync: SyncPolicy;
   readonly recovery: RecoveryMode;
   readonly disk: FaultyDisk;
-  readonly schema: Schema;
-  /** Addresses of nodes that can be asked for data that is lost here. Members that the node knows are asked as well. */
-  readonly seeds: readonly string[];
   readonly now: () => TimeMs;
 }
 
@@ -60,8 +54,6 @@ export interface Memory {
   readonly clock: VectorClock;
   /** Time of the newest transaction; undefined when there is none. */
   readonly at: TimeMs | undefined;
-  /** The data is lost, and others have it: the node must not serve until they have sent it back. */
-  readonly rebuild: boolean;
   /** Nothing may be dropped from the log, because no snapshot on the disk replaces it. */
   readonly isLogKept: boolean;
   /** What was done on the way, one sentence for each step. */
@@ -78,13 +70,13 @@ export function* openingMemory(
   options: MemoryOptions,
   sql: NodeSql,
   format: number,
-  at: StorePlace,
+  at: StoreContext,
   reachedFile: ReachedFile,
 ): Generator<RecoveryProgress, Memory> {
   const meta = new NodeMeta(sql.database);
-  const isOfNow = format === nodeFormatVersion && (readKinds(meta)?.log ?? "sqlite") === "sqlite";
-  const reachedInDatabase = isOfNow ? reachedFile.read() : 0;
-  const place = { ...at, reached: readReached(meta), reachedInDatabase };
+  const isCurrent = format === nodeFormatVersion && (readKinds(meta)?.log ?? "sqlite") === "sqlite";
+  const reachedInDatabase = isCurrent ? reachedFile.read() : 0;
+  const context = { ...at, reached: readReached(meta), reachedInDatabase };
   const put = (kinds: StartKinds) => () => {
     const isOther = kinds.log !== readKinds(meta)?.log;
     if (isOther) reachedFile.forget();
@@ -94,35 +86,23 @@ export function* openingMemory(
     });
   };
   const lines: string[] = [];
-  if (format < nodeFormatVersion) lines.push(upgradeOld(options, sql, meta, place, format as OldFormat));
-  const told = readKinds(meta);
-  const from = told ?? foundKinds(place);
+  if (format < nodeFormatVersion) lines.push(upgradeOld(options, sql, meta, context, format));
+  const stored = readKinds(meta);
+  const from = stored ?? foundKinds(context);
   const to = startKindsFor(options.log, options.snapshots, from);
-  const old = storesOf(from ?? to, place);
-  const recovered = yield* recoveryFrom(options, old, () => assertWhole(sql.database));
+  const old = storesOf(from ?? to, context);
+  const { recovery: mode, schema, refill, now } = options;
+  const assertWritable = () => assertWhole(sql.database);
+  const recovered = yield* recovery({ ...old, mode, schema, refill, now, assertWritable });
   const found = { ...recovered, at: lastKept(recovered.log, old.snapshots) };
   if (from?.log === "memory" && meta.get("life") !== undefined) lines.push(goneSentence);
   if (from === null || isSame(from, to)) {
-    if (told === null) put(to)();
-    return memoryOf(options, place, to, { ...found, ...old }, lines);
+    if (stored === null) put(to)();
+    return memoryOf(options, context, to, { ...found, ...old }, lines);
   }
-  const change = changeKinds({ ...found, from, to, place, old, settle: put(to) });
+  const change = changeKinds({ ...found, from, to, context, old, settle: put(to) });
   const done = [...lines, ...change.lines];
-  return memoryOf(options, place, to, { ...found, ...change, lines: found.lines }, done);
-}
-
-function recoveryFrom(options: MemoryOptions, stores: Stores, assertWritable: () => void) {
-  const { recovery: mode, schema, now } = options;
-  return recovery({ ...stores, mode, schema, now, hasPeers: hasPeersIn(options), assertWritable });
-}
-
-/** Whether other nodes can be asked: because the options name some, or the tables do. */
-export function hasPeersIn({ seeds, node }: MemoryOptions): (tables: Tables) => boolean {
-  const isOther = (claim: Claim) => claim.node !== node && claim.status !== "left";
-  return (tables) => {
-    const members = tables.row("node", "self", "members") as unknown as readonly Claim[] | undefined;
-    return seeds.length > 0 || members?.some(isOther) === true;
-  };
+  return memoryOf(options, context, to, { ...found, ...change, lines: found.lines }, done);
 }
 
 function lastKept(log: TransactionLog, snapshots: SnapshotStore): TimeMs | undefined {
@@ -134,7 +114,7 @@ type Found = Recovered & Stores & Pick<Memory, "at">;
 
 function memoryOf(
   options: MemoryOptions,
-  place: StorePlace,
+  context: StoreContext,
   kinds: StartKinds,
   found: Found,
   before: readonly string[],
@@ -142,7 +122,7 @@ function memoryOf(
   const isApart = options.snapshots === "memory" && kinds.base !== "memory";
   return {
     ...found,
-    snapshots: isApart ? snapshotsOf("memory", place) : found.snapshots,
+    snapshots: isApart ? snapshotsOf("memory", context) : found.snapshots,
     isLogKept: isApart,
     lines: [...before, ...found.lines],
     // One line is usual: it says what was read.
@@ -155,24 +135,18 @@ function memoryOf(
  * own.
  */
 function upgradeOld(
-  { schema, node }: MemoryOptions,
+  { upgrade, kind }: MemoryOptions,
   sql: NodeSql,
   meta: NodeMeta,
-  place: StorePlace,
-  format: OldFormat,
+  context: StoreContext,
+  format: number,
 ): string {
-  const snapshots = snapshotsOf("sqlite", place);
-  const settle = () => writeKinds(meta, { log: "sqlite", base: "sqlite" });
-  const { versions } = schema;
-  const done = upgrade({
-    sql,
-    format,
-    newFormat: nodeFormatVersion,
-    settle,
-    node,
-    snapshots,
-    versions,
+  if (upgrade === undefined) throw new Error(`node.db has format ${format}, which no ${kind} has written`);
+  const snapshots = snapshotsOf("sqlite", context);
+  const line = upgrade(sql, format, snapshots, () => {
+    sql.database.exec(`PRAGMA user_version = ${nodeFormatVersion}`);
+    writeKinds(meta, { log: "sqlite", base: "sqlite" });
   });
   snapshots.close();
-  return done;
+  return line;
 }

@@ -49,8 +49,8 @@ export interface OpenedNode {
   readonly reached: ReachedFile;
   /** Null when the log is in memory, where nobody can remove it. */
   readonly kept: KeptFiles | null;
-  /** `tell` is called when nothing in the database may be acknowledged any more. */
-  readonly broken: { tell(error: unknown): void };
+  /** `report` is called when nothing in the database may be acknowledged any more. */
+  readonly broken: { report(error: unknown): void };
 }
 
 /**
@@ -95,8 +95,8 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     const writing = new NodeSql(database, options.disk);
     sql = writing;
     const { node, cluster, dataDir, disk, now, segmentBytes, recovery } = options;
-    const broken: OpenedNode["broken"] = { tell: () => undefined };
-    const onBroken = (error: unknown) => broken.tell(error);
+    const broken: OpenedNode["broken"] = { report: () => undefined };
+    const onBroken = (error: unknown) => broken.report(error);
     const meta = new NodeMeta(database);
     meta.get("life");
     const clocks = new SqliteClockStore(database, recovery === "strict" ? "leave" : "set-aside");
@@ -109,8 +109,8 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     };
     const keepWal = () => copyOfWal(disk, dataDir, now());
     const owner = { node, cluster };
-    const place = { sql, disk, dataDir, owner, now, segmentBytes, onBroken, onShort, keepWal };
-    const memory = yield* openingMemory(options, sql, format, place, reached);
+    const context = { sql, disk, dataDir, owner, now, segmentBytes, onBroken, onShort, keepWal };
+    const memory = yield* openingMemory(options, sql, format, context, reached);
     growLog(database);
     const kept = memory.source.kind === "memory" ? null : new KeptFiles(dataDir, database, disk.kept);
     return { lock, sql, meta, clocks, trace, memory, reached, kept, broken };

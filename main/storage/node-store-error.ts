@@ -1,9 +1,10 @@
 /** The one error a node's store raises; `message` is one sentence that says what to do. */
 
 export type NodeStoreErrorKind =
-  /** The directory holds the data of another node, or of another cluster. */
+  /** The directory holds the data of another node, cluster or kind of node. */
   | "other_node"
   | "other_cluster"
+  | "other_kind"
   /** Written by a newer Lightcone. */
   | "newer_format"
   /** Not a database of a node at all. */

@@ -18,11 +18,9 @@
  */
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import { restoredFrom } from "../../shared/store/replica/durable.ts";
-import type { Restored } from "../../shared/store/replica/types.ts";
-import type { OperationLogItem } from "../../shared/store/replication/types.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { Committed, Mutation, Position, Transaction } from "../../shared/node/tables/types.ts";
+import type { Disk } from "../../shared/node/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import { ClockNote } from "./clock-note.ts";
 import { type MeasuredClockStore, measured } from "./clocks/measured.ts";
@@ -51,9 +49,17 @@ export interface Batch {
   readonly transactions: readonly Transaction[];
   /** Consecutive events of one life. */
   readonly events: readonly TraceEvent[];
-  readonly operations: readonly OperationLogItem[];
+  /** Entries of the node's own record of requests. They are kept with the trace, and never read here. */
+  readonly operations: readonly unknown[];
   /** Saved with the rest. Null when another store keeps the clock, or when it has not changed. */
   readonly clock: VectorClock | null;
+}
+
+interface Found extends Disk {
+  /** The newest of earlier lives, oldest first. */
+  readonly operations: readonly unknown[];
+  /** Time of the newest data. */
+  readonly at?: TimeMs;
 }
 
 export interface NodeStoreOptions extends OpeningOptions {
@@ -125,7 +131,7 @@ export class NodeStore {
   constructor(options: NodeStoreOptions, opened: OpenedNode = finished(opening(options))) {
     this.#options = options;
     const { memory, broken } = opened;
-    broken.tell = (error) => this.#break(error);
+    broken.report = (error) => this.#break(error);
     ({ lock: this.#lock, sql: this.#sql, meta: this.#meta, trace: this.#trace } = opened);
     ({ tables: this.tables, log: this.log, source: this.source, snapshots: this.snapshots } = memory);
     ({ lines: this.lines, isUnusual: this.isUnusual, clock: this.#clock, at: this.#at } = memory);
@@ -154,9 +160,14 @@ export class NodeStore {
   }
 
   /** What the node knew when its last life ended. Without a clock from another store, the one in node.db is used. */
-  restore(clock = this.#ownClocks.load(this.#options.node)): Restored {
-    const operations = this.#trace.operations();
-    return restoredFrom(this.tables, { clock, operations, ...(this.#at !== undefined && { at: this.#at }) });
+  found(clock = this.#ownClocks.load(this.#options.node)): Found {
+    const { tables } = this;
+    return {
+      tables,
+      clock,
+      operations: this.#trace.operations(),
+      ...(this.#at !== undefined && { at: this.#at }),
+    };
   }
 
   /**
@@ -214,7 +225,7 @@ export class NodeStore {
    * nothing to wait for. Until the promise is settled, nothing else may be committed. It rejects with what `commit`
    * throws. `isIdle`: the thread has nothing else to do meanwhile.
    */
-  commitAside(batch: Batch, isIdle = false): Promise<void> | undefined {
+  commitAsync(batch: Batch, isIdle = false): Promise<void> | undefined {
     const { log } = this;
     const { transactions, events, operations, clock } = batch;
     const isClockAlone = clock !== null && transactions.length + events.length + operations.length === 0;

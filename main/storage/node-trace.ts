@@ -7,15 +7,8 @@
 import type Database from "better-sqlite3";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
-import type { OperationLogItem } from "../../shared/store/replication/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import {
-  packEvents,
-  packOperations,
-  type TraceReader,
-  traceReader,
-  unpackOperations,
-} from "./trace-blobs.ts";
+import { packEvents, packOperations, type TraceReader, traceReader, unpackList } from "./trace-blobs.ts";
 
 export interface TraceLimits {
   /** Number of events and operations kept; older ones are dropped. */
@@ -43,7 +36,7 @@ export class NodeTrace {
   }
 
   /** Takes consecutive events of one life. Runs within the caller's transaction. */
-  keep(events: readonly TraceEvent[], operations: readonly OperationLogItem[]): void {
+  keep(events: readonly TraceEvent[], operations: readonly unknown[]): void {
     if (events.length === 0 && operations.length === 0) return;
     const first = events[0];
     this.#total += events.length + operations.length;
@@ -70,11 +63,11 @@ export class NodeTrace {
   }
 
   /** The newest operations, oldest first. */
-  operations(): OperationLogItem[] {
-    const newestFirst: (readonly OperationLogItem[])[] = [];
+  operations(): unknown[] {
+    const newestFirst: (readonly unknown[])[] = [];
     let count = 0;
     for (const { operations } of this.#statements.operations.iterate()) {
-      const list = unpackOperations(operations);
+      const list = unpackList(operations);
       newestFirst.push(list);
       count += list.length;
       if (count >= this.#operationsMax) break;

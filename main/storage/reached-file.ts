@@ -51,7 +51,7 @@ export class ReachedFile {
 
   /** Returns 0 when nothing was noted. */
   read(): Position {
-    return this.#borne(() => this.#read()) ?? 0;
+    return this.#ignoringErrors(() => this.#read()) ?? 0;
   }
 
   /** Notes that the log is durable up to here. Takes a few microseconds. */
@@ -60,7 +60,7 @@ export class ReachedFile {
     const bytes = this.#bytes;
     bytes.writeBigUInt64LE(BigInt(position), magic.length);
     bytes.writeUInt32LE(crc32(bytes.subarray(0, crcAt)), crcAt);
-    const isWritten = this.#borne(() => {
+    const isWritten = this.#ignoringErrors(() => {
       this.#file ??= this.#open();
       this.#file.write(bytes, 0);
       return true;
@@ -73,7 +73,7 @@ export class ReachedFile {
   forget(): void {
     this.close();
     this.#noted = null;
-    this.#borne(() => {
+    this.#ignoringErrors(() => {
       if (!this.#disk.exists(this.#path)) return;
       this.#open().close();
       this.#disk.remove(this.#path);
@@ -84,7 +84,7 @@ export class ReachedFile {
   close(): void {
     const file = this.#file;
     this.#file = null;
-    this.#borne(() => file?.close());
+    this.#ignoringErrors(() => file?.close());
   }
 
   #read(): Position {
@@ -111,7 +111,7 @@ export class ReachedFile {
   }
 
   /** Returns undefined when the disk refuses. */
-  #borne<Result>(action: () => Result): Result | undefined {
+  #ignoringErrors<Result>(action: () => Result): Result | undefined {
     try {
       return action();
     } catch {

@@ -6,9 +6,7 @@
  * - `strict` refuses.
  * - `truncate` and `salvage` keep what can still be read: the newest whole snapshot, and the transactions of the log
  *   that pass their checksums.
- * - `rebuild` keeps what the node knows of itself and has the others refill it, like a node that lost its disk. It
- *   finds records about itself in the ring that are newer than its own, coordinates no write and answers no read until
- *   it is refilled, and learns from its peers how far it had counted (shared/store/replication/rebalance).
+ * - `rebuild` keeps what the node knows of itself and has the others refill it, like a node that lost its disk.
  *
  * When all rows can still be read, because only the trace or something similar is damaged, every mode but `strict`
  * keeps them all. A log in files stays where it is.
@@ -31,7 +29,7 @@ import { hasLogTables, logTable } from "./log/sqlite-tables.ts";
 import { type Damage, LogError, type LogScan } from "./log/transaction-log.ts";
 import { databasePath, openNodeDatabase } from "./node-database.ts";
 import { foundKinds, type StartKinds, writeKinds } from "./node-kinds.ts";
-import { hasPeersIn, type MemoryOptions } from "./node-memory.ts";
+import type { MemoryOptions } from "./node-memory.ts";
 import { NodeMeta } from "./node-meta.ts";
 import { NodeStoreError } from "./node-store-error.ts";
 import { ReachedFile } from "./reached-file.ts";
@@ -132,7 +130,7 @@ function inside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds,
   const reached = kinds.log === "sqlite" ? new ReachedFile(options.dataDir).read() : 0;
   const scan = scanOf(options, old, kinds, base, reached);
   const damage = damageBehind(base, scan);
-  const asked = { mode, what: "node.db", hasPeers: hasPeersIn(options) };
+  const asked = { mode, what: "node.db", refill: options.refill };
   const broken = [{ name: "node.db", message: damaged }, ...base.broken];
   const kept = finished(decide(asked, { ...base, broken }, scan, damage));
   // If the end cannot be read, nobody knows how far the numbers went.
@@ -140,7 +138,7 @@ function inside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds,
   const leap = isEndLost ? skippedNumbers : 0;
   const position = Math.max(freePosition(base, scan, damage), reached) + leap;
   snapshots.close();
-  const { tables, clock, index, words } = kept;
+  const { tables, clock, index, lines } = kept;
   const life = old.meta.get("life");
   return {
     kinds: { log: "sqlite", base: "sqlite" },
@@ -149,7 +147,7 @@ function inside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds,
     memory: { tables, position, index: index + leap, at: kept.at ?? options.now() },
     lines: [
       ...base.broken.map(({ message }) => `${message} It is not used.`),
-      ...words,
+      ...lines,
       `The log goes on after ${position}.`,
     ],
   };

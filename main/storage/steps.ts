@@ -10,15 +10,15 @@ export function finished<Result>(steps: Generator<unknown, Result>): Result {
 /** Other work gets a turn after this long. A request on a new connection needs several turns. */
 const sliceMs = 10;
 
-/** Calls `told` after each step with the progress. */
+/** Calls `onProgress` after each step with the progress. */
 export async function inTurns<Progress, Result>(
   steps: Generator<Progress, Result>,
-  told: (progress: Progress) => void,
+  onProgress: (progress: Progress) => void,
 ): Promise<Result> {
   for (let turnAt = 0; ;) {
     const step = steps.next();
     if (step.done === true) return step.value;
-    told(step.value);
+    onProgress(step.value);
     if (performance.now() < turnAt) continue;
     await new Promise((done) => setImmediate(done));
     turnAt = performance.now() + sliceMs;

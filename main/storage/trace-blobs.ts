@@ -8,7 +8,6 @@ import type Database from "better-sqlite3";
 import { Packr } from "msgpackr";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
-import type { OperationLogItem } from "../../shared/store/replication/types.ts";
 import type { Detail, TraceEvent } from "../../shared/trace/event.ts";
 import { openNodeDatabaseForReading } from "./node-database.ts";
 
@@ -63,11 +62,10 @@ function unpack(packed: Packed, node: NodeId, life: number, seq: number): TraceE
 }
 
 export const packEvents = (events: readonly TraceEvent[]): Buffer => packr.pack(events.map(pack));
-export const packOperations = (list: readonly OperationLogItem[]): Buffer => packr.pack(list);
-export const unpackOperations = (blob: Buffer) => unpacked(blob) as readonly OperationLogItem[];
+export const packOperations = (list: readonly unknown[]): Buffer => packr.pack(list);
 
 /** A blob has no checksum. A damaged one is skipped: the rest is still a trace. */
-function unpacked(blob: Buffer): readonly unknown[] {
+export function unpackList(blob: Buffer): readonly unknown[] {
   try {
     const items = packr.unpack(blob) as unknown;
     return Array.isArray(items) ? (items as unknown[]) : [];
@@ -86,7 +84,7 @@ export function traceReader(database: Database.Database, node: NodeId): TraceRea
   return (life, seq, limit) => {
     const found: TraceEvent[] = [];
     for (const { events, first } of rows.iterate(life, seq)) {
-      for (const [index, event] of (unpacked(events) as readonly Packed[]).entries()) {
+      for (const [index, event] of (unpackList(events) as readonly Packed[]).entries()) {
         if (first + index > seq) found.push(unpack(event, node, life, first + index));
       }
       if (found.length >= limit) break;

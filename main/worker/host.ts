@@ -438,7 +438,7 @@ export class Host {
     const isIdle = transactions.length === 1 && transactions[0]!.mutations.length <= mutationsOfOneWrite;
     let flushed: Promise<void> | undefined;
     try {
-      flushed = this.#options.store.commitAside(
+      flushed = this.#options.store.commitAsync(
         { transactions, events, operations, clock },
         isIdle && isClaimed,
       );

@@ -18,6 +18,7 @@ import { NodeStore } from "../storage/node-store.ts";
 import type { RecoveryProgress } from "../storage/recovery/recovered.ts";
 import { type ClockAtStart, clockAtStart } from "./clock-at-start.ts";
 import type { NodeOptions } from "./options.ts";
+import { storeLayout } from "../storage/store/layout.ts";
 
 export interface NodeStorage {
   readonly disk: FaultyDisk;
@@ -50,8 +51,11 @@ export async function openNodeStorage(
   const disk = new FaultyDisk(new RealDisk());
   for (const fault of options.diskFaults) disk.arm(fault);
   const { dataDir, cluster, log, snapshots, sync, recovery, seeds, gossip } = options;
-  const settings = { dataDir, node, cluster, log, snapshots, sync, recovery, disk, schema, now, report };
-  const store = await NodeStore.open({ ...settings, seeds: gossip ? seeds : [] }, replaying);
+  const settings = { dataDir, node, cluster, log, snapshots, sync, recovery, disk, now, report };
+  const store = await NodeStore.open(
+    { ...settings, ...storeLayout(node, gossip ? seeds : []), schema },
+    replaying,
+  );
   // Registered after the stores, so that they have taken back everything unflushed before the process is killed.
   disk.onPowerCut(() => process.kill(process.pid, "SIGKILL"));
   let clocks: MeasuredClockStore | null = null;

@@ -43,6 +43,7 @@ import { serviceOf } from "./store/service.ts";
 import { ClusterSnapshots } from "./store/snapshots/service.ts";
 import { SubscriptionFeed } from "./store/subscription-feed.ts";
 import { wallCorrection } from "./wall-time.ts";
+import { restoredFrom } from "../../shared/store/replica/durable.ts";
 
 export interface NodeCallbacks {
   /** POST /gossip/leave. */
@@ -153,7 +154,7 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
       seed: randomInt(2 ** 47),
       isSeen: (name, op) => isTraceKept || isTraceHeard() || isCounted(name, op) || hasLine(name),
     },
-    store.restore(clock),
+    restoredFrom(store.tables, store.found(clock) as never),
     now(),
   );
   const say = (line: string) => callbacks.notice(line);

@@ -43,7 +43,6 @@ function openIn(dataDir: string): Recovered & { readonly snapshots: FileSnapshot
     snapshots,
     mode: "strict" as const,
     schema,
-    hasPeers: () => false,
     now: Date.now,
   };
   return { ...recover(options), snapshots };

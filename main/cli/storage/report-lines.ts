@@ -1,7 +1,7 @@
 /** Formats a report of `validate` for people: one line for each file, then each damaged place, then the verdict. */
 import { plural } from "../../../shared/checks/describe.ts";
 import { logTables } from "../../storage/log/sqlite-tables.ts";
-import { lostWords } from "../../storage/recovery/describe.ts";
+import { describeLoss } from "../../storage/recovery/describe.ts";
 import type { FileReport, Finding, Report } from "./report.ts";
 
 export function reportLines(report: Report): string[] {
@@ -33,7 +33,7 @@ function fileLines(files: readonly FileReport[]): string[] {
 
 function findingLines(finding: Finding): string[] {
   const { file, message, meaning, advice, after, before } = finding;
-  const lost = after === null ? "" : ` ${lostWords({ after, before })}`;
+  const lost = after === null ? "" : ` ${describeLoss({ after, before })}`;
   return [
     "",
     `damaged: ${file}${placeOf(finding)}`,

@@ -1,7 +1,7 @@
 /** Formats the counts of `inspect` for people. */
 import { plural } from "../../../shared/checks/describe.ts";
 import type { Damage, SegmentInfo } from "../../storage/log/transaction-log.ts";
-import { lostWords } from "../../storage/recovery/describe.ts";
+import { describeLoss } from "../../storage/recovery/describe.ts";
 import type { LogSummary } from "./log-summary.ts";
 import { placeOf, sizeText } from "./report-lines.ts";
 
@@ -73,7 +73,7 @@ const segmentLines = (segments: readonly SegmentInfo[]): string[] =>
 /** A torn tail is listed too; its message says that it is not damage. */
 function damageLine(damage: Damage): string {
   const { kind, file, message } = damage;
-  const lost = kind === "torn-tail" ? "" : ` ${lostWords(damage)}`;
+  const lost = kind === "torn-tail" ? "" : ` ${describeLoss(damage)}`;
   return `  ${kind}  ${file}${placeOf(damage)}: ${message}${lost}`;
 }
 

@@ -1,8 +1,8 @@
 /** Writes one line for each call of a store: what was asked, how long it took, and how it failed. */
 import type { VectorClockStore } from "./vector-clock-store.ts";
-import { around, type StoreOperation, told } from "./wrapper.ts";
+import { around, type StoreOperation, observe } from "./wrapper.ts";
 
-const words: Readonly<Record<StoreOperation, string>> = {
+const labels: Readonly<Record<StoreOperation, string>> = {
   save: "saving",
   load: "loading",
   has: "looking for",
@@ -17,8 +17,8 @@ export function logged(
 ): VectorClockStore {
   return around(store, ({ operation, node }, action) => {
     const began = now();
-    return told(action, (failure) => {
-      const what = `${words[operation]} the vector clock of ${node}`;
+    return observe(action, (failure) => {
+      const what = `${labels[operation]} the vector clock of ${node}`;
       const took = `${(now() - began).toFixed(1)} ms`;
       if (failure === null) write(`${what}: done in ${took}`);
       else write(`${what}: failed after ${took}: ${messageOf(failure.error)}`);

@@ -1,6 +1,6 @@
 /** Counts the calls of a store, their failures and their latencies, for `/metrics`. */
 import type { VectorClockStore } from "./vector-clock-store.ts";
-import { around, storeOperations, type StoreOperation, told } from "./wrapper.ts";
+import { around, storeOperations, type StoreOperation, observe } from "./wrapper.ts";
 
 /** Upper bounds in seconds, from a save in memory to a disk in trouble. */
 export const latencyBounds = [0.000_01, 0.000_1, 0.000_5, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5];
@@ -29,7 +29,7 @@ export function measured(
   ) as Record<StoreOperation, ReturnType<typeof newMeasure>>;
   const wrapped = around(store, ({ operation }, action) => {
     const began = now();
-    return told(action, (failure) => {
+    return observe(action, (failure) => {
       const measure = measures[operation];
       const seconds = (now() - began) / 1_000;
       const bound = latencyBounds.findIndex((most) => seconds <= most);

@@ -30,7 +30,7 @@ export function around(store: VectorClockStore, wrap: Around): VectorClockStore 
 }
 
 /** Runs the action, and calls `ended` when it is over: with null, or with what was thrown. */
-export function told<Result>(
+export function observe<Result>(
   action: () => Answer<Result>,
   ended: (failure: { readonly error: unknown } | null) => void,
 ): Answer<Result> {
@@ -41,12 +41,12 @@ export function told<Result>(
     ended({ error });
     throw error;
   }
-  if (answer instanceof Promise) return toldLater(answer, ended);
+  if (answer instanceof Promise) return observeLater(answer, ended);
   ended(null);
   return answer;
 }
 
-async function toldLater<Result>(
+async function observeLater<Result>(
   answer: Promise<Result>,
   ended: (failure: { readonly error: unknown } | null) => void,
 ): Promise<Result> {

@@ -43,7 +43,7 @@ export class FaultPlan {
     this.#changed();
   }
 
-  inWords(): string[] {
+  describe(): string[] {
     const lines = this.#armed.flatMap(({ fault, left }) =>
       fault.kind === "fail" ? [sentence(fault, left)] : [],
     );

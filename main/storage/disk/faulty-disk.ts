@@ -42,7 +42,7 @@ export class FaultyDisk implements Disk {
 
   /** The faults in force, one sentence each. */
   faults(): string[] {
-    return this.#plan.inWords();
+    return this.#plan.describe();
   }
 
   arm(fault: LiveDiskFault): void {

@@ -11,7 +11,7 @@ import { readdirSync, type Stats, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
 /** Returns null when nothing has this name. */
-function look(path: string): Stats | null {
+function statOf(path: string): Stats | null {
   try {
     return statSync(path, { throwIfNoEntry: false }) ?? null;
   } catch {
@@ -21,7 +21,7 @@ function look(path: string): Stats | null {
 
 /** Identifies a file, so that another one under the same name is noticed. */
 function fileIdentity(path: string): string | null {
-  const found = look(path);
+  const found = statOf(path);
   return found === null ? null : `${found.dev}:${found.ino}`;
 }
 
@@ -78,7 +78,7 @@ function namesIn(dir: string): string[] {
 }
 
 function missingIn(dir: string, folder: Folder): string | null {
-  const found = look(dir);
+  const found = statOf(dir);
   if (found === null) return dir;
   const { seen } = folder;
   if (seen?.mtimeMs === found.mtimeMs && seen.ino === found.ino && seen.dev === found.dev) return null;

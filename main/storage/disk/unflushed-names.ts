@@ -10,7 +10,7 @@ import { dirname } from "node:path";
 import type { Disk, DiskFile } from "./disk.ts";
 import type { UnsyncedFile } from "./unsynced-file.ts";
 
-interface Held {
+interface RemovedFile {
   readonly file: DiskFile;
   readonly unsynced: UnsyncedFile | undefined;
 }
@@ -19,7 +19,7 @@ interface NameChange {
   readonly from: string | null;
   readonly to: string | null;
   /** The file that had the name before. */
-  readonly gone: Held | null;
+  readonly gone: RemovedFile | null;
   /** Directories that must still be flushed. */
   readonly directories: Set<string>;
 }
@@ -97,7 +97,7 @@ export class UnflushedNames {
   }
 
   /** Returns null when the file cannot be held open: it is a directory, or the system is Windows. */
-  #hold(path: string): Held | null {
+  #hold(path: string): RemovedFile | null {
     if (!canHold) return null;
     try {
       return { file: this.#disk.open(path, "read"), unsynced: this.#files.get(path) };
@@ -107,7 +107,7 @@ export class UnflushedNames {
     }
   }
 
-  #bringBack(path: string, { file, unsynced }: Held): void {
+  #bringBack(path: string, { file, unsynced }: RemovedFile): void {
     const copy = this.#disk.open(path, "create");
     const chunk = new Uint8Array(chunkBytes);
     for (let at = 0, got = file.read(chunk, 0); got > 0; at += got, got = file.read(chunk, at)) {

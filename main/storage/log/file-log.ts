@@ -19,7 +19,7 @@ import { readSegments, type ReadableSegment } from "./segment-read.ts";
 import { makeSegment, segmentName } from "./segment-files.ts";
 import { headBytes, type SegmentHead } from "./segment-head.ts";
 import { SparseIndex } from "./sparse-index.ts";
-import { compacted, Holds, sameVersions, Standing } from "./log-state.ts";
+import { compacted, Holds, sameVersions, LogStatus } from "./log-state.ts";
 import type { Durability, LogOwner, TransactionLog } from "./transaction-log.ts";
 
 const sealBytes = recordBytesMin;
@@ -53,7 +53,7 @@ interface Chunk {
 
 export class FileLog implements TransactionLog {
   readonly #options: FileLogOptions;
-  readonly #standing: Standing;
+  readonly #status: LogStatus;
   readonly #holds = new Holds();
   readonly #writer = new RecordWriter();
   readonly #sealer = new RecordWriter();
@@ -70,7 +70,7 @@ export class FileLog implements TransactionLog {
   /** Everything in `state` must be durable: whoever found it makes sure of that. */
   constructor(options: FileLogOptions, state: FileLogState) {
     this.#options = options;
-    this.#standing = new Standing(`The transaction log in ${options.dir}`);
+    this.#status = new LogStatus(`The transaction log in ${options.dir}`);
     this.#segments = state.heads.map((head) => this.#readable(head, null));
     this.#at = state.at;
     this.#last = state.last;
@@ -111,7 +111,7 @@ export class FileLog implements TransactionLog {
   }
 
   append(transactions: readonly Transaction[], durability: Durability): Position {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     const chunks = transactions.length === 0 ? [] : this.#plan(transactions);
     this.#write(() => {
       for (const chunk of chunks) this.#take(chunk, durability);
@@ -121,7 +121,7 @@ export class FileLog implements TransactionLog {
   }
 
   setVersions(versions: SchemaVersions): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     if (sameVersions(versions, this.#versions)) return;
     const copy = { ...versions };
     const { head } = this.#newest;
@@ -141,13 +141,13 @@ export class FileLog implements TransactionLog {
   }
 
   read(after: Position): Iterable<Committed> {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     if (after < this.first - 1) throw compacted(after, this.first);
     return readSegments(this.#options.disk, after, (position) => this.#with(position));
   }
 
   dropBefore(position: Position): Position {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     const limit = this.#holds.limit(position);
     try {
       this.#flushRemoval();
@@ -158,23 +158,23 @@ export class FileLog implements TransactionLog {
         this.#flushRemoval();
       }
     } catch (error) {
-      throw this.#standing.notDropped(error);
+      throw this.#status.notDropped(error);
     }
     return this.first;
   }
 
   hold(name: string, after: Position): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     this.#holds.hold(name, after);
   }
 
   release(name: string): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     this.#holds.release(name);
   }
 
   close(): void {
-    if (this.#standing.close()) this.#file.close();
+    if (this.#status.close()) this.#file.close();
   }
 
   get #newest(): ReadableSegment {
@@ -286,7 +286,7 @@ export class FileLog implements TransactionLog {
 
   #write(action: () => void): void {
     try {
-      this.#standing.guard(action);
+      this.#status.guard(action);
     } catch (error) {
       this.#file.close();
       throw error;

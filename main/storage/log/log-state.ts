@@ -7,7 +7,7 @@ import { remedyFor } from "../refused-access.ts";
 import { LogError } from "./transaction-log.ts";
 
 /** Open, closed, or failed. After a failed write or flush the log never accepts anything again. */
-export class Standing {
+export class LogStatus {
   readonly #name: string;
   #state: "open" | "closed" | "failed" = "open";
 

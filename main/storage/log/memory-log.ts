@@ -7,7 +7,7 @@ import type { Committed, Position, SchemaVersions, Transaction } from "../../../
 import { missingStart, refuseDamaged } from "./damage.ts";
 import { RecordReader } from "./record-read.ts";
 import { RecordWriter } from "./record.ts";
-import { compacted, Holds, sameVersions, Standing, VersionHistory } from "./log-state.ts";
+import { compacted, Holds, sameVersions, LogStatus, VersionHistory } from "./log-state.ts";
 import type {
   Durability,
   LogOwner,
@@ -48,7 +48,7 @@ class Memory {
 
 class MemoryLog implements TransactionLog {
   readonly #memory: Memory;
-  readonly #standing = new Standing("The log in memory");
+  readonly #status = new LogStatus("The log in memory");
   readonly #holds = new Holds();
   readonly #writer = new RecordWriter();
 
@@ -81,7 +81,7 @@ class MemoryLog implements TransactionLog {
   }
 
   append(transactions: readonly Transaction[], _durability: Durability): Position {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     const records = transactions.map((transaction, index) => {
       this.#writer.clear(noSalt, 0);
       this.#writer.transaction(transaction, this.last + 1 + index, this.last);
@@ -95,18 +95,18 @@ class MemoryLog implements TransactionLog {
   }
 
   read(after: Position): Iterable<Committed> {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     if (after < this.first - 1) throw compacted(after, this.first);
     return this.#memory.read(after);
   }
 
   setVersions(versions: SchemaVersions): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     if (!sameVersions(versions, this.versions)) this.#memory.versions.add(this.last, { ...versions });
   }
 
   dropBefore(position: Position): Position {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     const first = Math.min(this.#holds.limit(position), this.last + 1);
     for (const dropped of this.#memory.records.splice(0, Math.max(0, first - this.first))) {
       this.#memory.bytes -= dropped.length;
@@ -116,17 +116,17 @@ class MemoryLog implements TransactionLog {
   }
 
   hold(name: string, after: Position): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     this.#holds.hold(name, after);
   }
 
   release(name: string): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     this.#holds.release(name);
   }
 
   close(): void {
-    this.#standing.close();
+    this.#status.close();
   }
 }
 

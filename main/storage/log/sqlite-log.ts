@@ -12,7 +12,7 @@ import Database from "better-sqlite3";
 import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
 import { RecordWriter, versionsRecord } from "./record.ts";
-import { compacted, Holds, sameVersions, Standing } from "./log-state.ts";
+import { compacted, Holds, sameVersions, LogStatus } from "./log-state.ts";
 import { readRows } from "./sqlite-rows.ts";
 import { prepareLog, type LogStatements, logTable } from "./sqlite-tables.ts";
 import type { Durability, TransactionLog } from "./transaction-log.ts";
@@ -38,7 +38,7 @@ export class SqliteLog implements TransactionLog {
   readonly #database: Database.Database;
   readonly #disk: Pick<Disk, "gate"> | null;
   readonly #statements: LogStatements;
-  readonly #standing: Standing;
+  readonly #status: LogStatus;
   readonly #holds = new Holds();
   readonly #writer = new RecordWriter();
   readonly #salt: number;
@@ -57,7 +57,7 @@ export class SqliteLog implements TransactionLog {
     this.#database = database;
     this.#disk = disk;
     this.#statements = prepareLog(database);
-    this.#standing = new Standing(`The transaction log in ${database.name}`);
+    this.#status = new LogStatus(`The transaction log in ${database.name}`);
     this.#salt = state.salt;
     this.#first = state.first;
     this.#last = state.last;
@@ -91,7 +91,7 @@ export class SqliteLog implements TransactionLog {
   }
 
   append(transactions: readonly Transaction[], durability: Durability): Position {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     const rows = this.#encode(transactions);
     const isBehind = this.#durable < this.#last || rows.length > 0;
     if (rows.length === 0 && !(durability === "synced" && isBehind)) return this.#last;
@@ -110,7 +110,7 @@ export class SqliteLog implements TransactionLog {
    * transaction of the owner. They become part of the log with `flushed`; nothing may be appended before that.
    */
   put(transactions: readonly Transaction[]): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     const rows = this.#encode(transactions);
     this.#commit("written", () => this.#insert(rows));
     this.#underWay = rows;
@@ -118,14 +118,14 @@ export class SqliteLog implements TransactionLog {
 
   /** Everything that was `put` is on the disk now. */
   flushed(): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     this.#count(this.#underWay);
     this.#underWay = [];
     this.#durable = this.#last;
   }
 
   setVersions(versions: SchemaVersions): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     if (sameVersions(versions, this.#versions)) return;
     const record = versionsRecord(versions, this.#last, this.#salt, 0);
     this.#commit("written", () => this.#statements.setVersions.run(this.#last, record));
@@ -133,13 +133,13 @@ export class SqliteLog implements TransactionLog {
   }
 
   read(after: Position): Iterable<Committed> {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     if (after < this.#first - 1) throw compacted(after, this.#first);
     return readRows(this.#statements, this.#salt, after, this);
   }
 
   dropBefore(position: Position): Position {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     const first = Math.min(this.#holds.limit(position), this.#last + 1);
     if (first <= this.#first) return this.#first;
     let dropped = 0;
@@ -157,18 +157,18 @@ export class SqliteLog implements TransactionLog {
   }
 
   hold(name: string, after: Position): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     this.#holds.hold(name, after);
   }
 
   release(name: string): void {
-    this.#standing.assertOpen();
+    this.#status.assertOpen();
     this.#holds.release(name);
   }
 
   /** The database stays open: it belongs to the caller. */
   close(): void {
-    this.#standing.close();
+    this.#status.close();
   }
 
   #insert(rows: readonly Uint8Array[]): void {
@@ -194,7 +194,7 @@ export class SqliteLog implements TransactionLog {
    */
   #dropAlone(drop: () => void): void {
     let refused: unknown = null;
-    this.#standing.guard(() => {
+    this.#status.guard(() => {
       try {
         this.#commitAlone("written", drop);
       } catch (error) {
@@ -203,11 +203,11 @@ export class SqliteLog implements TransactionLog {
         refused = error;
       }
     });
-    if (refused !== null) throw this.#standing.notDropped(refused);
+    if (refused !== null) throw this.#status.notDropped(refused);
   }
 
   #commit(durability: Durability, action: () => void): void {
-    this.#standing.guard(() => {
+    this.#status.guard(() => {
       if (this.#database.inTransaction) {
         if (durability === "synced" && this.#fullChecks++ < fullChecked) this.#assertFull();
         action();

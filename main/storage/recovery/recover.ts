@@ -64,7 +64,7 @@ export function* recovery(options: RecoverOptions): Generator<RecoveryProgress, 
   const opened = source.open(base.position, scan);
   if (opened.log.last !== replay.position)
     throw new Error(`the log was read up to ${replay.position} and goes on after ${opened.log.last}`);
-  const lines = [...setBrokenAside(snapshots, base.broken), readWords(base), ...opened.lines];
+  const lines = [...setBrokenAside(snapshots, base.broken), describeRead(base), ...opened.lines];
   return result(options, base.replay.tables, clock, opened, lines, []);
 }
 
@@ -121,7 +121,7 @@ function finishSettling(options: RecoverOptions, base: Base, scan: LogScan): Rec
     base.replay.tables,
     base.clock,
     opened,
-    [...lines, readWords(base), ...opened.lines],
+    [...lines, describeRead(base), ...opened.lines],
     [],
   );
 }
@@ -163,7 +163,7 @@ function lostEnd(last: Position, { name, position }: SnapshotInfo) {
   };
 }
 
-function readWords({ replay, info }: Base): string {
+function describeRead({ replay, info }: Base): string {
   const { rows, transactions, migrated } = replay.counts;
   const replayed = `${countOf(transactions, "transaction")} from the log`;
   const from =

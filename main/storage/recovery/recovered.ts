@@ -6,6 +6,7 @@ import type { Replay } from "../../../shared/node/tables/replay.ts";
 import type { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Tables } from "../../../shared/node/tables/tables.ts";
 import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
+import type { RefillRules } from "../data-layout.ts";
 import type { Damage, LogSource, OpenedLog, TransactionLog } from "../log/transaction-log.ts";
 import type { DamagedSnapshot, SnapshotStore } from "../snapshots/snapshot-store.ts";
 
@@ -14,8 +15,7 @@ export interface RecoverOptions {
   readonly snapshots: SnapshotStore;
   readonly mode: RecoveryMode;
   readonly schema: Schema;
-  /** Whether others can be asked for lost data: because the node was told of some, or its tables name some. */
-  readonly hasPeers: (tables: Tables) => boolean;
+  readonly refill?: RefillRules | undefined;
   readonly now: () => TimeMs;
   /** Called when damage was found, before anything is changed. Throws when the disk may not be written to. */
   readonly assertWritable?: () => void;
@@ -41,11 +41,6 @@ export interface Recovered {
   readonly log: TransactionLog;
   /** What was found and done, one sentence each. */
   readonly lines: readonly string[];
-  /**
-   * The data was dropped by this start, or by an earlier one that did not finish refilling it. It must not be served
-   * yet.
-   */
-  readonly rebuild: boolean;
   /** Damage to the log, without torn tails. */
   readonly damage: readonly Damage[];
 }
@@ -65,8 +60,7 @@ export function result(
   damage: readonly Damage[],
 ): Recovered {
   log.setVersions(schema.versions);
-  const rebuild = tables.row("node", "self", "rebuild") === true;
-  return { tables, position: log.last, versions: schema.versions, clock, log, lines, rebuild, damage };
+  return { tables, position: log.last, versions: schema.versions, clock, log, lines, damage };
 }
 
 export const progressOf = ({ position, counts }: Replay): RecoveryProgress => ({

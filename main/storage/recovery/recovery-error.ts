@@ -1,7 +1,7 @@
 /** The error for a node that does not start: why, and what can be done. Nothing was changed. */
 import type { Damage } from "../log/transaction-log.ts";
 import type { DamagedSnapshot } from "../snapshots/snapshot-store.ts";
-import { damageWords } from "./describe.ts";
+import { describeDamage } from "./describe.ts";
 
 const keep =
   "--recovery=truncate to keep everything before the damage, or --recovery=salvage to keep everything that is sound.";
@@ -9,6 +9,7 @@ const keep =
 const reasons = {
   strict: `--recovery=strict refuses to go on. Start it with --recovery=rebuild when other nodes have the data, ${keep}`,
   rebuild: `no other node is known that has the data. Start it with --seed-node when there is one, ${keep}`,
+  noRefill: `nodes of this kind cannot be refilled by the others. Start it with ${keep}`,
 };
 
 /** Modules with rows that no other node has. */
@@ -25,7 +26,7 @@ export class RecoveryError extends Error {
     damage: readonly Damage[],
     broken: readonly DamagedSnapshot[],
   ) {
-    const found = [...broken.map(({ message }) => message), ...damageWords(damage)];
+    const found = [...broken.map(({ message }) => message), ...describeDamage(damage)];
     const reason = typeof why === "string" ? reasons[why] : ownRows(why);
     super(
       [

@@ -5,11 +5,9 @@
  * - `truncate` keeps everything before the first damage. Transactions after it are discarded although they are sound,
  *   because the node made them when it still had the data that is now missing.
  * - `salvage` keeps everything that is sound, and reports each gap.
- * - `rebuild` keeps what the node knows of itself, and marks it to be refilled by the other replicas before it serves
- *   (shared/store/replica/durable). When no other node can be asked, it refuses like `strict`. It also refuses when it finds
- *   rows that no other node has: those of the node's own tables.
- *
- * In every mode, a node that lost transactions becomes a new member of its Raft groups, because a vote may be among them.
+ * - `rebuild` keeps what the node knows of itself, and marks it to be refilled by the other replicas before it serves.
+ *   It refuses like `strict` when no other node can be asked, and when it finds rows that no other node has. The kind
+ *   of node says which rows these are (../data-layout).
  *
  * When something is damaged but no transaction is missing (the head of a file, for example), all modes but `strict`
  * salvage.
@@ -24,11 +22,8 @@
 import { merge } from "../../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../../shared/contract/storage.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
-import { keptOnRebuild } from "../../../shared/store/replica/durable.ts";
-import { belongsToRaft } from "../../../shared/store/tables/modules/strong.ts";
 import { Tables } from "../../../shared/node/tables/tables.ts";
 import type { Mutation, Position } from "../../../shared/node/tables/types.ts";
-import { isMemberName } from "../../../shared/store/strong/rows.ts";
 import type { Damage, LogScan } from "../log/transaction-log.ts";
 import type { SnapshotHead, SnapshotStore } from "../snapshots/snapshot-store.ts";
 import type { Base } from "./base.ts";
@@ -41,7 +36,7 @@ import {
   setBrokenAside,
 } from "./recovered.ts";
 import { RecoveryError } from "./recovery-error.ts";
-import { countOf, damageWords, isLoss } from "./describe.ts";
+import { countOf, describeDamage, isLoss } from "./describe.ts";
 
 /** Throws RecoveryError with nothing changed. */
 export function* settle(
@@ -51,7 +46,7 @@ export function* settle(
   damage: readonly Damage[],
 ): Generator<RecoveryProgress, Recovered> {
   const { source, snapshots, schema, now } = options;
-  const { tables, clock, at, index, words } = yield* decide(options, base, scan, damage);
+  const { tables, clock, at, index, lines: decided } = yield* decide(options, base, scan, damage);
   const lines = [...(source.keepCopy?.() ?? []), ...setBrokenAside(snapshots, base.broken)];
   const position = freePosition(base, scan, damage);
   writeSnapshot(snapshots, tables, {
@@ -63,7 +58,7 @@ export function* settle(
     replacesLog: true,
   });
   const opened = source.setAside(position);
-  lines.push(...words, ...opened.lines, `The log goes on after ${position}.`);
+  lines.push(...decided, ...opened.lines, `The log goes on after ${position}.`);
   return result(options, tables, clock, opened, lines, damage);
 }
 
@@ -74,12 +69,12 @@ export interface Decision {
   /** Time of the newest transaction that was read; undefined when there is none. */
   readonly at: TimeMs | undefined;
   readonly index: number;
-  readonly words: readonly string[];
+  readonly lines: readonly string[];
 }
 
 /** Reads everything that is sound and changes nothing. Throws RecoveryError. */
 export function* decide(
-  options: Pick<RecoverOptions, "mode" | "what" | "hasPeers">,
+  options: Pick<RecoverOptions, "mode" | "what" | "refill">,
   base: Base,
   scan: LogScan,
   damage: readonly Damage[],
@@ -96,22 +91,20 @@ export function* decide(
     mode === "truncate" ? firstOf(losses) : Infinity,
   );
   const found = base.replay.tables;
-  const modules = modulesBeside(found, replicatedModules).filter((module) => !belongsToRaft(module));
-  if (mode === "rebuild" && !options.hasPeers(found)) return refuse("rebuild");
-  if (mode === "rebuild" && modules.length > 0) return refuse({ modules });
+  const { refill } = options;
+  let rows: Iterable<Mutation> = found.rowsBeside([]);
+  if (mode === "rebuild") {
+    if (refill === undefined) return refuse("noRefill");
+    if (!refill.hasPeers(found)) return refuse("rebuild");
+    const modules = refill.unreplicatedModules(found);
+    if (modules.length > 0) return refuse({ modules });
+    rows = refill.keptOnRebuild(found);
+  }
 
   const tables = new Tables(index);
-  for (const row of mode === "rebuild" ? keptOnRebuild(found) : found.rowsBeside([])) {
-    if (losses.length === 0 || !isMemberName(row)) tables.apply(row);
-  }
-  return { tables, clock, at, index, words: [...damageWords(damage), doneWords[mode](base, givenUp)] };
+  for (const row of rows) if (losses.length === 0 || !refill?.isVoidAfterLoss(row)) tables.apply(row);
+  return { tables, clock, at, index, lines: [...describeDamage(damage), outcomes[mode](base, givenUp)] };
 }
-
-/** Modules that other nodes refill, or that need no refill: the node's own identity is kept in every mode. */
-const replicatedModules = ["kv", "node"];
-
-const modulesBeside = (tables: Tables, others: readonly string[]) =>
-  [...new Set(Array.from(tables.rowsBeside(others), ({ module }) => module))].sort();
 
 interface Read {
   readonly clock: Recovered["clock"];
@@ -163,7 +156,7 @@ export function writeSnapshot(snapshots: SnapshotStore, tables: Tables, head: Sn
   writer.finish();
 }
 
-const doneWords: Record<Exclude<RecoveryMode, "strict">, (base: Base, givenUp: number) => string> = {
+const outcomes: Record<Exclude<RecoveryMode, "strict">, (base: Base, givenUp: number) => string> = {
   truncate: ({ replay: { position } }, givenUp) => {
     const kept = position === 0 ? "nothing" : `everything before the damage, up to transaction ${position}`;
     const dropped = givenUp === 0 ? "" : `; ${countOf(givenUp, "sound transaction")} after it discarded`;

@@ -19,7 +19,7 @@ import {
   FramedWriter,
   infoOf,
   missing,
-  type Place,
+  type FrameSink,
   snapshotOf,
 } from "./framed.ts";
 import {
@@ -60,7 +60,7 @@ export class FileSnapshotStore implements SnapshotStore {
   /** Throws SnapshotError "foreign", "newer_format" or "io", with nothing changed. */
   constructor(options: FileSnapshotOptions) {
     this.#options = options;
-    this.#look();
+    this.#scan();
     if (options.readOnly !== true) this.#removeLeftovers();
   }
 
@@ -69,22 +69,22 @@ export class FileSnapshotStore implements SnapshotStore {
     this.#writer?.abandon();
     const { disk, owner } = this.#options;
     const name = nameOf(head.position);
-    const place = this.#attempt(`The snapshot ${name} cannot be written`, () => {
+    const sink = this.#attempt(`The snapshot ${name} cannot be written`, () => {
       disk.makeDirectory(this.#path(folder));
       disk.remove(this.#path(`${name}.tmp`));
-      return this.#place(name);
+      return this.#sink(name);
     });
-    return (this.#writer = new FramedWriter(place, owner, head));
+    return (this.#writer = new FramedWriter(sink, owner, head));
   }
 
   list(): readonly SnapshotInfo[] {
     this.#assertOpen();
-    return this.#look().sound;
+    return this.#scan().sound;
   }
 
   damaged(): readonly DamagedSnapshot[] {
     this.#assertOpen();
-    return this.#look().damaged;
+    return this.#scan().damaged;
   }
 
   open(position: number): Snapshot {
@@ -129,7 +129,7 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 
   /** Reads the beginning and the end of every file. */
-  #look(): { sound: SnapshotInfo[]; damaged: DamagedSnapshot[] } {
+  #scan(): { sound: SnapshotInfo[]; damaged: DamagedSnapshot[] } {
     const sound: SnapshotInfo[] = [];
     const damaged: DamagedSnapshot[] = [];
     for (const base of this.#names(namePattern)) {
@@ -178,7 +178,7 @@ export class FileSnapshotStore implements SnapshotStore {
     });
   }
 
-  #place(name: string): Place {
+  #sink(name: string): FrameSink {
     const { disk } = this.#options;
     const path = this.#path(name);
     const temporary = `${path}.tmp`;

@@ -20,7 +20,7 @@ import {
 } from "./snapshot-store.ts";
 
 /** Where one snapshot is being written. Each call throws what the disk throws. */
-export interface Place {
+export interface FrameSink {
   readonly name: string;
   write(frame: Buffer): void;
   /** The snapshot is complete, listed and durable on return. */
@@ -37,15 +37,15 @@ export interface Bytes {
 }
 
 export class FramedWriter implements SnapshotWriter {
-  readonly #place: Place;
+  readonly #sink: FrameSink;
   readonly #head: SnapshotHead;
   readonly #encoder = new FrameEncoder();
   #state: "open" | "done" | "abandoned" = "open";
 
-  constructor(place: Place, owner: LogOwner, head: SnapshotHead) {
-    this.#place = place;
+  constructor(sink: FrameSink, owner: LogOwner, head: SnapshotHead) {
+    this.#sink = sink;
     this.#head = head;
-    this.#attempt(() => place.write(this.#encoder.begin(owner, head)));
+    this.#attempt(() => sink.write(this.#encoder.begin(owner, head)));
   }
 
   get plainBytes(): number {
@@ -54,34 +54,34 @@ export class FramedWriter implements SnapshotWriter {
 
   add(rows: readonly Mutation[]): void {
     this.#attempt(() => {
-      for (const frame of this.#encoder.add(rows)) this.#place.write(frame);
+      for (const frame of this.#encoder.add(rows)) this.#sink.write(frame);
     });
   }
 
   finish(): SnapshotInfo {
     this.#attempt(() => {
-      for (const frame of this.#encoder.end()) this.#place.write(frame);
-      this.#place.finish(this.#encoder.foot);
+      for (const frame of this.#encoder.end()) this.#sink.write(frame);
+      this.#sink.finish(this.#encoder.foot);
     });
     this.#state = "done";
-    return { ...this.#head, name: this.#place.name, ...this.#encoder.foot };
+    return { ...this.#head, name: this.#sink.name, ...this.#encoder.foot };
   }
 
   abandon(): void {
     if (this.#state !== "open") return;
     this.#state = "abandoned";
-    this.#place.abandon();
+    this.#sink.abandon();
   }
 
   #attempt(action: () => void): void {
     if (this.#state !== "open") {
-      throw new SnapshotError("closed", `The snapshot ${this.#place.name} is no longer being written.`);
+      throw new SnapshotError("closed", `The snapshot ${this.#sink.name} is no longer being written.`);
     }
     try {
       action();
     } catch (error) {
       this.abandon();
-      throw cannot(`The snapshot ${this.#place.name} cannot be written`, error);
+      throw cannot(`The snapshot ${this.#sink.name} cannot be written`, error);
     }
   }
 }

@@ -33,7 +33,7 @@ export class MemorySnapshotStore implements SnapshotStore {
     this.#writer?.abandon();
     const frames: Buffer[] = [];
     const name = `snapshot ${head.position}`;
-    const place = {
+    const sink = {
       name,
       write: (frame: Buffer) => void frames.push(frame),
       finish: ({ rows }: { rows: number }) => {
@@ -42,7 +42,7 @@ export class MemorySnapshotStore implements SnapshotStore {
       },
       abandon: () => void (frames.length = 0),
     };
-    return (this.#writer = new FramedWriter(place, this.#owner, head));
+    return (this.#writer = new FramedWriter(sink, this.#owner, head));
   }
 
   list(): readonly SnapshotInfo[] {

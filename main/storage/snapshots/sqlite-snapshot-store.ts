@@ -20,7 +20,7 @@ import {
   FramedWriter,
   infoOf,
   missing,
-  type Place,
+  type FrameSink,
   snapshotOf,
 } from "./framed.ts";
 import type { Foot } from "./frames.ts";
@@ -78,7 +78,7 @@ export class SqliteSnapshotStore implements SnapshotStore {
     if (readOnly !== true) this.#write("The tables of snapshots cannot be made", () => database.exec(schema));
     this.#isThere =
       database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'snapshot_frames'").get() !== undefined;
-    this.#look();
+    this.#scan();
     if (readOnly !== true)
       this.#write("Unfinished snapshots cannot be removed", () => this.#remove("state = 'writing'"));
   }
@@ -91,18 +91,18 @@ export class SqliteSnapshotStore implements SnapshotStore {
     const { lastInsertRowid } = this.#write(`The snapshot ${name} cannot be written`, () =>
       database.prepare("INSERT INTO snapshots (position, state) VALUES (?, 'writing')").run(head.position),
     );
-    const place = this.#place(name, Number(lastInsertRowid), head.position);
-    return (this.#writer = new FramedWriter(place, owner, head));
+    const sink = this.#sink(name, Number(lastInsertRowid), head.position);
+    return (this.#writer = new FramedWriter(sink, owner, head));
   }
 
   list(): readonly SnapshotInfo[] {
     this.#assertOpen();
-    return this.#look().sound;
+    return this.#scan().sound;
   }
 
   damaged(): readonly DamagedSnapshot[] {
     this.#assertOpen();
-    return this.#look().damaged;
+    return this.#scan().damaged;
   }
 
   open(position: number): Snapshot {
@@ -164,7 +164,7 @@ export class SqliteSnapshotStore implements SnapshotStore {
   }
 
   /** Reads the beginning and the end of every snapshot. */
-  #look(): { sound: SnapshotInfo[]; damaged: DamagedSnapshot[] } {
+  #scan(): { sound: SnapshotInfo[]; damaged: DamagedSnapshot[] } {
     const sound: SnapshotInfo[] = [];
     const damaged: DamagedSnapshot[] = [];
     for (const found of this.#complete()) {
@@ -193,7 +193,7 @@ export class SqliteSnapshotStore implements SnapshotStore {
     return { name: this.#nameOf(position), size: bytes, read };
   }
 
-  #place(name: string, id: number, position: number): Place {
+  #sink(name: string, id: number, position: number): FrameSink {
     const { database, disk } = this.#options;
     const put = database.prepare("INSERT INTO snapshot_frames (snapshot, at, frame) VALUES (?, ?, ?)");
     let end = 0;

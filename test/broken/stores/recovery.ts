@@ -57,9 +57,7 @@ export const recoveryStores: readonly BrokenStore[] = [
   {
     name: "rebuild-alone",
     rule: "where nobody can be asked nothing is dropped",
-    edits: [
-      of("settle", 'if (mode === "rebuild" && !options.hasPeers(found)) return refuse("rebuild");', ""),
-    ],
+    edits: [of("settle", 'if (!refill.hasPeers(found)) return refuse("rebuild");', "")],
     foundBy: at("modes"),
   },
   {
@@ -173,7 +171,7 @@ export const recoveryStores: readonly BrokenStore[] = [
   },
   {
     name: "flush-not-waited-for",
-    rule: "what is flushed aside counts when the flush has ended",
+    rule: "what is flushed asynchronously counts when the flush has ended",
     edits: [store("node-store", "await this.#sql.flush(isIdle);", "void this.#sql.flush(isIdle);")],
     foundBy: nodeAt("node-power-cut"),
   },

@@ -63,7 +63,6 @@ function started(dataDir: string) {
       snapshots: node.snapshots,
       mode: "strict",
       schema: new Schema(builtInModules),
-      hasPeers: () => false,
       now: Date.now,
     });
     log.close();

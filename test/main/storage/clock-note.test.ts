@@ -4,7 +4,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { NodeStore } from "../../../main/storage/node-store.ts";
-import { storeOptions } from "./store-options.ts";
+import { restoredOf, storeOptions } from "./store-options.ts";
 
 let root: string;
 /** The directory as a SIGKILL would have left it, and after the store was closed. */
@@ -18,7 +18,7 @@ beforeEach(async () => {
   [killed, closed] = [join(root, "killed"), join(root, "closed")];
   const store = new NodeStore(storeOptions(closed));
   for (const clock of [saved, noted])
-    await store.commitAside({ transactions: [], events: [], operations: [], clock });
+    await store.commitAsync({ transactions: [], events: [], operations: [], clock });
   cpSync(closed, killed, { recursive: true, filter: (path) => !/node\.(lock|db-shm)/.test(path) });
   store.close();
 });
@@ -33,7 +33,7 @@ function started<Result>(dir: string, look: (store: NodeStore) => Result): Resul
     store.close();
   }
 }
-const clockAtStart = (dir: string) => started(dir, (store) => store.restore().clock);
+const clockAtStart = (dir: string) => started(dir, (store) => restoredOf(store).clock);
 const edit = (sql: string) => new Database(join(killed, "node.db")).exec(sql).close();
 
 it("a clock that was only noted is back after a SIGKILL, and at every later start", () => {
@@ -66,7 +66,7 @@ it("a clock that cannot be noted is committed", async () => {
   mkdirSync(noteIn(closed));
   const store = new NodeStore(storeOptions(closed));
   for (const counter of [10, 11])
-    await store.commitAside({ transactions: [], events: [], operations: [], clock: { "node-1": counter } });
+    await store.commitAsync({ transactions: [], events: [], operations: [], clock: { "node-1": counter } });
   store.close();
   expect(clockAtStart(closed)).toEqual({ "node-1": 11 });
 });

@@ -17,7 +17,7 @@ import { asKey } from "../../../shared/ids.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { breakHeader, breakPage, pagesOf } from "./database-pages.ts";
 import { entry, node } from "./entries.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, withSeed, storeOptions, transaction } from "./store-options.ts";
 
 let dir: string;
 let open: NodeStore[];
@@ -93,8 +93,8 @@ const files = (path = dir) =>
     .filter((name) => name.startsWith("node.db") && !name.endsWith("-shm"))
     .map((name) => [name, readFileSync(join(path, name)).toString("base64")])
     .filter(([, bytes]) => bytes !== "");
-const keys = (store: NodeStore) => [...store.restore().keys].length;
-const ownCounter = (store: NodeStore) => store.restore().clock?.[node] ?? 0;
+const keys = (store: NodeStore) => [...restoredOf(store).keys].length;
+const ownCounter = (store: NodeStore) => restoredOf(store).clock?.[node] ?? 0;
 
 function refusal(options: Partial<NodeStoreOptions>): string {
   const before = files();
@@ -166,7 +166,7 @@ describe.each(Object.entries(places))("damage to %s", (_, damage) => {
   });
 
   it("is refused by strict, with nothing changed", () => {
-    expect(refusal({ recovery: "strict", seeds: ["127.0.0.1:1"] })).toMatch(
+    expect(refusal({ recovery: "strict", ...withSeed })).toMatch(
       /^node\.db is damaged, and --recovery=strict refuses to go on\..*--recovery=salvage.*Nothing was changed/s,
     );
   });
@@ -177,11 +177,11 @@ describe.each(Object.entries(places))("damage to %s", (_, damage) => {
 
   it("has the node refilled by the others, and no counter given out twice", () => {
     const damaged = damagedBytes();
-    const store = openStore({ recovery: "rebuild", seeds: ["127.0.0.1:1"] });
+    const store = openStore({ recovery: "rebuild", ...withSeed });
     expect(keys(store)).toBe(0);
-    expect(store.restore().rebuild).toBe(true);
+    expect(restoredOf(store).rebuild).toBe(true);
     // As a node without a disk: it hears from its peers how far it had counted.
-    if (store.restore().clock !== null) expect(ownCounter(store)).toBeGreaterThan(1_000_000);
+    if (restoredOf(store).clock !== null) expect(ownCounter(store)).toBeGreaterThan(1_000_000);
     expect(store.log.last, "no position stands for two transactions").toBeGreaterThanOrEqual(count);
     expectReplaced(store, damaged);
   });
@@ -190,9 +190,9 @@ describe.each(Object.entries(places))("damage to %s", (_, damage) => {
     const damaged = damagedBytes();
     const store = openStore({ recovery });
     expect(keys(store)).toBeLessThan(count);
-    expect(store.restore().rebuild).toBe(false);
+    expect(restoredOf(store).rebuild).toBe(false);
     if (keys(store) > 0) expect(ownCounter(store)).toBeGreaterThan(1_000_000 + keys(store));
-    for (const [key, state] of store.restore().keys) {
+    for (const [key, state] of restoredOf(store).keys) {
       const n = Number(key.slice(1));
       expect(state).toEqual(entry(n, key, "v".repeat(80)).state);
     }
@@ -219,7 +219,7 @@ it("a refused start leaves the write-ahead log of a node that was killed as it w
   breakPage(dir, page);
   expect(files().map(([name]) => name)).toEqual(["node.db", "node.db-wal"]);
   expect(refusal({ recovery: "strict" })).toMatch(/^node\.db is damaged/);
-  const kept = [...openStore({ recovery: "salvage" }).restore().keys].map(([key]) => key);
+  const kept = [...restoredOf(openStore({ recovery: "salvage" })).keys].map(([key]) => key);
   expect(kept).toContain("in the log");
   const aside = join(dir, "set-aside", readdirSync(join(dir, "set-aside"))[0]!);
   expect(readdirSync(aside), "whole").toEqual(expect.arrayContaining(["node.db", "node.db-wal"]));
@@ -249,7 +249,7 @@ describe("damage without which every row is there", () => {
       const damaged = damagedBytes();
       const store = openStore({ recovery });
       expect(keys(store)).toBe(count);
-      expect(store.restore().rebuild).toBe(false);
+      expect(restoredOf(store).rebuild).toBe(false);
       expect(store.log.last).toBe(count);
       expect(ownCounter(store)).toBe(1_000_000 + count);
       expect(store.lines.join(" ")).toMatch(/the trace begins anew/);
@@ -368,15 +368,15 @@ describe("rows that no other node has", () => {
     });
     store.close();
     breakMiddleOf("transaction_log");
-    expect(refusal({ recovery: "rebuild", seeds: ["127.0.0.1:1"] })).toMatch(
+    expect(refusal({ recovery: "rebuild", ...withSeed })).toMatch(
       /^node\.db is damaged, and rows of module counter are on no other node/,
     );
-    expect([...(openStore({ recovery: "salvage" }).restore().tables ?? [])]).toEqual([row]);
+    expect([...(restoredOf(openStore({ recovery: "salvage" })).tables ?? [])]).toEqual([row]);
   });
 });
 
 it("somebody's notes are not taken for a damaged database", () => {
   writeFileSync(join(dir, "node.db"), "these are my notes, keep them ".repeat(500));
   for (const recovery of ["rebuild", "truncate", "salvage"] as const)
-    expect(refusal({ recovery, seeds: ["127.0.0.1:1"] })).toMatch(/is not a SQLite database; move it away/);
+    expect(refusal({ recovery, ...withSeed })).toMatch(/is not a SQLite database; move it away/);
 });

@@ -9,7 +9,7 @@ import type { KeyState } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type Key } from "../../../shared/ids.ts";
 import type { DurableRecord, Restored } from "../../../shared/store/replica/types.ts";
 import { SimulatedDisk } from "../../../shared/simulation/disk.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, storeOptions, transaction } from "./store-options.ts";
 
 const node = asNodeId("node-1");
 let dir: string;
@@ -145,7 +145,7 @@ it.each(["sqlite", "file"] as const)(
         const store = new NodeStore(storeOptions(dataDir, { log: kind, snapshots: kind }));
         const found = disk.restore(true, { mode: "strict", hasPeers: false });
         if (typeof found === "string") throw new Error(found);
-        expect(comparable(store.restore())).toEqual(comparable(found.restored));
+        expect(comparable(restoredOf(store))).toEqual(comparable(found.restored));
         store.close();
       }),
       // Each life makes a segment of full size.

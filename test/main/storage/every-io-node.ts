@@ -15,7 +15,7 @@ import type { Transaction } from "../../../shared/node/tables/types.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { node } from "./entries.ts";
 import { accounts, balanceAtFirst, type Ledger } from "./every-io-ledger.ts";
-import { storeOptions } from "./store-options.ts";
+import { restoredOf, storeOptions } from "./store-options.ts";
 
 /** Where everything lies: in node.db, or in files beside it, the clock as well. */
 export type Kind = "sqlite" | "file";
@@ -99,7 +99,7 @@ export class NodeLife {
       const isPair = number % 8 === 6 && number + 1 < to;
       const inputs = isPair ? [inputOf(number), inputOf(++number)] : [inputOf(number)];
       try {
-        await this.#commitAside(inputs);
+        await this.#commitAsync(inputs);
       } catch (error) {
         this.#judgeStopped(error);
         return false;
@@ -127,13 +127,13 @@ export class NodeLife {
       replication: { n: 1, r: 1, w: 1, requestTimeout: 1_000 },
       seed: 5,
     };
-    return new Replica(config, this.#store.restore(clock), this.#ledger.now);
+    return new Replica(config, restoredOf(this.#store, clock), this.#ledger.now);
   }
 
   /** As the host does: clock, log, and only then is anything acknowledged. */
-  async #commitAside(inputs: readonly Input[]): Promise<void> {
+  async #commitAsync(inputs: readonly Input[]): Promise<void> {
     const batch = this.#stepped(inputs);
-    await this.#store.commitAside(batch);
+    await this.#store.commitAsync(batch);
     this.#acknowledge(batch);
   }
 

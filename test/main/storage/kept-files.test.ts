@@ -80,7 +80,7 @@ describe("a commit fails when", () => {
   it.skipIf(isKept)("the directory vanishes while the flush is under way", async () => {
     open();
     const transactions = [transaction({ kind: "incarnation", incarnation: 2 })];
-    const flushed = store.commitAside({ transactions, events: [], operations: [], clock: null });
+    const flushed = store.commitAsync({ transactions, events: [], operations: [], clock: null });
     rmSync(dir, { recursive: true });
     await expect(flushed).rejects.toThrow(/The data directory .* was removed, moved away or replaced/);
     expect(commit, "and every one after it").toThrow(/closed/);
@@ -89,7 +89,7 @@ describe("a commit fails when", () => {
   it("something was written over node.db while the flush is under way", async () => {
     open();
     const transactions = [transaction({ kind: "incarnation", incarnation: 2 })];
-    const flushed = store.commitAside({ transactions, events: [], operations: [], clock: null });
+    const flushed = store.commitAsync({ transactions, events: [], operations: [], clock: null });
     writeFileSync(databasePath(dir), "a shopping list");
     await expect(flushed).rejects.toThrow(/node\.db was written over by another program/);
   });
@@ -188,7 +188,7 @@ describe("a commit succeeds when", () => {
   it("another program emptied the write-ahead log while a flush was under way", async () => {
     open();
     const transactions = [transaction({ kind: "incarnation", incarnation: 2 })];
-    const flushed = store.commitAside({ transactions, events: [], operations: [], clock: null });
+    const flushed = store.commitAsync({ transactions, events: [], operations: [], clock: null });
     checkpoint("TRUNCATE");
     await expect(flushed).resolves.toBeUndefined();
     commit();

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import { killedAtEveryStep } from "./killed.ts";
 import { type Kinds, KindWriter } from "./kind-writer.ts";
-import { storeOptions } from "./store-options.ts";
+import { restoredOf, storeOptions } from "./store-options.ts";
 
 let dir: string;
 let writer: KindWriter;
@@ -40,7 +40,7 @@ describe("killed on the way", () => {
       store.close();
       await killedAtEveryStep({ original, ...to }, (found, at) => {
         expect(found.tables.digest(), `killed at step ${at}`).toBe(digest);
-        expect(found.restore().clock).toEqual(writer.clock);
+        expect(restoredOf(found).clock).toEqual(writer.clock);
       });
     },
   );

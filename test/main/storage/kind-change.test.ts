@@ -9,7 +9,7 @@ import { NodeStore } from "../../../main/storage/node-store.ts";
 import { killedAtEveryStep } from "./killed.ts";
 import { KindWriter } from "./kind-writer.ts";
 import { openFiles } from "./open-files.ts";
-import { storeOptions } from "./store-options.ts";
+import { restoredOf, storeOptions } from "./store-options.ts";
 
 let dir: string;
 let writer: KindWriter;
@@ -107,7 +107,7 @@ it("loses nothing when it is killed on the way", async () => {
   const kinds = { log: "file", snapshots: "file" } as const;
   const kills = await killedAtEveryStep({ original, ...kinds, every: 13 }, (found, at) => {
     expect(found.tables.digest(), `killed at step ${at}`).toBe(digest);
-    expect(found.restore().clock).toEqual(writer.clock);
+    expect(restoredOf(found).clock).toEqual(writer.clock);
   });
   expect(kills).toBeGreaterThan(2);
 });

@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { entry } from "./entries.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, storeOptions, transaction } from "./store-options.ts";
 
 export type Kinds = Pick<NodeStoreOptions, "log" | "snapshots">;
 
@@ -34,7 +34,7 @@ export class KindWriter {
       store = new NodeStore(storeOptions(dir, next));
       if (isKept) expect(this.#seen(store)).toEqual(before);
       else expect(store.tables.count, "what was in memory is gone").toBe(0);
-      expect(store.restore().clock, "the clock never is").toEqual(this.clock);
+      expect(restoredOf(store).clock, "the clock never is").toEqual(this.clock);
       this.writeTo(store, 2);
       if (next.log === "memory") continue;
       const after = this.#seen(store);

@@ -18,7 +18,7 @@ import { scanFiles } from "../../../main/storage/log/file-scan.ts";
 import { headBytes } from "../../../main/storage/log/segment-head.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import { entry } from "./entries.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, withSeed, storeOptions, transaction } from "./store-options.ts";
 
 let dir: string;
 beforeEach(() => {
@@ -103,8 +103,8 @@ describe("a log whose newest transaction was zeroed to the byte", () => {
     written(5);
     zeroLast();
     expect(refusal({ recovery: "rebuild" })).toMatch(/no other node is known/);
-    const store = open({ recovery: "rebuild", seeds: ["localhost:1"] });
-    expect(store.restore().rebuild).toBe(true);
+    const store = open({ recovery: "rebuild", ...withSeed });
+    expect(restoredOf(store).rebuild).toBe(true);
     store.close();
   });
 

@@ -8,7 +8,7 @@ import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { NodeStoreError } from "../../../main/storage/node-store-error.ts";
 import { entry, node } from "./entries.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, storeOptions, transaction } from "./store-options.ts";
 
 const batch = (index: number) => ({
   events: [],
@@ -59,7 +59,7 @@ describe("when the power goes", () => {
     put(1);
     disk.arm({ kind: "fail", operation: "sync", nth: 2, lasts: "once" });
     expect(() => put(2)).toThrow(NodeStoreError);
-    const restored = openStore({ ...kinds, dataDir: afterPowerCut(disk) }).restore();
+    const restored = restoredOf(openStore({ ...kinds, dataDir: afterPowerCut(disk) }));
     expect(restored.clock).toEqual({ [node]: 2 });
     expect(restored.logIndex).toBe(1);
   });
@@ -69,27 +69,27 @@ describe("when the power goes", () => {
     const store = new NodeStore(storeOptions(dir, { disk }));
     // Every disk is quick when no time passes.
     const stillTime = vi.spyOn(performance, "now").mockReturnValue(0);
-    await store.commitAside(batch(1), true);
-    const flushed = store.commitAside(batch(2), true);
+    await store.commitAsync(batch(1), true);
+    const flushed = store.commitAsync(batch(2), true);
     // Another thread could only answer in a later turn of the event loop.
     await new Promise((resolve) => process.nextTick(resolve));
     expect(store.log.durable).toBe(2);
     await flushed;
     stillTime.mockRestore();
     store.commit({ ...batch(3), transactions: [] });
-    const restored = openStore({ dataDir: afterPowerCut(disk) }).restore();
+    const restored = restoredOf(openStore({ dataDir: afterPowerCut(disk) }));
     expect(restored).toMatchObject({ logIndex: 2, clock: { [node]: 2 } });
   });
 
   it("what was committed aside stays from the moment its promise is kept, and later commits go", async () => {
     const disk = new FaultyDisk(new RealDisk());
     const store = new NodeStore(storeOptions(dir, { disk }));
-    await store.commitAside(batch(1));
+    await store.commitAsync(batch(1));
     store.commit({ ...batch(2), transactions: [] });
-    const under = store.commitAside(batch(3));
+    const under = store.commitAsync(batch(3));
     expect(store.log.last, "not a part of the log yet").toBe(1);
     expect(store.tables.index).toBe(1);
-    const restored = openStore({ dataDir: afterPowerCut(disk) }).restore();
+    const restored = restoredOf(openStore({ dataDir: afterPowerCut(disk) }));
     expect(restored).toMatchObject({ logIndex: 1, clock: { [node]: 1 } });
     await under;
     store.close();

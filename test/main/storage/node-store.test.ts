@@ -16,7 +16,7 @@ import { skipped } from "../../skipped.ts";
 import { eventually } from "../worker/cluster.ts";
 import { entry, node } from "./entries.ts";
 import { openFiles } from "./open-files.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, storeOptions, transaction } from "./store-options.ts";
 
 const nothing: Batch = { transactions: [], events: [], operations: [], clock: null };
 
@@ -83,7 +83,7 @@ describe("a node's store", () => {
   );
 
   it("starts empty", () => {
-    const restored = openStore().restore();
+    const restored = restoredOf(openStore());
     const { keys, tables, forgotten, ...rest } = restored;
     const all = { ...rest, keys: [...keys], tables: [...(tables ?? [])], forgotten: [...(forgotten ?? [])] };
     expect(all).toEqual({
@@ -133,7 +133,7 @@ describe("a node's store", () => {
       clock: { "node-1": 3, "node-2": 1 },
     });
     first.close();
-    const restored = openStore().restore();
+    const restored = restoredOf(openStore());
     expect(restored.clock).toEqual({ "node-1": 3, "node-2": 1 });
     expect(restored.incarnation).toBe(7);
     expect(restored.members).toEqual([claim]);
@@ -194,7 +194,7 @@ describe("a node's store", () => {
     const store = openStore({ operationsMax: 3 });
     for (const id of ["1", "2", "3", "4", "5"])
       store.commit({ ...nothing, events: events(1, Number(id), Number(id)), operations: [operation(id)] });
-    expect(store.restore().operations.map(({ id }) => id)).toEqual(["3", "4", "5"]);
+    expect(restoredOf(store).operations.map(({ id }) => id)).toEqual(["3", "4", "5"]);
   });
 
   it("passes over what is damaged in a trace, which has no checksums, and starts", () => {
@@ -206,7 +206,7 @@ describe("a node's store", () => {
     database.exec("UPDATE trace SET events = x'c1ff', operations = x'c1ff' WHERE first_seq = 2");
     database.close();
     const second = openStore();
-    expect(second.restore().operations.map(({ id }) => id)).toEqual(["1", "3"]);
+    expect(restoredOf(second).operations.map(({ id }) => id)).toEqual(["1", "3"]);
     expect(second.eventsAfter(1, 0, 10).map(({ seq }) => seq)).toEqual([1, 3]);
   });
 
@@ -222,7 +222,7 @@ describe("a node's store", () => {
       ],
     });
     first.close();
-    const restored = openStore().restore();
+    const restored = restoredOf(openStore());
     expect([...(restored.tables ?? [])]).toEqual([row]);
     expect([...restored.keys].map(([key]) => key)).toEqual(["a"]);
     expect(restored.logIndex, "no entry has the number of one that is gone").toBe(2);
@@ -249,7 +249,7 @@ describe.each(["sqlite", "file"] as const)("with a log of kind %s", (log) => {
       expect(store.tables.row("kv", "keys", "a"), "the tables are not ahead of the log").toEqual(
         entry(1, "a", "kept").state,
       );
-      const [, state] = [...openStore({ log, snapshots: log }).restore().keys][0]!;
+      const [, state] = [...restoredOf(openStore({ log, snapshots: log })).keys][0]!;
       // What was never acknowledged may be found or not, but whole.
       expect([entry(1, "a", "kept").state, entry(2, "a", "lost").state]).toContainEqual(state);
     },
@@ -418,7 +418,7 @@ describe("after SIGKILL", () => {
 
     expect(readTraceAfter(dir, 5, 4).map(({ seq }) => seq)).toEqual([5, 6, 7, 8, 9]);
     expect(readTraceAfter(dir, 6, 0)).toEqual([]);
-    expect(openStore().restore().clock).toEqual({ "node-1": 9 });
+    expect(restoredOf(openStore()).clock).toEqual({ "node-1": 9 });
     expect(readTraceAfter(dir, 5, 0), "also while the next life runs").toHaveLength(9);
   });
 

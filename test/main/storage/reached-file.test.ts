@@ -20,7 +20,7 @@ import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-sto
 import { ReachedFile, reachedPath } from "../../../main/storage/reached-file.ts";
 import { breakHeader } from "./database-pages.ts";
 import { entry, node } from "./entries.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, withSeed, storeOptions, transaction } from "./store-options.ts";
 
 let root: string;
 let dir: string;
@@ -52,7 +52,7 @@ function put(store: NodeStore, index: number): void {
 const count = 20;
 const keysTo = (last: number) => Array.from({ length: last }, (_, index) => `k${index + 1}`).sort();
 const keysIn = (store: NodeStore) => Array.from(store.tables.rows("kv", "keys"), ({ key }) => key).sort();
-const counter = (store: NodeStore) => store.restore().clock?.[node] ?? 0;
+const counter = (store: NodeStore) => restoredOf(store).clock?.[node] ?? 0;
 
 /** The directory as a process leaves it that is killed now; from here on it is the one that is opened. */
 function killed(): void {
@@ -140,8 +140,8 @@ describe("a bit that flipped in the write-ahead log of node.db", () => {
     writeAndKill();
     flipBit(13);
     expect(refusal({ recovery: "rebuild" })).toMatch(/no other node is known/);
-    const store = openStore({ recovery: "rebuild", seeds: ["localhost:1"] });
-    expect(store.restore().rebuild).toBe(true);
+    const store = openStore({ recovery: "rebuild", ...withSeed });
+    expect(restoredOf(store).rebuild).toBe(true);
     expect(counter(store)).toBeGreaterThan(1_000_000);
   });
 

@@ -1,14 +1,14 @@
 /** What a node's store is opened with in tests, unless they say otherwise. */
 import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
-import type { NodeStoreOptions } from "../../../main/storage/node-store.ts";
+import type { NodeStore, NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
-import { mutationsOf } from "../../../shared/store/replica/durable.ts";
-import type { DurableRecord } from "../../../shared/store/replica/types.ts";
-import { builtInModules } from "../../../shared/store/tables/modules.ts";
-import { Schema } from "../../../shared/node/tables/schema.ts";
+import { mutationsOf, restoredFrom } from "../../../shared/store/replica/durable.ts";
+import type { DurableRecord, Restored } from "../../../shared/store/replica/types.ts";
 import type { Transaction } from "../../../shared/node/tables/types.ts";
 import { node } from "./entries.ts";
+import { storeLayout, storeRefill } from "../../../main/storage/store/layout.ts";
+import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 
 export const storeOptions = (dataDir: string, given: Partial<NodeStoreOptions> = {}): NodeStoreOptions => ({
   dataDir,
@@ -16,12 +16,20 @@ export const storeOptions = (dataDir: string, given: Partial<NodeStoreOptions> =
   cluster: "test",
   ...storageDefaults,
   disk: new FaultyDisk(new RealDisk()),
-  schema: new Schema(builtInModules),
-  seeds: [],
+  ...storeLayout(given.node ?? node, []),
   now: () => 1_751_536_553_000,
   report: () => undefined,
   ...given,
 });
+
+/** The node was given a seed, so it can be refilled. */
+export const withSeed = { refill: storeRefill(node, ["127.0.0.1:1"]) };
+
+/** The state with which a replica would start on this storage. */
+export function restoredOf(store: NodeStore, clock?: VectorClock | null): Restored {
+  const found = store.found(clock);
+  return restoredFrom(found.tables, { ...found, operations: found.operations as Restored["operations"] });
+}
 
 /** One output's worth of records. */
 export const transaction = (...records: DurableRecord[]): Transaction => ({

@@ -10,7 +10,7 @@ import { NodeStore } from "../../../main/storage/node-store.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { killedAtEveryStep } from "./killed.ts";
 import { entry, node } from "./entries.ts";
-import { storeOptions, transaction } from "./store-options.ts";
+import { restoredOf, storeOptions, transaction } from "./store-options.ts";
 
 let dir: string;
 beforeEach(() => {
@@ -86,7 +86,7 @@ describe.each(formats)("a file of format %i", (format) => {
     expect(store.lines[0]).toBe(
       `node.db had format ${format}: its ${format === 1 ? 4 : 5} rows are now the snapshot at position ${last}.`,
     );
-    const restored = store.restore();
+    const restored = restoredOf(store);
     expect(new Map(restored.keys)).toEqual(new Map(newest.map(({ key, state }) => [key, state])));
     expect(restored).toMatchObject({ incarnation: 9, logIndex: last, clock: { "node-1": 12 } });
     expect(restored.hints).toEqual(
@@ -117,13 +117,13 @@ describe.each(formats)("a file of format %i", (format) => {
     store.close();
     const again = open();
     expect(again.isUnusual).toBe(false);
-    expect(new Map(again.restore().keys)).toEqual(
+    expect(new Map(restoredOf(again).keys)).toEqual(
       new Map([
         ["a", old[2]!.state],
         ["c", next.state],
       ]),
     );
-    expect(again.restore().hints).toContainEqual(hint);
+    expect(restoredOf(again).hints).toContainEqual(hint);
     again.close();
   });
 
@@ -161,8 +161,8 @@ describe.each(formats)("a file of format %i", (format) => {
     cpSync(join(dir, "node.db"), join(original, "node.db"));
     const every = format === 3 ? 13 : 20;
     const kills = await killedAtEveryStep({ original, log: "file", snapshots: "file", every }, (store) => {
-      expect(new Map(store.restore().keys)).toEqual(new Map(newest.map(({ key, state }) => [key, state])));
-      expect(store.restore()).toMatchObject({ incarnation: 9, logIndex: last });
+      expect(new Map(restoredOf(store).keys)).toEqual(new Map(newest.map(({ key, state }) => [key, state])));
+      expect(restoredOf(store)).toMatchObject({ incarnation: 9, logIndex: last });
     });
     expect(kills).toBeGreaterThan(0);
   });

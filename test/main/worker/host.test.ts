@@ -51,8 +51,8 @@ afterEach(() => {
 });
 
 function makeHost(clocks: VectorClockStore | null = null, options: Partial<HostOptions> = {}): void {
-  const commit = store.commitAside.bind(store);
-  vi.spyOn(store, "commitAside").mockImplementation((batch) => {
+  const commit = store.commitAsync.bind(store);
+  vi.spyOn(store, "commitAsync").mockImplementation((batch) => {
     const note = () => void journal.push(`commit of ${batch.transactions.length} outputs`);
     const flushed = commit(batch);
     if (flushed === undefined) return note();
@@ -178,7 +178,7 @@ describe("a turn", () => {
     ["flush", () => Promise.reject(new Error("disk on fire"))],
   ])("when its %s fails, nothing of it leaves, and nothing after it", async (_, fail) => {
     makeHost();
-    vi.spyOn(store, "commitAside").mockImplementation(fail);
+    vi.spyOn(store, "commitAsync").mockImplementation(fail);
     put("a");
     await eventually("the failure", () => failures[0]);
     put("b");

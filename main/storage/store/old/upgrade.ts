@@ -9,8 +9,6 @@
 import { mutationsOf } from "../../../../shared/store/replica/durable.ts";
 import type { DurableRecord } from "../../../../shared/store/replica/types.ts";
 import type { SchemaVersions } from "../../../../shared/node/tables/types.ts";
-import type { NodeSql } from "../../node-sql.ts";
-import type { SnapshotStore } from "../../snapshots/snapshot-store.ts";
 import {
   dropOldTables,
   newestOldEntry,
@@ -18,36 +16,27 @@ import {
   readOldClock,
   readOldRecords,
 } from "./old-formats.ts";
+import type { DataLayout } from "../../data-layout.ts";
 
 /** Rows that the snapshot gets at a time. */
 const rowsAtOnce = 1_000;
 
-export interface Upgrade {
-  readonly sql: NodeSql;
-  readonly format: OldFormat;
-  readonly newFormat: number;
-  /** Writes further notes of the new format, within the same transaction. */
-  readonly settle: () => void;
-  readonly node: string;
-  /** Where the snapshot goes. */
-  readonly snapshots: SnapshotStore;
-  /** Versions of the rows that are handed over. */
-  readonly versions: SchemaVersions;
-}
-
-/** Returns a sentence about what was done. */
-export function upgrade({ sql, format, newFormat, settle, node, snapshots, versions }: Upgrade): string {
-  const { database } = sql;
-  const { index: position, at } = newestOldEntry(database);
-  const clock = readOldClock(database, node) ?? {};
-  const writer = snapshots.begin({ position, clock, at, versions, index: position });
-  for (const records of inSlices(readOldRecords(database, format, node))) writer.add(mutationsOf(records));
-  const { rows } = writer.finish();
-  sql.transact(true, () => {
-    database.exec(`${dropOldTables} PRAGMA user_version = ${newFormat};`);
-    settle();
-  });
-  return `node.db had format ${format}: its ${rows} rows are now the snapshot at position ${position}.`;
+/** `versions` are those of the rows that the snapshot gets. */
+export function upgrader(node: string, versions: SchemaVersions): NonNullable<DataLayout["upgrade"]> {
+  return (sql, format, snapshots, finish) => {
+    const { database } = sql;
+    const { index: position, at } = newestOldEntry(database);
+    const clock = readOldClock(database, node) ?? {};
+    const writer = snapshots.begin({ position, clock, at, versions, index: position });
+    for (const records of inSlices(readOldRecords(database, format as OldFormat, node)))
+      writer.add(mutationsOf(records));
+    const { rows } = writer.finish();
+    sql.transact(true, () => {
+      database.exec(dropOldTables);
+      finish();
+    });
+    return `node.db had format ${format}: its ${rows} rows are now the snapshot at position ${position}.`;
+  };
 }
 
 function* inSlices(records: Iterable<DurableRecord>): Generator<DurableRecord[]> {

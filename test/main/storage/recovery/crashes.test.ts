@@ -35,9 +35,9 @@ function expectNothingLost(before: ReadonlyMap<string, string>, disk: MemoryDisk
 
 function outcome(disk: MemoryDisk, mode: RecoveryMode): readonly unknown[] | null {
   try {
-    const { tables, position, clock, rebuild, log } = start(disk, mode);
+    const { tables, position, clock, log } = start(disk, mode);
     log.close();
-    return [tables.digest(), position, clock, rebuild];
+    return [tables.digest(), position, clock];
   } catch {
     expect(mode).toBe("strict");
     return null;

@@ -16,7 +16,7 @@ import {
   tearLastAppend,
   zeroTransactions,
 } from "./damages.ts";
-import { filesOf, rowsOf, start, written } from "./place.ts";
+import { isToRebuild, refill, filesOf, rowsOf, start, written } from "./place.ts";
 
 const file = (position: number) => `snapshots/${String(position).padStart(12, "0")}.snapshot`;
 
@@ -103,12 +103,12 @@ function play({ title, snapshotsAt, damage, hasPeers = true }: Case): string {
     const files = filesOf(disk);
     let text: string;
     try {
-      const node = start(disk, mode, { hasPeers: () => hasPeers });
+      const node = start(disk, mode, { refill: { ...refill, hasPeers: () => hasPeers } });
       const rows = rowsOf(node.tables).map((row) => row.replace(/^kv key (\d) \{"n":(\d+)\}$/, "$1→$2"));
       const aside = [...filesOf(disk).keys()].filter((name) => name.startsWith("set-aside/"));
       text = [
         ...node.lines,
-        `= at ${node.position}, clock ${node.clock["node-1"]}, rows ${rows.join(", ")}${node.rebuild ? ", to be rebuilt" : ""}`,
+        `= at ${node.position}, clock ${node.clock["node-1"]}, rows ${rows.join(", ")}${isToRebuild(node) ? ", to be rebuilt" : ""}`,
         ...[...Map.groupBy(aside, dirname)].map(
           ([dir, names]) => `+ ${dir}/: ${names.map((name) => basename(name)).join(", ")}`,
         ),
@@ -116,7 +116,7 @@ function play({ title, snapshotsAt, damage, hasPeers = true }: Case): string {
       node.log.close();
       const again = start(disk, "strict");
       expect(again.tables.digest(), `${title}, ${mode}: the next start`).toBe(node.tables.digest());
-      expect([again.position, again.rebuild]).toEqual([node.position, node.rebuild]);
+      expect([again.position, isToRebuild(again)]).toEqual([node.position, isToRebuild(node)]);
     } catch (error) {
       text = String(error);
       expect(filesOf(disk), `${title}, ${mode}: refused`).toEqual(files);

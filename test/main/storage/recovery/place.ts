@@ -11,6 +11,7 @@ import { builtInModules } from "../../../../shared/store/tables/modules.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { Mutation, Transaction } from "../../../../shared/node/tables/types.ts";
+import { storeRefill } from "../../../../main/storage/store/layout.ts";
 
 export const owner = { node: asNodeId("node-1"), cluster: "demo" };
 export const dataDir = "/data";
@@ -19,6 +20,11 @@ export const schema = new Schema(
   builtInModules.filter(({ name }) => ["bank", "counter", "kv", "node"].includes(name)),
 );
 const now = () => 1_700_000_000_000;
+
+export const refill = storeRefill(owner.node, ["localhost:1"]);
+
+/** Whether the node waits to be refilled. */
+export const isToRebuild = ({ tables }: Recovered): boolean => tables.row("node", "self", "rebuild") === true;
 
 export const optionsOn = (
   disk: Disk,
@@ -29,7 +35,7 @@ export const optionsOn = (
   snapshots: new FileSnapshotStore({ disk, dataDir, owner, now }),
   mode,
   schema,
-  hasPeers: () => true,
+  refill,
   now,
   ...more,
 });

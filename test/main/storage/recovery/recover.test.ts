@@ -15,7 +15,19 @@ import { asNodeId } from "../../../../shared/ids.ts";
 import type { Module } from "../../../../shared/node/tables/module.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
 import { flip, flipInTransaction, removeFile } from "./damages.ts";
-import { dataDir, filesOf, optionsOn, owner, schema, start, transaction, write, written } from "./place.ts";
+import {
+  isToRebuild,
+  refill,
+  dataDir,
+  filesOf,
+  optionsOn,
+  owner,
+  schema,
+  start,
+  transaction,
+  write,
+  written,
+} from "./place.ts";
 
 const killedThere = (): never => {
   throw new Error("killed");
@@ -198,19 +210,19 @@ describe("a node to be rebuilt", () => {
     const disk = written(12);
     removeFile(disk, "log/00000002.log");
     const node = start(disk, "rebuild");
-    expect(node.rebuild).toBe(true);
+    expect(isToRebuild(node)).toBe(true);
     expect([...node.tables.rowsBeside(["node"])]).toEqual([]);
     node.log.close();
     for (const mode of ["strict", "rebuild"] as const) {
       const again = start(disk, mode);
-      expect(again.rebuild).toBe(true);
+      expect(isToRebuild(again)).toBe(true);
       again.log.close();
     }
     const told = start(disk);
     const mutations = [{ module: "node", table: "self", key: "rebuild", row: undefined }];
     told.log.append([{ clock: { "node-1": 13 }, at: 1, mutations }], "synced");
     told.log.close();
-    expect(start(disk).rebuild).toBe(false);
+    expect(isToRebuild(start(disk))).toBe(false);
   });
 
   it("asks with what is left of its tables whether there is anybody", () => {
@@ -221,7 +233,16 @@ describe("a node to be rebuilt", () => {
       asked.push(tables.row("node", "self", "incarnation"));
       return false;
     };
-    expect(() => start(disk, "rebuild", { hasPeers })).toThrow("no other node is known");
+    expect(() => start(disk, "rebuild", { refill: { ...refill, hasPeers } })).toThrow(
+      "no other node is known",
+    );
     expect(asked).toEqual([6]);
+  });
+
+  it("is refused when nodes of its kind cannot refill each other", () => {
+    const disk = written(12);
+    flipInTransaction(disk, 6);
+    expect(() => start(disk, "rebuild", { refill: undefined })).toThrow("cannot be refilled by the others");
+    expect(start(disk, "truncate", { refill: undefined }).tables.row("node", "self", "incarnation")).toBe(2);
   });
 });

@@ -112,7 +112,7 @@ describe.each(pairs)("a log of kind %s and snapshots of kind %s", (logKind, snap
           place.reopen();
           const snapshots = place.snapshots(snapshotKind);
           const source = place.log(logKind);
-          const node = recover({ source, snapshots, mode: "strict", schema, hasPeers: () => false, now });
+          const node = recover({ source, snapshots, mode: "strict", schema, now });
           return { ...node, snapshots };
         };
         let node = start();
@@ -152,7 +152,6 @@ describe.each(pairs)("a log of kind %s and snapshots of kind %s", (logKind, snap
                 snapshots: none,
                 mode: "strict",
                 schema,
-                hasPeers: () => false,
                 now,
               });
               expect(node.tables.digest()).toBe(expected.tables.digest());

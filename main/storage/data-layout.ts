@@ -1,0 +1,31 @@
+/** What the storage must know of a kind of node. Otherwise it treats all rows alike. */
+import type { Schema } from "../../shared/node/tables/schema.ts";
+import type { Tables } from "../../shared/node/tables/tables.ts";
+import type { Mutation } from "../../shared/node/tables/types.ts";
+import type { NodeSql } from "./node-sql.ts";
+import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
+
+export interface DataLayout {
+  /** A directory that another kind has written is refused. */
+  readonly kind: string;
+  readonly schema: Schema;
+  /** Absent when nodes of this kind cannot refill each other. The recovery mode `rebuild` then refuses. */
+  readonly refill?: RefillRules | undefined;
+  /**
+   * Makes the rows of a node.db of an older format the first snapshot, and returns a sentence about it. `finish` must
+   * run in the transaction that drops the old tables.
+   */
+  readonly upgrade?: (sql: NodeSql, format: number, snapshots: SnapshotStore, finish: () => void) => string;
+}
+
+/** How a node that lost transactions gets its data back from the others. */
+export interface RefillRules {
+  /** Whether other nodes can be asked. */
+  hasPeers(tables: Tables): boolean;
+  /** Modules with rows that no other node has, sorted. */
+  unreplicatedModules(tables: Tables): readonly string[];
+  /** The rows with which the node waits for its refill. */
+  keptOnRebuild(tables: Tables): Iterable<Mutation>;
+  /** True for a row that must go when any transaction is lost, whatever the recovery mode. */
+  isVoidAfterLoss(row: Mutation): boolean;
+}
