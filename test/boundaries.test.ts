@@ -74,6 +74,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/trace",
     "shared/checks",
     "shared/scenario",
+    "shared/contract",
     "shared/lab/network",
   ],
   "shared/contract": ["shared/node", "shared/store", "shared/trace", "shared/scenario"],

@@ -7,7 +7,7 @@
  */
 import { setTimeout as wait } from "node:timers/promises";
 import { type LabState, type Pace, restingLink } from "../../shared/contract/state.ts";
-import { LinkTable } from "../../shared/lab/network/links.ts";
+import { LinkTable } from "../../shared/lab/network/link-table.ts";
 import { Network } from "../../shared/lab/network/network.ts";
 import { Pacer } from "../../shared/lab/network/pacer.ts";
 import { Readiness } from "../../shared/lab/store/readiness.ts";

@@ -1,13 +1,11 @@
 /** Carries out the acts of a scenario on real processes and their network. */
 import { LabError } from "../../shared/contract/errors.ts";
-import type { LinkSettings } from "../../shared/contract/state.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import type { FaultAction } from "../../shared/scenario/run.types.ts";
 import type { Cluster } from "../lab/cluster.ts";
 import type { RealDisks } from "./real-disks.ts";
 
 type SettingsChange = Extract<FaultAction, { readonly name: "settings" }>["value"];
-type LinkChange = Extract<FaultAction, { readonly name: "link" }>["value"];
 
 /** A scenario goes on after a failed leave, which its trace shows. */
 function unlessLeaveFailed(error: unknown): void {
@@ -54,30 +52,8 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
     }
     case "note":
       return recorder.lab("note", { text: action.value });
-    case "partition":
-      network.makePartition({ kind: "custom", groups: action.value.groups });
-      break;
-    case "isolate":
-      network.makePartition({ kind: "isolate", node: action.value });
-      break;
-    case "cut":
-      network.setLink(action.value.from, action.value.to, { blocked: true });
-      break;
-    case "heal":
-      network.heal(action.value === "all");
-      break;
-    case "link":
-      changeLinks(action.value);
-      break;
-    case "clog":
-      network.clog(action.value.from, action.value.to);
-      break;
-    case "rule":
-      network.addRule(action.value);
-      break;
-    case "end-rule":
-      network.endRule(action.value);
-      break;
+    default:
+      network.act(action);
   }
   // Waits until the nodes have the new settings, so that a client's next request cannot overtake them.
   return supervisor.fence();
@@ -86,21 +62,5 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
     const id = node === undefined ? null : supervisor.get(node).id;
     recorder.lab("settings", withoutAbsent(action.value as SettingsChange));
     supervisor.startWith(id, { quorum: withoutAbsent({ n, r, w }), ...withoutAbsent({ virtualNodes }) });
-  }
-
-  /** Changes one link, all links of a node in one direction, or all links. */
-  function changeLinks({ from, to, ...change }: LinkChange): void {
-    const settings = Object.fromEntries(
-      Object.entries(change).filter(([, value]) => value !== undefined),
-    ) as Partial<LinkSettings>;
-    const nodes = supervisor.all().map(({ id }) => id);
-    for (const named of [from, to]) if (named !== undefined) supervisor.get(named);
-    const pairs = (from === undefined ? nodes : [from]).flatMap((a) =>
-      (to === undefined ? nodes : [to]).map((b) => [a, b] as const),
-    );
-    network.setLinks(
-      pairs.filter(([a, b]) => a !== b || (from !== undefined && to !== undefined)),
-      settings,
-    );
   }
 }

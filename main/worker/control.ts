@@ -2,8 +2,9 @@
  * The private connection between the lab and one of its nodes: length-prefixed MessagePack over file descriptor 3. A
  * node that was started by hand has none. When the connection closes, the lab is gone and the node ends itself.
  */
-import type { LinkCounts, LinkSettings } from "../../shared/contract/state.ts";
+import type { LinkCounts } from "../../shared/contract/state.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
+import type { LinkFaults } from "../../shared/lab/network/link.ts";
 import type { ActiveRule } from "../../shared/lab/network/rules.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import type { PaceMessage } from "../../shared/lab/network/pacer.ts";
@@ -12,16 +13,9 @@ export type LabToNode =
   /**
    * Settings of the outgoing links, by receiver. Receivers that are not named have no fault. Replaces earlier settings.
    */
-  | { readonly kind: "links"; readonly links: Readonly<Record<string, LinkSettings>> }
-  /**
-   * Message rules for messages that this node sends, and receivers whose messages are held back. Replaces the earlier
-   * ones; messages that only those held back leave now.
-   */
-  | {
-      readonly kind: "rules";
-      readonly rules: readonly ActiveRule[];
-      readonly clogged: readonly string[];
-    }
+  | { readonly kind: "links"; readonly links: Readonly<Record<string, LinkFaults>> }
+  /** Message rules. They replace the earlier ones, and messages that only those held leave now. */
+  | { readonly kind: "rules"; readonly rules: readonly ActiveRule[] }
   | PaceMessage
   /**
    * The cooperative pause, for systems without SIGSTOP: once everything is flushed, no input is handled until "thaw".

@@ -131,7 +131,7 @@ function obey(
       reportLinks(running, line);
       break;
     case "rules":
-      running.peers.setRules(message.rules, message.clogged);
+      running.peers.setRules(message.rules);
       break;
     case "travel":
       running.peers.setTravel(message.travel);

@@ -13,40 +13,40 @@ import type { NodeId } from "../ids.ts";
 import { lostEvent } from "../store/replica/lost-event.ts";
 import type { OutgoingMessage } from "../store/replica/types.ts";
 import { disagreement } from "../store/replication/agreement.ts";
-import type { Decision } from "../lab/network/rules.ts";
+import { Link, type LinkFaults, type LossReason, noCounts } from "../lab/network/link.ts";
+import { type ActiveRule, pass, RuleSet } from "../lab/network/rules.ts";
+import { aboutMessage } from "../store/replica/describe.ts";
 import type { SimulatedHost } from "./host.ts";
-import { Link, type LinkSettings, type Sent } from "./links.ts";
 import type { Streams } from "./streams.ts";
 import { Timed, type VirtualTime } from "./virtual-time.ts";
 
-type LossReason = "blocked" | "loss" | "rule" | "unreachable";
+interface Sent {
+  readonly host: SimulatedHost;
+  readonly message: OutgoingMessage;
+}
 
 export interface NetworkOptions {
   readonly time: VirtualTime;
   readonly streams: Streams;
   /** The initial settings of every link. */
-  readonly settings: LinkSettings;
+  readonly settings: LinkFaults;
   /** The process that runs on the node now. */
   readonly running: (node: NodeId) => SimulatedHost | undefined;
-  /** Called once for each message before it enters its link. Null when no rule is active. */
-  decide(from: NodeId, to: NodeId, sent: Sent): Decision | null;
 }
 
-/** Shortest extra delay for a message that is chosen for reordering. */
-const reorderHoldUs = 20_000;
+/** A link at rest takes this long, and up to a tenth more at random. */
+const restingUs = 1_000;
 /** Time-out of a handshake with a paused process. */
 const handshakeUs = 2_000_000;
 
 class Arrival extends Timed implements Sent {
   readonly host: SimulatedHost;
   readonly message: OutgoingMessage;
-  readonly link: Link;
+  readonly link: SimulatedLink;
   readonly sentUs: number;
-  readonly #network: SimulatedNetwork;
 
-  constructor(network: SimulatedNetwork, link: Link, { host, message }: Sent, sentUs: number) {
+  constructor(link: SimulatedLink, { host, message }: Sent, sentUs: number) {
     super();
-    this.#network = network;
     this.link = link;
     this.host = host;
     this.message = message;
@@ -54,7 +54,51 @@ class Arrival extends Timed implements Sent {
   }
 
   override fire(): void {
-    this.#network.arrive(this);
+    this.link.network.arrive(this);
+  }
+}
+
+/** A link on virtual time, with the state of its connection. */
+class SimulatedLink extends Link<Sent> {
+  readonly network: SimulatedNetwork;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The time at which the link was last blocked. Messages that were on their way then are lost. */
+  cutAtUs = -1;
+  /** Messages that wait for a handshake with a paused process. */
+  dialling: Sent[] = [];
+  /** The life of the receiving process to which the sender is connected; null without a connection. */
+  connectedTo: number | null = null;
+  /** True when the sender knows which node answers at this address. */
+  isNamed = false;
+  readonly #time: VirtualTime;
+
+  constructor(network: SimulatedNetwork, from: NodeId, to: NodeId, options: NetworkOptions) {
+    super(options.settings, options.streams.open(`network ${from}>${to}`));
+    this.network = network;
+    this.from = from;
+    this.to = to;
+    this.#time = options.time;
+  }
+
+  protected override nowUs(): number {
+    return this.#time.us;
+  }
+
+  protected override restingLatencyUs(): number {
+    return restingUs + Math.floor(this.random() * (restingUs / 10));
+  }
+
+  protected override carry(sent: Sent, arrivalUs: number): void {
+    this.#time.schedule(new Arrival(this, sent, this.#time.us), arrivalUs);
+  }
+
+  protected override cut(): void {
+    this.cutAtUs = this.#time.us;
+  }
+
+  protected override lost(sent: Sent, reason: LossReason, rule: string | null): void {
+    this.network.recordLoss(sent, this.to, reason, rule);
   }
 }
 
@@ -63,7 +107,8 @@ export class SimulatedNetwork {
   readonly #time: VirtualTime;
   readonly #nodes = new Map<string, NodeId>();
   /** By sender, then by the receiver's address. */
-  readonly #links = new Map<NodeId, Map<string, Link>>();
+  readonly #links = new Map<NodeId, Map<string, SimulatedLink>>();
+  readonly #rules = new RuleSet<Sent>();
 
   constructor(options: NetworkOptions) {
     this.#options = options;
@@ -81,73 +126,45 @@ export class SimulatedNetwork {
       return;
     }
     if (to === undefined) {
-      this.#lose(host, message, message.to.node, "unreachable");
+      this.recordLoss({ host, message }, message.to.node, "unreachable");
       const { envelope, to: nobody } = message;
       this.#time.after(0, () => host.input({ kind: "unreachable", to: nobody, undelivered: [envelope.id] }));
       return;
     }
-    const link = this.#link(host.node, to, message.to.address);
     const sent = { host, message };
-    link.counts.sent += 1;
-    const decision = this.#options.decide(host.node, to, sent);
-    switch (decision?.kind) {
-      case undefined:
-      case "pass":
-        return this.#enter(link, sent, 0);
-      case "drop":
-        return this.#lose(host, message, to, "rule", decision.rule);
-      case "delay":
-        return this.#enter(link, sent, Math.round(decision.ms * 1_000));
-      case "duplicate":
-        this.#enter(link, sent, 0);
-        return this.#enter(link, sent, 0);
-      case "hold":
-        return;
-    }
+    const { body } = message.envelope;
+    const decision = this.#rules.isEmpty
+      ? pass
+      : this.#rules.decide({ from: host.node, to, kind: body.kind, key: aboutMessage(body).key }, sent);
+    this.#link(host.node, to, message.to.address).send(sent, decision);
   }
 
-  /** Sends messages that a rule had held. */
-  release(held: readonly Sent[]): void {
-    for (const sent of held) {
+  /** Replaces the rules in force. Messages that ended rules have held go on now. */
+  setRules(rules: readonly ActiveRule[]): void {
+    for (const sent of this.#rules.replace(rules)) {
       const { to } = sent.message;
       const node = this.#nodes.get(to.address);
-      if (node !== undefined) this.#enter(this.#link(sent.host.node, node, to.address), sent, 0);
+      if (node !== undefined) this.#link(sent.host.node, node, to.address).enter(sent);
     }
   }
 
-  settings(from: NodeId, to: NodeId): LinkSettings {
-    return this.#linkBetween(from, to).settings;
-  }
-
-  /** Changes some settings of one link. If the link is blocked, messages on their way are lost. */
-  change(from: NodeId, to: NodeId, change: Partial<LinkSettings>): LinkSettings {
-    const link = this.#linkBetween(from, to);
-    link.settings = { ...link.settings, ...change };
-    if (link.settings.blocked) {
-      link.cutAtUs = this.#time.us;
-      link.lastUs = 0;
-    }
-    if (!link.settings.clogged) for (const sent of link.held.splice(0)) this.#enter(link, sent, 0);
-    return link.settings;
-  }
-
-  setTravel(from: NodeId, to: NodeId, ms: number): void {
-    this.#linkBetween(from, to).travelUs = Math.round(ms * 1_000);
+  link(from: NodeId, to: NodeId): Link<Sent> {
+    return this.#link(from, to, simulatedAddress(to));
   }
 
   /** The node is gone for good. If another one comes under its name, its links have the initial settings again. */
   forgetNode(node: NodeId): void {
-    for (const { from, to } of this.links())
-      if (from === node || to === node) this.change(from, to, this.#options.settings);
+    for (const link of this.links())
+      if (link.from === node || link.to === node) link.change(this.#options.settings);
   }
 
-  /** Every link that was ever used or changed, for healing. */
-  *links(): Generator<Link> {
+  /** Every link that was ever used or changed. */
+  *links(): Generator<SimulatedLink> {
     for (const links of this.#links.values()) yield* links.values();
   }
 
   started(host: SimulatedHost): void {
-    for (const link of this.#links.get(host.node)?.values() ?? []) link.senderStarted();
+    for (const link of this.#links.get(host.node)?.values() ?? []) link.counts = { ...noCounts };
   }
 
   /** A process has ended. Connected nodes notice that, unless the network between them is cut. */
@@ -162,7 +179,7 @@ export class SimulatedNetwork {
       if (link.connectedTo !== host.life) continue;
       const sender = this.#options.running(link.from);
       if (sender === undefined || link.settings.blocked) continue;
-      this.#time.after(link.drawUs(), () => {
+      this.#time.after(link.drawLatencyUs(), () => {
         if (sender.hasEnded || link.connectedTo !== host.life || link.settings.blocked) return;
         link.connectedTo = null;
         sender.input({
@@ -185,7 +202,7 @@ export class SimulatedNetwork {
   arrive(arrival: Arrival): void {
     const { link } = arrival;
     if (link.cutAtUs >= arrival.sentUs) {
-      this.#drop(link, arrival, "blocked");
+      link.drop(arrival, "blocked");
       return;
     }
     const target = this.#options.running(link.to);
@@ -201,43 +218,16 @@ export class SimulatedNetwork {
     }
   }
 
-  #enter(link: Link, sent: Sent, extraUs: number): void {
-    const { settings } = link;
-    if (settings.blocked) return this.#drop(link, sent, "blocked");
-    if (link.happens(settings.loss)) return this.#drop(link, sent, "loss");
-    if (settings.clogged) {
-      link.held.push(sent);
-      return;
-    }
-    this.#travel(link, sent, extraUs);
-    if (!link.happens(settings.duplicate)) return;
-    link.counts.duplicated += 1;
-    this.#travel(link, sent, extraUs);
+  recordLoss(
+    { host, message }: Sent,
+    to: NodeId | null,
+    reason: LossReason | "unreachable",
+    rule: string | null = null,
+  ): void {
+    host.emit(lostEvent(message.envelope, to, reason, this.#time.now, rule));
   }
 
-  #drop(link: Link, { host, message }: Sent, reason: "blocked" | "loss"): void {
-    link.counts[reason === "loss" ? "lost" : reason] += 1;
-    this.#lose(host, message, link.to, reason);
-  }
-
-  #travel(link: Link, sent: Sent, extraUs: number): void {
-    const { us } = this.#time;
-    const latency = link.drawUs() + link.travelUs;
-    if (link.settings.latency !== null) link.counts.delayed += 1;
-    const arrival = new Arrival(this, link, sent, us);
-    if (link.happens(link.settings.reorder)) {
-      link.counts.reordered += 1;
-      const hold = Math.round(Math.max(reorderHoldUs, latency) * (1 + link.random()));
-      this.#time.schedule(arrival, us + latency + hold + extraUs);
-    } else if (extraUs > 0) {
-      this.#time.schedule(arrival, us + latency + extraUs);
-    } else {
-      link.lastUs = Math.max(us + latency, link.lastUs);
-      this.#time.schedule(arrival, link.lastUs);
-    }
-  }
-
-  #hand(link: Link, sent: Sent, target: SimulatedHost): void {
+  #hand(link: SimulatedLink, sent: Sent, target: SimulatedHost): void {
     const { message, host } = sent;
     if (link.connectedTo === null && disagreement(host, target) !== null) {
       return this.#refuse(link, [sent], true);
@@ -250,7 +240,7 @@ export class SimulatedNetwork {
   }
 
   /** The process does not answer, so the message waits for the handshake. */
-  #dial(link: Link, sent: Sent): void {
+  #dial(link: SimulatedLink, sent: Sent): void {
     link.dialling.push(sent);
     if (link.dialling.length > 1) return;
     const { dialling } = link;
@@ -261,41 +251,24 @@ export class SimulatedNetwork {
   }
 
   /** `never`: the messages certainly did not arrive. */
-  #refuse(link: Link, refused: readonly Sent[], never: boolean): void {
+  #refuse(link: SimulatedLink, refused: readonly Sent[], never: boolean): void {
     for (const { host, message } of refused) {
-      this.#lose(host, message, link.to, "unreachable");
+      this.recordLoss({ host, message }, link.to, "unreachable");
       const node = link.isNamed ? link.to : null;
       const undelivered = never ? [message.envelope.id] : [];
       host.input({ kind: "unreachable", to: { node, address: message.to.address }, undelivered });
     }
   }
 
-  #lose(
-    host: SimulatedHost,
-    { envelope }: OutgoingMessage,
-    to: NodeId | null,
-    reason: LossReason,
-    rule: string | null = null,
-  ): void {
-    host.emit(lostEvent(envelope, to, reason, this.#time.now, rule));
-  }
-
-  #link(from: NodeId, to: NodeId, address: string): Link {
+  #link(from: NodeId, to: NodeId, address: string): SimulatedLink {
     let links = this.#links.get(from);
     if (links === undefined) this.#links.set(from, (links = new Map()));
     let link = links.get(address);
-    if (link === undefined) {
-      const random = this.#options.streams.open(`network ${from}>${to}`);
-      links.set(address, (link = new Link(from, to, this.#options.settings, random)));
-    }
+    if (link === undefined) links.set(address, (link = new SimulatedLink(this, from, to, this.#options)));
     return link;
   }
 
-  #linkBetween(from: NodeId, to: NodeId): Link {
-    return this.#link(from, to, simulatedAddress(to));
-  }
-
-  *#linksTo(node: NodeId): Generator<Link> {
+  *#linksTo(node: NodeId): Generator<SimulatedLink> {
     const address = simulatedAddress(node);
     for (const links of this.#links.values()) {
       const link = links.get(address);

@@ -5,20 +5,21 @@
  * happens is determined by the seed and by these actions with their times.
  */
 import type { RarePaths } from "../buggify.ts";
+import { restingLink } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { aboutMessage } from "../store/replica/describe.ts";
 import type { Emitted } from "../store/replica/types.ts";
 import type { FaultAction, StoreView } from "../scenario/run.types.ts";
 import { quorumOf } from "../scenario/store/quorum.ts";
-import { type ActiveRule, type Decision, RuleSet } from "../lab/network/rules.ts";
-import type { MessageRule, Scenario } from "../scenario/schema.ts";
+import { LinkTable } from "../lab/network/link-table.ts";
+import { Network } from "../lab/network/network.ts";
+import { RuleTable } from "../lab/network/rule-table.ts";
+import type { Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
 import { Clients } from "./clients.ts";
 import type { DiskImage } from "./disk.ts";
 import { Faults } from "./faults.ts";
 import type { SimulatedHost } from "./host.ts";
-import { restingLink, type Sent } from "./links.ts";
 import { Machines } from "./machines.ts";
 import { simulatedAddress, SimulatedNetwork } from "./network.ts";
 import type { Streams } from "./streams.ts";
@@ -52,6 +53,7 @@ export interface WorldOptions {
     started(node: NodeId, life: number): void;
     /** `diskProblem`: why a commit failed, if that has ended the node. */
     ended(node: NodeId, diskProblem: string | null): void;
+    networkChanged(): void;
   };
 }
 
@@ -59,10 +61,11 @@ export class World {
   readonly time = new VirtualTime();
   readonly machines: Machines;
   readonly network: SimulatedNetwork;
+  readonly links: LinkTable;
+  readonly networkFaults: Network;
   readonly clients: Clients;
   readonly #options: WorldOptions;
   readonly #faults: Faults;
-  readonly #rules = new RuleSet<Sent>();
   readonly #images = new Map<string, ReadonlyMap<NodeId, DiskImage>>();
   #labSeq = 0;
 
@@ -94,12 +97,23 @@ export class World {
         processResumed: (host) => this.network.resumed(host),
       },
     });
-    this.network = new SimulatedNetwork({
-      time,
-      streams,
-      settings: { ...restingLink, ...withoutAbsent(options.network ?? {}) },
-      running,
-      decide: (from, to, sent) => this.#decide(from, to, sent),
+    const settings = { ...restingLink, ...withoutAbsent(options.network ?? {}) };
+    const rules = new RuleTable();
+    this.network = new SimulatedNetwork({ time, streams, settings, running });
+    this.links = new LinkTable(settings, {
+      nodes: cluster.nodes,
+      onSet: (from, to, faults) => this.network.link(from as NodeId, to as NodeId).change(faults),
+      keepsOpenedCuts: options.lab === undefined,
+    });
+    this.networkFaults = new Network({
+      links: this.links,
+      rules,
+      recorder: { lab: (name, detail) => this.lab(name, detail as Detail) },
+      supervisor: {
+        get: (node) => this.machines.get(node as NodeId),
+        sendLinks: () => options.lab?.networkChanged(),
+        sendRules: () => this.network.setRules(rules.all),
+      },
     });
     this.clients = new Clients({ time, random: streams.open("clients"), running });
     this.#faults = new Faults(this);
@@ -127,7 +141,7 @@ export class World {
       this.machines.add(node);
       this.lab("node-added", { node, address: simulatedAddress(node) });
     }
-    if (network !== undefined) this.#faults.recordLinks();
+    if (network !== undefined) this.networkFaults.act({ name: "link", value: {} });
     const isLarge = cluster.gossip && nodes.length > togetherMax;
     const next = isLarge ? foundersOfLarge : nodes.length;
     for (const node of nodes.slice(0, next)) this.#start(node, failed);
@@ -207,20 +221,6 @@ export class World {
     return this.#images.get(label)?.get(node);
   }
 
-  addRule(rule: MessageRule): void {
-    this.#rules.add(rule);
-  }
-
-  /** Ends the rules with this name, or all rules. Messages that they held are sent. */
-  endRules(name: string | null): void {
-    this.network.release(name === null ? this.#rules.endAll() : this.#rules.end(name));
-  }
-
-  /** Puts exactly these rules in force. Messages that others held are sent. */
-  replaceRules(rules: readonly ActiveRule[]): void {
-    this.network.release(this.#rules.replace(rules));
-  }
-
   /** Records an action of the lab. */
   lab(name: string, detail: Detail): void {
     this.#labSeq += 1;
@@ -237,11 +237,5 @@ export class World {
       asked === null ? events : events.map((each) => asked.addedTo(each)),
     );
     host.seq += events.length;
-  }
-
-  #decide(from: NodeId, to: NodeId, sent: Sent): Decision | null {
-    if (this.#rules.isEmpty) return null;
-    const { body } = sent.message.envelope;
-    return this.#rules.decide({ from, to, kind: body.kind, key: aboutMessage(body).key }, sent);
   }
 }

@@ -26,7 +26,7 @@ import { sharedTime } from "../../time.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { Roster } from "../cluster-record.ts";
 import { Guard } from "./guard.ts";
-import type { LinkTable } from "../../../shared/lab/network/links.ts";
+import type { LinkTable } from "../../../shared/lab/network/link-table.ts";
 import { ManagedNode, type NodeOwner, type NodePlace } from "./managed-node.ts";
 import { newestLife } from "../store/node-files.ts";
 import { type HeldPort, holdPorts, holdPortsAgain, loopback } from "./ports.ts";
@@ -259,7 +259,7 @@ export class Supervisor implements NodeOwner {
     this.#watch();
     this.#options.links.senderStarted(node.id);
     this.#sendLinksOf(node);
-    if (!this.#options.rules.isEmpty) this.#sendRulesOf(node);
+    if (this.#options.rules.wasUsed) this.#sendRulesOf(node);
     this.#sendWallOf(node);
     this.#options.onSpawned();
   }
@@ -318,7 +318,7 @@ export class Supervisor implements NodeOwner {
   }
 
   #sendRulesOf(node: ManagedNode): void {
-    node.send({ kind: "rules", ...this.#options.rules.of(node.id) });
+    node.send({ kind: "rules", rules: this.#options.rules.all });
   }
 
   #sendWallOf(node: ManagedNode): void {

@@ -9,19 +9,18 @@
  * for the handshake, which names the receiver, and only then passes the link: a cut also stops joins.
  */
 import type { Duplex } from "node:stream";
-import type { LinkCounts, LinkSettings } from "../../../shared/contract/state.ts";
+import type { LinkCounts } from "../../../shared/contract/state.ts";
 import type { MessageId, NodeId } from "../../../shared/ids.ts";
 import type { Destination } from "../../../shared/store/membership/types.ts";
 import { aboutMessage } from "../../../shared/store/replica/describe.ts";
 import type { Envelope, OutgoingMessage } from "../../../shared/store/replica/types.ts";
+import type { LinkFaults, LossReason, Travel } from "../../../shared/lab/network/link.ts";
+import { OutgoingLinks } from "../../../shared/lab/network/outgoing-links.ts";
 import type { ActiveRule } from "../../../shared/lab/network/rules.ts";
 import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
-import type { Travel } from "../../../shared/lab/network/pacer.ts";
-import { Links, type LossReason } from "./links.ts";
 import { Outgoing } from "./outgoing.ts";
-import { OutgoingRules } from "./rules.ts";
 
 export interface PeersOwner {
   readonly identity: Identity;
@@ -30,12 +29,7 @@ export interface PeersOwner {
   /** `undelivered` messages certainly never left. */
   unreachable(to: Destination, undelivered: readonly MessageId[]): void;
   /** `rule` is the name of the rule that dropped the message, if it has one. */
-  lost(
-    envelope: Envelope,
-    to: Destination,
-    reason: LossReason | "rule" | "unreachable",
-    rule?: string | null,
-  ): void;
+  lost(envelope: Envelope, to: Destination, reason: LossReason | "unreachable", rule?: string | null): void;
   /** How many messages of this node have matched each counting rule, by the rule's id. */
   counted(seen: Readonly<Record<number, number>>): void;
   stranger(from: string, reason: string): void;
@@ -62,8 +56,7 @@ export class Peers {
   /** Messages to a bare address wait here until the handshake tells which node it is. */
   readonly #unnamed = new Map<string, OutgoingMessage[]>();
   readonly #accepted = new Set<Duplex>();
-  readonly #rules: OutgoingRules<OutgoingMessage>;
-  readonly #links: Links<OutgoingMessage>;
+  readonly #links: OutgoingLinks<OutgoingMessage>;
   readonly #touched = new Set<Outgoing>();
   /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
   readonly #own = new Set<string>();
@@ -79,20 +72,15 @@ export class Peers {
       }, ms);
       return () => clearTimeout(timer);
     };
-    this.#rules = new OutgoingRules<OutgoingMessage>({
+    this.#links = new OutgoingLinks<OutgoingMessage>({
       node: owner.identity.node,
-      after,
-      describe: ({ envelope: { body } }) => ({ kind: body.kind, key: aboutMessage(body).key }),
-      pass: (to, message) => this.#links.send(to, message),
-      dropped: (_, { to, envelope }, rule) => owner.lost(envelope, to, "rule", rule),
-      counted: (seen) => owner.counted(seen),
-    });
-    this.#links = new Links<OutgoingMessage>({
       now: () => performance.now(),
       after,
       random: chance,
-      deliver: (_, message) => this.#write(message),
-      lost: (_, { to, envelope }, reason) => owner.lost(envelope, to, reason),
+      describe: ({ envelope: { body } }) => ({ kind: body.kind, key: aboutMessage(body).key }),
+      deliver: (message) => this.#write(message),
+      lost: ({ to, envelope }, reason, rule) => owner.lost(envelope, to, reason, rule),
+      counted: (seen) => owner.counted(seen),
     });
   }
 
@@ -107,7 +95,7 @@ export class Peers {
     const connection = this.#connection(to.address);
     const node = to.node ?? connection.node;
     if (node !== null) {
-      this.#rules.send(node, message);
+      this.#links.send(node, message);
       return;
     }
     const waiting = this.#unnamed.get(to.address);
@@ -152,8 +140,8 @@ export class Peers {
     });
   }
 
-  setLinks(settings: Readonly<Record<string, LinkSettings>>): void {
-    this.#links.apply(settings);
+  setLinks(settings: Readonly<Record<string, LinkFaults>>): void {
+    this.#links.setLinks(settings);
     this.flush();
   }
 
@@ -161,8 +149,8 @@ export class Peers {
     this.#links.travel = travel;
   }
 
-  setRules(rules: readonly ActiveRule[], clogged: readonly string[]): void {
-    this.#rules.apply(rules, clogged);
+  setRules(rules: readonly ActiveRule[]): void {
+    this.#links.setRules(rules);
     this.flush();
   }
 
@@ -174,7 +162,6 @@ export class Peers {
   close(): void {
     this.#closed = true;
     this.flush();
-    this.#rules.close();
     this.#links.close();
     for (const connection of this.#connections.values()) connection.close();
     for (const socket of this.#accepted) socket.destroy();
@@ -218,7 +205,7 @@ export class Peers {
     this.#owner.answered(address, node);
     const waiting = this.#unnamed.get(address) ?? [];
     this.#unnamed.delete(address);
-    for (const { envelope } of waiting) this.#rules.send(node, { to: { node, address }, envelope });
+    for (const { envelope } of waiting) this.#links.send(node, { to: { node, address }, envelope });
     this.flush();
   }
 

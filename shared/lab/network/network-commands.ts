@@ -14,7 +14,7 @@ export function networkHandlers(cluster: () => LabCluster) {
     "partition.make": (params) => {
       const { network, undo } = cluster();
       const isFirst = network.partition === null;
-      const act = network.undoable(() => void network.makePartition(params));
+      const act = network.undoable(() => network.makePartition(params));
       const words = isFirst
         ? { words: "Heal the partition", now: "the partition is healed" }
         : { words: "Bring back the partition before", now: "the partition before is back" };

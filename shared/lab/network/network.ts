@@ -1,16 +1,27 @@
-/** Faults of links that the lab makes on purpose. Keeps the link table, the recording and the senders in step. */
-import { type LinkSettings, type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
+/**
+ * The faults that a lab or a scenario makes in the network, in both worlds. Keeps the tables of links and rules, the
+ * recording and the senders in step.
+ */
+import { type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
 import { withoutAbsent } from "../../fields.ts";
-import type { LinkSnapshot, LinkTable } from "./links.ts";
-import { pairName, type PartitionRequest, planPartition } from "./partition.ts";
-import type { MessageRule } from "../../scenario/schema.ts";
+import type { Action, MessageRule } from "../../scenario/schema.ts";
 import { isSameJson } from "../../text/canonical.ts";
-import type { RuleTable } from "./rule-table.ts";
-import type { LabRecorder, LabSupervisor } from "../types.ts";
+import type { LabRecorder } from "../types.ts";
 import type { Undoable } from "../undo.ts";
+import type { LinkSnapshot, LinkTable } from "./link-table.ts";
+import type { LinkFaults } from "./link.ts";
+import { orderedPairs, pairName, type PartitionRequest, planPartition } from "./partition.ts";
+import type { RuleTable } from "./rule-table.ts";
+
+export type NetworkAction = Extract<
+  Action,
+  { readonly name: "partition" | "isolate" | "cut" | "heal" | "link" | "clog" | "rule" | "end-rule" }
+>;
 
 /** The nodes, which follow the tables from the moment at which they are sent to them. */
-interface Senders extends Pick<LabSupervisor, "all"> {
+interface Senders {
+  /** Throws when there is no such node. */
+  get(node: string): unknown;
   sendLinks(): void;
   sendRules(): void;
 }
@@ -20,7 +31,7 @@ export interface NetworkParts {
   readonly rules: RuleTable;
   readonly recorder: LabRecorder;
   readonly supervisor: Senders;
-  readonly onChange: () => void;
+  readonly onChange?: () => void;
 }
 
 export class Network {
@@ -28,7 +39,7 @@ export class Network {
   readonly #rules: RuleTable;
   readonly #recorder: LabRecorder;
   readonly #supervisor: Senders;
-  readonly #onChange: () => void;
+  readonly #onChange: (() => void) | undefined;
   #partitions = 0;
 
   constructor({ links, rules, recorder, supervisor, onChange }: NetworkParts) {
@@ -43,16 +54,42 @@ export class Network {
     return this.#links.partition;
   }
 
-  settings(from: string, to: string): LinkSettings {
+  settings(from: string, to: string): LinkFaults {
     return this.#links.settings(from, to);
   }
 
-  setLink(from: string, to: string, change: Partial<LinkSettings>): void {
-    this.setLinks([[from, to]], change);
+  /** Carries out an action of a scenario. Throws when it is not possible. */
+  act({ name, value }: NetworkAction): void {
+    switch (name) {
+      case "partition":
+        return this.makePartition({ kind: "custom", groups: value.groups });
+      case "isolate":
+        return this.makePartition({ kind: "isolate", node: value });
+      case "heal":
+        return this.heal(value === "all");
+      case "cut":
+        return this.#setMatching({ ...value, blocked: true });
+      case "clog":
+        return this.#setMatching({ ...value, clogged: true });
+      case "link":
+        return this.#setMatching(withoutAbsent(value));
+      case "rule":
+        return this.addRule(value);
+      case "end-rule":
+        return this.endRule(value);
+    }
   }
 
-  /** Changes several links in the same way, and tells the nodes once. */
-  setLinks(pairs: readonly (readonly [from: string, to: string])[], change: Partial<LinkSettings>): void {
+  /** Changes one link, all links from or to a node, or all links. */
+  #setMatching({ from, to, ...change }: Partial<LinkFaults & { from: string; to: string }>): void {
+    for (const node of [from, to]) if (node !== undefined) this.#supervisor.get(node);
+    if (from !== undefined && to !== undefined) return this.setLinks([[from, to]], change);
+    const pairs = orderedPairs(this.#links.nodes).filter(([a, b]) => a === (from ?? a) && b === (to ?? b));
+    this.setLinks(pairs, change);
+  }
+
+  /** Changes several links in the same way, and sends the table to the nodes once. */
+  setLinks(pairs: readonly (readonly [from: string, to: string])[], change: Partial<LinkFaults>): void {
     // Checks all names first, so that either all links change or none.
     for (const [from, to] of pairs) this.#links.settings(from, to);
     for (const [from, to] of pairs) {
@@ -95,14 +132,6 @@ export class Network {
     }
   }
 
-  /** Holds messages from one node to the other until every link is healed. */
-  clog(from: string, to: string): void {
-    this.#links.settings(from, to);
-    this.#rules.clog(from, to);
-    this.#record(from, to);
-    this.#supervisor.sendRules();
-  }
-
   addRule(rule: MessageRule): void {
     this.#recorder.lab("rule", withoutAbsent(rule));
     this.#rules.add(rule);
@@ -121,9 +150,9 @@ export class Network {
     this.#supervisor.sendRules();
   }
 
-  makePartition(request: PartitionRequest): PartitionState {
-    const nodes = this.#supervisor.all().map((node) => node.id);
-    const plan = planPartition(nodes, request);
+  /** There is one partition at a time, and a new one replaces it. */
+  makePartition(request: PartitionRequest): void {
+    const plan = planPartition(this.#links.nodes, request);
     const before = this.#links.partition;
     if (before !== null) this.#recorder.lab("heal", { id: before.id });
     const partition: PartitionState = {
@@ -135,22 +164,20 @@ export class Network {
     this.#recorder.lab("partition", partition);
     this.#links.makePartition(partition);
     this.#apply();
-    return partition;
   }
 
   /** Unblocks every link. With `all`, removes every fault of links and ends every message rule and clog. */
   heal(all: boolean): void {
-    const hadRules = all && !this.#rules.isEmpty;
+    const hadRules = all && this.#rules.wasUsed;
     this.#recorder.lab("heal", { id: this.#links.partition?.id ?? null, ...(hadRules && { rules: true }) });
     const ended = this.#links.partition;
     const before = this.#links.list();
     this.#links.heal(all);
-    const clogged = hadRules ? before.filter(({ from, to }) => this.#rules.isClogged(from, to)) : [];
-    if (hadRules) this.#rules.clear();
     this.#recordChanged(before, ended, null);
-    for (const { from, to } of clogged) this.#record(from, to);
     this.#apply();
-    if (hadRules) this.#supervisor.sendRules();
+    if (!hadRules) return;
+    this.#rules.clear();
+    this.#supervisor.sendRules();
   }
 
   /** A partition that comes back is recorded as a new one. */
@@ -189,20 +216,17 @@ export class Network {
   }
 
   #record(from: string, to: string): void {
-    const settings = awayFromRest(this.#links.settings(from, to));
-    const clogged = this.#rules.isClogged(from, to) ? { clogged: true } : {};
-    this.#recorder.lab("link", { from, to, settings: { ...settings, ...clogged } });
+    this.#recorder.lab("link", { from, to, settings: faultsOf(this.#links.settings(from, to)) });
   }
 
   #apply(): void {
     this.#supervisor.sendLinks();
-    this.#onChange();
+    this.#onChange?.();
   }
 }
 
-/** The settings that differ from those of a link without faults. */
-function awayFromRest(settings: LinkSettings): Partial<LinkSettings> {
-  return Object.fromEntries(
-    Object.entries(settings).filter(([name, value]) => value !== restingLink[name as keyof LinkSettings]),
-  );
+/** The settings that differ from those of a link at rest. Their order is part of every simulated trace. */
+function faultsOf({ blocked, clogged, latency, loss, duplicate, reorder }: LinkFaults): Partial<LinkFaults> {
+  const settings = { blocked, clogged, latency, loss, duplicate, reorder };
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => Boolean(value)));
 }

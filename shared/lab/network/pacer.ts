@@ -13,13 +13,7 @@
 import type { Pace } from "../../contract/state.ts";
 import { slowMembership } from "../../store/membership/presets.ts";
 import type { MembershipConfig } from "../../store/membership/types.ts";
-
-/** Travel time of messages in slow motion, in milliseconds, by receiver. */
-export interface Travel {
-  readonly to: Readonly<Record<string, number>>;
-  /** For receivers that are not named. */
-  readonly otherwise: number;
-}
+import type { Travel } from "./link.ts";
 
 export type PaceMessage =
   /** Slow motion: how long messages travel, apart from faults. Null switches it off. */

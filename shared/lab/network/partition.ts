@@ -31,16 +31,16 @@ export const pairName = (from: string, to: string) => `${from}>${to}`;
 export function planPartition(nodes: readonly string[], request: PartitionRequest): PartitionPlan {
   for (const named of [request.node ?? [], ...(request.groups ?? [])].flat()) {
     if (!nodes.includes(named))
-      throw new LabError("unknown_node", `There is no node "${named}" to partition.`);
+      throw new LabError("unknown_node", `There is no node "${named}" here: the nodes are ${nodes.join(", ")}.`);
   }
   const plan = planOf(nodes, request);
-  if (plan.cut.length === 0) {
-    throw new LabError(
-      "bad_input",
-      `A partition of the kind "${request.kind}" cuts nothing among ${nodes.length} nodes: add nodes or choose another.`,
-    );
-  }
-  return plan;
+  if (plan.cut.length > 0) return plan;
+  throw new LabError(
+    "bad_input",
+    request.kind === "custom" || request.kind === "isolate"
+      ? "This partition cuts nothing: its sides must be different nodes."
+      : `A partition of the kind "${request.kind}" cuts nothing among ${nodes.length} nodes: add nodes or choose another.`,
+  );
 }
 
 function planOf(nodes: readonly string[], { kind, node, groups }: PartitionRequest): PartitionPlan {
@@ -48,19 +48,19 @@ function planOf(nodes: readonly string[], { kind, node, groups }: PartitionReque
     throw new LabError("bad_input", "A custom partition needs its sides: give groups of nodes.");
   }
   if (kind === "majorities-ring") return majoritiesRing(groups?.flat() ?? nodes);
-  if (groups !== undefined && kind !== "one-way") return between(withTheRest(nodes, groups));
+  if (groups !== undefined && kind !== "one-way") return between(nodes, withTheRest(nodes, groups));
   const chosen = node ?? groups?.[0]?.[0] ?? nodes[0]!;
   const others = nodes.filter((other) => other !== chosen);
   switch (kind) {
     case "halves": {
       const middle = Math.ceil(nodes.length / 2);
-      return between([nodes.slice(0, middle), nodes.slice(middle)]);
+      return between(nodes, [nodes.slice(0, middle), nodes.slice(middle)]);
     }
     case "isolate":
-      return between([[chosen], others]);
+      return between(nodes, [[chosen], others]);
     case "bridge": {
       const middle = Math.ceil(others.length / 2);
-      return between([
+      return between(nodes, [
         [...others.slice(0, middle), chosen],
         [chosen, ...others.slice(middle)],
       ]);
@@ -80,8 +80,7 @@ function withTheRest(nodes: readonly string[], groups: readonly (readonly string
 }
 
 /** Blocks every ordered pair that is in no common group. A node in two groups is a bridge. */
-function between(groups: readonly (readonly string[])[]): PartitionPlan {
-  const nodes = [...new Set(groups.flat())];
+function between(nodes: readonly string[], groups: readonly (readonly string[])[]): PartitionPlan {
   const together = (a: string, b: string) => groups.some((group) => group.includes(a) && group.includes(b));
   return {
     groups: groups.filter((group) => group.length > 0),

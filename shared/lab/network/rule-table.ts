@@ -1,5 +1,5 @@
 /**
- * The message rules and clogged links in force, and the part of them that each sender's process gets.
+ * The message rules in force.
  *
  * Every sender gets all rules, and applies those that match its own messages. The counts of rules with `nth` or `times`
  * are also kept here, by sender, so that a restarted node continues to count.
@@ -15,11 +15,11 @@ interface Rule {
 
 export class RuleTable {
   #rules: Rule[] = [];
-  #clogged: { readonly from: string; readonly to: string }[] = [];
   #lastId = 0;
 
-  get isEmpty(): boolean {
-    return this.#rules.length === 0 && this.#clogged.length === 0;
+  /** True when a rule was ever added. */
+  get wasUsed(): boolean {
+    return this.#lastId > 0;
   }
 
   get all(): readonly ActiveRule[] {
@@ -40,27 +40,8 @@ export class RuleTable {
     this.#rules = this.#rules.filter(({ rule }) => rule.name !== name);
   }
 
-  /** Holds messages from one node to the other from now on. */
-  clog(from: string, to: string): void {
-    if (!this.isClogged(from, to)) this.#clogged.push({ from, to });
-  }
-
-  isClogged(from: string, to: string): boolean {
-    return this.#clogged.some((pair) => pair.from === from && pair.to === to);
-  }
-
-  /** Ends all rules and clogs. */
   clear(): void {
     this.#rules = [];
-    this.#clogged = [];
-  }
-
-  /** The rules and clogs that a sender's process gets. */
-  of(from: string): { rules: readonly ActiveRule[]; clogged: readonly string[] } {
-    return {
-      rules: this.#rules,
-      clogged: this.#clogged.filter((pair) => pair.from === from).map(({ to }) => to),
-    };
   }
 
   /** Keeps the counts that a sender reports. */

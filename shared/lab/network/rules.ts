@@ -40,43 +40,34 @@ interface Entry<Item> {
   readonly held: Item[];
 }
 
-const pass: Decision = { kind: "pass" };
+export const pass: Decision = { kind: "pass" };
 
 /** `Item`: the data that the caller passes with a message. It is returned when a rule that held the message ends. */
 export class RuleSet<Item> {
   /** Grows with each message that a rule with `nth` or `times` matches. */
   counted = 0;
   #entries: readonly Entry<Item>[] = [];
-  #lastId = 0;
 
   get isEmpty(): boolean {
     return this.#entries.length === 0;
   }
 
-  add(rule: MessageRule): void {
-    this.#insert({ id: this.#lastId + 1, rule, seen: {} });
-  }
-
-  /** Ends the rules with this name. Returns the messages that they held, in the order of sending. */
-  end(name: string): Item[] {
-    return this.#keep((entry) => entry.rule.name !== name);
-  }
-
-  /** Ends every rule. Returns the held messages rule by rule, each in the order of sending. */
-  endAll(): Item[] {
-    return this.#keep(() => false);
-  }
-
   /**
-   * Replaces the active rules. A rule that was already active keeps its count. Returns the held messages of ended
-   * rules, like `end`.
+   * Replaces the active rules. A rule that was already active keeps its count. Returns the messages that the ended rules
+   * held: rule by rule, each in the order of sending.
    */
   replace(rules: readonly ActiveRule[]): Item[] {
-    const wanted = new Set(rules.map(({ id }) => id));
-    const released = this.#keep(({ id }) => wanted.has(id));
-    const known = new Set(this.#entries.map(({ id }) => id));
-    for (const rule of rules) if (!known.has(rule.id)) this.#insert(rule);
-    return released;
+    const before = this.#entries;
+    this.#entries = rules.map(
+      ({ id, rule, seen }) =>
+        before.find((entry) => entry.id === id) ?? {
+          id,
+          rule,
+          seen: new Map(Object.entries(seen)),
+          held: [],
+        },
+    );
+    return before.filter((entry) => !this.#entries.includes(entry)).flatMap(({ held }) => held);
   }
 
   /** Must be called once for each message when it is sent. */
@@ -101,17 +92,6 @@ export class RuleSet<Item> {
   seenOf(from: string): Record<number, number> {
     const counted = this.#entries.filter(({ rule }) => isCounted(rule));
     return Object.fromEntries(counted.map(({ id, seen }) => [id, seen.get(from) ?? 0]));
-  }
-
-  #insert({ id, rule, seen }: ActiveRule): void {
-    this.#lastId = Math.max(this.#lastId, id);
-    this.#entries = [...this.#entries, { id, rule, seen: new Map(Object.entries(seen)), held: [] }];
-  }
-
-  #keep(stays: (entry: Entry<Item>) => boolean): Item[] {
-    const ended = this.#entries.filter((entry) => !stays(entry));
-    this.#entries = this.#entries.filter(stays);
-    return ended.flatMap(({ held }) => held);
   }
 }
 

@@ -5,7 +5,7 @@
 import type { LabEvents } from "../../contract/contract.ts";
 import type { LabState, Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { Network } from "../network/network.ts";
+import type { Network } from "../network/network.ts";
 import { Pacer } from "../network/pacer.ts";
 import { Stamps } from "../store/stamps.ts";
 import { Tempo } from "../tempo.ts";
@@ -75,6 +75,7 @@ export class SimulatedCluster implements LabCluster {
       lab: {
         started: (node, life) => this.#started(node, life),
         ended: (node, why) => this.#ended(node, why),
+        networkChanged: onChange,
       },
     });
     world.time.rest(usOf(options.now));
@@ -88,13 +89,7 @@ export class SimulatedCluster implements LabCluster {
     this.supervisor = supervisor;
     this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes.length);
     this.client = new SimulatedNodeClient(parts, settings);
-    this.network = new Network({
-      links: supervisor.links,
-      rules: supervisor.rules,
-      recorder,
-      supervisor,
-      onChange,
-    });
+    this.network = world.networkFaults;
     this.#pacer = new Pacer({
       membership: membershipWith(settings.world.preset, undefined),
       nodes: () => supervisor.all().map(({ id }) => id),
@@ -149,8 +144,8 @@ export class SimulatedCluster implements LabCluster {
       pace: tempo.pace,
       cluster: { name, preset: world.preset, ...quorum, virtualNodes },
       nodes: supervisor.all().map(({ state }) => state),
-      links: supervisor.links.list(),
-      partition: supervisor.links.partition,
+      links: this.#world.links.list(),
+      partition: this.network.partition,
       load: tempo.load,
       undo: this.undo.describe(),
     };

@@ -1,12 +1,10 @@
-/** Shows the machines of a simulated world as the nodes of a lab, and passes the lab's links, rules and pace to them. */
+/** Shows the machines of a simulated world as the nodes of a lab, and passes the lab's pace to them. */
 import type { NodeState, NodeStatus } from "../../contract/state.ts";
 import { type LiveDiskFault, storageDefaults } from "../../contract/storage.ts";
-import { asNodeId, type NodeId } from "../../ids.ts";
+import type { NodeId } from "../../ids.ts";
 import { withDiskFault } from "../disk-faults.ts";
-import { LinkTable } from "../network/links.ts";
 import { nodeIn } from "../node-checks.ts";
 import type { PaceMessage } from "../network/pacer.ts";
-import { RuleTable } from "../network/rule-table.ts";
 import type { LabNode, LabSupervisor } from "../types.ts";
 import type { Machine } from "../../simulation/machines.ts";
 import { simulatedAddress } from "../../simulation/network.ts";
@@ -57,8 +55,6 @@ class SimulatedNode implements LabNode {
 }
 
 export class SimulatedSupervisor implements LabSupervisor {
-  readonly links = new LinkTable();
-  readonly rules = new RuleTable();
   readonly #world: World;
   #nodes: ReadonlyMap<string, SimulatedNode> = new Map();
 
@@ -89,12 +85,11 @@ export class SimulatedSupervisor implements LabSupervisor {
       .all()
       .map((each) => this.#nodes.get(each.node) ?? new SimulatedNode(each));
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
-    this.links.setNodes([...this.#nodes.keys()]);
   }
 
   started(id: NodeId, life: number): void {
     Object.assign(this.get(id), { life, error: null });
-    this.links.senderStarted(id);
+    this.#world.links.senderStarted(id);
   }
 
   /** The faults of a disk end with the life of its node, as in the real lab. */
@@ -104,25 +99,16 @@ export class SimulatedSupervisor implements LabSupervisor {
     node.breakDisk({ kind: "heal" });
   }
 
-  sendLinks(): void {
-    for (const { from, to, settings } of this.links.list())
-      this.#world.network.change(asNodeId(from), asNodeId(to), settings);
-  }
-
-  sendRules(): void {
-    this.#world.replaceRules(this.rules.all);
-  }
-
   /** Brings the counts of the link table up to date. */
   countLinks(): void {
     for (const { from, to, counts } of this.#world.network.links())
-      this.links.count(from, { [to]: { ...counts } });
+      this.#world.links.count(from, { [to]: { ...counts } });
   }
 
   tell(id: string, message: PaceMessage): void {
     const { id: from, machine } = this.get(id);
     if (message.kind === "retime") return machine.process?.input(message);
     for (const { id: to } of this.all())
-      if (to !== from) this.#world.network.setTravel(from, to, message.travel?.to[to] ?? 0);
+      if (to !== from) this.#world.network.link(from, to).travelMs = message.travel?.to[to] ?? 0;
   }
 }

@@ -23,7 +23,7 @@ it("a leave goes on for as long as its keys move", async () => {
   // Each value fills a batch.
   for (const key of keys) await one.put(key, "v".repeat(200_000));
   const rule = { do: "delay", message: "HANDOVER", from: asNodeId("node-2"), by: 800 } as const;
-  two.tell({ kind: "rules", rules: [{ id: 1, rule, seen: {} }], clogged: [] });
+  two.tell({ kind: "rules", rules: [{ id: 1, rule, seen: {} }] });
   await two.fence();
   const began = performance.now();
   expect(await two.leave()).toEqual({ code: 0, signal: null });

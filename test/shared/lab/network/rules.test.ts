@@ -17,17 +17,19 @@ function message(text: string): RuledMessage {
   return { kind: kind!, from: from!, to: to!, key };
 }
 
+const active = (rules: readonly MessageRule[]) => rules.map((each, id) => ({ id, rule: each, seen: {} }));
+
 /** What becomes of each message, and what comes back at the end, as lines to read. */
 function play(rules: readonly MessageRule[], sent: readonly string[]): string {
   const set = new RuleSet<string>();
-  for (const each of rules) set.add(each);
+  set.replace(active(rules));
   const lines = sent.map((text, index) => {
     const decision = set.decide(message(text), `${index + 1}`);
     const ms = decision.kind === "delay" ? ` ${decision.ms} ms` : "";
     const name = decision.kind === "pass" || decision.rule === null ? "" : ` by ${decision.rule}`;
     return `${text}: ${decision.kind}${ms}${name}`;
   });
-  const released = set.endAll();
+  const released = set.replace([]);
   return [...lines, ...(released.length === 0 ? [] : [`released: ${released.join(", ")}`])].join("\n");
 }
 
@@ -92,14 +94,14 @@ test("every rule counts what it matches; the oldest that acts decides", () => {
 
 test("what a rule holds comes back in the order it was sent, when that rule ends", () => {
   const set = new RuleSet<string>();
-  set.add(rule({ do: "hold", message: "ACK", name: "acks" }));
-  set.add(rule({ do: "hold", message: "PING" }));
+  const rules = active([rule({ do: "hold", message: "ACK" }), rule({ do: "hold", message: "PING" })]);
+  set.replace(rules);
   const sent = ["ACK A>B", "PING A>B", "ACK A>C"];
   expect(sent.map((text) => set.decide(message(text), text).kind)).toEqual(["hold", "hold", "hold"]);
-  expect(set.end("unheard of")).toEqual([]);
-  expect(set.end("acks")).toEqual(["ACK A>B", "ACK A>C"]);
+  expect(set.replace(rules)).toEqual([]);
+  expect(set.replace(rules.slice(1))).toEqual(["ACK A>B", "ACK A>C"]);
   expect(set.decide(message("ACK A>B"), "late").kind).toBe("pass");
-  expect(set.endAll()).toEqual(["PING A>B"]);
+  expect(set.replace([])).toEqual(["PING A>B"]);
   expect(set.isEmpty).toBe(true);
 });
 
@@ -164,14 +166,14 @@ test("any rules decide on any messages as a naive reading of them does", () => {
   fc.assert(
     fc.property(fc.array(rules, { maxLength: 4 }), fc.array(messages, { maxLength: 20 }), (given, sent) => {
       const set = new RuleSet<number>();
-      for (const each of given) set.add(rule(each));
+      set.replace(active(given.map(rule)));
       const held: number[] = [];
       for (const [index, each] of sent.entries()) {
         const { kind } = set.decide(each, index);
         expect(kind).toBe(twin(given.map(rule), sent.slice(0, index), each));
         if (kind === "hold") held.push(index);
       }
-      expect(set.endAll().toSorted((a, b) => a - b)).toEqual(held);
+      expect(set.replace([]).toSorted((a, b) => a - b)).toEqual(held);
     }),
   );
 });

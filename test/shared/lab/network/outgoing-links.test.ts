@@ -1,13 +1,16 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { Links } from "../../../../main/worker/peers/links.ts";
-import { type LinkSettings, restingLink } from "../../../../shared/contract/state.ts";
+import { restingLink } from "../../../../shared/contract/state.ts";
+import type { LinkFaults } from "../../../../shared/lab/network/link.ts";
+import { OutgoingLinks } from "../../../../shared/lab/network/outgoing-links.ts";
+import type { ActiveRule } from "../../../../shared/lab/network/rules.ts";
+import type { MessageRule } from "../../../../shared/scenario/schema.ts";
 
 let now: number;
 let timers: { at: number; action: () => void }[];
 let chances: number[];
 let delivered: string[];
 let lost: string[];
-let links: Links<string>;
+let links: OutgoingLinks<[to: string, text: string]>;
 
 beforeEach(() => {
   now = 0;
@@ -15,7 +18,8 @@ beforeEach(() => {
   chances = [];
   delivered = [];
   lost = [];
-  links = new Links<string>({
+  links = new OutgoingLinks<[to: string, text: string]>({
+    node: "a",
     now: () => now,
     after: (ms, action) => {
       const timer = { at: now + ms, action };
@@ -23,8 +27,10 @@ beforeEach(() => {
       return () => (timers = timers.filter((other) => other !== timer));
     },
     random: () => chances.shift() ?? 0.5,
-    deliver: (to, item) => delivered.push(`${now} ${to} ${item}`),
-    lost: (to, item, reason) => lost.push(`${to} ${item} ${reason}`),
+    describe: ([, text]) => ({ kind: text.split(" ")[0]!, key: text.split(" ")[1] }),
+    deliver: ([to, text]) => delivered.push(`${now} ${to} ${text}`),
+    lost: ([to, text], reason, rule) => lost.push(`${to} ${text} ${rule ?? reason}`),
+    counted: (seen) => delivered.push(`seen ${JSON.stringify(seen)}`),
   });
 });
 
@@ -39,12 +45,14 @@ function advance(to: number): void {
   now = to;
 }
 
-const set = (settings: Partial<LinkSettings>) => links.apply({ b: { ...restingLink, ...settings } });
+const set = (settings: Partial<LinkFaults>) => links.setLinks({ b: { ...restingLink, ...settings } });
+const send = (to: string, text: string) => links.send(to, [to, text]);
+const active = (id: number, rule: object): ActiveRule => ({ id, rule: rule as MessageRule, seen: {} });
 const counts = () => links.counts()["b"];
 
 describe("a link", () => {
   it("at rest delivers at once and only counts", () => {
-    links.send("b", "1");
+    send("b", "1");
     expect(delivered).toEqual(["0 b 1"]);
     expect(timers).toEqual([]);
     expect(counts()).toEqual({ sent: 1, blocked: 0, lost: 0, duplicated: 0, delayed: 0, reordered: 0 });
@@ -52,20 +60,20 @@ describe("a link", () => {
 
   it("in slow motion takes its time, and is at rest all the same", () => {
     links.travel = { to: { b: 300 }, otherwise: 400 };
-    links.send("b", "1");
-    links.send("c", "2");
+    send("b", "1");
+    send("c", "2");
     advance(1_000);
     expect(delivered).toEqual(["300 b 1", "400 c 2"]);
     expect(counts()).toMatchObject({ sent: 1, delayed: 0 });
     links.travel = null;
-    links.send("b", "3");
+    send("b", "3");
     expect(delivered.at(-1)).toBe("1000 b 3");
   });
 
   it("that is blocked loses everything, with the reason, and nothing of other links", () => {
     set({ blocked: true });
-    links.send("b", "1");
-    links.send("c", "2");
+    send("b", "1");
+    send("c", "2");
     expect(delivered).toEqual(["0 c 2"]);
     expect(lost).toEqual(["b 1 blocked"]);
     expect(counts()).toMatchObject({ sent: 1, blocked: 1 });
@@ -73,7 +81,7 @@ describe("a link", () => {
 
   it("that is blocked loses what is under way", () => {
     set({ latency: { kind: "constant", ms: 50 } });
-    links.send("b", "1");
+    send("b", "1");
     set({ blocked: true });
     advance(100);
     expect(delivered).toEqual([]);
@@ -82,16 +90,16 @@ describe("a link", () => {
 
   it("heals when its settings are taken away", () => {
     set({ blocked: true });
-    links.apply({});
-    links.send("b", "1");
+    links.setLinks({});
+    send("b", "1");
     expect(delivered).toEqual(["0 b 1"]);
   });
 
   it("with constant latency delivers later, in order", () => {
     set({ latency: { kind: "constant", ms: 50 } });
-    links.send("b", "1");
+    send("b", "1");
     advance(10);
-    links.send("b", "2");
+    send("b", "2");
     advance(100);
     expect(delivered).toEqual(["50 b 1", "60 b 2"]);
     expect(counts()).toMatchObject({ delayed: 2 });
@@ -101,7 +109,7 @@ describe("a link", () => {
     set({ latency: { kind: "uniform", minMs: 10, maxMs: 110 } });
     // Each message draws its latency; losses, duplicates and reorderings at 0 draw nothing.
     chances = [0.9, 0.0, 0.5];
-    for (const item of ["1", "2", "3"]) links.send("b", item);
+    for (const item of ["1", "2", "3"]) send("b", item);
     advance(200);
     expect(delivered).toEqual(["100 b 1", "100 b 2", "100 b 3"]);
   });
@@ -109,7 +117,7 @@ describe("a link", () => {
   it("with exponential latency draws from that distribution", () => {
     set({ latency: { kind: "exponential", meanMs: 100 } });
     chances = [1 - Math.exp(-2)];
-    links.send("b", "1");
+    send("b", "1");
     advance(199);
     expect(delivered).toEqual([]);
     advance(201);
@@ -118,18 +126,28 @@ describe("a link", () => {
 
   it("keeps the order when latency ends while messages are under way", () => {
     set({ latency: { kind: "constant", ms: 50 } });
-    links.send("b", "1");
-    links.apply({});
-    links.send("b", "2");
+    send("b", "1");
+    links.setLinks({});
+    send("b", "2");
     advance(50);
     expect(delivered.map((line) => line.at(-1))).toEqual(["1", "2"]);
+  });
+
+  it("keeps the order when its timer is late", () => {
+    set({ latency: { kind: "constant", ms: 50 } });
+    send("b", "1");
+    links.setLinks({});
+    now = 60;
+    send("b", "2");
+    advance(60);
+    expect(delivered).toEqual(["60 b 1", "60 b 2"]);
   });
 
   it("loses its share", () => {
     set({ loss: 0.3 });
     chances = [0.29, 0.31];
-    links.send("b", "1");
-    links.send("b", "2");
+    send("b", "1");
+    send("b", "2");
     expect(lost).toEqual(["b 1 loss"]);
     expect(delivered).toEqual(["0 b 2"]);
     expect(counts()).toMatchObject({ sent: 2, lost: 1 });
@@ -137,8 +155,8 @@ describe("a link", () => {
 
   it("duplicates its share, after the original", () => {
     set({ duplicate: 1, latency: { kind: "constant", ms: 10 } });
-    links.send("b", "1");
-    links.send("b", "2");
+    send("b", "1");
+    send("b", "2");
     advance(20);
     expect(delivered.map((line) => line.at(-1))).toEqual(["1", "1", "2", "2"]);
     expect(counts()).toMatchObject({ sent: 2, duplicated: 2 });
@@ -147,8 +165,8 @@ describe("a link", () => {
   it("lets later messages overtake the one it reorders", () => {
     set({ reorder: 0.5 });
     chances = [0.1, 0.5, 0.9];
-    links.send("b", "1");
-    links.send("b", "2");
+    send("b", "1");
+    send("b", "2");
     advance(100);
     expect(delivered.map((line) => line.at(-1))).toEqual(["2", "1"]);
     expect(counts()).toMatchObject({ reordered: 1 });
@@ -156,10 +174,50 @@ describe("a link", () => {
 
   it("says nothing more once it is closed", () => {
     set({ latency: { kind: "constant", ms: 10 } });
-    links.send("b", "1");
+    send("b", "1");
     links.close();
     advance(100);
     expect(delivered).toEqual([]);
     expect(lost).toEqual([]);
+  });
+});
+
+describe("a message rule", () => {
+  it("that counts reports its matches before the message leaves", () => {
+    links.setRules([active(4, { do: "drop", message: "PUT", key: "k", nth: 2, name: "second" })]);
+    for (const text of ["PUT k", "PING", "PUT k"]) send("b", text);
+    expect(delivered).toEqual(['seen {"4":1}', "0 b PUT k", "0 b PING", 'seen {"4":2}']);
+    expect(lost).toEqual(["b PUT k second"]);
+  });
+
+  it("delays a message so that others overtake it, or sends it twice", () => {
+    links.setRules([
+      active(1, { do: "delay", message: "SLOW", by: 80 }),
+      active(2, { do: "duplicate", message: "TWICE" }),
+    ]);
+    for (const text of ["SLOW", "TWICE", "PING"]) send("b", text);
+    advance(100);
+    expect(delivered).toEqual(["0 b TWICE", "0 b TWICE", "0 b PING", "80 b SLOW"]);
+  });
+
+  it("holds messages until it ends, and then they enter the clog of their link", () => {
+    const hold = active(1, { do: "hold", to: "b" });
+    links.setRules([hold]);
+    set({ clogged: true });
+    send("b", "1");
+    send("c", "2");
+    links.setRules([hold]);
+    links.setRules([]);
+    send("b", "3");
+    expect(delivered).toEqual(["0 c 2"]);
+    links.setLinks({});
+    expect(delivered).toEqual(["0 c 2", "0 b 1", "0 b 3"]);
+  });
+
+  it("leaves no timer when the process ends", () => {
+    links.setRules([active(1, { do: "delay", by: 10 })]);
+    send("b", "PING");
+    links.close();
+    expect(timers).toEqual([]);
   });
 });

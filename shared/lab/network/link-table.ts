@@ -8,24 +8,17 @@
  * Guarantee: the proof of effect counts only what has happened since the link last got a fault, even if the sender was
  * restarted.
  */
-import {
-  type LinkCounts,
-  type LinkSettings,
-  type LinkState,
-  type PartitionState,
-  restingLink,
-} from "../../contract/state.ts";
+import { type LinkCounts, type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
 import { LabError } from "../../contract/errors.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import type { LabEventDetails } from "../../trace/names.ts";
+import { type LinkFaults, noCounts } from "./link.ts";
 import { orderedPairs, pairName } from "./partition.ts";
 
-const noCounts: LinkCounts = { sent: 0, blocked: 0, lost: 0, duplicated: 0, delayed: 0, reordered: 0 };
-
-interface Link {
+interface Entry {
   readonly from: string;
   readonly to: string;
-  settings: LinkSettings;
+  settings: LinkFaults;
   counts: LinkCounts;
   /** Totals since the link last got a fault; null when it never had one. */
   effect: { blocked: number; lost: number; delayed: number } | null;
@@ -33,64 +26,82 @@ interface Link {
 
 /** The settings of all links, and the partition. Unchanged parts are the same objects as before. */
 export interface LinkSnapshot {
-  readonly settings: ReadonlyMap<string, LinkSettings>;
+  readonly settings: ReadonlyMap<string, LinkFaults>;
   readonly partition: PartitionState | null;
 }
 
-const isResting = (settings: LinkSettings) =>
+const isResting = (settings: LinkFaults) =>
   !settings.blocked &&
+  !settings.clogged &&
   settings.latency === null &&
   settings.loss === 0 &&
   settings.duplicate === 0 &&
   settings.reorder === 0;
 
+export interface LinkTableOptions {
+  /** The first nodes. `onSet` is not called for their initial settings. */
+  readonly nodes?: readonly string[];
+  /** Called each time a link gets settings, even the same ones. */
+  readonly onSet?: (from: string, to: string, settings: LinkFaults) => void;
+  /**
+   * A link that is opened separately still belongs to the partition, until that ends. Simulated scenarios need this,
+   * because the traces of their seeds depend on it.
+   */
+  readonly keepsOpenedCuts?: boolean;
+}
+
 export class LinkTable {
   partition: PartitionState | null = null;
   /** Settings of every new link. */
-  readonly #initial: LinkSettings;
-  readonly #links = new Map<string, Link>();
+  readonly #initial: LinkFaults;
+  readonly #options: LinkTableOptions = {};
+  /** By sender, then by receiver, both in the order of the nodes. */
+  #links = new Map<string, Entry>();
   #nodes: readonly string[] = [];
   #effectChanged = false;
 
-  constructor(initial: LinkSettings = restingLink) {
+  constructor(initial: LinkFaults = restingLink, options: LinkTableOptions = {}) {
     this.#initial = initial;
+    this.setNodes(options.nodes ?? []);
+    this.#options = options;
+  }
+
+  get nodes(): readonly string[] {
+    return this.#nodes;
   }
 
   /** Links of a new node get the initial settings. Links of a removed node are dropped, from the partition too. */
   setNodes(nodes: readonly string[]): void {
+    const before = this.#links;
     this.#nodes = nodes;
-    const pairs = new Map(orderedPairs(nodes).map(([from, to]) => [pairName(from, to), { from, to }]));
-    for (const name of this.#links.keys()) if (!pairs.has(name)) this.#links.delete(name);
-    for (const [name, pair] of pairs) {
-      if (!this.#links.has(name)) {
-        const link: Link = { ...pair, settings: restingLink, counts: noCounts, effect: null };
-        this.#links.set(name, link);
-        this.#apply(link, this.#initial);
-      }
+    this.#links = new Map();
+    for (const [from, to] of orderedPairs(nodes)) {
+      const name = pairName(from, to);
+      const link = before.get(name) ?? { from, to, settings: restingLink, counts: noCounts, effect: null };
+      this.#links.set(name, link);
+      if (!before.has(name)) this.#apply(link, this.#initial);
     }
     if (this.partition !== null) {
       const groups = this.partition.groups.map((group) => group.filter((node) => nodes.includes(node)));
-      const cut = this.partition.cut.filter((name) => pairs.has(name));
+      const cut = this.partition.cut.filter((name) => this.#links.has(name));
       // A partition with no cut links left has ended.
       if (cut.length === 0) this.partition = null;
       else if (cut.length < this.partition.cut.length) this.partition = { ...this.partition, groups, cut };
     }
   }
 
-  settings(from: string, to: string): LinkSettings {
+  settings(from: string, to: string): LinkFaults {
     return this.#link(pairName(from, to)).settings;
   }
 
-  /** Changes some settings of one link, and returns all of them. */
-  set(from: string, to: string, change: Partial<LinkSettings>): LinkSettings {
+  set(from: string, to: string, change: Partial<LinkFaults>): void {
     const link = this.#link(pairName(from, to));
     const settings = { ...link.settings, ...change };
     if (settings.latency?.kind === "uniform" && settings.latency.minMs > settings.latency.maxMs) {
       throw new LabError("bad_input", "The smallest latency must not be above the largest.");
     }
     this.#apply(link, settings);
-    if (!settings.blocked) this.#forgetCut(pairName(from, to));
-    return settings;
+    if (!settings.blocked && !this.#options.keepsOpenedCuts) this.#forgetCut(pairName(from, to));
   }
 
   /** Blocks the links that the new partition cuts, and unblocks those of the one before. */
@@ -122,8 +133,8 @@ export class LinkTable {
   }
 
   /** Settings for the sender's network. Only links with a fault are included. */
-  outgoing(from: string): Record<string, LinkSettings> {
-    const links: Record<string, LinkSettings> = {};
+  outgoing(from: string): Record<string, LinkFaults> {
+    const links: Record<string, LinkFaults> = {};
     for (const link of this.#links.values()) {
       if (link.from === from && !isResting(link.settings)) links[link.to] = link.settings;
     }
@@ -181,7 +192,7 @@ export class LinkTable {
     }));
   }
 
-  #link(name: string): Link {
+  #link(name: string): Entry {
     const link = this.#links.get(name);
     if (link === undefined) {
       throw new LabError(
@@ -197,10 +208,11 @@ export class LinkTable {
     if (link !== undefined) this.#apply(link, { ...link.settings, blocked });
   }
 
-  #apply(link: Link, settings: LinkSettings, isOld = false): void {
-    if (!isOld && isSameJson(link.settings, settings)) return;
+  #apply(link: Entry, settings: LinkFaults, isOld = false): void {
     if (isResting(link.settings) && !isResting(settings)) link.effect = { blocked: 0, lost: 0, delayed: 0 };
-    link.settings = settings;
+    // Undo compares settings by identity, so equal ones do not replace those of the link.
+    if (isOld || !isSameJson(link.settings, settings)) link.settings = settings;
+    this.#options.onSet?.(link.from, link.to, link.settings);
   }
 
   #forgetCut(name: string): void {

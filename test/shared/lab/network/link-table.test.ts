@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { LinkTable } from "../../../../shared/lab/network/links.ts";
+import { LinkTable } from "../../../../shared/lab/network/link-table.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import { type PartitionState, restingLink } from "../../../../shared/contract/state.ts";
 

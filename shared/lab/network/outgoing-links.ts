@@ -1,0 +1,136 @@
+/**
+ * The outgoing links of one real process, with its message rules. A message waits for its time of arrival in the
+ * sender, and only then goes to the socket. A link without faults adds no delay.
+ *
+ * The faults are applied above the sockets: closing a socket would only make the peers reconnect, and the tools of the
+ * operating system need privileges.
+ */
+import { type LinkCounts, restingLink } from "../../contract/state.ts";
+import { Link, type LinkFaults, type LossReason, microseconds, type Travel } from "./link.ts";
+import { type ActiveRule, pass, type RuledMessage, RuleSet } from "./rules.ts";
+
+export interface LinksOwner<Item> {
+  /** The sender. */
+  readonly node: string;
+  /** Milliseconds; never runs backwards. */
+  now(): number;
+  /** Calls `action` after about `ms`. Returns a function that cancels it. */
+  after(ms: number, action: () => void): () => void;
+  /** Returns a number from 0 up to, but not including, 1. */
+  readonly random: () => number;
+  describe(item: Item): Pick<RuledMessage, "kind" | "key">;
+  deliver(item: Item): void;
+  /** `rule`: the name of the message rule that dropped it, if that has one. */
+  lost(item: Item, reason: LossReason, rule: string | null): void;
+  /** The matches of counting rules, by id. A later process of this node must continue from them. */
+  counted(seen: Readonly<Record<number, number>>): void;
+}
+
+class TimedLink<Item> extends Link<Item> {
+  readonly #owner: LinksOwner<Item>;
+  /** Ordered by time of arrival. */
+  readonly #underWay: { readonly item: Item; readonly arrivalUs: number }[] = [];
+  #cancelTimer: (() => void) | null = null;
+
+  constructor(owner: LinksOwner<Item>) {
+    super(restingLink, owner.random);
+    this.#owner = owner;
+  }
+
+  close(): void {
+    this.#underWay.length = 0;
+    this.#setTimer();
+  }
+
+  protected override nowUs(): number {
+    return microseconds(this.#owner.now());
+  }
+
+  protected override restingLatencyUs(): number {
+    return 0;
+  }
+
+  protected override carry(item: Item, arrivalUs: number): void {
+    const underWay = this.#underWay;
+    let index = underWay.length;
+    while (index > 0 && underWay[index - 1]!.arrivalUs > arrivalUs) index -= 1;
+    if (index === 0 && arrivalUs <= this.nowUs()) return this.#owner.deliver(item);
+    underWay.splice(index, 0, { item, arrivalUs });
+    if (index === 0) this.#setTimer();
+  }
+
+  protected override cut(): void {
+    for (const { item } of this.#underWay.splice(0)) this.drop(item, "blocked");
+    this.#setTimer();
+  }
+
+  protected override lost(item: Item, reason: LossReason, rule: string | null): void {
+    this.#owner.lost(item, reason, rule);
+  }
+
+  #setTimer(): void {
+    this.#cancelTimer?.();
+    const [next] = this.#underWay;
+    this.#cancelTimer = next
+      ? this.#owner.after(Math.max(0, next.arrivalUs - this.nowUs()) / 1_000, () => this.#deliverDue())
+      : null;
+  }
+
+  #deliverDue(): void {
+    const nowUs = this.nowUs();
+    const underWay = this.#underWay;
+    while (underWay.length > 0 && underWay[0]!.arrivalUs <= nowUs)
+      this.#owner.deliver(underWay.shift()!.item);
+    this.#setTimer();
+  }
+}
+
+export class OutgoingLinks<Item> {
+  /** Null at real speed. */
+  travel: Travel | null = null;
+  readonly #owner: LinksOwner<Item>;
+  readonly #links = new Map<string, TimedLink<Item>>();
+  readonly #rules = new RuleSet<{ readonly to: string; readonly item: Item }>();
+
+  constructor(owner: LinksOwner<Item>) {
+    this.#owner = owner;
+  }
+
+  /** Settings by receiver. Receivers that are not named have no fault. */
+  setLinks(settings: Readonly<Record<string, LinkFaults>>): void {
+    for (const to of new Set([...this.#links.keys(), ...Object.keys(settings)]))
+      this.#link(to).change(settings[to] ?? restingLink);
+  }
+
+  /** Replaces the rules in force. Messages that ended rules have held go on now. */
+  setRules(rules: readonly ActiveRule[]): void {
+    for (const { to, item } of this.#rules.replace(rules)) this.#link(to).enter(item);
+  }
+
+  /** Counts for every receiver that was sent to or has settings. */
+  counts(): Record<string, LinkCounts> {
+    return Object.fromEntries([...this.#links].map(([to, link]) => [to, { ...link.counts }]));
+  }
+
+  send(to: string, item: Item): void {
+    const rules = this.#rules;
+    if (rules.isEmpty) return this.#link(to).send(item, pass);
+    const { node } = this.#owner;
+    const { counted } = rules;
+    const decision = rules.decide({ ...this.#owner.describe(item), from: node, to }, { to, item });
+    if (rules.counted > counted) this.#owner.counted(rules.seenOf(node));
+    this.#link(to).send(item, decision);
+  }
+
+  /** Drops everything under way without reporting it, because the process ends. */
+  close(): void {
+    for (const link of this.#links.values()) link.close();
+  }
+
+  #link(to: string): TimedLink<Item> {
+    let link = this.#links.get(to);
+    if (link === undefined) this.#links.set(to, (link = new TimedLink(this.#owner)));
+    link.travelMs = this.travel === null ? 0 : (this.travel.to[to] ?? this.travel.otherwise);
+    return link;
+  }
+}
