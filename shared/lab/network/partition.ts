@@ -31,7 +31,10 @@ export const pairName = (from: string, to: string) => `${from}>${to}`;
 export function planPartition(nodes: readonly string[], request: PartitionRequest): PartitionPlan {
   for (const named of [request.node ?? [], ...(request.groups ?? [])].flat()) {
     if (!nodes.includes(named))
-      throw new LabError("unknown_node", `There is no node "${named}" here: the nodes are ${nodes.join(", ")}.`);
+      throw new LabError(
+        "unknown_node",
+        `There is no node "${named}" here: the nodes are ${nodes.join(", ")}.`,
+      );
   }
   const plan = planOf(nodes, request);
   if (plan.cut.length > 0) return plan;

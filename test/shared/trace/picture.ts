@@ -226,7 +226,9 @@ class Picture {
     const { machines, network } = this.#lab.world;
     const nodes = machines.all().map(({ node }) => node);
     return nodes.flatMap((from) =>
-      nodes.filter((to) => to !== from && network.link(from, to).settings.blocked).map((to) => `${from}>${to}`),
+      nodes
+        .filter((to) => to !== from && network.link(from, to).settings.blocked)
+        .map((to) => `${from}>${to}`),
     );
   }
 
