@@ -96,6 +96,16 @@ const allowed: Record<string, readonly string[]> = {
     "shared/contract",
     "shared/lab",
   ],
+  "shared/lab/store/simulated": [
+    "shared/node",
+    "shared/kinds.ts",
+    "shared/store",
+    "shared/trace",
+    "shared/scenario",
+    "shared/simulation",
+    "shared/contract",
+    "shared/lab",
+  ],
   "shared/pictures/story": ["shared/trace"],
   "shared/pictures/sketch": ["shared/trace", "shared/contract"],
   "shared/pictures/slides": [

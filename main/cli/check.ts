@@ -24,7 +24,7 @@ import { lineOf } from "../../shared/text/escape.ts";
 import { LookAlikes } from "../../shared/text/look-alikes.ts";
 import { parseBytes } from "../../shared/text/size.ts";
 import { textOf } from "../files/text.ts";
-import { SessionFile } from "../sessions/session-file.ts";
+import { SessionFile } from "../sessions/file.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { refuse } from "./refuse.ts";
 import { parsed, timeLimit } from "./typed-values.ts";

@@ -6,7 +6,7 @@ import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import { scratchDir } from "../files/scratch.ts";
-import { SessionFile } from "../sessions/session-file.ts";
+import { SessionFile } from "../sessions/file.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { openRunFolder, simulatedRun } from "../scenario/run-folder.ts";

@@ -5,7 +5,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { PictureFormatName, SessionPart } from "../../shared/contract/transfer.ts";
 import type { Handout } from "../../shared/pictures/handouts/handout.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
-import type { SessionFile } from "../sessions/session-file.ts";
+import type { SessionFile } from "../sessions/file.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { assertFree, type Work } from "./work.ts";
 

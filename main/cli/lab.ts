@@ -32,7 +32,7 @@ import { defaultDataDir } from "../lab/data-dir.ts";
 import { type Lab, openLab } from "../lab/lab.ts";
 import { type CallLab, openFiles } from "../sessions/open-files.ts";
 import { startLoadSchema } from "../../shared/lab/load.ts";
-import { usualLoad } from "../../shared/lab/network/pacer.ts";
+import { usualLoad } from "../../shared/lab/pacer.ts";
 import { studio } from "../studio/studio.ts";
 import { isClosedToBrowsers } from "../web/closed-ports.ts";
 import type { WebHost } from "../web/host.ts";

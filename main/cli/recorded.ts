@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { History } from "../../shared/trace/history.ts";
-import { SessionFile } from "../sessions/session-file.ts";
+import { SessionFile } from "../sessions/file.ts";
 import { tell } from "../terminal/print.ts";
 
 const pageLimit = 10_000;

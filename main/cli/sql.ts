@@ -1,6 +1,6 @@
 /** `lightcone sql`: a read-only SQL query over a session. */
 import { Command } from "commander";
-import { assertSqlite, columns as eventColumns } from "../sessions/session-proof.ts";
+import { assertSqlite, columns as eventColumns } from "../sessions/validate.ts";
 import { withRows } from "../sessions/sql/read.ts";
 import { print, printJson } from "../terminal/print.ts";
 import { sessionPath } from "./session-path.ts";

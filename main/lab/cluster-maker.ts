@@ -8,7 +8,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { virtualNodes } from "../../shared/lab/new-cluster.ts";
+import { virtualNodes } from "../../shared/lab/store/settings.ts";
 import type { Preset } from "../../shared/store/membership/types.ts";
 import type { ReplicationSettings } from "../../shared/store/replication/settings.ts";
 import type { Quorum } from "../../shared/store/replication/types.ts";

@@ -22,8 +22,8 @@ import { bytesAt } from "../files/size.ts";
 import { deleteIfEmpty, deleteNodeFiles, isDirectory } from "../storage/directory-contents.ts";
 import { isDirectoryInUse } from "../storage/directory-lock.ts";
 import { type ClusterRecord, isOfRecord, type Roster, readRecord, writeRecord } from "./cluster-record.ts";
-import { copiesFolder } from "./store/disk-copies.ts";
-import { clusterOf } from "./store/node-files.ts";
+import { copiesFolder } from "./disks/copies.ts";
+import { clusterOf } from "./disks/node-files.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 
 const namePattern = /^cluster-(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-[0-9a-f]{6}$/;

@@ -7,7 +7,7 @@ import { clusterHandlers } from "../../shared/lab/commands.ts";
 import { userPath } from "../files/path.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Clusters } from "./clusters.ts";
-import { diskHandlers } from "./store/disk-commands.ts";
+import { diskHandlers } from "./disks/commands.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { snapshotHandlers } from "./store/snapshots/commands.ts";
 import type { Studio } from "./studio.ts";

@@ -16,7 +16,7 @@ import {
 import type { LabFaults, StoreChange } from "../../shared/lab/types.ts";
 import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
-import { loseClock, wipe } from "./store/node-files.ts";
+import { loseClock, wipe } from "./disks/node-files.ts";
 import type { Recorder } from "../sessions/recorder.ts";
 import type { Supervisor } from "./processes/supervisor.ts";
 

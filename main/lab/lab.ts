@@ -27,7 +27,7 @@ import {
 } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { quorumFor } from "../../shared/lab/new-cluster.ts";
+import { quorumFor } from "../../shared/lab/store/settings.ts";
 import type { Preset } from "../../shared/store/membership/types.ts";
 import type { Quorum } from "../../shared/store/replication/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";

@@ -23,7 +23,7 @@ import { fileNameOf } from "../../shared/text/escape.ts";
 import { assertInstalled } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { nodeProgram } from "./processes/process-host.ts";
-import type { CheckedSession } from "../sessions/session-check.ts";
+import type { CheckedSession } from "../sessions/check.ts";
 
 export type TransferJob =
   | { readonly kind: "check"; readonly session: string; readonly version: string }

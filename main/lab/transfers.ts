@@ -6,7 +6,7 @@ import { buffer } from "node:stream/consumers";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
-import { type CheckAside, type CheckedSession, isLong } from "../sessions/session-check.ts";
+import { type CheckAside, type CheckedSession, isLong } from "../sessions/check.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { Transfer } from "./transfer.ts";
 

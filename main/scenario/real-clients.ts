@@ -14,7 +14,7 @@ import {
   strongAnswered,
 } from "../../shared/scenario/client-answers.ts";
 import { answerSchema, dataExchange } from "../lab/store/data.ts";
-import { errorSchema, exchange, type Exchange, type ExchangeTarget } from "../lab/exchange.ts";
+import { errorSchema, exchange, type Exchange, type ExchangeTarget } from "../lab/http.ts";
 
 const clock = z.record(z.string(), z.number());
 const actSchema = z.object({

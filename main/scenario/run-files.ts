@@ -20,7 +20,7 @@ import {
 import { join } from "node:path";
 import { z } from "zod";
 import { kindOfFolder, markName } from "../files/mark.ts";
-import { SessionFile } from "../sessions/session-file.ts";
+import { SessionFile } from "../sessions/file.ts";
 
 export const runFiles = {
   scenario: "scenario.yaml",

@@ -25,7 +25,7 @@ import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { markFolder } from "../files/mark.ts";
 import { takeLock } from "../lab/lock.ts";
-import { SessionFile, type SessionMeta } from "../sessions/session-file.ts";
+import { SessionFile, type SessionMeta } from "../sessions/file.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";

@@ -15,7 +15,7 @@ import { stateVersion } from "../../shared/trace/fold.ts";
 import type { Opening } from "../../shared/trace/history.ts";
 import type { Keyframe, Keyframes } from "../../shared/trace/keyframes.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/session-index.ts";
-import type { SessionFile } from "./session-file.ts";
+import type { SessionFile } from "./file.ts";
 
 export const indexSuffix = "-index";
 

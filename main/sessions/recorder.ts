@@ -16,8 +16,8 @@
 import { labLane, type RecordedEvent, type TraceEvent } from "../../shared/trace/event.ts";
 import { now } from "../time.ts";
 import type { LabEventDetails } from "../../shared/trace/names.ts";
-import type { SessionFile } from "./session-file.ts";
-import type { Loss } from "./session-place.ts";
+import type { SessionFile } from "./file.ts";
+import type { Loss } from "./file-watch.ts";
 
 /** Events are written and pushed at most this often. After a quiet time, the first ones do not wait for others. */
 const batchMs = 10;

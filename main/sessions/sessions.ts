@@ -21,12 +21,12 @@ import { makeDirectory } from "../storage/make-directory.ts";
 import { isFull } from "../storage/refused-access.ts";
 import { IndexFile, indexSuffix, storeIndex } from "./index-file.ts";
 import type { Ending } from "./recorder.ts";
-import { Arrival, isSameFile, mustBeWhole, removeSession } from "./session-arrival.ts";
-import { type CheckAside, type CheckedSession, Checks, isDamage, isLong } from "./session-check.ts";
-import { exportPlace } from "./session-export.ts";
-import { indexOf } from "./session-indexing.ts";
-import { findIn, type SessionSearch } from "./session-search.ts";
-import { SessionFile, type SessionMeta } from "./session-file.ts";
+import { Arrival, isSameFile, mustBeWhole, removeSession } from "./import.ts";
+import { type CheckAside, type CheckedSession, Checks, isDamage, isLong } from "./check.ts";
+import { exportPlace } from "./export.ts";
+import { indexOf } from "./indexing.ts";
+import { findIn, type SessionSearch } from "./search.ts";
+import { SessionFile, type SessionMeta } from "./file.ts";
 
 const sessionExtension = ".lightcone";
 /** A recorded session is closed after nobody has read it for this long. */

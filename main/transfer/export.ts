@@ -5,7 +5,7 @@ import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
 import { type FormatName, isPictureFormat } from "../../shared/pictures/handouts/formats.ts";
 import { bytesText } from "../../shared/text/size.ts";
-import type { SessionFile } from "../sessions/session-file.ts";
+import type { SessionFile } from "../sessions/file.ts";
 import { pageOf } from "./page-file.ts";
 import { asRecording, readPart } from "./part.ts";
 import { type Report, writeRecording } from "./recording.ts";

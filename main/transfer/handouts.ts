@@ -14,7 +14,7 @@ import { parseScenario } from "../../shared/scenario/parse.ts";
 import { playChanges } from "../../shared/pictures/slides/changes.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
-import type { SessionFile } from "../sessions/session-file.ts";
+import type { SessionFile } from "../sessions/file.ts";
 import { readPart } from "./part.ts";
 import type { Report } from "./recording.ts";
 import { systemFonts } from "./system-fonts.ts";

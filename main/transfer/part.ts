@@ -3,7 +3,7 @@ import { getHeapStatistics } from "node:v8";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { choosePart, type Chosen, isSetting } from "../../shared/formats/export/part.ts";
-import type { SessionFile } from "../sessions/session-file.ts";
+import type { SessionFile } from "../sessions/file.ts";
 import type { Recording, Report } from "./recording.ts";
 
 /** Like `choosePart`. It stops with a LabError before the memory is full. */

@@ -3,7 +3,7 @@ import type { Annotations } from "../../shared/contract/annotations.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import { SessionFile, type SessionMeta } from "../sessions/session-file.ts";
+import { SessionFile, type SessionMeta } from "../sessions/file.ts";
 import { newSessionId } from "../sessions/sessions.ts";
 
 export interface Recording {

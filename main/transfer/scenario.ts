@@ -3,7 +3,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { HandEvents } from "../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../shared/scenario/from-session/saved-scenario.ts";
-import type { SessionFile } from "../sessions/session-file.ts";
+import type { SessionFile } from "../sessions/file.ts";
 import { batchEvents, type Report } from "./recording.ts";
 
 /** Returns the text of the file. Throws LabError. */

@@ -1,9 +1,9 @@
 /** The process that carries out one export, import or check for a lab. It ends with its job, or with the lab. */
 import { setImmediate } from "node:timers/promises";
 import { LabError } from "../../shared/contract/errors.ts";
-import { checkSession } from "../sessions/session-check.ts";
-import { SessionFile } from "../sessions/session-file.ts";
-import type { CheckProgress } from "../sessions/session-proof.ts";
+import { checkSession } from "../sessions/check.ts";
+import { SessionFile } from "../sessions/file.ts";
+import type { CheckProgress } from "../sessions/validate.ts";
 import type { TransferJob, TransferNews } from "../lab/transfer.ts";
 import { exportTo } from "./export.ts";
 import { asSessionFiles, readImport } from "./import.ts";

@@ -7,7 +7,7 @@ import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import type { LinkFaults } from "../../shared/lab/network/link.ts";
 import type { ActiveRule } from "../../shared/lab/network/rules.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import type { PaceMessage } from "../../shared/lab/network/pacer.ts";
+import type { PaceMessage } from "../../shared/lab/pacer.ts";
 
 export type LabToNode =
   /**

@@ -1,7 +1,7 @@
 /** The pace of a cluster and its load. They belong together, because the usual load depends on the pace. */
 import type { Pace } from "../contract/state.ts";
 import { Load, type LoadOptions, type LoadState } from "./load.ts";
-import { type Pacer, usualLoad } from "./network/pacer.ts";
+import { type Pacer, usualLoad } from "./pacer.ts";
 import type { LabRecorder } from "./types.ts";
 
 export interface TempoOptions extends LoadOptions {

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { SessionFile } from "../../main/sessions/session-file.ts";
+import { SessionFile } from "../../main/sessions/file.ts";
 import type { TransferJob } from "../../main/lab/transfer.ts";
 import { transferWorkerEntry } from "../entries.ts";
 import { type LargeInput, recordings, writeLarge } from "../main/transfer/large.ts";

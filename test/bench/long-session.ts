@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { SessionFile } from "../../main/sessions/session-file.ts";
+import { SessionFile } from "../../main/sessions/file.ts";
 import { Sessions } from "../../main/sessions/sessions.ts";
 import { asKey, asMessageId, asNodeId, asRequestId, type TimeMs } from "../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../shared/trace/event.ts";

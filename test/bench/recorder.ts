@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Recorder } from "../../main/sessions/recorder.ts";
-import { SessionFile } from "../../main/sessions/session-file.ts";
+import { SessionFile } from "../../main/sessions/file.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../shared/ids.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import { report } from "./report.ts";

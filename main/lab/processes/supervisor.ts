@@ -28,13 +28,13 @@ import type { Roster } from "../cluster-record.ts";
 import { Guard } from "./guard.ts";
 import type { LinkTable } from "../../../shared/lab/network/link-table.ts";
 import { ManagedNode, type NodeOwner, type NodePlace } from "./managed-node.ts";
-import { newestLife } from "../store/node-files.ts";
+import { newestLife } from "../disks/node-files.ts";
 import { type HeldPort, holdPorts, holdPortsAgain, loopback } from "./ports.ts";
 import { problemOfFolders } from "../../files/folder-names.ts";
 import { childProcessHost, type NodeCommand, type NodeExit } from "./process-host.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import type { RuleTable } from "../../../shared/lab/network/rule-table.ts";
-import type { StoragePlace } from "../store/storage-files.ts";
+import type { StoragePlace } from "../disks/storage-files.ts";
 
 export interface ClusterSettings {
   readonly name: string;

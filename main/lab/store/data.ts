@@ -5,7 +5,7 @@ import type { DataAnswer } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { refusalOf, shownBeside } from "../../../shared/lab/answers.ts";
 import type { DataRequest } from "../../../shared/lab/types.ts";
-import { errorSchema, type Exchange, type ExchangeTarget, wholeExchange } from "../exchange.ts";
+import { errorSchema, type Exchange, type ExchangeTarget, wholeExchange } from "../http.ts";
 
 const methods = { put: "PUT", get: "GET", delete: "DELETE" } as const;
 

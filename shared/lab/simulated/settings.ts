@@ -3,7 +3,7 @@ import type { CommandParams } from "../../contract/contract.ts";
 import { LabError } from "../../contract/errors.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { asNodeId } from "../../ids.ts";
-import { quorumFor, virtualNodes } from "../new-cluster.ts";
+import { quorumFor, virtualNodes } from "../store/settings.ts";
 import { problemOfSettings, replicationDefaults } from "../../store/replication/settings.ts";
 import type { Quorum } from "../../store/replication/types.ts";
 import type { Scenario } from "../../scenario/schema.ts";

@@ -4,7 +4,7 @@ import { type LiveDiskFault, storageDefaults } from "../../contract/storage.ts";
 import type { NodeId } from "../../ids.ts";
 import { withDiskFault } from "../disk-faults.ts";
 import { nodeIn } from "../node-checks.ts";
-import type { PaceMessage } from "../network/pacer.ts";
+import type { PaceMessage } from "../pacer.ts";
 import type { LabNode, LabSupervisor } from "../types.ts";
 import type { Machine } from "../../simulation/machines.ts";
 import { simulatedAddress } from "../../simulation/network.ts";

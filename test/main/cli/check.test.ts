@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { checkFile } from "../../../main/cli/check.ts";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
 import { cliEntry } from "../../entries.ts";

@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { asKey } from "../../../shared/ids.ts";
 import { eventsOf } from "../lab/events.ts";
 

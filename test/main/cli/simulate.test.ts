@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { readRunFolder } from "../../../main/scenario/run-folder.ts";
 import { cliEntry } from "../../entries.ts";
 import { skipped } from "../../skipped.ts";

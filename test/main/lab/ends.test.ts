@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { workerEntry } from "../../entries.ts";
 import { workersOf } from "../scenario/workers.ts";
 import { eventually, isRunning, RunningLab } from "./running-lab.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { Pacer, travelFrom } from "../../../shared/lab/network/pacer.ts";
+import { Pacer, travelFrom } from "../../../shared/lab/pacer.ts";
 import { restingLink } from "../../../shared/contract/state.ts";
 import { membershipPresets } from "../../../shared/store/membership/presets.ts";
 import { text } from "../../../shared/trace/detail.ts";

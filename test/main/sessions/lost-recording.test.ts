@@ -16,7 +16,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { takeLock } from "../../../main/lab/lock.ts";
 import { Recorder } from "../../../main/sessions/recorder.ts";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
 import type { RecordedEvent, TraceEvent } from "../../../shared/trace/event.ts";
 import { skipped } from "../../skipped.ts";

@@ -1,6 +1,6 @@
 /** A recorder in a process of its own, to be killed while it records. Prints the highest id it has pushed. */
 import { Recorder } from "../../../main/sessions/recorder.ts";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { eventsOf } from "../lab/events.ts";
 
 const path = process.argv[2]!;

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { newSessionId } from "../../../main/sessions/sessions.ts";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { eventsOf } from "../lab/events.ts";
 
 /** Makes a small session file, as somebody else might send it, and returns its path. The session has the file's name. */

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { SqlQueries } from "../../../main/sessions/sql/queries.ts";
 import { withRows } from "../../../main/sessions/sql/read.ts";
 import { eventsOf } from "../lab/events.ts";

@@ -1,6 +1,6 @@
 /** A recorded storm, and ways to export and import it within the process of a test. */
 import { join } from "node:path";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { exportTo, type ExportWish } from "../../../main/transfer/export.ts";
 import { asSessionFiles, readImport } from "../../../main/transfer/import.ts";
 import type { Recording } from "../../../main/transfer/recording.ts";

@@ -1,7 +1,7 @@
 /** A session of real nodes, saved as a scenario and played again. */
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { scenarioOf } from "../../../main/transfer/scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { RunningLab } from "../lab/running-lab.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { asSessionFiles, readImport } from "../../../main/transfer/import.ts";
 import { sketchEvents } from "../../../shared/pictures/sketch/events.ts";
 import { crossing, sketchOf } from "../../shared/pictures/sketch/sketches.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { loseClock } from "../../../main/lab/store/node-files.ts";
+import { loseClock } from "../../../main/lab/disks/node-files.ts";
 import { openNodeStorage } from "../../../main/worker/node-storage.ts";
 import { parseNodeOptions } from "../../../main/worker/options.ts";
 import { asNodeId } from "../../../shared/ids.ts";

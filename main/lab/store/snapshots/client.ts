@@ -11,7 +11,7 @@ import {
   checkPart,
   type Manifest,
 } from "../../../storage/store/cluster-snapshots/manifest.ts";
-import { errorSchema } from "../../exchange.ts";
+import { errorSchema } from "../../http.ts";
 
 type Request = [
   method: string,

@@ -10,10 +10,10 @@
  * that fit. They are changed while no message is slower than they allow, so that a change of pace makes no node suspect
  * another.
  */
-import type { Pace } from "../../contract/state.ts";
-import { slowMembership } from "../../store/membership/presets.ts";
-import type { MembershipConfig } from "../../store/membership/types.ts";
-import type { Travel } from "./link.ts";
+import type { Pace } from "../contract/state.ts";
+import { slowMembership } from "../store/membership/presets.ts";
+import type { MembershipConfig } from "../store/membership/types.ts";
+import type { Travel } from "./network/link.ts";
 
 export type PaceMessage =
   /** Slow motion: how long messages travel, apart from faults. Null switches it off. */

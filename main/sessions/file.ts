@@ -5,7 +5,7 @@
  * While it is recorded, the file is in WAL mode, so that a batch needs no fsync and a crash of the lab loses at most
  * the batch being collected. At the end the log is moved into the file, which then gets a checksum. This class moves
  * the log, and not SQLite by itself, because only this class checks first whether the file is still ours
- * (./session-place.ts).
+ * (./file-watch.ts).
  *
  * Guarantee: `id` runs 1, 2, 3 … without gaps, in the order of recording.
  */
@@ -20,8 +20,8 @@ import { type RecordedEvent, type TraceEvent, traceVersion } from "../../shared/
 import type { SessionIndex } from "../../shared/trace/session-index.ts";
 import { rename } from "../files/rename.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
-import { endNotes, endOf, openEnd, type SessionEnd } from "./session-end.ts";
-import { type Loss, SessionPlace } from "./session-place.ts";
+import { endNotes, endOf, openEnd, type SessionEnd } from "./end.ts";
+import { type Loss, SessionPlace } from "./file-watch.ts";
 import {
   assertSqlite,
   bad,
@@ -31,8 +31,8 @@ import {
   proveRows,
   readMeta,
   type SessionMeta,
-} from "./session-proof.ts";
-import { isSealSound, seal } from "./session-seal.ts";
+} from "./validate.ts";
+import { isSealSound, seal } from "./checksum.ts";
 
 export type { SessionMeta };
 

@@ -2,7 +2,7 @@ import { existsSync, linkSync, mkdirSync, readFileSync, statSync, symlinkSync, w
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type ByteDamage, planDamage } from "../../../../main/lab/store/file-damage.ts";
+import { type ByteDamage, planDamage } from "../../../../main/lab/disks/file-damage.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import { temporaryDir } from "../temporary.ts";
 import { canLink } from "../../../links.ts";

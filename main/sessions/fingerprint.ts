@@ -3,7 +3,7 @@
  * copy, because the copy itself changes with its owner's notes.
  *
  * A long file must open at once, so only samples of it are read. Its header is among them, and that holds a checksum of
- * the whole file (./session-seal.ts).
+ * the whole file (./checksum.ts).
  */
 import { createHash } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";

@@ -6,7 +6,7 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import { inFlightMax } from "../../../shared/lab/load.ts";
 import type { DataRequest, GroupStatus, NodeClient, RaftOrder } from "../../../shared/lab/types.ts";
 import { sendData, throwIfRefused } from "./data.ts";
-import { errorSchema, type Exchange, exchange, type ExchangeTarget } from "../exchange.ts";
+import { errorSchema, type Exchange, exchange, type ExchangeTarget } from "../http.ts";
 
 const comparisonSchema = z.object({ exchange: z.string().nullable().optional() });
 const rangesSchema = z.object({ ranges: z.array(z.object({ range: z.string(), keys: z.number() })) });

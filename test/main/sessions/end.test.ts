@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
 import { canLink } from "../../links.ts";
 import { skipped } from "../../skipped.ts";

@@ -6,7 +6,7 @@
 import { lstatSync, realpathSync, rmSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
-import { companions, SessionFile } from "./session-file.ts";
+import { companions, SessionFile } from "./file.ts";
 
 /** The file to write; `path` may be a link to it. Throws LabError when it may not be written. */
 export function exportPlace(path: string, ownDir: string, force: boolean): string {

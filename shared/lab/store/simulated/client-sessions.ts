@@ -2,8 +2,8 @@
  * The causal sessions of a simulated cluster's clients. A real node seals a session into a text that the client carries.
  * Here the session never leaves the page, so the client gets a name for it.
  */
-import { LabError } from "../../contract/errors.ts";
-import type { Session } from "../../store/replication/types.ts";
+import { LabError } from "../../../contract/errors.ts";
+import type { Session } from "../../../store/replication/types.ts";
 
 /** A client sends back the session of its newest answer, so old ones are not needed. */
 const keptMax = 200;

@@ -2,7 +2,7 @@
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { FileDamage, LiveDiskFault } from "../../../shared/contract/storage.ts";
 import { recordDiskFault } from "../../../shared/lab/disk-faults.ts";
-import { copyDirectory, expectCopy, freeLabel, putBack } from "./disk-copies.ts";
+import { copyDirectory, expectCopy, freeLabel, putBack } from "./copies.ts";
 import { type PlannedDamage, planDamage } from "./file-damage.ts";
 import { planRecordDamage } from "./log-records.ts";
 import type { ManagedNode } from "../processes/managed-node.ts";

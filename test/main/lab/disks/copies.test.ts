@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { copyDirectory, freeLabel, listCopies, putBack } from "../../../../main/lab/store/disk-copies.ts";
+import { copyDirectory, freeLabel, listCopies, putBack } from "../../../../main/lab/disks/copies.ts";
 import { temporaryDir } from "../temporary.ts";
 
 function nodeDir(text: string): string {

@@ -40,7 +40,7 @@ export interface SessionMeta {
   readonly note?: string;
 }
 
-/** What a file says about itself. `end` tells how the recording ended (./session-end.ts); old files do not have it. */
+/** What a file says about itself. `end` tells how the recording ended (./end.ts); old files do not have it. */
 export interface StoredMeta extends SessionMeta {
   readonly end?: string;
 }

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { SessionFile } from "../../../main/sessions/session-file.ts";
-import { findIn } from "../../../main/sessions/session-search.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
+import { findIn } from "../../../main/sessions/search.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { everything, matcherOf } from "../../../shared/trace/matcher.ts";

@@ -5,11 +5,11 @@ import { basename, isAbsolute } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { rename } from "../files/rename.ts";
 import { indexSuffix } from "./index-file.ts";
-import { type CheckAside, type CheckedSession, isLong, stampOf } from "./session-check.ts";
-import type { SessionEnd } from "./session-end.ts";
-import { companions, SessionFile } from "./session-file.ts";
-import { fingerprintOf } from "./session-fingerprint.ts";
-import { assertSqlite } from "./session-proof.ts";
+import { type CheckAside, type CheckedSession, isLong, stampOf } from "./check.ts";
+import type { SessionEnd } from "./end.ts";
+import { companions, SessionFile } from "./file.ts";
+import { fingerprintOf } from "./fingerprint.ts";
+import { assertSqlite } from "./validate.ts";
 
 export class Arrival {
   readonly fingerprint: string;

@@ -4,8 +4,8 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import { type NodeStorage, type StorageView, storageViewSchema } from "../../../shared/contract/storage.ts";
 import type { Cluster } from "../cluster.ts";
 import type { CommandContext } from "../commands.ts";
-import { listCopies } from "./disk-copies.ts";
-import { exchange, type ExchangeTarget } from "../exchange.ts";
+import { listCopies } from "./copies.ts";
+import { exchange, type ExchangeTarget } from "../http.ts";
 import { readRecords } from "./log-records.ts";
 import { readSetAside, readStorage } from "./storage-files.ts";
 

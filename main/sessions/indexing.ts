@@ -1,7 +1,7 @@
 /** Makes the index of a recorded session. Other work of the lab goes on in between. */
 import { setImmediate } from "node:timers/promises";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
-import type { SessionFile } from "./session-file.ts";
+import type { SessionFile } from "./file.ts";
 
 /** This many events take some 10 ms. */
 const chunkSize = 1_000;

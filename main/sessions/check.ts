@@ -6,8 +6,8 @@ import { statSync } from "node:fs";
 import { LabError } from "../../shared/contract/errors.ts";
 import { longSessionBytes } from "../../shared/contract/transfer.ts";
 import { IndexFile } from "./index-file.ts";
-import { SessionFile } from "./session-file.ts";
-import type { CheckProgress } from "./session-proof.ts";
+import { SessionFile } from "./file.ts";
+import type { CheckProgress } from "./validate.ts";
 
 export interface CheckedSession {
   readonly path: string;

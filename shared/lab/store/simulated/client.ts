@@ -1,24 +1,24 @@
 /** What the lab asks its simulated nodes. Requests are checked and answered as by the HTTP API of a real node. */
-import { formatDot, liveVersions } from "../../clock/dotted.ts";
-import type { CommandResults, DataAnswer } from "../../contract/contract.ts";
-import { LabError } from "../../contract/errors.ts";
-import { withoutAbsent } from "../../fields.ts";
-import type { Key } from "../../ids.ts";
-import { refusalOf, shownBeside } from "../answers.ts";
-import type { DataRequest, GroupStatus, NodeClient, RaftOrder } from "../types.ts";
-import type { DataRequest as NodeRequest } from "../../store/replica/asked-detail.ts";
-import type { Replica } from "../../store/replica/replica.ts";
-import type { StrongAsk } from "../../store/replica/types.ts";
-import { keyProblem, optionsProblem, valueProblem } from "../../store/replication/request-problems.ts";
-import { valuesShown } from "../../store/replication/shown.ts";
-import { isStrongKey } from "../../store/replication/strong-settings.ts";
-import type { OperationOutcome } from "../../store/replication/types.ts";
-import type { CallOutcome } from "../../store/tables/runtime.ts";
-import type { Caller, SimulatedHost } from "../../simulation/host.ts";
-import { nodeOfMember } from "../../store/strong/charter.ts";
+import { formatDot, liveVersions } from "../../../clock/dotted.ts";
+import type { CommandResults, DataAnswer } from "../../../contract/contract.ts";
+import { LabError } from "../../../contract/errors.ts";
+import { withoutAbsent } from "../../../fields.ts";
+import type { Key } from "../../../ids.ts";
+import { refusalOf, shownBeside } from "../../answers.ts";
+import type { DataRequest, GroupStatus, NodeClient, RaftOrder } from "../../types.ts";
+import type { DataRequest as NodeRequest } from "../../../store/replica/asked-detail.ts";
+import type { Replica } from "../../../store/replica/replica.ts";
+import type { StrongAsk } from "../../../store/replica/types.ts";
+import { keyProblem, optionsProblem, valueProblem } from "../../../store/replication/request-problems.ts";
+import { valuesShown } from "../../../store/replication/shown.ts";
+import { isStrongKey } from "../../../store/replication/strong-settings.ts";
+import type { OperationOutcome } from "../../../store/replication/types.ts";
+import type { CallOutcome } from "../../../store/tables/runtime.ts";
+import type { Caller, SimulatedHost } from "../../../simulation/host.ts";
+import { nodeOfMember } from "../../../store/strong/charter.ts";
 import { ClientSessions } from "./client-sessions.ts";
-import type { SimulatedParts } from "./faults.ts";
-import type { SimulatedSettings } from "./settings.ts";
+import type { SimulatedParts } from "../../simulated/faults.ts";
+import type { SimulatedSettings } from "../../simulated/settings.ts";
 
 /** Longer than a strong request in slow motion may take, so that its own answer arrives. */
 const answerUs = 10_000_000;

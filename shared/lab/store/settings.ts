@@ -1,7 +1,7 @@
 /** The settings of a new cluster that nobody has chosen. */
-import { LabError } from "../contract/errors.ts";
-import { problemOf } from "../store/replication/quorum.ts";
-import type { Quorum } from "../store/replication/types.ts";
+import { LabError } from "../../contract/errors.ts";
+import { problemOf } from "../../store/replication/quorum.ts";
+import type { Quorum } from "../../store/replication/types.ts";
 
 export const virtualNodes = 150;
 

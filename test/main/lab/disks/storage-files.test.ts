@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { describe, expect, it } from "vitest";
-import { planRecordDamage, readRecords } from "../../../../main/lab/store/log-records.ts";
-import { planRot } from "../../../../main/lab/store/rot.ts";
-import { readStorage, type StoragePlace } from "../../../../main/lab/store/storage-files.ts";
+import { planRecordDamage, readRecords } from "../../../../main/lab/disks/log-records.ts";
+import { planRot } from "../../../../main/lab/disks/rot.ts";
+import { readStorage, type StoragePlace } from "../../../../main/lab/disks/storage-files.ts";
 import { clockFile } from "../../../../main/storage/clocks/clock-file.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
