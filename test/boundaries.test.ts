@@ -149,13 +149,7 @@ const allowed: Record<string, readonly string[]> = {
   "main/http": [],
   "main/storage": ["shared", "main/files"],
   "main/worker": ["shared", "main/time.ts", "main/files", "main/terminal", "main/http", "main/storage"],
-  "main/sessions": [
-    "shared",
-    "main/time.ts",
-    "main/files",
-    "main/storage",
-    "main/lab/processes/process-host.ts",
-  ],
+  "main/sessions": ["shared", "main/time.ts", "main/files", "main/storage"],
   "main/lab": [
     "shared",
     "main/sessions",

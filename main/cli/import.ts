@@ -129,7 +129,7 @@ async function intoLab({ path, checked }: Found, dataDir: string, version: strin
   makeDirectory(dir);
   const sessions = new Sessions(dir, version);
   try {
-    return await sessions.importAside(resolve(path), async () => checked);
+    return await sessions.importAsync(resolve(path), async () => checked);
   } finally {
     sessions.close();
   }
@@ -137,7 +137,7 @@ async function intoLab({ path, checked }: Found, dataDir: string, version: strin
 
 async function copy({ path, checked }: Found, output: string, work: Work): Promise<SessionInfo> {
   const session = SessionFile.open(path, checked === null);
-  if (checked !== null) session.isSealSound = checked.isSealSound;
+  if (checked !== null) session.isChecksumValid = checked.isChecksumValid;
   try {
     await work.writeFile(output, (unfinished) => session.copyTo(unfinished, session.meta));
     return { ...session.info(), path: output };

@@ -54,7 +54,7 @@ async function run(file: string, flags: RunFlags, version: string): Promise<numb
   assertRoomFor(scenario);
   const left = openRunFolder(folder, { text, file, force: flags.force === true, rendererDir: builtRenderer });
   try {
-    if (left.told !== null) tell(left.told);
+    if (left.notice !== null) tell(left.notice);
     return await runInto(left, { text, scenario, folder, flags, version });
   } finally {
     left.close();

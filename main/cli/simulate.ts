@@ -76,7 +76,7 @@ async function runSimulation(file: string, flags: SimulateFlags, version: string
   let result: SimulationResult;
   let page: string | null;
   try {
-    if (left.told !== null) tell(left.told);
+    if (left.notice !== null) tell(left.notice);
     const hasher = nativeHasher();
     const simulation = new Simulation({ scenario, seed, version, buggify: rarePaths, hasher });
     await play(simulation);

@@ -9,15 +9,15 @@ const questions = ["--help", "-h", "--version", "-V"];
 /** The arguments of a command; null when a window is meant, which has its own flags and files to open. */
 export function commandIn(args: readonly string[]): readonly string[] | null {
   // An AppImage adds this as the first argument where the system allows no sandbox.
-  const words = args[0] === "--no-sandbox" ? args.slice(1) : args;
-  const [first = ""] = words;
-  return questions.includes(first) || /^[a-z][a-z-]*$/.test(first) ? words : null;
+  const commandArgs = args[0] === "--no-sandbox" ? args.slice(1) : args;
+  const [first = ""] = commandArgs;
+  return questions.includes(first) || /^[a-z][a-z-]*$/.test(first) ? commandArgs : null;
 }
 
 /** Runs the command like `lightcone`, in the same terminal. Resolves with its exit code. */
-export async function runCommand(entry: string, words: readonly string[]): Promise<number> {
+export async function runCommand(entry: string, commandArgs: readonly string[]): Promise<number> {
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1" };
-  const child = spawn(process.execPath, [entry, ...words], { stdio: "inherit", env });
+  const child = spawn(process.execPath, [entry, ...commandArgs], { stdio: "inherit", env });
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => child.kill(signal));
   return new Promise((resolve, reject) => {
     child.once("error", reject);

@@ -4,21 +4,21 @@ import type { CommandName } from "../../shared/contract/contract.ts";
 import type { LabService } from "../../shared/contract/server.ts";
 import type { LabState } from "../../shared/contract/state.ts";
 
-const transferWords: Partial<Record<CommandName, string>> = {
+const transferLabels: Partial<Record<CommandName, string>> = {
   "transfer.export": "An export is running. Its file will not be saved.",
   "transfer.write": "An import is running. The file itself stays as it is.",
 };
 
-function studioWords({ studio: { hunt, speed, run } }: LabState): string[] {
+function describeStudioWork({ studio: { hunt, speed, run } }: LabState): string[] {
   return [
     hunt?.status === "running" &&
       "A hunt is running. The failures that it has found so far are kept in the data folder, under hunts.",
     speed?.status === "running" && "A measurement is running. Its figures will be lost.",
     run?.status === "running" && "A scenario is running. It will have no verdict.",
-  ].filter((words) => words !== false);
+  ].filter((label) => label !== false);
 }
 
-function clusterWords({ nodes }: LabState): string[] {
+function describeCluster({ nodes }: LabState): string[] {
   if (nodes.length === 0) return [];
   return nodes.some(({ storage }) => storage.log === "memory")
     ? ["The cluster ends. Its recording is kept, but its data is in memory and will be lost."]
@@ -42,17 +42,17 @@ export class OpenWork {
   losses(withCluster: boolean): string[] {
     const state = this.#state;
     return [
-      ...(state === null ? [] : studioWords(state)),
+      ...(state === null ? [] : describeStudioWork(state)),
       ...new Set(this.#transfers.values()),
-      ...(state !== null && withCluster ? clusterWords(state) : []),
+      ...(state !== null && withCluster ? describeCluster(state) : []),
     ];
   }
 
   /** Hears of each call of the page that has succeeded. */
   note(name: CommandName, params: unknown): void {
     const transfer = (params as { transfer?: unknown } | undefined)?.transfer;
-    const words = transferWords[name];
-    if (words !== undefined) this.#transfers.set(transfer, words);
+    const label = transferLabels[name];
+    if (label !== undefined) this.#transfers.set(transfer, label);
     else if (name === "transfer.end") this.#transfers.delete(transfer);
   }
 }

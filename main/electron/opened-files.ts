@@ -40,7 +40,7 @@ function pathOf(given: string, folder: string): string {
   }
 }
 
-interface Place {
+interface Destination {
   readonly window: BrowserWindow;
   readonly lab: LabService;
   readonly ending: Ending;
@@ -50,7 +50,7 @@ interface Place {
 export class OpenedFiles {
   readonly #waiting: string[] = [];
   readonly #listeners: ((path: string) => void)[] = [];
-  #place: Place | null = null;
+  #destination: Destination | null = null;
   /** One import follows the other, so that two quick clicks on a file make one copy. */
   #imports: Promise<void> = Promise.resolve();
 
@@ -71,7 +71,7 @@ export class OpenedFiles {
 
   /** Brings the window forward and opens the files in it, as soon as there is one. A failure is shown in a dialog. */
   open(...paths: readonly string[]): void {
-    const place = this.#place;
+    const place = this.#destination;
     // The system has taken this process for the running application, but that is about to end.
     if (place !== null && (place.ending.hasBegun || place.window.isDestroyed())) return startAgain(paths);
     this.#waiting.push(...paths);
@@ -86,11 +86,11 @@ export class OpenedFiles {
   }
 
   eachInto(window: BrowserWindow, lab: LabService, ending: Ending): void {
-    this.#place = { window, lab, ending, tellPage: lineToPage(window) };
+    this.#destination = { window, lab, ending, tellPage: lineToPage(window) };
     if (this.#waiting.length > 0) this.open();
   }
 
-  async #import(asked: readonly string[], { window, lab, ending, tellPage }: Place): Promise<void> {
+  async #import(asked: readonly string[], { window, lab, ending, tellPage }: Destination): Promise<void> {
     if (asked.length === 0) return;
     const slow = setTimeout(tellPage, patienceMs, { opening: asked.map((path) => basename(path)) });
     const { sessions, paths, problems } = await openFiles((...call) => lab.dispatch(...call), asked);

@@ -5,17 +5,17 @@ import { app, BrowserWindow, nativeTheme, type Rectangle, screen } from "electro
 import { z } from "zod";
 import { log } from "./log.ts";
 
-const placeSchema = z.object({
+const boundsSchema = z.object({
   x: z.number().int(),
   y: z.number().int(),
   width: z.number().int().positive(),
   height: z.number().int().positive(),
   maximized: z.boolean(),
 });
-type Place = z.infer<typeof placeSchema>;
+type WindowBounds = z.infer<typeof boundsSchema>;
 
 /** Without a position, the system chooses one. */
-const usualPlace = { width: 1440, height: 900, maximized: false };
+const defaultBounds = { width: 1440, height: 900, maximized: false };
 const smallest = { width: 800, height: 500 };
 
 /** The page's own background, so that the window does not flash before the page is drawn. */
@@ -28,7 +28,7 @@ export interface WindowFiles {
 
 /** The window is shown at once, still without its page. On Wayland, a hidden one may never get "ready-to-show". */
 export function createWindow(files: WindowFiles): BrowserWindow {
-  const { maximized, ...bounds } = rememberedPlace();
+  const { maximized, ...bounds } = savedBounds();
   const window = new BrowserWindow({
     ...bounds,
     minWidth: smallest.width,
@@ -53,18 +53,18 @@ export function createWindow(files: WindowFiles): BrowserWindow {
 
 const placeFile = () => join(app.getPath("userData"), "window.json");
 
-function rememberedPlace(): Place | typeof usualPlace {
+function savedBounds(): WindowBounds | typeof defaultBounds {
   try {
-    const { maximized, ...bounds } = placeSchema.parse(JSON.parse(readFileSync(placeFile(), "utf8")));
+    const { maximized, ...bounds } = boundsSchema.parse(JSON.parse(readFileSync(placeFile(), "utf8")));
     return { ...clampTo(bounds, screen.getDisplayMatching(bounds).workArea), maximized };
   } catch {
     // This is the first start, or the file cannot be read: use the default place.
-    return usualPlace;
+    return defaultBounds;
   }
 }
 
 function rememberPlace(window: BrowserWindow): void {
-  const place: Place = { ...window.getNormalBounds(), maximized: window.isMaximized() };
+  const place: WindowBounds = { ...window.getNormalBounds(), maximized: window.isMaximized() };
   try {
     writeFileSync(placeFile(), JSON.stringify(place));
   } catch (error) {

@@ -25,3 +25,13 @@ export function assertInstalled(...paths: readonly string[]): void {
   const problem = problemOfInstallation(...paths);
   if (problem !== null) throw new LabError("refused", problem);
 }
+
+/**
+ * The program that runs as Node. Under Electron on macOS it is the application's helper, as for Electron's own `fork`:
+ * the system shows an icon in the Dock for each process of the application itself. Where Electron runs as Node,
+ * the helper's path is the empty string.
+ */
+export function nodeProgram(platform: string): string {
+  const { helperExecPath } = process as { readonly helperExecPath?: string };
+  return (platform === "darwin" ? helperExecPath : undefined) || process.execPath;
+}

@@ -266,7 +266,7 @@ export class Cluster implements LabCluster {
   async #lookAt(node: ManagedNode): Promise<void> {
     if (this.#lookingAt.has(node)) return;
     this.#lookingAt.add(node);
-    const seen = await node.inTurn(() => node.lookAround());
+    const seen = await node.inTurn(() => node.pollPauseState());
     this.#lookingAt.delete(node);
     if (seen === null || node.pid === null || this.#beat === null) return;
     const name = seen === "paused" ? "pause" : "resume";

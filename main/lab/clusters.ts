@@ -29,7 +29,7 @@ import type { Sessions } from "../sessions/sessions.ts";
 const namePattern = /^cluster-(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-[0-9a-f]{6}$/;
 /** How long the processes of a lab that was killed may take to end. */
 const endingMs = 10_000;
-const lookMs = 50;
+const pollMs = 50;
 
 export class Clusters {
   readonly #folder: string;
@@ -99,11 +99,11 @@ export class Clusters {
    * end.
    */
   async untilFree(name: string): Promise<void> {
-    for (let waited = 0; ; waited += lookMs) {
-      const held = this.#nodesIn(name).find((node) => isDirectoryInUse(join(this.pathOf(name), node)));
-      if (held === undefined) return;
-      if (waited >= endingMs) throw inUse(join(this.pathOf(name), held));
-      await new Promise((resolve) => setTimeout(resolve, lookMs));
+    for (let waited = 0; ; waited += pollMs) {
+      const locked = this.#nodesIn(name).find((node) => isDirectoryInUse(join(this.pathOf(name), node)));
+      if (locked === undefined) return;
+      if (waited >= endingMs) throw inUse(join(this.pathOf(name), locked));
+      await new Promise((resolve) => setTimeout(resolve, pollMs));
     }
   }
 
@@ -138,8 +138,8 @@ export class Clusters {
       throw new LabError("wrong_state", `${name} is running: start another cluster before deleting it.`);
     const folder = this.pathOf(name);
     const nodes = this.#nodesIn(name);
-    const held = nodes.find((node) => isDirectoryInUse(join(folder, node)));
-    if (held !== undefined) throw inUse(join(folder, held));
+    const locked = nodes.find((node) => isDirectoryInUse(join(folder, node)));
+    if (locked !== undefined) throw inUse(join(folder, locked));
     try {
       const record = this.#recordOf(name);
       if (typeof record !== "string") this.note({ ...record, isDeleted: true });

@@ -79,7 +79,7 @@ function sessionHandlers({ clusters, sessions, transfers }: CommandContext) {
       clusters.deleteSession(session, sessions);
       return done;
     },
-    "session.import": ({ path, ...wish }) => sessions.importAside(userPath(path), transfers.checkLong, wish),
+    "session.import": ({ path, ...wish }) => sessions.importAsync(userPath(path), transfers.checkLong, wish),
     async "session.open"({ session, checkLater }) {
       await sessions[checkLater ? "prepareEarly" : "prepare"](session, transfers.checkLong);
       return sessions.open(session);

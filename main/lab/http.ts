@@ -6,7 +6,7 @@ import { type Agent, request as httpRequest } from "node:http";
 import { z } from "zod";
 import { LabError, type LabErrorCode } from "../../shared/contract/errors.ts";
 
-export interface ExchangeTarget {
+export interface HttpTarget {
   readonly id: string;
   /** host:port. */
   readonly address: string;
@@ -38,11 +38,11 @@ export interface Answer {
 }
 
 /** The JSON body of the node's answer, whatever its status; null when it is not JSON. Rejects with LabError. */
-export async function exchange(target: ExchangeTarget, request: Exchange, agent?: Agent): Promise<unknown> {
+export async function exchange(target: HttpTarget, request: Exchange, agent?: Agent): Promise<unknown> {
   return (await wholeExchange(target, request, agent)).body;
 }
 
-export function wholeExchange(target: ExchangeTarget, request: Exchange, agent?: Agent): Promise<Answer> {
+export function wholeExchange(target: HttpTarget, request: Exchange, agent?: Agent): Promise<Answer> {
   const [host, port] = target.address.split(":");
   const body = request.body === undefined ? null : JSON.stringify(request.body);
   // A read has no effect, whether it fails or not.

@@ -20,9 +20,8 @@ import {
   uploadBytesMax,
 } from "../../shared/contract/transfer.ts";
 import { fileNameOf } from "../../shared/text/escape.ts";
-import { assertInstalled } from "../files/installation.ts";
+import { assertInstalled, nodeProgram } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
-import { nodeProgram } from "./processes/process-host.ts";
 import type { CheckedSession } from "../sessions/check.ts";
 
 export type TransferJob =

@@ -6,7 +6,7 @@ import { buffer } from "node:stream/consumers";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
-import { type CheckAside, type CheckedSession, isLong } from "../sessions/check.ts";
+import { type AsyncCheck, type CheckedSession, isLong } from "../sessions/check.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { Transfer } from "./transfer.ts";
 
@@ -17,7 +17,7 @@ export interface Transfers {
     ) => TransferResults[Name] | Promise<TransferResults[Name]>;
   };
   /** Checks a long file in another process, for commands that have no transfer. */
-  readonly checkLong: CheckAside;
+  readonly checkLong: AsyncCheck;
   close(): Promise<unknown>;
 }
 
@@ -57,7 +57,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     }
   }
 
-  const checkLong: CheckAside = async (path) => {
+  const checkLong: AsyncCheck = async (path) => {
     if (!isLong(path)) return null;
     const transfer = new Transfer();
     const checked = checkAndEnd(transfer, path);
@@ -91,7 +91,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
         });
         // Nobody else can change these files, so their check holds for the copies.
         const adopted = await Promise.all(
-          made.sessions.map((checked) => sessions.importAside(checked.path, async () => checked, { reuse })),
+          made.sessions.map((checked) => sessions.importAsync(checked.path, async () => checked, { reuse })),
         );
         return { sessions: adopted, bytes: 0, notes: [] };
       });

@@ -14,7 +14,7 @@ import {
   strongAnswered,
 } from "../../shared/scenario/client-answers.ts";
 import { answerSchema, dataExchange } from "../lab/store/data.ts";
-import { errorSchema, exchange, type Exchange, type ExchangeTarget } from "../lab/http.ts";
+import { errorSchema, exchange, type Exchange, type HttpTarget } from "../lab/http.ts";
 
 const clock = z.record(z.string(), z.number());
 const actSchema = z.object({
@@ -31,7 +31,7 @@ const transactionSchema = z.object({
 const steeredSchema = z.union([z.object({ groups: z.array(z.unknown()) }), z.object({ id: z.string() })]);
 
 /** Always resolves. `target` is null when the node does not exist. */
-export async function askNode(target: ExchangeTarget | null, call: ClientCall): Promise<CallAnswer> {
+export async function askNode(target: HttpTarget | null, call: ClientCall): Promise<CallAnswer> {
   if (target === null) return failed("unreachable", `There is no node "${call.node}" here.`, true);
   try {
     const body = await exchange(target, exchangeOf(call.request));
@@ -141,7 +141,7 @@ const keysSchema = z.object({
 const keysLimit = 10_000;
 
 /** The state that a running node shows. Rejects with LabError when the node does not answer. */
-export async function viewOf(target: ExchangeTarget): Promise<StoreView> {
+export async function viewOf(target: HttpTarget): Promise<StoreView> {
   const get = (path: string) => exchange(target, { method: "GET", path });
   const [members, ring, keys] = await Promise.all([
     get("/gossip/members").then((body) => membersSchema.parse(body)),

@@ -76,7 +76,7 @@ export async function runScenario(options: RealRunOptions): Promise<RealRunResul
       if (broken === null) {
         await new Player(run, world, options).play(signal);
         // A run that was broken off could not take its final look by itself.
-        if (run.broken !== null) final = await world.lastLook();
+        if (run.broken !== null) final = await world.observeLast();
       }
     } finally {
       await world.close();

@@ -140,13 +140,13 @@ export class RealWorld {
   }
 
   /** Like `observe`, but a node that does not answer any more counts as not running. */
-  async lastLook(): Promise<NodeView[]> {
+  async observeLast(): Promise<NodeView[]> {
     const nodes = this.#nodes();
-    const looks = await Promise.allSettled(nodes.map((node) => this.#viewOf(node)));
+    const views = await Promise.allSettled(nodes.map((node) => this.#viewOf(node)));
     await this.#cluster.supervisor.fence();
     this.#cluster.recorder.flush();
-    return looks.map((look, index) =>
-      look.status === "fulfilled" ? look.value : this.#absent(nodes[index]!),
+    return views.map((view, index) =>
+      view.status === "fulfilled" ? view.value : this.#absent(nodes[index]!),
     );
   }
 

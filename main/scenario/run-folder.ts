@@ -108,7 +108,7 @@ export interface RunFolderOptions {
 /** A folder that is locked for one run until it is closed. */
 export interface RunFolder {
   /** A sentence about files that were in the way, and their new place; null when there were none. */
-  readonly told: string | null;
+  readonly notice: string | null;
   /** Returns the path of the page, if it wrote one. Throws LabError when the folder cannot be written any more. */
   write(run: FinishedRun): string | null;
   close(): void;
@@ -142,9 +142,9 @@ export function openRunFolder(folder: string, options: RunFolderOptions): RunFol
     try {
       if (isOurs) markFolder(folder, "run");
       files.clear();
-      const told = setAsideStrangers(folder);
+      const notice = quarantineForeignFiles(folder);
       makeDirectory(join(folder, runFiles.nodes));
-      return { told, write: (run) => writeRunFolder(folder, run, options), close };
+      return { notice, write: (run) => writeRunFolder(folder, run, options), close };
     } catch (error) {
       close();
       throw error;
@@ -156,7 +156,7 @@ export function openRunFolder(folder: string, options: RunFolderOptions): RunFol
 }
 
 /** Sets aside files that have a name which the run needs, but were not left by a run. */
-function setAsideStrangers(folder: string): string | null {
+function quarantineForeignFiles(folder: string): string | null {
   const nodes = join(folder, runFiles.nodes);
   const hasNodes = lstatSync(nodes, { throwIfNoEntry: false })?.isDirectory() === true;
   const lanes = hasNodes ? readdirSync(nodes).filter((name) => /\.jsonl$/i.test(name)) : [];
@@ -167,12 +167,12 @@ function setAsideStrangers(folder: string): string | null {
   ].filter((name) => lstatSync(join(folder, name), { throwIfNoEntry: false }) !== undefined);
   if (names.length === 0) return null;
   const disk = new RealDisk();
-  const aside = setAsideDirectory(disk, folder, "before-run", Date.now());
+  const quarantine = setAsideDirectory(disk, folder, "before-run", Date.now());
   for (const name of names) {
-    makeDirectory(dirname(join(folder, aside, name)));
-    disk.rename(join(folder, name), join(folder, aside, name));
+    makeDirectory(dirname(join(folder, quarantine, name)));
+    disk.rename(join(folder, name), join(folder, quarantine, name));
   }
-  return `${folder} held files that are not as a run wrote them (${names.join(", ")}): they were moved to ${join(folder, aside)}.`;
+  return `${folder} held files that are not as a run wrote them (${names.join(", ")}): they were moved to ${join(folder, quarantine)}.`;
 }
 
 const cannotBeWritten = (folder: string, cause: unknown) =>

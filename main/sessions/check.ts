@@ -11,17 +11,17 @@ import type { CheckProgress } from "./validate.ts";
 
 export interface CheckedSession {
   readonly path: string;
-  readonly stamp: string;
-  readonly isSealSound: boolean;
+  readonly fileVersion: string;
+  readonly isChecksumValid: boolean;
 }
 
 /** Resolves to null for a file that is so short that the lab checks it itself. */
-export type CheckAside = (path: string) => Promise<CheckedSession | null>;
+export type AsyncCheck = (path: string) => Promise<CheckedSession | null>;
 
 export const isLong = (path: string): boolean => statSync(path).size > longSessionBytes;
 
 /** Changes when the file is written or replaced. */
-export function stampOf(path: string): string {
+export function fileVersionOf(path: string): string {
   const found = statSync(path, { bigint: true, throwIfNoEntry: false });
   return `${found?.ino} ${found?.size} ${found?.ctimeNs}`;
 }
@@ -33,7 +33,7 @@ export function checkSession(
 ): CheckedSession {
   const file = SessionFile.open(path, true, (opened) => IndexFile.of(opened, version) !== null, onProgress);
   file.close();
-  return { path, stamp: stampOf(path), isSealSound: file.isSealSound };
+  return { path, fileVersion: fileVersionOf(path), isChecksumValid: file.isChecksumValid };
 }
 
 /** The results of a lab's checks, and those that are under way. */
@@ -48,11 +48,11 @@ export class Checks {
   /** Null when the file was not checked, or has changed since. */
   of(path: string): CheckedSession | null {
     const checked = this.#checked.get(path);
-    return checked?.stamp === stampOf(path) ? checked : null;
+    return checked?.fileVersion === fileVersionOf(path) ? checked : null;
   }
 
-  /** Waits for the check that is under way. Has `check` do one if there is none, or if that one is cancelled. */
-  async ensure(path: string, check: CheckAside): Promise<void> {
+  /** Waits for the check that is under way. Runs `check` if there is none, or if that one is cancelled. */
+  async ensure(path: string, check: AsyncCheck): Promise<void> {
     while (this.#running.has(path)) {
       await this.#running.get(path)!.catch((error: unknown) => {
         if (isDamage(error)) throw error;

@@ -14,28 +14,28 @@
 import { closeSync, fstatSync, openSync, readSync, writeSync } from "node:fs";
 import { crc32 } from "node:zlib";
 
-const sealAt = 60;
-const sealBytes = 4;
+const checksumAt = 60;
+const checksumBytes = 4;
 
-export function seal(path: string): void {
+export function writeChecksum(path: string): void {
   const file = openSync(path, "r+");
   try {
-    const checksum = Buffer.alloc(sealBytes);
+    const checksum = Buffer.alloc(checksumBytes);
     checksum.writeUInt32BE(checksumOf(file));
-    writeSync(file, checksum, 0, sealBytes, sealAt);
+    writeSync(file, checksum, 0, checksumBytes, checksumAt);
   } finally {
     closeSync(file);
   }
 }
 
 /** Returns true also when there is no checksum. Takes about a second for a gigabyte. */
-export function isSealSound(path: string, onProgress?: (share: number) => void): boolean {
+export function isChecksumValid(path: string, onProgress?: (share: number) => void): boolean {
   const file = openSync(path, "r");
   try {
-    const checksum = Buffer.alloc(sealBytes);
-    readSync(file, checksum, 0, sealBytes, sealAt);
-    const sealed = checksum.readUInt32BE();
-    return sealed === 0 || sealed === checksumOf(file, onProgress);
+    const checksum = Buffer.alloc(checksumBytes);
+    readSync(file, checksum, 0, checksumBytes, checksumAt);
+    const stored = checksum.readUInt32BE();
+    return stored === 0 || stored === checksumOf(file, onProgress);
   } finally {
     closeSync(file);
   }
@@ -48,7 +48,7 @@ function checksumOf(file: number, onProgress?: (share: number) => void): number 
   for (let position = 0; ;) {
     const read = readSync(file, chunk, 0, chunk.length, position);
     if (read === 0) return checksum;
-    if (position === 0) chunk.fill(0, sealAt, sealAt + sealBytes);
+    if (position === 0) chunk.fill(0, checksumAt, checksumAt + checksumBytes);
     checksum = crc32(chunk.subarray(0, read), checksum);
     position += read;
     onProgress?.(position / size);

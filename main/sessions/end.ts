@@ -15,12 +15,12 @@ export type SessionEnd = "closed" | "recording" | "killed" | "copied";
 
 export const openEnd = (path: string) => `open:${numberOf(path)}`;
 
-/** `isHeld` tells whether another program has the file open. It is called only if the answer matters. */
-export function endOf(path: string, stored: string | undefined, isHeld: () => boolean): SessionEnd {
+/** `isOpenElsewhere` tells whether another program has the file open. It is called only if the answer matters. */
+export function endOf(path: string, stored: string | undefined, isOpenElsewhere: () => boolean): SessionEnd {
   if (stored === undefined || stored === "closed") return "closed";
   if (stored === "killed") return "killed";
   if (stored !== openEnd(path)) return "copied";
-  return isHeld() ? "recording" : "killed";
+  return isOpenElsewhere() ? "recording" : "killed";
 }
 
 export const endNotes: Readonly<Record<SessionEnd, string | null>> = {

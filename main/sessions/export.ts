@@ -9,7 +9,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { companions, SessionFile } from "./file.ts";
 
 /** The file to write; `path` may be a link to it. Throws LabError when it may not be written. */
-export function exportPlace(path: string, ownDir: string, force: boolean): string {
+export function exportTarget(path: string, ownDir: string, force: boolean): string {
   // On Windows, a name with a colon would write to a hidden stream of another file.
   if (process.platform === "win32" && basename(path).includes(":")) {
     throw new LabError("bad_input", `${path} cannot be a file's name on Windows: leave out the colon.`);

@@ -21,18 +21,18 @@ import type { SessionIndex } from "../../shared/trace/session-index.ts";
 import { rename } from "../files/rename.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { endNotes, endOf, openEnd, type SessionEnd } from "./end.ts";
-import { type Loss, SessionPlace } from "./file-watch.ts";
+import { type Loss, FileWatch } from "./file-watch.ts";
 import {
   assertSqlite,
-  bad,
+  badSession,
   type CheckProgress,
   columns,
-  prove,
-  proveRows,
+  validateSessionFile,
+  validateRows,
   readMeta,
   type SessionMeta,
 } from "./validate.ts";
-import { isSealSound, seal } from "./checksum.ts";
+import { isChecksumValid, writeChecksum } from "./checksum.ts";
 
 export type { SessionMeta };
 
@@ -79,7 +79,7 @@ export const companions = ["-wal", "-shm"];
 /** Readable only by the user who recorded it, because it holds every key and value of the cluster. */
 const ownMode = 0o600;
 /** About this many events collect in the write-ahead log before they are moved into the file. */
-const unfoldedEventsMax = 5_000;
+const walEventsMax = 5_000;
 /** How long a reader waits while somebody else writes. */
 const busyMs = 5_000;
 
@@ -91,20 +91,20 @@ export class SessionFile {
   /** Grows with the session while a lab records it. */
   index: SessionIndex | null = null;
   /** False when a check has found that the file is not as it was closed. */
-  isSealSound = true;
+  isChecksumValid = true;
   /** True while a file from elsewhere is read before its check has ended. Then `page` checks the rows that it reads. */
   isUnchecked = false;
   readonly #db: Database.Database;
   readonly #insert: Database.Statement;
   readonly #page: Database.Statement<[number, number], Row>;
   readonly #event: Database.Statement<[number], Row>;
-  /** The place of the session that is being recorded here. */
-  #place: SessionPlace | null = null;
+  /** Null unless the session is being recorded here. */
+  #watch: FileWatch | null = null;
   #end: SessionEnd = "closed";
   /** True when the checksum was removed for a change. It is written again when the file is closed. */
-  #isUnsealed = false;
+  #needsChecksum = false;
   #last: number;
-  #unfolded = 0;
+  #walEvents = 0;
 
   private constructor(path: string, db: Database.Database, meta: SessionMeta) {
     this.path = path;
@@ -147,7 +147,7 @@ export class SessionFile {
       // alone has it too.
       db.pragma("wal_checkpoint(TRUNCATE)");
       file.#end = "recording";
-      file.#place = new SessionPlace(path, () => holdsSession(path, file.meta.id));
+      file.#watch = new FileWatch(path, () => holdsSession(path, file.meta.id));
       return file;
     } catch (error) {
       db?.close();
@@ -171,21 +171,21 @@ export class SessionFile {
     let db: Database.Database | undefined;
     try {
       const isSound =
-        !check || isSealSound(path, (share) => onProgress?.({ words: "Comparing the checksum", share }));
+        !check || isChecksumValid(path, (share) => onProgress?.({ words: "Comparing the checksum", share }));
       db = new Database(path, { fileMustExist: true, timeout: busyMs });
       db.pragma("trusted_schema = OFF");
       const { end, ...meta } = readMeta(path, db);
       const file = new SessionFile(path, db, meta);
       const isKnown =
         isSound && wasChecked?.(file) === true && db.pragma("user_version", { simple: true }) !== 0;
-      if (check && !isKnown) prove(path, db, onProgress);
-      file.isSealSound = isSound;
-      file.#end = endOf(path, end, () => !file.#foldWhole());
+      if (check && !isKnown) validateSessionFile(path, db, onProgress);
+      file.isChecksumValid = isSound;
+      file.#end = endOf(path, end, () => !file.#checkpointAll());
       return file;
     } catch (error) {
       db?.close();
       if (error instanceof LabError) throw error;
-      throw bad(path, "it is damaged or cut short");
+      throw badSession(path, "it is damaged or cut short");
     }
   }
 
@@ -202,8 +202,8 @@ export class SessionFile {
     const notes = [
       this.meta.note,
       this.trouble,
-      this.#place === null ? endNotes[this.#end] : null,
-      this.isSealSound ? null : sealNote,
+      this.#watch === null ? endNotes[this.#end] : null,
+      this.isChecksumValid ? null : checksumNote,
     ].filter((note) => note !== null && note !== undefined);
     return notes.length === 0 ? null : notes.join(" ");
   }
@@ -244,9 +244,9 @@ export class SessionFile {
       this.#db.transaction(() => {
         writeMeta(this.#db, { annotations: JSON.stringify(annotations) });
         // A wrong checksum stays, so that a note does not hide damage.
-        if (this.isSealSound) this.#db.pragma("user_version = 0");
+        if (this.isChecksumValid) this.#db.pragma("user_version = 0");
       })();
-      this.#isUnsealed = this.isSealSound;
+      this.#needsChecksum = this.isChecksumValid;
     } catch (error) {
       throw new LabError(
         "refused",
@@ -288,8 +288,8 @@ export class SessionFile {
     }
     this.#last = id;
     this.index?.take(recorded);
-    this.#unfolded += events.length;
-    if (this.#unfolded >= unfoldedEventsMax) borne(() => this.#fold());
+    this.#walEvents += events.length;
+    if (this.#walEvents >= walEventsMax) ignoringDiskErrors(() => this.#checkpoint());
     return recorded;
   }
 
@@ -297,11 +297,11 @@ export class SessionFile {
   page(after: number, limit: number): RecordedEvent[] {
     try {
       if (this.isUnchecked && after < this.#last)
-        proveRows(this.path, this.#db, after, Math.min(this.#last, after + limit));
+        validateRows(this.path, this.#db, after, Math.min(this.#last, after + limit));
       return this.#page.all(after, limit).map(eventOf);
     } catch (error) {
       if (error instanceof LabError) throw error;
-      throw bad(this.path, `the events after number ${after} are damaged`);
+      throw badSession(this.path, `the events after number ${after} are damaged`);
     }
   }
 
@@ -330,14 +330,14 @@ export class SessionFile {
     try {
       return ids.flatMap((id) => this.#event.all(id)).map(eventOf);
     } catch {
-      throw bad(this.path, "some of its events are damaged");
+      throw badSession(this.path, "some of its events are damaged");
     }
   }
 
   /** For the session being recorded: what happened to its file; null while it is there and is ours. */
-  look(): Loss | null {
-    const loss = this.#place?.look() ?? null;
-    if (loss === null && this.#place?.hasLog === false) borne(() => this.#beginLogAnew());
+  poll(): Loss | null {
+    const loss = this.#watch?.poll() ?? null;
+    if (loss === null && this.#watch?.hasLog === false) ignoringDiskErrors(() => this.#restartLog());
     return loss;
   }
 
@@ -355,7 +355,7 @@ export class SessionFile {
       writeMeta(copy, { id: meta.id, name: meta.name, end });
       copy.pragma("journal_mode = DELETE");
       copy.close();
-      if (this.isSealSound) seal(unfinished);
+      if (this.isChecksumValid) writeChecksum(unfinished);
       rename(unfinished, path);
     } finally {
       for (const companion of ["", ...companions]) rmSync(unfinished + companion, { force: true });
@@ -368,27 +368,27 @@ export class SessionFile {
    */
   close(note?: string): void {
     if (!this.#db.open) return;
-    const isRecorded = this.#place !== null;
+    const isRecorded = this.#watch !== null;
     let isWhole = false;
     try {
       if (isRecorded) writeMeta(this.#db, { end: "closed", ...(note !== undefined && { note }) });
-      isWhole = this.#foldWhole();
+      isWhole = this.#checkpointAll();
     } catch (error) {
       if (!(error instanceof Database.SqliteError)) throw error;
     } finally {
       this.#db.close();
     }
-    if (isWhole && (isRecorded || (this.#isUnsealed && existsSync(this.path)))) seal(this.path);
+    if (isWhole && (isRecorded || (this.#needsChecksum && existsSync(this.path)))) writeChecksum(this.path);
   }
 
   /**
-   * Gives up a recording whose file is not in its place any more. If the file was moved, it is completed first,
+   * Gives up a recording whose file is not at its path any more. If the file was moved, it is completed first,
    * wherever it is now. If somebody wrote over it, the new contents belong to them, and nothing is moved there from our
    * log.
    */
   abandon(loss: Loss): void {
     const log = `${this.path}-wal`;
-    const isOurLog = this.#place?.hasLog === true;
+    const isOurLog = this.#watch?.hasLog === true;
     try {
       if (loss === "overwritten") truncateSync(log);
       else {
@@ -409,14 +409,14 @@ export class SessionFile {
   }
 
   /** Moves the log into the file, if the file is still ours. If that is not possible now, it is done later. */
-  #fold(): void {
-    if (this.look() !== null) return;
+  #checkpoint(): void {
+    if (this.poll() !== null) return;
     this.#db.pragma("wal_checkpoint(PASSIVE)");
-    this.#unfolded = 0;
+    this.#walEvents = 0;
   }
 
   /** Makes the session a single file. Returns false when somebody else has it open. */
-  #foldWhole(): boolean {
+  #checkpointAll(): boolean {
     this.#db.pragma("busy_timeout = 0");
     try {
       this.#db.pragma("journal_mode = DELETE");
@@ -430,15 +430,15 @@ export class SessionFile {
   }
 
   /** The log was removed, but not the file: the contents of the log can still be moved into it. */
-  #beginLogAnew(): void {
+  #restartLog(): void {
     this.#db.pragma("journal_mode = DELETE");
     this.#db.pragma("journal_mode = WAL");
     writeMeta(this.#db, { end: openEnd(this.path) });
-    this.#place = new SessionPlace(this.path, () => holdsSession(this.path, this.meta.id));
+    this.#watch = new FileWatch(this.path, () => holdsSession(this.path, this.meta.id));
   }
 }
 
-const sealNote =
+const checksumNote =
   "It is not as it was closed: a bit has flipped on the disk, or another program has written to it.";
 
 function writeMeta(db: Database.Database, meta: Readonly<Record<string, string>>): void {
@@ -447,7 +447,7 @@ function writeMeta(db: Database.Database, meta: Readonly<Record<string, string>>
 }
 
 /** Runs `act`, and ignores errors of the disk: it is retried later, and nothing is lost. */
-function borne(act: () => void): void {
+function ignoringDiskErrors(act: () => void): void {
   try {
     act();
   } catch (error) {

@@ -5,23 +5,23 @@ import { basename, isAbsolute } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { rename } from "../files/rename.ts";
 import { indexSuffix } from "./index-file.ts";
-import { type CheckAside, type CheckedSession, isLong, stampOf } from "./check.ts";
+import { type AsyncCheck, type CheckedSession, isLong, fileVersionOf } from "./check.ts";
 import type { SessionEnd } from "./end.ts";
 import { companions, SessionFile } from "./file.ts";
 import { fingerprintOf } from "./fingerprint.ts";
 import { assertSqlite } from "./validate.ts";
 
-export class Arrival {
+export class SessionImport {
   readonly fingerprint: string;
   readonly #from: string;
   readonly #to: string;
   readonly #copy: string;
-  /** Null when the original does not tell. Then the copy is asked. */
+  /** Null when it cannot be read from the original. Then it is read from the copy. */
   readonly #end: SessionEnd | null;
 
-  /** `placeOf` gives the path of the copy. `live`: the sessions that this lab records. Throws LabError, as the methods do. */
-  constructor(from: string, placeOf: (fingerprint: string) => string, live: readonly SessionFile[]) {
-    mustBeWhole(from);
+  /** `pathOf` gives the path of the copy. `live`: the sessions that this lab records. Throws LabError, as the methods do. */
+  constructor(from: string, pathOf: (fingerprint: string) => string, live: readonly SessionFile[]) {
+    assertAbsolute(from);
     if (!existsSync(from) || !statSync(from).isFile())
       throw new LabError("bad_input", `There is no file ${from}: give the whole path of a session file.`);
     this.#end = live.some(({ path }) => isSameFile(path, from)) ? "recording" : endOfOriginal(from);
@@ -33,46 +33,46 @@ export class Arrival {
     assertSqlite(from);
     this.#from = from;
     this.fingerprint = fingerprintOf(this.#parts().map((part) => from + part));
-    this.#to = placeOf(this.fingerprint);
+    this.#to = pathOf(this.fingerprint);
     this.#copy = this.#to.replace(/\.\w+$/, ".arriving");
   }
 
-  now(): CheckedSession {
+  runSync(): CheckedSession {
     try {
       for (const part of this.#parts()) copyFileSync(this.#from + part, this.#copy + part);
       chmodSync(this.#copy, 0o600);
       return this.#finish(null);
     } catch (error) {
-      throw this.#givenUp(error);
+      throw this.#abort(error);
     }
   }
 
-  async aside(check: CheckAside): Promise<CheckedSession> {
+  async runAsync(check: AsyncCheck): Promise<CheckedSession> {
     try {
-      await this.#copyAside();
+      await this.#copyAsync();
       return this.#finish(await check(this.#copy));
     } catch (error) {
-      throw this.#givenUp(error);
+      throw this.#abort(error);
     }
   }
 
-  /** Into a file that was not closed, the import writes how it ended. That needs a file that is known to be sound. */
+  /** False for a file that was not closed: the import must write to its copy, which needs a checked file. */
   get canBeCheckedLater(): boolean {
     return this.#end === "closed" && this.#parts().length === 1 && isLong(this.#from);
   }
 
   /** Returns the path of the copy. */
-  async unchecked(): Promise<string> {
+  async runUnchecked(): Promise<string> {
     try {
-      await this.#copyAside();
+      await this.#copyAsync();
       rename(this.#copy, this.#to);
       return this.#to;
     } catch (error) {
-      throw this.#givenUp(error);
+      throw this.#abort(error);
     }
   }
 
-  async #copyAside(): Promise<void> {
+  async #copyAsync(): Promise<void> {
     for (const part of this.#parts())
       await copyFile(this.#from + part, this.#copy + part, constants.COPYFILE_FICLONE);
     chmodSync(this.#copy, 0o600);
@@ -84,16 +84,16 @@ export class Arrival {
 
   #finish(checked: CheckedSession | null): CheckedSession {
     const copy = SessionFile.open(this.#copy, checked === null);
-    if (checked !== null) copy.isSealSound = checked.isSealSound;
+    if (checked !== null) copy.isChecksumValid = checked.isChecksumValid;
     if (this.#end !== "closed") copy.keepEnd(this.#end ?? copy.end);
     copy.close();
     rename(this.#copy, this.#to);
     removeSession(this.#copy);
-    return { path: this.#to, stamp: stampOf(this.#to), isSealSound: copy.isSealSound };
+    return { path: this.#to, fileVersion: fileVersionOf(this.#to), isChecksumValid: copy.isChecksumValid };
   }
 
   /** The error names the file that the person gave, and not our copy. */
-  #givenUp(error: unknown): unknown {
+  #abort(error: unknown): unknown {
     removeSession(this.#copy);
     if (!(error instanceof LabError)) return error;
     return new LabError(
@@ -114,7 +114,7 @@ function endOfOriginal(path: string): SessionEnd | null {
   }
 }
 
-export function mustBeWhole(path: string): void {
+export function assertAbsolute(path: string): void {
   if (!isAbsolute(path)) throw new LabError("bad_input", `${path} is not a whole path: begin at the root.`);
 }
 

@@ -23,7 +23,7 @@ import type { Loss } from "./file-watch.ts";
 const batchMs = 10;
 const batchEventsMax = 1000;
 /** How often the recorder checks its file, and retries failed writes. */
-const lookMs = 1_000;
+const pollMs = 1_000;
 /** Enough for more than a minute of a busy cluster, in some ten megabytes. */
 const waitingEventsMax = 50_000;
 
@@ -61,7 +61,7 @@ export class Recorder {
   readonly #options: RecorderOptions;
   readonly #waitingMax: number;
   readonly #life = Math.floor(now());
-  readonly #looking: NodeJS.Timeout;
+  readonly #polling: NodeJS.Timeout;
   /** Highest accepted seq, by node and life. */
   readonly #accepted = new Map<string, Map<number, number>>();
   readonly #leftOut = new Map<string, LeftOut>();
@@ -71,7 +71,7 @@ export class Recorder {
   #timer: NodeJS.Timeout | null = null;
   #flushedAt = Number.NEGATIVE_INFINITY;
   /** While this is set, nothing is written. */
-  #isHeld = false;
+  #isSuspended = false;
   /** Why the session has ended for good, until there is a new one. */
   #ending: Ending | null = null;
   #renewal: Promise<void> | null = null;
@@ -81,8 +81,8 @@ export class Recorder {
     this.#file = options.file;
     this.#options = options;
     this.#waitingMax = options.waitingMax ?? waitingEventsMax;
-    this.#looking = setInterval(() => this.look(), lookMs);
-    this.#looking.unref();
+    this.#polling = setInterval(() => this.poll(), pollMs);
+    this.#polling.unref();
   }
 
   /** The session that is being recorded. */
@@ -146,21 +146,21 @@ export class Recorder {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
     this.#flushedAt = performance.now();
-    if (!this.#isHeld && !this.#hasStopped) this.#write();
+    if (!this.#isSuspended && !this.#hasStopped) this.#write();
   }
 
   /** Checks once a second whether the file is still there, and retries failed writes. */
-  look(): void {
+  poll(): void {
     if (this.#renewal !== null || this.#hasStopped) return;
-    const ending = this.#ending ?? this.#file.look();
+    const ending = this.#ending ?? this.#file.poll();
     if (ending !== null) this.#renew(ending);
-    else if (this.#isHeld) this.#tryAgain();
+    else if (this.#isSuspended) this.#tryAgain();
   }
 
   /** Writes the remaining events. After that nothing is recorded any more. The owner closes the file. */
   async close(): Promise<void> {
-    clearInterval(this.#looking);
-    if (this.#isHeld) this.look();
+    clearInterval(this.#polling);
+    if (this.#isSuspended) this.poll();
     if (this.#renewal !== null) await this.#renewal;
     this.flush();
     this.#hasStopped = true;
@@ -169,7 +169,7 @@ export class Recorder {
   }
 
   get #isFull(): boolean {
-    return this.#isHeld && this.#waiting.length >= this.#waitingMax;
+    return this.#isSuspended && this.#waiting.length >= this.#waitingMax;
   }
 
   #take(event: TraceEvent): void {
@@ -177,7 +177,7 @@ export class Recorder {
     if (lives === undefined) this.#accepted.set(event.node, (lives = new Map()));
     lives.set(event.life, event.seq);
     this.#waiting.push(event);
-    if (this.#isHeld) return;
+    if (this.#isSuspended) return;
     if (this.#waiting.length >= batchEventsMax) this.flush();
     else
       this.#timer ??= setTimeout(
@@ -199,19 +199,19 @@ export class Recorder {
       try {
         recorded = this.#file.append(batch);
       } catch (error) {
-        return this.#hold(error);
+        return this.#suspend(error);
       }
       this.#waiting.splice(0, batch.length);
       this.#options.onRecorded(recorded);
     }
   }
 
-  #hold(error: unknown): void {
+  #suspend(error: unknown): void {
     const why = error instanceof Error ? error.message : String(error);
     const isDamaged = damage.test((error as { code?: string }).code ?? "");
     if (isDamaged) this.#ending = "damaged";
-    if (this.#isHeld) return;
-    this.#isHeld = true;
+    if (this.#isSuspended) return;
+    this.#isSuspended = true;
     this.#file.trouble = `Nothing is being recorded: the session file cannot be written (${why}).`;
     if (!isDamaged) {
       this.#options.onNotice(
@@ -224,7 +224,7 @@ export class Recorder {
   #tryAgain(): void {
     this.#write();
     if (this.#waiting.length > 0) return;
-    this.#isHeld = false;
+    this.#isSuspended = false;
     this.#file.trouble = null;
     const missing = this.#readLeftOut();
     if (missing === 0) this.#options.onNotice("info", "Recording goes on, and nothing is missing.");
@@ -247,11 +247,11 @@ export class Recorder {
   }
 
   #renew(ending: Ending): void {
-    this.#isHeld = true;
-    this.#renewal = this.#goOnElsewhere(ending).finally(() => (this.#renewal = null));
+    this.#isSuspended = true;
+    this.#renewal = this.#continueInNewSession(ending).finally(() => (this.#renewal = null));
   }
 
-  async #goOnElsewhere(ending: Ending): Promise<void> {
+  async #continueInNewSession(ending: Ending): Promise<void> {
     const { path } = this.#file;
     const sentence = endings[ending](path);
     this.#file.trouble = `Nothing is being recorded: ${sentence}`;
@@ -259,7 +259,7 @@ export class Recorder {
       const { file, isWhole } = await this.#options.renew(this.#file, ending);
       this.#file = file;
       this.#ending = null;
-      this.#isHeld = false;
+      this.#isSuspended = false;
       if (!isWhole) this.#introduce();
       this.flush();
       const kept = isWhole ? "Everything recorded so far was kept, and recording" : "Recording";

@@ -21,9 +21,9 @@ import { makeDirectory } from "../storage/make-directory.ts";
 import { isFull } from "../storage/refused-access.ts";
 import { IndexFile, indexSuffix, storeIndex } from "./index-file.ts";
 import type { Ending } from "./recorder.ts";
-import { Arrival, isSameFile, mustBeWhole, removeSession } from "./import.ts";
-import { type CheckAside, type CheckedSession, Checks, isDamage, isLong } from "./check.ts";
-import { exportPlace } from "./export.ts";
+import { SessionImport, isSameFile, assertAbsolute, removeSession } from "./import.ts";
+import { type AsyncCheck, type CheckedSession, Checks, isDamage, isLong } from "./check.ts";
+import { exportTarget } from "./export.ts";
 import { indexOf } from "./indexing.ts";
 import { findIn, type SessionSearch } from "./search.ts";
 import { SessionFile, type SessionMeta } from "./file.ts";
@@ -35,7 +35,7 @@ const idleMs = 60_000;
 /** The events that are shown first of a session without an index. */
 const firstEvents = 2_500;
 
-type ImportWish = Omit<CommandParams<"session.import">, "path">;
+type ImportOptions = Omit<CommandParams<"session.import">, "path">;
 
 interface Opened {
   readonly file: SessionFile;
@@ -105,7 +105,7 @@ export class Sessions {
   /** Ends the recording: the session becomes a single file, like any other recorded session. */
   end(file: SessionFile, note?: string): void {
     file.close(note);
-    // With a note it has ended in trouble, and must be checked when it is opened.
+    // A session with a note has ended abnormally. Without an index, it is checked when it is opened.
     if (note === undefined) this.#store(file, file.index);
     this.#live.splice(this.#live.indexOf(file), 1);
   }
@@ -156,14 +156,14 @@ export class Sessions {
     return { ...file.info(), id };
   }
 
-  /** Has `check` do the check of a session, if one is needed, so that reading it does not block the lab. */
-  async prepare(id: string, check: CheckAside): Promise<void> {
+  /** Checks a session with `check` if that is needed, so that reading it does not block the lab. */
+  async prepare(id: string, check: AsyncCheck): Promise<void> {
     if (this.#isOpen(id) && !this.isUnchecked(id)) return;
-    this.#mustExist(id);
+    this.#assertExists(id);
     try {
       await this.#checks.ensure(this.#pathOf(id), check);
     } catch (error) {
-      if (isDamage(error)) this.#letGo(id);
+      if (isDamage(error)) this.#release(id);
       if (isDamage(error) && this.#provisional.delete(id)) removeSession(this.#pathOf(id));
       throw error;
     }
@@ -172,9 +172,9 @@ export class Sessions {
   }
 
   /** Like `prepare`, but a long session is opened without its check, unless an index makes that check short. */
-  async prepareEarly(id: string, check: CheckAside): Promise<void> {
+  async prepareEarly(id: string, check: AsyncCheck): Promise<void> {
     if (this.#isOpen(id)) return;
-    this.#mustExist(id);
+    this.#assertExists(id);
     const path = this.#pathOf(id);
     if (!isLong(path) || existsSync(path + indexSuffix) || this.#checks.of(path) !== null)
       return this.prepare(id, check);
@@ -196,7 +196,7 @@ export class Sessions {
     const checked = this.#checks.of(file.path);
     if (checked === null) return;
     file.isUnchecked = false;
-    file.isSealSound = checked.isSealSound;
+    file.isChecksumValid = checked.isChecksumValid;
     if (index instanceof SessionIndex) this.#store(file, index);
   }
 
@@ -279,7 +279,7 @@ export class Sessions {
   }
 
   /** Keeps everything recorded so far as a separate session. */
-  async save(name: string, check?: CheckAside): Promise<SessionInfo> {
+  async save(name: string, check?: AsyncCheck): Promise<SessionInfo> {
     const live = this.#live.at(-1);
     if (live === undefined) throw new LabError("wrong_state", "Nothing is being recorded.");
     const meta = this.#newMeta(name);
@@ -289,41 +289,46 @@ export class Sessions {
   }
 
   delete(id: string): void {
-    this.#mustExist(id);
+    this.#assertExists(id);
     if (this.#liveFile(id) !== undefined) {
       throw new LabError(
         "wrong_state",
         "This session is being recorded: start a new cluster before deleting it.",
       );
     }
-    this.#letGo(id);
+    this.#release(id);
     removeSession(this.#pathOf(id));
   }
 
   /** Copies the file and checks the copy, so that exactly the checked file is kept. */
   import(path: string): SessionInfo {
-    return this.#arrived(this.#arrival(path).now());
+    return this.#imported(this.#importOf(path).runSync());
   }
 
-  /** Like `import`, but has `check` do the check. The wishes are those of the command `session.import`. */
-  async importAside(path: string, check: CheckAside, wish: ImportWish = {}): Promise<SessionInfo> {
-    const arrival = this.#arrival(path);
+  /** Like `import`, but checks the file with `check`. The options are those of the command `session.import`. */
+  async importAsync(path: string, check: AsyncCheck, options: ImportOptions = {}): Promise<SessionInfo> {
+    const incoming = this.#importOf(path);
     const prepare = (id: string) =>
-      wish.checkLater ? this.prepareEarly(id, check) : this.prepare(id, check);
-    const known = wish.reuse ? await this.#earlierCopy(path, arrival.fingerprint, prepare) : null;
+      options.checkLater ? this.prepareEarly(id, check) : this.prepare(id, check);
+    const known = options.reuse ? await this.#earlierCopy(path, incoming.fingerprint, prepare) : null;
     if (known !== null) return known;
-    if (!wish.checkLater || !arrival.canBeCheckedLater) return this.#arrived(await arrival.aside(check));
-    const id = basename(await arrival.unchecked(), sessionExtension);
+    if (!options.checkLater || !incoming.canBeCheckedLater)
+      return this.#imported(await incoming.runAsync(check));
+    const id = basename(await incoming.runUnchecked(), sessionExtension);
     this.#provisional.add(id);
     await prepare(id);
     return this.open(id);
   }
 
-  #arrival(path: string): Arrival {
-    return new Arrival(path, (fingerprint) => this.#pathOf(`${newSessionId()}-${fingerprint}`), this.#live);
+  #importOf(path: string): SessionImport {
+    return new SessionImport(
+      path,
+      (fingerprint) => this.#pathOf(`${newSessionId()}-${fingerprint}`),
+      this.#live,
+    );
   }
 
-  #arrived(checked: CheckedSession): SessionInfo {
+  #imported(checked: CheckedSession): SessionInfo {
     this.#checks.remember(checked);
     return this.open(basename(checked.path, sessionExtension));
   }
@@ -339,7 +344,7 @@ export class Sessions {
     for (const id of [...itself, ...ids.filter((each) => each.endsWith(`-${fingerprint}`))]) {
       try {
         await prepare(id);
-        if (this.#file(id).isSealSound || itself.includes(id)) return this.open(id);
+        if (this.#file(id).isChecksumValid || itself.includes(id)) return this.open(id);
       } catch (error) {
         if (!(error instanceof LabError)) throw error;
       }
@@ -350,9 +355,9 @@ export class Sessions {
   /** Replaces only exported sessions, unless `force` is set. Returns the path of the copy. */
   async export(id: string, path: string, force = false): Promise<string> {
     const file = this.#file(id);
-    mustBeWhole(path);
+    assertAbsolute(path);
     const wanted = path.endsWith(sessionExtension) ? path : path + sessionExtension;
-    const target = exportPlace(wanted, this.#dir, force);
+    const target = exportTarget(wanted, this.#dir, force);
     try {
       await file.copyTo(target, file.meta);
     } catch (error) {
@@ -366,7 +371,7 @@ export class Sessions {
 
   close(): void {
     while (this.#live[0] !== undefined) this.end(this.#live[0]);
-    for (const id of this.#open.keys()) this.#letGo(id);
+    for (const id of this.#open.keys()) this.#release(id);
   }
 
   #newMeta(name: string): SessionMeta {
@@ -393,7 +398,7 @@ export class Sessions {
   }
 
   /** An id must be one of the names in the folder, so `../` is never accepted. */
-  #mustExist(id: string): void {
+  #assertExists(id: string): void {
     if (!this.#ids().includes(id)) {
       throw new LabError("unknown_session", `There is no session "${id}" in this lab.`);
     }
@@ -402,7 +407,7 @@ export class Sessions {
   #file(id: string): SessionFile {
     const live = this.#liveFile(id) ?? this.#guestFile(id);
     if (live !== undefined) return live;
-    this.#mustExist(id);
+    this.#assertExists(id);
     const known = this.#open.get(id);
     if (known !== undefined) {
       known.idle.refresh();
@@ -412,20 +417,20 @@ export class Sessions {
     const path = this.#pathOf(id);
     const checked = this.#checks.of(path);
     const file = SessionFile.open(path, checked === null, (opened) => {
-      if (checked?.isSealSound !== false) index = IndexFile.of(opened, this.#recordedBy);
+      if (checked?.isChecksumValid !== false) index = IndexFile.of(opened, this.#recordedBy);
       return index !== null;
     });
-    if (checked !== null) file.isSealSound = checked.isSealSound;
+    if (checked !== null) file.isChecksumValid = checked.isChecksumValid;
     this.#keepOpen(id, file, index);
     return file;
   }
 
   #keepOpen(id: string, file: SessionFile, index: IndexFile | null): void {
-    const idle = setTimeout(() => this.#letGo(id), idleMs).unref();
+    const idle = setTimeout(() => this.#release(id), idleMs).unref();
     this.#open.set(id, { file, index, indexing: null, idle });
   }
 
-  #letGo(id: string): void {
+  #release(id: string): void {
     const known = this.#open.get(id);
     if (known === undefined) return;
     clearTimeout(known.idle);

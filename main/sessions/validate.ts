@@ -50,7 +50,7 @@ const timeMsMax = 8.64e15;
 /** Notes in files from elsewhere are cut to this length; our own are never longer. */
 const noteLengthMax = 1_000;
 
-export const bad = (path: string, why: string) =>
+export const badSession = (path: string, why: string) =>
   new LabError("bad_session_file", `${basename(path)} cannot be opened as a session: ${why}.`);
 
 /** Throws LabError when the file does not begin like an SQLite file. */
@@ -62,13 +62,13 @@ export function assertSqlite(path: string): void {
     file = openSync(path, "r");
     readSync(file, header, 0, header.length, 0);
   } catch (error) {
-    throw bad(path, `it cannot be read (${(error as Error).message})`);
+    throw badSession(path, `it cannot be read (${(error as Error).message})`);
   } finally {
     if (file !== undefined) closeSync(file);
   }
   if (header.toString("latin1") === "SQLite format 3\0") return;
   const kind = foreignKind(header);
-  throw bad(path, kind === null ? "it is not an SQLite file" : `it ${kind}`);
+  throw badSession(path, kind === null ? "it is not an SQLite file" : `it ${kind}`);
 }
 
 export function readMeta(path: string, db: Database.Database): StoredMeta {
@@ -79,14 +79,15 @@ export function readMeta(path: string, db: Database.Database): StoredMeta {
   }[];
   const isTable = (name: string) =>
     tables.some((entry) => entry.name === name && /^CREATE TABLE/i.test(entry.sql ?? ""));
-  if (!isTable("meta") || !isTable("events")) throw bad(path, "it holds no session");
+  if (!isTable("meta") || !isTable("events")) throw badSession(path, "it holds no session");
   if (tables.some((entry) => entry.type === "trigger" || entry.type === "view")) {
-    throw bad(path, "it holds triggers or views, which no session has");
+    throw badSession(path, "it holds triggers or views, which no session has");
   }
   const rows = db.prepare("SELECT key, value FROM meta LIMIT 100").raw().all() as [unknown, unknown][];
   const meta = new Map(rows.map(([key, value]) => [String(key), String(value)]));
   const version = Number(meta.get("version"));
-  if (!Number.isInteger(version) || version < 1) throw bad(path, "it does not say which version wrote it");
+  if (!Number.isInteger(version) || version < 1)
+    throw badSession(path, "it does not say which version wrote it");
   if (version > traceVersion) {
     throw new LabError(
       "newer_version",
@@ -95,7 +96,7 @@ export function readMeta(path: string, db: Database.Database): StoredMeta {
   }
   const found = new Set((db.pragma("table_info(events)") as { name: string }[]).map((column) => column.name));
   const missing = columns.filter((column) => !found.has(column));
-  if (missing.length > 0) throw bad(path, `its table of events lacks ${missing.join(", ")}`);
+  if (missing.length > 0) throw badSession(path, `its table of events lacks ${missing.join(", ")}`);
   const createdAt = Number(meta.get("createdAt"));
   const [note, end] = [meta.get("note")?.slice(0, noteLengthMax), meta.get("end")];
   return {
@@ -114,23 +115,24 @@ export type CheckProgress = (progress: TransferProgress) => void;
 const rowsAtOnce = 50_000;
 
 /** Checks that every page can be read and every row is an event. */
-export function prove(path: string, db: Database.Database, onProgress?: CheckProgress): void {
+export function validateSessionFile(path: string, db: Database.Database, onProgress?: CheckProgress): void {
   onProgress?.({ words: "Checking the database", share: null });
-  if (db.pragma("quick_check(1)", { simple: true }) !== "ok") throw bad(path, "it is damaged or cut short");
+  if (db.pragma("quick_check(1)", { simple: true }) !== "ok")
+    throw badSession(path, "it is damaged or cut short");
   const end = (aggregate: string) =>
     db.prepare(`SELECT ${aggregate}(id) FROM events`).pluck().get() as number | null;
   const [first, last] = [end("min") ?? 1, end("max") ?? 0];
-  if (first !== 1) throw bad(path, notNumbered);
+  if (first !== 1) throw badSession(path, notNumbered);
   for (let after = 0; after < last; after += rowsAtOnce) {
     onProgress?.({ words: "Checking the events", share: after / last });
-    proveRows(path, db, after, Math.min(last, after + rowsAtOnce));
+    validateRows(path, db, after, Math.min(last, after + rowsAtOnce));
   }
 }
 
 const notNumbered = "its events are not numbered 1, 2, 3 …";
 
 /** Checks that the rows with after < id ≤ last are all there, and that each is an event. */
-export function proveRows(path: string, db: Database.Database, after: number, last: number): void {
+export function validateRows(path: string, db: Database.Database, after: number, last: number): void {
   const [count, strange, names] = db
     .prepare(
       `SELECT count(*), min(id) FILTER (WHERE typeof(node) <> 'text' OR typeof(life) <> 'integer' OR typeof(seq) <> 'integer'
@@ -142,10 +144,10 @@ export function proveRows(path: string, db: Database.Database, after: number, la
     )
     .raw()
     .get(after, last) as [number, number | null, string];
-  if (count !== last - after) throw bad(path, notNumbered);
-  if (strange !== null) throw bad(path, `row ${strange} is not an event this version knows`);
+  if (count !== last - after) throw badSession(path, notNumbered);
+  if (strange !== null) throw badSession(path, `row ${strange} is not an event this version knows`);
   const nameless = (JSON.parse(names) as string[]).find((name) => !isNodeId(name));
-  if (nameless !== undefined) throw bad(path, `"${nameless}" is not the name of a node`);
+  if (nameless !== undefined) throw badSession(path, `"${nameless}" is not the name of a node`);
 }
 
 const isNoObject = (column: string) =>

@@ -7,11 +7,10 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { ackLevels } from "../../shared/store/replication/quorum.ts";
-import { assertInstalled } from "../files/installation.ts";
+import { assertInstalled, nodeProgram } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { Guard } from "../lab/processes/guard.ts";
-import { holdPorts, loopback } from "../lab/processes/ports.ts";
-import { nodeProgram } from "../lab/processes/process-host.ts";
+import { reservePorts, loopback } from "../lab/processes/ports.ts";
 import { newSecret } from "../lab/processes/supervisor.ts";
 import { withoutNotices } from "../terminal/notices.ts";
 
@@ -25,8 +24,8 @@ export async function withPlainCluster(
 ): Promise<void> {
   assertInstalled(workerEntry);
   const folder = await mkdtemp(join(scratchDir(), "lightcone-speed-"));
-  const held = await holdPorts(count);
-  const ports = held.map(({ port }) => port);
+  const reserved = await reservePorts(count);
+  const ports = reserved.map(({ port }) => port);
   const guard = new Guard(folder);
   const ended = new AbortController();
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1", LIGHTCONE_SECRET: newSecret() };
@@ -65,7 +64,7 @@ export async function withPlainCluster(
   } finally {
     for (const { child } of nodes) child.kill("SIGKILL");
     await Promise.all(nodes.map(({ closed }) => closed));
-    for (const port of held) port.release();
+    for (const port of reserved) port.release();
     guard.close();
     await rm(folder, { recursive: true, force: true, maxRetries: 10 });
   }

@@ -66,7 +66,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
   let state: "connecting" | "open" | "lost" = "connecting";
   let lastId = 0;
   /** Frames that came from the host. */
-  let heard = 0;
+  let received = 0;
 
   function settle(id: number): PendingCall | undefined {
     const call = pending.get(id);
@@ -80,7 +80,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
   }
 
   channel.onFrame((frame) => {
-    heard += 1;
+    received += 1;
     if (!isHostFrame(frame)) return;
     if ("event" in frame) {
       for (const listener of listeners.get(frame.event) ?? []) listener(frame.payload as never);
@@ -109,9 +109,9 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
       const frame: ClientFrame = { id: ++lastId, command, params };
       let cancelTimeout = nothing;
       const wait = () => {
-        const before = heard;
+        const before = received;
         cancelTimeout = options.schedule(timeoutMs, () => {
-          if (heard > before && lasting.includes(command)) return wait();
+          if (received > before && lasting.includes(command)) return wait();
           pending.delete(frame.id);
           const message = `The lab did not answer "${command}" within ${timeoutMs / 1000} s. It may still carry it out.`;
           reject(new LabError("timed_out", message, state === "connecting"));

@@ -23,7 +23,7 @@ export function clusterHandlers(cluster: () => LabCluster) {
     },
     undo: async () => {
       const act = await cluster().undo.undo();
-      return { undone: act?.words ?? null, now: act?.now ?? null };
+      return { undone: act?.label ?? null, now: act?.now ?? null };
     },
   } satisfies Partial<Handlers>;
 }
@@ -39,8 +39,8 @@ function tempoHandlers(cluster: () => LabCluster) {
       const rate = `${before.opsPerSecond} operation${before.opsPerSecond === 1 ? "" : "s"} a second`;
       undo.push({
         ...(before.running
-          ? { words: `Go back to ${rate}`, now: `the load is ${rate} again` }
-          : { words: "Stop the load", now: "the load is paused again" }),
+          ? { label: `Go back to ${rate}`, now: `the load is ${rate} again` }
+          : { label: "Stop the load", now: "the load is paused again" }),
         stands: () => tempo.load.running === after.running && tempo.load.opsPerSecond === after.opsPerSecond,
         undo: () => tempo.setLoad(before.running, before.opsPerSecond),
       });
@@ -53,8 +53,8 @@ function tempoHandlers(cluster: () => LabCluster) {
       const setting = tempo.setPace(pace);
       undo.push({
         ...(before === "slow"
-          ? { words: "Go back to slow motion", now: "the cluster runs in slow motion again" }
-          : { words: "Go back to real speed", now: "the cluster runs at real speed again" }),
+          ? { label: "Go back to slow motion", now: "the cluster runs in slow motion again" }
+          : { label: "Go back to real speed", now: "the cluster runs at real speed again" }),
         stands: () => tempo.pace === pace,
         undo: () => tempo.setPace(before),
       });

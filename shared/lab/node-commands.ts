@@ -14,7 +14,7 @@ export function nodeHandlers(cluster: () => LabCluster) {
       const { faults, undo } = cluster();
       await faults.kill(node);
       undo.push({
-        words: `Restart ${node}`,
+        label: `Restart ${node}`,
         now: `${node} is running again`,
         stands: standing(cluster(), node, "killed"),
         undo: () => faults.restart(node, "keep"),
@@ -25,7 +25,7 @@ export function nodeHandlers(cluster: () => LabCluster) {
       const { faults, undo } = cluster();
       await faults.pause(node);
       undo.push({
-        words: `Resume ${node}`,
+        label: `Resume ${node}`,
         now: `${node} is running again`,
         stands: standing(cluster(), node, "paused"),
         undo: () => faults.resume(node),
@@ -36,7 +36,7 @@ export function nodeHandlers(cluster: () => LabCluster) {
       const { faults, undo } = cluster();
       await faults.resume(node);
       undo.push({
-        words: `Pause ${node} again`,
+        label: `Pause ${node} again`,
         now: `${node} is paused again`,
         stands: standing(cluster(), node, "running"),
         undo: () => faults.pause(node),
@@ -54,7 +54,7 @@ export function nodeHandlers(cluster: () => LabCluster) {
         },
       );
       undo.push({
-        words: `Start ${node} again`,
+        label: `Start ${node} again`,
         now: `${node} is running again`,
         stands: standing(cluster(), node, "stopped"),
         undo: () => faults.restart(node, "keep"),
@@ -78,7 +78,7 @@ export function nodeHandlers(cluster: () => LabCluster) {
           `${node} is not on any side of the partition: its links are open, so it connects the sides. Cut the network again to put it on one.`,
         );
       undo.push({
-        words: `Remove ${node}`,
+        label: `Remove ${node}`,
         now: `${node} does not belong to the cluster any more`,
         stands: () => supervisor.statusOf(node) !== undefined,
         undo: () => faults.remove(node),
@@ -113,14 +113,14 @@ async function breakDisk(cluster: LabCluster, id: string, fault: LiveDiskFault):
   await disks.break(id, fault);
   if (fault.kind === "power-cut") {
     undo.push({
-      words: `Restart ${id}`,
+      label: `Restart ${id}`,
       now: `${id} is running again`,
       stands: () => supervisor.statusOf(id) === "killed",
       undo: () => faults.restart(id, "keep"),
     });
   } else if (fault.kind !== "heal") {
     undo.push({
-      words: `Heal the disk of ${id}`,
+      label: `Heal the disk of ${id}`,
       now: `the newest fault of ${id}’s disk has ended`,
       stands: () => supervisor.statusOf(id) !== undefined && supervisor.get(id).diskFaults.includes(fault),
       undo: () => disks.break(id, { kind: "heal", only: fault }),

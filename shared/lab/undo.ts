@@ -6,7 +6,7 @@
  */
 export interface Undoable {
   /** What the undo will do, as a person would say it: "Restart node-2". */
-  readonly words: string;
+  readonly label: string;
   /** How things stand after the undo: "node-2 is running again". */
   readonly now: string;
   /** Returns false once the act no longer stands. */
@@ -25,7 +25,7 @@ export class UndoStack {
 
   /** What would be undone next; null when there is nothing. */
   describe(): string | null {
-    return this.#acts.findLast((act) => act.stands())?.words ?? null;
+    return this.#acts.findLast((act) => act.stands())?.label ?? null;
   }
 
   /** Undoes the newest act that stands, and returns it. The act leaves the stack even if that fails. */

@@ -5,9 +5,9 @@ import { type NodeStorage, type StorageView, storageViewSchema } from "../../../
 import type { Cluster } from "../cluster.ts";
 import type { CommandContext } from "../commands.ts";
 import { listCopies } from "./copies.ts";
-import { exchange, type ExchangeTarget } from "../http.ts";
+import { exchange, type HttpTarget } from "../http.ts";
 import { readRecords } from "./log-records.ts";
-import { readSetAside, readStorage } from "./storage-files.ts";
+import { readQuarantined, readStorage } from "./storage-files.ts";
 
 const done: Record<string, never> = {};
 
@@ -22,7 +22,7 @@ export function diskHandlers({ cluster }: CommandContext) {
       const { disks, undo } = cluster();
       const { stands, undo: putRight } = await disks.damage(node, damage);
       undo.push({
-        words: `Put ${damage.file} of ${node} right`,
+        label: `Put ${damage.file} of ${node} right`,
         now: `${damage.file} of ${node} is as it was`,
         stands,
         undo: putRight,
@@ -35,7 +35,7 @@ export function diskHandlers({ cluster }: CommandContext) {
       const takeBack = await disks.putBack(node, label);
       const { life } = supervisor.get(node);
       undo.push({
-        words: `Give ${node} its newest disk back`,
+        label: `Give ${node} its newest disk back`,
         now: `${node} has its newest disk back`,
         // Once a process has run on the old disk, it is no longer the disk that was restored.
         stands: () => {
@@ -56,10 +56,10 @@ async function storageOf({ supervisor }: Cluster, id: string): Promise<NodeStora
   const copies = listCopies(node.dataDir);
   if (node.status !== "running") return { ...readStorage(place), copies };
   // Tables that were set aside belong to no store, so the node does not report them.
-  return { ...(await askForStorage(node)), setAside: readSetAside(place), copies };
+  return { ...(await askForStorage(node)), setAside: readQuarantined(place), copies };
 }
 
-async function askForStorage(node: ExchangeTarget): Promise<StorageView> {
+async function askForStorage(node: HttpTarget): Promise<StorageView> {
   const body = await exchange(node, { method: "GET", path: "/api/v1/storage" });
   const view = storageViewSchema.safeParse(body);
   if (view.success) return view.data;

@@ -16,7 +16,7 @@ import { deleteIfEmpty, deleteNodeFiles, deletePart, isOfNode } from "../../stor
 import { setAsideFolder } from "../../storage/set-aside.ts";
 
 /** Files that belong to the running process and are useless to any other. */
-const passing: ReadonlySet<string> = new Set(["node.lock", "node.lock-journal", "node.db-shm"]);
+const transient: ReadonlySet<string> = new Set(["node.lock", "node.lock-journal", "node.db-shm"]);
 
 /** Name of the folder within a cluster's folder. */
 export const copiesFolder = "~copies";
@@ -70,18 +70,18 @@ export function expectCopy(dataDir: string, label: string): void {
 export function putBack(dataDir: string, label: string): () => void {
   expectCopy(dataDir, label);
   const from = join(copiesOf(dataDir), label);
-  const aside = join(dataDir, setAsideFolder, `${stampOf(new Date())}-replaced-by-${label}`);
+  const quarantine = join(dataDir, setAsideFolder, `${stampOf(new Date())}-replaced-by-${label}`);
   try {
-    mkdirSync(aside, { recursive: true, mode: 0o700 });
-    for (const name of partsOf(dataDir)) rename(join(dataDir, name), join(aside, name));
+    mkdirSync(quarantine, { recursive: true, mode: 0o700 });
+    for (const name of partsOf(dataDir)) rename(join(dataDir, name), join(quarantine, name));
     for (const name of partsOf(from)) cpSync(join(from, name), join(dataDir, name), { recursive: true });
   } catch (error) {
     throw new LabError("refused", `${dataDir} could not be changed (${(error as Error).message}).`, false);
   }
   return () => {
     for (const name of partsOf(dataDir)) deletePart(dataDir, name);
-    for (const name of partsOf(aside)) moveInto(join(aside, name), join(dataDir, name));
-    deleteIfEmpty(aside);
+    for (const name of partsOf(quarantine)) moveInto(join(quarantine, name), join(dataDir, name));
+    deleteIfEmpty(quarantine);
   };
 }
 
@@ -94,7 +94,7 @@ function moveInto(from: string, to: string): void {
 
 /** The node's own files, without those that were set aside or belong to a running process. */
 const partsOf = (dir: string) =>
-  readdirSync(dir).filter((name) => isOfNode(name) && name !== setAsideFolder && !passing.has(name));
+  readdirSync(dir).filter((name) => isOfNode(name) && name !== setAsideFolder && !transient.has(name));
 
 /** 2025-07-03T12-36-07.724Z: some systems allow no colons in file names. */
 const stampOf = (date: Date) => date.toISOString().replaceAll(":", "-");

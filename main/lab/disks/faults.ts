@@ -58,7 +58,7 @@ export class DiskFaults {
     return this.#inTurn(id, async (node) => {
       const label = wanted ?? freeLabel(node.dataDir);
       this.#recorder.lab("disk-copy", { node: id, label });
-      await node.held(() => copyDirectory(node.dataDir, label));
+      await node.whilePaused(() => copyDirectory(node.dataDir, label));
       return label;
     });
   }

@@ -114,14 +114,14 @@ function planRowDamage(dataDir: string, position: number): PlannedDamage {
  * Limits how often the database is read: whoever shows what can be undone asks many times a second. It is read at most
  * once a second, and not while somebody else writes; in between the last result is used.
  */
-function seldom(path: string, look: () => boolean): () => boolean {
+function seldom(path: string, check: () => boolean): () => boolean {
   let found = true;
   let lookedAt = performance.now();
   return () => {
     if (performance.now() - lookedAt < lookMs) return found;
     lookedAt = performance.now();
     try {
-      found = look();
+      found = check();
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       found &&= existsSync(path);

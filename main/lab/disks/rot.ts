@@ -3,24 +3,24 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
 import type { PlannedDamage } from "./file-damage.ts";
 import { planRecordDamage, type RecordsOf, withRecords } from "./log-records.ts";
-import { readStorage, type StoragePlace } from "./storage-files.ts";
+import { readStorage, type NodeStorageLocation } from "./storage-files.ts";
 
-interface Place extends RecordsOf {
+interface RecordLocation extends RecordsOf {
   readonly offset: number;
 }
 
 /** Changes nothing yet. Throws LabError when the node stores fewer such values. */
-export function planRot(place: StoragePlace, count: number): PlannedDamage[] {
-  const left = standingValues(place);
+export function planRot(location: NodeStorageLocation, count: number): PlannedDamage[] {
+  const left = liveValues(location);
   if (left.length < count) {
     throw new LabError(
       "wrong_state",
-      `${place.owner.node} stores fewer than ${count} values that could rot.`,
+      `${location.owner.node} stores fewer than ${count} values that could rot.`,
     );
   }
   const chosen: PlannedDamage[] = [];
   for (; chosen.length < count;) {
-    const [{ offset, ...of }] = left.splice(Math.floor(Math.random() * left.length), 1) as [Place];
+    const [{ offset, ...of }] = left.splice(Math.floor(Math.random() * left.length), 1) as [RecordLocation];
     chosen.push(planRecordDamage(of, offset));
   }
   return chosen;
@@ -30,10 +30,10 @@ export function planRot(place: StoragePlace, count: number): PlannedDamage[] {
  * The places of the newest value of each key. Values that a snapshot holds are left out, because no start reads them
  * from the log. So is the last transaction, because damage at the very end cannot be told from an interrupted write.
  */
-function standingValues(place: StoragePlace): Place[] {
-  const { dataDir, isRunning } = place;
-  const { log } = readStorage(place);
-  const values = new Map<string, Place>();
+function liveValues(location: NodeStorageLocation): RecordLocation[] {
+  const { dataDir, isRunning } = location;
+  const { log } = readStorage(location);
+  const values = new Map<string, RecordLocation>();
   for (const { file } of log.segments) {
     const of = { dataDir, isRunning, file };
     withRecords(of, null, (records) => {

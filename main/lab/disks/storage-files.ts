@@ -26,7 +26,7 @@ import { FileSnapshotStore } from "../../storage/snapshots/file-snapshot-store.t
 import { SnapshotError, type SnapshotStore } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
 
-export interface StoragePlace {
+export interface NodeStorageLocation {
   readonly dataDir: string;
   /** Whether a process has the files open. */
   readonly isRunning: boolean;
@@ -39,7 +39,7 @@ type LogView = StorageView["log"];
 type SnapshotViews = StorageView["snapshots"];
 type ClockView = StorageView["clock"];
 
-export function readStorage(place: StoragePlace): StorageView {
+export function readStorage(place: NodeStorageLocation): StorageView {
   return withDatabase(place, (database, problem) => {
     const snapshots = snapshotsOf(place, database);
     const sound = snapshots.filter((one) => one.problem === null);
@@ -53,7 +53,7 @@ export function readStorage(place: StoragePlace): StorageView {
       log: { ...log, replayFrom: covered },
       snapshots,
       clock: clockOf(place, database),
-      setAside: asideIn(place.dataDir, database),
+      setAside: quarantinedIn(place.dataDir, database),
       faults: [],
       recovery: [],
       snapshotting: null,
@@ -62,12 +62,12 @@ export function readStorage(place: StoragePlace): StorageView {
 }
 
 /** Files and tables that were set aside, newest first. */
-export const readSetAside = (place: StoragePlace): StorageView["setAside"] =>
-  withDatabase(place, (database) => asideIn(place.dataDir, database));
+export const readQuarantined = (place: NodeStorageLocation): StorageView["setAside"] =>
+  withDatabase(place, (database) => quarantinedIn(place.dataDir, database));
 
 /** `database` is null when it does not exist or cannot be read; in the second case `problem` says why. */
 function withDatabase<Result>(
-  { dataDir, isRunning }: StoragePlace,
+  { dataDir, isRunning }: NodeStorageLocation,
   read: (database: Database.Database | null, problem: string | null) => Result,
 ): Result {
   const path = databasePath(dataDir);
@@ -96,7 +96,7 @@ type PartOfLog = Omit<LogView, "replayFrom">;
 const noLog: PartOfLog = { first: 1, last: 0, durable: null, bytes: 0, segments: [], damage: [] };
 
 function logOf(
-  { dataDir, owner, storage }: StoragePlace,
+  { dataDir, owner, storage }: NodeStorageLocation,
   database: Database.Database | null,
   problem: string | null,
   covered: Position,
@@ -135,7 +135,7 @@ const unreadable = (message: string): PartOfLog => ({
 });
 
 function snapshotsOf(
-  { dataDir, owner, storage }: StoragePlace,
+  { dataDir, owner, storage }: NodeStorageLocation,
   database: Database.Database | null,
 ): SnapshotViews {
   const now = Date.now;
@@ -161,14 +161,14 @@ function snapshotsOf(
 }
 
 function clockOf(
-  { dataDir, owner, clockStore }: StoragePlace,
+  { dataDir, owner, clockStore }: NodeStorageLocation,
   database: Database.Database | null,
 ): ClockView {
   const node = asNodeId(owner.node);
   if (clockStore === "file") {
     const path = clockFile(join(dataDir, "clocks"), node);
     const found = attempt(() => readClockFile(new RealDisk(), path));
-    return { kind: clockStore, file: relative(dataDir, path).replaceAll(sep, "/"), ...told(found) };
+    return { kind: clockStore, file: relative(dataDir, path).replaceAll(sep, "/"), ...clockFields(found) };
   }
   const isKept = clockStore === "sqlite" && database !== null && hasTable(database, "clock");
   if (!isKept) return { kind: clockStore, file: null, value: null, problem: null };
@@ -178,12 +178,12 @@ function clockOf(
       .get(node);
     return row === undefined ? null : decodeStoredClock(row.counters);
   });
-  return { kind: clockStore, file: null, ...told(found) };
+  return { kind: clockStore, file: null, ...clockFields(found) };
 }
 
 type Found = ReturnType<typeof decodeStoredClock>;
 
-const told = (found: Found | null): Pick<ClockView, "value" | "problem"> => ({
+const clockFields = (found: Found | null): Pick<ClockView, "value" | "problem"> => ({
   value: found !== null && "clock" in found ? { ...found.clock } : null,
   problem: found !== null && "problem" in found ? `The clock ${found.problem}.` : null,
 });
@@ -196,11 +196,11 @@ function attempt(read: () => Found | null): Found | null {
   }
 }
 
-function asideIn(dataDir: string, database: Database.Database | null): StorageView["setAside"] {
-  return [...filesAside(dataDir), ...tablesAside(database)].toSorted((a, b) => b.at - a.at);
+function quarantinedIn(dataDir: string, database: Database.Database | null): StorageView["setAside"] {
+  return [...quarantinedFiles(dataDir), ...quarantinedTables(database)].toSorted((a, b) => b.at - a.at);
 }
 
-function filesAside(dataDir: string): StorageView["setAside"] {
+function quarantinedFiles(dataDir: string): StorageView["setAside"] {
   const folder = join(dataDir, "set-aside");
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -213,7 +213,7 @@ function filesAside(dataDir: string): StorageView["setAside"] {
 }
 
 /** Tables of logs that were set aside within the database. Their names hold the time. */
-function tablesAside(database: Database.Database | null): StorageView["setAside"] {
+function quarantinedTables(database: Database.Database | null): StorageView["setAside"] {
   if (database === null) return [];
   const names = database
     .prepare<[], string>("SELECT name FROM sqlite_schema WHERE name GLOB 'set_aside_*_transaction_log'")

@@ -23,7 +23,7 @@ const killMs = 5_000;
 /** A node whose event loop does not react for this long is not waited for. */
 const fenceMs = 2_000;
 
-export interface NodePlace {
+export interface NodeSetup {
   readonly id: string;
   readonly port: number;
   readonly dataDir: string;
@@ -67,7 +67,7 @@ export class ManagedNode {
   #fences = 0;
   readonly #fenced = new Map<number, () => void>();
 
-  constructor(place: NodePlace, owner: NodeOwner) {
+  constructor(place: NodeSetup, owner: NodeOwner) {
     this.id = place.id;
     this.port = place.port;
     this.address = `${loopback}:${place.port}`;
@@ -200,7 +200,7 @@ export class ManagedNode {
   }
 
   /** Pauses the process while `act` runs, if there is one. */
-  async held<Result>(act: () => Result): Promise<Result> {
+  async whilePaused<Result>(act: () => Result): Promise<Result> {
     const process = this.#status === "running" ? this.#process : null;
     await process?.freeze();
     try {
@@ -228,7 +228,7 @@ export class ManagedNode {
   }
 
   /** Whether somebody else has stopped or continued the process since the last look; null when nothing has changed. */
-  async lookAround(): Promise<"paused" | "running" | null> {
+  async pollPauseState(): Promise<"paused" | "running" | null> {
     const process = this.#process;
     if (process === null || (this.#status !== "running" && this.#status !== "paused")) return null;
     const isFrozen = await process.isFrozen();
@@ -286,7 +286,7 @@ export class ManagedNode {
     else if (exit.code === 0 && !wasStarting) this.#setStatus("stopped");
     else {
       const how = exit.signal === null ? `with exit code ${exit.code}` : `by ${exit.signal}`;
-      this.#error = this.#lastFailure ?? (exit.lastWords || `${this.id} ended ${how} without saying why.`);
+      this.#error = this.#lastFailure ?? (exit.stderrTail || `${this.id} ended ${how} without saying why.`);
       this.#setStatus("failed");
     }
     this.#readyOrEnded?.();

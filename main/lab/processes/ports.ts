@@ -6,8 +6,8 @@
  * keeps trying to reach the dead node may even connect to itself. So ports are taken from below that range.
  *
  * Nobody listens on a port between its choice and the start of its node, or while the node is down, and another lab
- * might choose it then. So the UDP port with the same number is held as long as the node has its place. It is only a
- * sign for other labs, and nothing is ever sent on it.
+ * might choose it then. So the UDP port with the same number stays bound as long as the node exists. It is only a
+ * marker for other labs, and nothing is ever sent on it.
  */
 import { randomInt } from "node:crypto";
 import { createSocket, type Socket } from "node:dgram";
@@ -21,55 +21,55 @@ const highest = 32_000;
 const attemptsMax = 200;
 
 /** No other lab gets this port until it is released or this process ends. */
-export interface HeldPort {
+export interface ReservedPort {
   readonly port: number;
   release(): void;
 }
 
 /** Ports on which nobody listens. Rejects with LabError when there are too few. */
-export async function holdPorts(count: number): Promise<HeldPort[]> {
-  const held: HeldPort[] = [];
-  for (let attempt = 0; held.length < count; attempt += 1) {
+export async function reservePorts(count: number): Promise<ReservedPort[]> {
+  const reserved: ReservedPort[] = [];
+  for (let attempt = 0; reserved.length < count; attempt += 1) {
     if (attempt > attemptsMax + count) {
-      for (const each of held) each.release();
+      for (const each of reserved) each.release();
       throw new LabError(
         "port_in_use",
         "No free ports were found on this machine: close some programs and try again.",
       );
     }
-    const port = await holdPort(randomInt(lowest, highest));
-    if (port !== null) held.push(port);
+    const port = await reservePort(randomInt(lowest, highest));
+    if (port !== null) reserved.push(port);
   }
-  return held;
+  return reserved;
 }
 
 /** The ports that nodes had before, each replaced by another one if it is in use. */
-export async function holdPortsAgain(ports: readonly number[]): Promise<HeldPort[]> {
-  const again = await Promise.all(ports.map(holdPort));
-  const others = await holdPorts(again.filter((port) => port === null).length);
+export async function reservePortsAgain(ports: readonly number[]): Promise<ReservedPort[]> {
+  const again = await Promise.all(ports.map(reservePort));
+  const others = await reservePorts(again.filter((port) => port === null).length);
   return again.map((port) => port ?? others.pop()!);
 }
 
-async function holdPort(port: number): Promise<HeldPort | null> {
-  const sign = await putUpSign(port);
-  if (sign === null) return null;
-  if (await isFree(port)) return { port, release: () => void sign.close() };
-  sign.close();
+async function reservePort(port: number): Promise<ReservedPort | null> {
+  const marker = await bindUdp(port);
+  if (marker === null) return null;
+  if (await isFree(port)) return { port, release: () => void marker.close() };
+  marker.close();
   return null;
 }
 
 /** Returns null when another lab holds the UDP port. */
-function putUpSign(port: number): Promise<Pick<Socket, "close"> | null> {
+function bindUdp(port: number): Promise<Pick<Socket, "close"> | null> {
   return new Promise((resolve) => {
-    const sign = createSocket("udp4");
-    sign.once("error", ({ code }: NodeJS.ErrnoException) => {
-      sign.close();
-      // If the system does not allow this at all, the port is used without a sign.
-      resolve(code === "EADDRINUSE" ? null : { close: () => sign });
+    const marker = createSocket("udp4");
+    marker.once("error", ({ code }: NodeJS.ErrnoException) => {
+      marker.close();
+      // If the system does not allow this at all, the port is used without a marker.
+      resolve(code === "EADDRINUSE" ? null : { close: () => marker });
     });
-    sign.bind({ port, address: loopback, exclusive: true }, () => {
-      sign.unref();
-      resolve(sign);
+    marker.bind({ port, address: loopback, exclusive: true }, () => {
+      marker.unref();
+      resolve(marker);
     });
   });
 }

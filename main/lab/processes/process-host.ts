@@ -18,7 +18,7 @@ import { readFile } from "node:fs/promises";
 import type { Duplex } from "node:stream";
 import { setTimeout as wait } from "node:timers/promises";
 import { promisify } from "node:util";
-import { problemOfInstallation } from "../../files/installation.ts";
+import { nodeProgram, problemOfInstallation } from "../../files/installation.ts";
 import { withoutNotices } from "../../terminal/notices.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import { encodeFrame, FrameDecoder, FrameError } from "../../worker/peers/frames.ts";
@@ -34,7 +34,7 @@ export interface NodeExit {
   readonly code: number | null;
   readonly signal: string | null;
   /** The reason for the end, as far as standard error shows it; otherwise "". */
-  readonly lastWords: string;
+  readonly stderrTail: string;
 }
 
 export interface NodeProcess {
@@ -58,7 +58,7 @@ export interface ProcessHost {
 }
 
 const controlFd = 3;
-const lastWordsMax = 4096;
+const stderrCharsMax = 4096;
 const freezeMs = 5_000;
 
 /** `platform` is this machine's; a test may pass another. */
@@ -67,20 +67,23 @@ export const childProcessHost = (platform: string = process.platform): ProcessHo
     const hasSignals = platform !== "win32";
     const child = spawnNode(command, platform);
     if (child instanceof Promise) {
-      void child.then((lastWords) => onExit({ code: null, signal: null, lastWords }));
+      void child.then((stderrTail) => onExit({ code: null, signal: null, stderrTail }));
       return noProcess;
     }
     let paused: (() => void) | undefined;
     let stderr = "";
     child.stderr?.setEncoding("utf8");
-    child.stderr?.on("data", (text: string) => (stderr = withoutNotices(stderr + text).slice(-lastWordsMax)));
+    child.stderr?.on(
+      "data",
+      (text: string) => (stderr = withoutNotices(stderr + text).slice(-stderrCharsMax)),
+    );
 
     child.once("close", (code, signal) => {
       paused?.();
-      const lastWords = lastWordsOf(stderr);
+      const stderrTail = reasonIn(stderr);
       // A node that ends with code 1 by itself prints a reason.
-      const wasKilled = !hasSignals && code === 1 && signal === null && lastWords === "";
-      onExit(wasKilled ? { code: null, signal: "SIGKILL", lastWords } : { code, signal, lastWords });
+      const wasKilled = !hasSignals && code === 1 && signal === null && stderrTail === "";
+      onExit(wasKilled ? { code: null, signal: "SIGKILL", stderrTail } : { code, signal, stderrTail });
     });
     child.once("error", (error) => (stderr += `\n${error.message}`));
 
@@ -164,18 +167,8 @@ const noProcess: NodeProcess = {
   isFrozen: async () => null,
 };
 
-/**
- * The program that runs as Node. Under Electron on macOS it is the application's helper, as for Electron's own `fork`:
- * the system shows an icon in the Dock for each process of the application itself. Where Electron runs as Node,
- * the helper's path is the empty string.
- */
-export function nodeProgram(platform: string): string {
-  const { helperExecPath } = process as { readonly helperExecPath?: string };
-  return (platform === "darwin" ? helperExecPath : undefined) || process.execPath;
-}
-
 /** The message of a crash, which stands above its stack; otherwise the last line. */
-function lastWordsOf(stderr: string): string {
+function reasonIn(stderr: string): string {
   const lines = stderr.split("\n").map((line) => line.trim());
   const spoken = lines.filter((line) => line !== "" && !line.startsWith("Node.js v"));
   return spoken.findLast((line) => /^\S*Error\b/.test(line)) ?? spoken.at(-1) ?? "";

@@ -27,14 +27,14 @@ import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { Roster } from "../cluster-record.ts";
 import { Guard } from "./guard.ts";
 import type { LinkTable } from "../../../shared/lab/network/link-table.ts";
-import { ManagedNode, type NodeOwner, type NodePlace } from "./managed-node.ts";
+import { ManagedNode, type NodeOwner, type NodeSetup } from "./managed-node.ts";
 import { newestLife } from "../disks/node-files.ts";
-import { type HeldPort, holdPorts, holdPortsAgain, loopback } from "./ports.ts";
+import { type ReservedPort, reservePorts, reservePortsAgain, loopback } from "./ports.ts";
 import { problemOfFolders } from "../../files/folder-names.ts";
 import { childProcessHost, type NodeCommand, type NodeExit } from "./process-host.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import type { RuleTable } from "../../../shared/lab/network/rule-table.ts";
-import type { StoragePlace } from "../disks/storage-files.ts";
+import type { NodeStorageLocation } from "../disks/storage-files.ts";
 
 export interface ClusterSettings {
   readonly name: string;
@@ -102,7 +102,7 @@ export class Supervisor implements NodeOwner {
   readonly #options: SupervisorOptions;
   readonly #nodes = new Map<string, ManagedNode>();
   /** Ports of the nodes, kept while they are down. */
-  readonly #ports = new Map<string, HeldPort>();
+  readonly #ports = new Map<string, ReservedPort>();
   readonly #guard: Guard;
   readonly #secret: string;
   /** Wrong wall clocks, which stay wrong over restarts. */
@@ -146,7 +146,7 @@ export class Supervisor implements NodeOwner {
   }
 
   /** Where and how the node stores its data. */
-  placeOf({ id, dataDir, pid, storage, clockStore }: ManagedNode): StoragePlace {
+  placeOf({ id, dataDir, pid, storage, clockStore }: ManagedNode): NodeStorageLocation {
     const owner = { node: asNodeId(id), cluster: this.#options.settings.name };
     return { dataDir, isRunning: pid !== null, owner, storage, clockStore };
   }
@@ -161,7 +161,7 @@ export class Supervisor implements NodeOwner {
     if (taken !== undefined) throw new LabError("bad_input", `There is a node "${taken}" already.`);
     const problem = problemOfFolders([...this.#nodes.keys(), ...names]);
     if (problem !== null) throw new LabError("bad_input", `${problem}.`);
-    const ports = await holdPorts(names.length);
+    const ports = await reservePorts(names.length);
     const { clockStore } = this.#options.settings;
     const storage = { ...storageDefaults, ...this.#options.settings.storage };
     return this.#place(
@@ -174,12 +174,12 @@ export class Supervisor implements NodeOwner {
   async restoreNodes({ nodes, removed, lastNumber }: Roster): Promise<ManagedNode[]> {
     this.#number = lastNumber;
     this.#removed = removed;
-    return this.#place(nodes, await holdPortsAgain(nodes.map(({ port }) => port)));
+    return this.#place(nodes, await reservePortsAgain(nodes.map(({ port }) => port)));
   }
 
   #place(
-    wanted: readonly Pick<NodePlace, "id" | "clockStore" | "storage">[],
-    ports: readonly HeldPort[],
+    wanted: readonly Pick<NodeSetup, "id" | "clockStore" | "storage">[],
+    ports: readonly ReservedPort[],
   ): ManagedNode[] {
     const added = wanted.map(({ id, clockStore, storage }, index) => {
       const { port } = ports[index]!;
@@ -376,8 +376,8 @@ const storageFlags = (storage: StorageSettings) =>
     .filter((name) => storage[name] !== storageDefaults[name])
     .map((name) => `--${name}=${storage[name]}`);
 
-function sentenceOf({ id }: ManagedNode, { code, signal, lastWords }: NodeExit): string {
+function sentenceOf({ id }: ManagedNode, { code, signal, stderrTail }: NodeExit): string {
   if (signal !== null) return `${id} was ended by ${signal} from outside the lab.`;
   if (code === 0) return `${id} ended by itself or was asked to from outside the lab.`;
-  return `${id} has failed: ${lastWords || `exit code ${code}`}`;
+  return `${id} has failed: ${stderrTail || `exit code ${code}`}`;
 }

@@ -6,7 +6,7 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import { inFlightMax } from "../../../shared/lab/load.ts";
 import type { DataRequest, GroupStatus, NodeClient, RaftOrder } from "../../../shared/lab/types.ts";
 import { sendData, throwIfRefused } from "./data.ts";
-import { errorSchema, type Exchange, exchange, type ExchangeTarget } from "../http.ts";
+import { errorSchema, type Exchange, exchange, type HttpTarget } from "../http.ts";
 
 const comparisonSchema = z.object({ exchange: z.string().nullable().optional() });
 const rangesSchema = z.object({ ranges: z.array(z.object({ range: z.string(), keys: z.number() })) });
@@ -17,11 +17,11 @@ const raftSchema = z.object({
 });
 
 export class HttpNodeClient implements NodeClient {
-  readonly #targetOf: (node: string) => ExchangeTarget;
+  readonly #targetOf: (node: string) => HttpTarget;
   /** Only the load keeps its connections open. */
   readonly #loadAgent = new Agent({ keepAlive: true, maxSockets: inFlightMax });
 
-  constructor(targetOf: (node: string) => ExchangeTarget) {
+  constructor(targetOf: (node: string) => HttpTarget) {
     this.#targetOf = targetOf;
   }
 

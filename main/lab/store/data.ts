@@ -5,7 +5,7 @@ import type { DataAnswer } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { refusalOf, shownBeside } from "../../../shared/lab/answers.ts";
 import type { DataRequest } from "../../../shared/lab/types.ts";
-import { errorSchema, type Exchange, type ExchangeTarget, wholeExchange } from "../http.ts";
+import { errorSchema, type Exchange, type HttpTarget, wholeExchange } from "../http.ts";
 
 const methods = { put: "PUT", get: "GET", delete: "DELETE" } as const;
 
@@ -33,11 +33,7 @@ export const answerSchema = z.object({
 const raftSchema = z.object({ group: z.number(), term: z.number(), index: z.number(), version: z.number() });
 
 /** Resolves with the answer in the form of the contract; rejects with LabError. */
-export async function sendData(
-  target: ExchangeTarget,
-  request: DataRequest,
-  agent?: Agent,
-): Promise<DataAnswer> {
+export async function sendData(target: HttpTarget, request: DataRequest, agent?: Agent): Promise<DataAnswer> {
   const started = performance.now();
   const { body, headers } = await wholeExchange(target, dataExchange(request), agent);
   const latencyMs = performance.now() - started;

@@ -3,8 +3,7 @@ import { fork } from "node:child_process";
 import { join } from "node:path";
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { SqlAnswer } from "../../../shared/contract/sql.ts";
-import { assertInstalled, installedPath } from "../../files/installation.ts";
-import { nodeProgram } from "../../lab/processes/process-host.ts";
+import { assertInstalled, installedPath, nodeProgram } from "../../files/installation.ts";
 import type { SqlOutcome, SqlTask } from "./process.ts";
 
 /** Shorter than a caller waits for any answer. */

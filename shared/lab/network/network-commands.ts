@@ -15,16 +15,16 @@ export function networkHandlers(cluster: () => LabCluster) {
       const { network, undo } = cluster();
       const isFirst = network.partition === null;
       const act = network.undoable(() => network.makePartition(params));
-      const words = isFirst
-        ? { words: "Heal the partition", now: "the partition is healed" }
-        : { words: "Bring back the partition before", now: "the partition before is back" };
-      if (act !== null) undo.push({ ...words, ...act });
+      const texts = isFirst
+        ? { label: "Heal the partition", now: "the partition is healed" }
+        : { label: "Bring back the partition before", now: "the partition before is back" };
+      if (act !== null) undo.push({ ...texts, ...act });
       return done;
     },
     "partition.heal": ({ all }) => {
       const { network, undo } = cluster();
       const act = network.undoable(() => network.heal(all ?? false));
-      if (act !== null) undo.push({ words: "Cut the links again", now: "the links are cut again", ...act });
+      if (act !== null) undo.push({ label: "Cut the links again", now: "the links are cut again", ...act });
       return done;
     },
     "rule.end": ({ name }) => {
@@ -49,7 +49,7 @@ function setLinks(
   if (act !== null) {
     const which = linkWords(links);
     undo.push({
-      words: `Set ${which} back`,
+      label: `Set ${which} back`,
       now: `${which} ${links.length === 1 ? "is as it was" : "are as they were"}`,
       ...act,
     });

@@ -145,7 +145,7 @@ async function leaveOut(
     throw error;
   }
   undo.push({
-    words: `Let ${to} compare again`,
+    label: `Let ${to} compare again`,
     now: `${to} compares its keys with other nodes again`,
     stands: () => network.rulesNamed(keptApartName).includes(rules[0]),
     undo: () => release(cluster),

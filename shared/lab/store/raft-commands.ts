@@ -57,7 +57,7 @@ export function raftHandlers(
       const before = (await transfer(current.supervisor.get(node).id)).node;
       if (before !== node)
         current.undo.push({
-          words: `Make ${before} the leader again`,
+          label: `Make ${before} the leader again`,
           now: `${before} is the leader again`,
           stands: () => current.supervisor.statusOf(before) === "running",
           undo: async () => void (await transfer(before)),
@@ -77,7 +77,7 @@ export function raftHandlers(
         orderLeader(current, { kind: "voters", group, nodes: voters });
       const { voters, isPinned: werePinned } = await choose(nodes);
       current.undo.push({
-        words: werePinned ? "Set the voters back" : "Let the cluster choose the voters",
+        label: werePinned ? "Set the voters back" : "Let the cluster choose the voters",
         now: werePinned ? "the voters are as they were" : "the cluster chooses the voters again",
         stands: () => true,
         undo: async () => void (await choose(werePinned ? voters : null)),

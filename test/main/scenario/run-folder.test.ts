@@ -42,7 +42,7 @@ function runIn(folder: string, options = {}): string | null {
   const left = openRunFolder(folder, { text, ...options });
   try {
     left.write(run);
-    return left.told;
+    return left.notice;
   } finally {
     left.close();
   }

@@ -218,7 +218,7 @@ describe("the shelf of sessions", () => {
   });
 });
 
-const reopen = (path: string) => sessions.importAside(path, async () => null, { reuse: true });
+const reopen = (path: string) => sessions.importAsync(path, async () => null, { reuse: true });
 
 describe("a file that is opened again", () => {
   it("is recognised under any name, and its copy keeps its notes", async () => {
@@ -244,7 +244,7 @@ describe("a file that is opened again", () => {
     sessions.close();
     truncateSync(second.path, 5_000);
     expect((await reopen(path)).events).toBe(10);
-    await sessions.importAside(path, async () => null);
+    await sessions.importAsync(path, async () => null);
     expect(sessions.list()).toHaveLength(4);
   });
 

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { holdPorts } from "../../../main/lab/processes/ports.ts";
+import { reservePorts } from "../../../main/lab/processes/ports.ts";
 import { withoutNotices } from "../../../main/terminal/notices.ts";
 import type { LabToNode, NodeToLab } from "../../../main/worker/control.ts";
 import { encodeFrame, FrameDecoder } from "../../../main/worker/peers/frames.ts";
@@ -19,7 +19,7 @@ export const patient = '--membership={"suspicionMult":1000}';
 
 /** A port that nobody takes while its node is down: no connection's near end, and no other test's node. */
 export async function freePort(): Promise<number> {
-  const [held] = await holdPorts(1);
+  const [held] = await reservePorts(1);
   return held!.port;
 }
 

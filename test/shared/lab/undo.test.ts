@@ -5,18 +5,18 @@ it("takes back the newest act that still stands, and passes over those overtaken
   const stack = new UndoStack();
   const undone: string[] = [];
   let stands = true;
-  const act = (words: string, isStanding: () => boolean) => ({
-    words,
-    now: `${words} is undone`,
+  const act = (label: string, isStanding: () => boolean) => ({
+    label,
+    now: `${label} is undone`,
     stands: isStanding,
-    undo: () => void undone.push(words),
+    undo: () => void undone.push(label),
   });
   stack.push(act("first", () => true));
   stack.push(act("second", () => stands));
   expect(stack.describe()).toBe("second");
   stands = false;
   expect(stack.describe()).toBe("first");
-  expect(await stack.undo()).toMatchObject({ words: "first", now: "first is undone" });
+  expect(await stack.undo()).toMatchObject({ label: "first", now: "first is undone" });
   expect(stack.describe()).toBeNull();
   expect(await stack.undo()).toBeNull();
   expect(undone).toEqual(["first"]);
@@ -24,7 +24,7 @@ it("takes back the newest act that still stands, and passes over those overtaken
 
 it("an act that cannot be taken back fails once and is gone", async () => {
   const stack = new UndoStack();
-  stack.push({ words: "x", now: "x", stands: () => true, undo: () => Promise.reject(new Error("no")) });
+  stack.push({ label: "x", now: "x", stands: () => true, undo: () => Promise.reject(new Error("no")) });
   await expect(stack.undo()).rejects.toThrow("no");
   expect(stack.describe()).toBeNull();
 });

@@ -5,7 +5,7 @@ import Database from "better-sqlite3";
 import { describe, expect, it } from "vitest";
 import { planRecordDamage, readRecords } from "../../../../main/lab/disks/log-records.ts";
 import { planRot } from "../../../../main/lab/disks/rot.ts";
-import { readStorage, type StoragePlace } from "../../../../main/lab/disks/storage-files.ts";
+import { readStorage, type NodeStorageLocation } from "../../../../main/lab/disks/storage-files.ts";
 import { clockFile } from "../../../../main/storage/clocks/clock-file.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
@@ -28,7 +28,7 @@ const write = (number: number, key: string): Transaction => ({
 });
 
 /** A node that has written these keys, one after the other, and does not run. */
-function placeWith(log: StorageSettings["log"], keys: readonly string[]): StoragePlace {
+function placeWith(log: StorageSettings["log"], keys: readonly string[]): NodeStorageLocation {
   const dataDir = join(temporaryDir(), "node-1");
   mkdirSync(dataDir);
   const transactions = keys.map((key, index) => write(index + 1, key));
@@ -58,7 +58,7 @@ function placeWith(log: StorageSettings["log"], keys: readonly string[]): Storag
 }
 
 /** The same of a node's own making: it notes how far its log has reached. */
-function notedPlaceWith(log: "file" | "sqlite", count: number): StoragePlace {
+function notedPlaceWith(log: "file" | "sqlite", count: number): NodeStorageLocation {
   const dataDir = join(temporaryDir(), "node-1");
   const store = new NodeStore(storeOptions(dataDir, { log, snapshots: log, cluster: owner.cluster }));
   for (let number = 1; number <= count; number += 1)
@@ -86,7 +86,7 @@ const printOf = (dir: string) =>
 const keys = Array.from({ length: 40 }, (_, index) => `key-${index % 20}`);
 
 /** Every record, in pages of seven. */
-function allRecords({ dataDir }: StoragePlace, file: string) {
+function allRecords({ dataDir }: NodeStorageLocation, file: string) {
   const records = [];
   let after: { offset: number; ordinal: number } | null = null;
   do {
@@ -96,8 +96,8 @@ function allRecords({ dataDir }: StoragePlace, file: string) {
   } while (after !== null);
   return records;
 }
-const filesOf = (place: StoragePlace) => readStorage(place).log.segments.map(({ file }) => file);
-const recordsOf = (place: StoragePlace) => filesOf(place).flatMap((file) => allRecords(place, file));
+const filesOf = (place: NodeStorageLocation) => readStorage(place).log.segments.map(({ file }) => file);
+const recordsOf = (place: NodeStorageLocation) => filesOf(place).flatMap((file) => allRecords(place, file));
 
 it("a database whose snapshots cannot be read is shown as damage", () => {
   const place = notedPlaceWith("sqlite", 5);

@@ -16,7 +16,7 @@ function starting() {
       return {
         pid: 1,
         send: () => {},
-        signal: (signal) => onExit({ code: null, signal, lastWords: "" }),
+        signal: (signal) => onExit({ code: null, signal, stderrTail: "" }),
         freeze: async () => {},
         thaw: async () => {},
         isFrozen: async () => false,

@@ -3,7 +3,7 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { type HeldPort, holdPorts, loopback } from "../../../../main/lab/processes/ports.ts";
+import { type ReservedPort, reservePorts, loopback } from "../../../../main/lab/processes/ports.ts";
 
 /** What is drawn next; at random when there is nothing left. */
 const draws = vi.hoisted((): number[] => []);
@@ -12,8 +12,8 @@ vi.mock("node:crypto", async (load) => {
   return { ...real, randomInt: (from: number, to: number) => draws.shift() ?? real.randomInt(from, to) };
 });
 
-async function hold(count: number): Promise<HeldPort[]> {
-  const held = await holdPorts(count);
+async function hold(count: number): Promise<ReservedPort[]> {
+  const held = await reservePorts(count);
   onTestFinished(() => {
     for (const each of held) each.release();
   });
@@ -34,7 +34,7 @@ it("gives different ports below those of connections' near ends, and one can lis
 });
 
 it("passes over a port that somebody listens on", async () => {
-  const [free] = (await holdPorts(1)) as [HeldPort];
+  const [free] = (await reservePorts(1)) as [ReservedPort];
   await listenOn(free.port);
   free.release();
   draws.push(free.port);
@@ -42,7 +42,7 @@ it("passes over a port that somebody listens on", async () => {
 });
 
 it("passes over a port that is held though nobody listens on it, until it is released", async () => {
-  const [first] = (await holdPorts(1)) as [HeldPort];
+  const [first] = (await reservePorts(1)) as [ReservedPort];
   draws.push(first.port);
   expect((await hold(1))[0]!.port).not.toBe(first.port);
   first.release();
@@ -51,18 +51,18 @@ it("passes over a port that is held though nobody listens on it, until it is rel
 });
 
 it("shows other processes that a port is held", async () => {
-  const [{ port }] = (await hold(1)) as [HeldPort];
+  const [{ port }] = (await hold(1)) as [ReservedPort];
   const other = createSocket("udp4").bind(port, loopback);
   onTestFinished(() => void other.close());
   expect(await once(other, "error")).toMatchObject([{ code: "EADDRINUSE" }]);
 });
 
 it("leaves no sign behind when there are too few", async () => {
-  const [{ port: taken }] = (await hold(1)) as [HeldPort];
-  const [spare] = (await holdPorts(1)) as [HeldPort];
+  const [{ port: taken }] = (await hold(1)) as [ReservedPort];
+  const [spare] = (await reservePorts(1)) as [ReservedPort];
   spare.release();
   draws.push(spare.port, ...Array.from({ length: 300 }, () => taken));
-  await expect(holdPorts(2)).rejects.toMatchObject({ code: "port_in_use" });
+  await expect(reservePorts(2)).rejects.toMatchObject({ code: "port_in_use" });
   draws.length = 0;
   draws.push(spare.port);
   expect((await hold(1))[0]!.port).toBe(spare.port);

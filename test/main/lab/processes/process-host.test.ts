@@ -64,7 +64,7 @@ it.skipIf(process.platform === "win32")("on macOS the application's helper runs 
   Object.defineProperty(process, "helperExecPath", { value: helper, configurable: true });
   onTestFinished(() => void Reflect.deleteProperty(process, "helperExecPath"));
   const entry = program("process.exit(0)");
-  expect(await start("darwin", entry).exit).toMatchObject({ code: 3, lastWords: "The helper." });
+  expect(await start("darwin", entry).exit).toMatchObject({ code: 3, stderrTail: "The helper." });
   expect(await start("linux", entry).exit).toMatchObject({ code: 0 });
 });
 
@@ -76,20 +76,20 @@ it("on macOS a command of the application, which is told of no helper, runs the 
 
 describe("a process that cannot be started ends with the reason", () => {
   it("when the system refuses at once", async () => {
-    const { lastWords } = await start(process.platform, program(""), ["a\0b"]).exit;
-    expect(lastWords).toMatch(/^Its process cannot be started: .*null bytes/);
+    const { stderrTail } = await start(process.platform, program(""), ["a\0b"]).exit;
+    expect(stderrTail).toMatch(/^Its process cannot be started: .*null bytes/);
   });
 
   it.skipIf(process.platform === "win32")("when the program may not be run", async () => {
     Object.defineProperty(process, "helperExecPath", { value: program(""), configurable: true });
     onTestFinished(() => void Reflect.deleteProperty(process, "helperExecPath"));
-    const { lastWords } = await start("darwin", program("")).exit;
-    expect(lastWords).toMatch(/^Its process cannot be started: .*EACCES/);
+    const { stderrTail } = await start("darwin", program("")).exit;
+    expect(stderrTail).toMatch(/^Its process cannot be started: .*EACCES/);
   });
 
   it("when Lightcone's files are gone", async () => {
-    const { lastWords } = await start(process.platform, join(temporaryDir(), "worker.js")).exit;
-    expect(lastWords).toMatch(
+    const { stderrTail } = await start(process.platform, join(temporaryDir(), "worker.js")).exit;
+    expect(stderrTail).toMatch(
       /^Lightcone was moved, updated or deleted while it ran \(.*worker\.js is missing\)/,
     );
   });
