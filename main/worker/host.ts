@@ -26,13 +26,12 @@ import type { Act, ActAnswer } from "../../shared/store/broadcast/types.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
 import type { Replica } from "../../shared/store/replica/replica.ts";
-import { claimsRecords, mutationsOf } from "../../shared/store/replica/durable.ts";
 import type {
-  Emitted,
+  DataRequest,
   Input,
-  OutgoingMessage,
   Output,
-  Reply,
+  StoreOutcomes,
+  StoreRequest,
   StrongAsk,
   TableCall,
 } from "../../shared/store/replica/types.ts";
@@ -41,13 +40,13 @@ import type { OperationLogItem, OperationOutcome } from "../../shared/store/repl
 import type { CallOutcome } from "../../shared/store/tables/runtime.ts";
 import type { Transaction } from "../../shared/node/tables/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import { AskedDetails, type DataRequest, withoutMark } from "../../shared/store/replica/asked-detail.ts";
 import { notDurable } from "./store/call-errors.ts";
 import type { DataLimit } from "./store/data-limit.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { type Answer, Pending } from "./pending.ts";
 import type { NodeStore } from "../storage/node-store.ts";
 import type { VectorClockStore } from "../storage/clocks/vector-clock-store.ts";
+import type { Emitted, Outcome, OutgoingMessage, Reply } from "../../shared/node/types.ts";
 
 interface Outbox {
   send(message: OutgoingMessage): void;
@@ -85,8 +84,6 @@ interface Turn {
   readonly replies: Reply[];
   /** Replies that leave at once, if the clock can be noted. Otherwise they leave with the others. */
   overtaking: Reply[];
-  readonly answers: { readonly request: RequestId; readonly answer: ActAnswer }[];
-  readonly calls: { readonly request: RequestId; readonly outcome: CallOutcome }[];
   readonly events: TraceEvent[];
   readonly operations: OperationLogItem[];
   /** True when messages and replies must wait for the flush of the transactions. */
@@ -103,8 +100,6 @@ const newTurn = (): Turn => ({
   messages: [],
   replies: [],
   overtaking: [],
-  answers: [],
-  calls: [],
   events: [],
   operations: [],
   isClaimed: false,
@@ -117,10 +112,9 @@ export class Host {
   readonly counts = { clockSaves: 0, clockErrors: 0 };
   readonly #options: HostOptions;
   readonly #requestPrefix: string;
-  readonly #replies = new Pending<OperationOutcome>();
-  readonly #answers = new Pending<ActAnswer>();
-  readonly #calls = new Pending<CallOutcome>();
-  readonly #asked = new AskedDetails();
+  readonly #replies = new Pending<Outcome>();
+  /** The waiting requests that are answered with an error when the host fails. */
+  readonly #calls = new Set<RequestId>();
   readonly #listeners: ((events: readonly TraceEvent[]) => void)[] = [];
   #turn = newTurn();
   /** Something was stepped since the last turn. */
@@ -179,45 +173,49 @@ export class Host {
     const level = this.#options.dataLimit?.check() ?? "free";
     if (level !== this.#memoryLevel) {
       this.#memoryLevel = level;
-      this.#collect(replica.step({ kind: "memory", level }, this.#options.now()));
+      this.#collect(
+        replica.step({ kind: "command", command: { kind: "memory", level } }, this.#options.now()),
+      );
     }
     this.#collect(replica.step(input, this.#options.now()));
   }
 
-  /** Runs a client's operation; `reply` is called once, when its outcome is durable. */
+  /** Passes a request to the core. `reply` is called once, when its outcome is durable. */
+  ask<Request extends StoreRequest>(
+    request: Request,
+    reply: Answer<StoreOutcomes[Request["kind"]]>,
+    id = this.#nextRequest(),
+  ): void {
+    this.#replies.add(id, reply as Answer<Outcome>);
+    this.input({ kind: "request", id, request });
+  }
+
   request(request: DataRequest, reply: Answer<OperationOutcome>): void {
-    const id = this.#nextRequest();
-    this.#replies.add(id, reply);
-    if (this.#options.isTraceKept) this.#asked.noteData(id, request);
-    this.input({ kind: "request", request: { id, ...(request.isLoad ? withoutMark(request) : request) } });
+    this.ask({ kind: "data", ...request }, reply);
   }
 
-  /** Carries out an act of the application. `answer` is called once, when its effect is durable. */
   act(act: Act, answer: Answer<ActAnswer>): void {
-    const request = this.#nextRequest();
-    this.#answers.add(request, answer);
-    this.input({ kind: "act", request, act });
+    this.ask({ kind: "act", act }, (outcome, id) => answer(outcome.ok ? outcome.result : outcome.error, id));
   }
 
-  /**
-   * Calls a reducer. `answer` is called once: when the change is durable, or when nothing can be made durable any more.
-   */
   call(call: TableCall, answer: Answer<CallOutcome>): void {
-    const request = this.#nextRequest();
-    if (this.#stopped) return answer({ ok: false, error: notDurable }, request);
-    this.#calls.add(request, answer);
-    this.input({ kind: "call", request, ...call });
+    this.#call({ kind: "call", ...call }, answer);
   }
 
-  /** Asks the strong store. `answer` is called like that of a call. */
   strong(asked: StrongAsk, token: string | undefined, answer: Answer<CallOutcome>): void {
-    const request = this.#nextRequest();
-    if (this.#stopped) return answer({ ok: false, error: notDurable }, request);
-    this.#calls.add(request, answer);
-    const { isTraceKept } = this.#options;
-    const ordered = isTraceKept ? this.#asked.noteStrong(request, asked, token, this.#options.now()) : null;
-    if (ordered !== null) this.emit(ordered);
-    this.input({ kind: "strong", request, asked, token });
+    this.#call({ kind: "strong", asked, token }, answer);
+  }
+
+  /** `answer` is called once: when the change is durable, or when nothing can be made durable any more. */
+  #call(request: StoreRequest & { kind: "call" | "strong" }, answer: Answer<CallOutcome>): void {
+    const id = this.#nextRequest();
+    if (this.#stopped) return answer({ ok: false, error: notDurable }, id);
+    this.#calls.add(id);
+    const settled = (outcome: CallOutcome) => {
+      this.#calls.delete(id);
+      answer(outcome, id);
+    };
+    this.ask(request, settled, id);
   }
 
   /**
@@ -226,7 +224,7 @@ export class Host {
    */
   compare(peer: NodeId | null): string {
     const exchange = this.#nextRequest();
-    this.input({ kind: "compare", exchange, peer });
+    this.input({ kind: "command", command: { kind: "compare", exchange, peer } });
     return exchange;
   }
 
@@ -307,23 +305,20 @@ export class Host {
     if (replica.namesakeAt !== null) return this.#fail(new NamesakeError(node, replica.namesakeAt));
     const turn = this.#turn;
     this.#dirty = true;
-    if (output.records.length > 0) turn.transactions.push(this.#transaction(output));
-    turn.isClaimed ||= claimsRecords(output);
+    if (output.mutations.length > 0) turn.transactions.push(this.#transaction(output));
+    turn.isClaimed ||= output.isClaimed;
     for (const message of output.messages) turn.messages.push(message);
     for (const reply of output.replies) {
       const isEarly = reply.mayOvertake === true && !isTraceKept && clocks === null;
       (isEarly ? turn.overtaking : turn.replies).push(reply);
     }
-    for (const answer of output.answers) turn.answers.push(answer);
-    for (const call of output.calls) turn.calls.push(call);
-    for (const item of output.operations) turn.operations.push(item);
+    for (const item of output.operations) turn.operations.push(item as OperationLogItem);
     for (const event of output.events) this.#place(event);
     this.#schedule();
   }
 
-  #transaction({ records }: Output): Transaction {
+  #transaction({ mutations }: Output): Transaction {
     const { replica, dataLimit } = this.#options;
-    const mutations = mutationsOf(records);
     dataLimit?.add(mutations);
     return { clock: replica.clock, at: this.#options.now(), mutations };
   }
@@ -333,8 +328,7 @@ export class Host {
     this.#options.emitted?.(event);
     this.#seq += 1;
     const { node, life, isTraceKept, isTraceHeard } = this.#options;
-    if (isTraceKept || isTraceHeard())
-      this.#turn.events.push({ node, life, seq: this.#seq, ...this.#asked.addedTo(event) });
+    if (isTraceKept || isTraceHeard()) this.#turn.events.push({ node, life, seq: this.#seq, ...event });
   }
 
   #schedule(): void {
@@ -371,9 +365,9 @@ export class Host {
 
   /** How long the turn may wait for others. */
   #patience(): number {
-    const { messages, replies, answers, calls, transactions } = this.#turn;
+    const { messages, replies, transactions } = this.#turn;
     if (this.#idle.length > 0) return 0;
-    if (messages.length + replies.length + answers.length + calls.length === 0) return lingerMs;
+    if (messages.length + replies.length === 0) return lingerMs;
     return transactions.length > 0 ? this.#options.groupMs : 0;
   }
 
@@ -460,8 +454,6 @@ export class Host {
     for (const message of turn.messages) outbox.send(message);
     outbox.flush();
     for (const { request, outcome } of turn.replies) this.#replies.settle(request, outcome);
-    for (const { request, answer } of turn.answers) this.#answers.settle(request, answer);
-    for (const { request, outcome } of turn.calls) this.#calls.settle(request, outcome);
     if (turn.events.length > 0) for (const listener of this.#listeners) listener(turn.events);
   }
 
@@ -488,7 +480,7 @@ export class Host {
     if (this.#stopped) return;
     this.stop();
     this.#failure = error instanceof Error ? error.message : String(error);
-    this.#calls.settleAll({ ok: false, error: notDurable });
+    for (const id of this.#calls) this.#replies.settle(id, { ok: false, error: notDurable });
     this.#options.failed(error instanceof Error ? error : new Error(String(error)));
   }
 }

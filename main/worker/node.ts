@@ -6,7 +6,6 @@
 import { randomInt } from "node:crypto";
 import type { Server } from "node:http";
 import { type NodeId, asNodeId } from "../../shared/ids.ts";
-import { lostEvent } from "../../shared/store/replica/lost-event.ts";
 import { agreementOf } from "../../shared/store/replication/agreement.ts";
 import { recoveredEvent } from "../../shared/store/replica/recovered-event.ts";
 import { Replica } from "../../shared/store/replica/replica.ts";
@@ -17,6 +16,10 @@ import { isPartMessage } from "../../shared/store/cluster-snapshots/cutter.ts";
 import { now } from "../time.ts";
 import type { FaultyDisk } from "../storage/disk/faulty-disk.ts";
 import type { NodeStore } from "../storage/node-store.ts";
+import { lostEvent } from "../../shared/node/lost-event.ts";
+import { kindNamed } from "../../shared/kinds.ts";
+import type { Envelope } from "../../shared/node/types.ts";
+import type { MessageBody } from "../../shared/store/replica/types.ts";
 import { formatAddress, parseAddress } from "./peers/address.ts";
 import { addFastPath } from "./store/fast-path/fast-path.ts";
 import { Host } from "./host.ts";
@@ -151,10 +154,11 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
       clockStore: options.clockStore,
       modules: [...schema.modules.values()],
       dataBytesMax: dataLimit.bytesMax,
+      tracesOptions: isTraceKept,
       seed: randomInt(2 ** 47),
       isSeen: (name, op) => isTraceKept || isTraceHeard() || isCounted(name, op) || hasLine(name),
     },
-    restoredFrom(store.tables, store.found(clock) as never),
+    restoredFrom(store.found(clock)),
     now(),
   );
   const say = (line: string) => callbacks.notice(line);
@@ -169,20 +173,23 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
       secret: options.secret,
       received: (envelope) => {
         oneWay.heard(envelope.from, now);
-        host.input({ kind: "message", envelope });
-        if (isPartMessage(envelope.body)) void snapshots.messenger.received(envelope.from, envelope.body);
+        const known = envelope as Envelope<MessageBody>;
+        host.input({ kind: "message", envelope: known });
+        if (isPartMessage(known.body)) void snapshots.messenger.received(known.from, known.body);
       },
       unreachable: (to, undelivered) => {
         host.input({ kind: "unreachable", to, undelivered });
         snapshots.messenger.unreachable(to.node);
       },
-      lost: (envelope, to, reason, rule) => host.emit(lostEvent(envelope, to.node, reason, now(), rule)),
+      lost: (envelope, to, reason, rule) =>
+        host.emit(lostEvent(kindNamed(), envelope, to.node, reason, now(), rule)),
       counted: (seen) => callbacks.counted(seen),
       stranger: (from, reason) => {
         host.input({ kind: "stranger", from, reason });
         callbacks.notice(`A connection with ${from} was refused: ${reason}.`);
       },
-      namesake: (at, isOlder) => host.input({ kind: "namesake", address: at, isOlder }),
+      namesake: (at, isOlder) =>
+        host.input({ kind: "command", command: { kind: "namesake", address: at, isOlder } }),
       refused: (to, reason) => {
         // This process ends in favour of the other one, and has said so already.
         if (replica.namesakeAt === null) callbacks.notice(`${to} refused this node: ${reason}.`);
@@ -194,7 +201,7 @@ function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts):
       answered: (at, peer) => {
         seeds.answered(at);
         oneWay.reached(peer, at, now());
-        host.input({ kind: "answered", address: at, node: peer });
+        host.input({ kind: "command", command: { kind: "answered", address: at, node: peer } });
       },
     },
     Math.random,

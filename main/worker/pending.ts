@@ -16,8 +16,4 @@ export class Pending<Outcome> {
     this.#waiting.delete(request);
     answer?.(outcome, request);
   }
-
-  settleAll(outcome: Outcome): void {
-    for (const request of this.#waiting.keys()) this.settle(request, outcome);
-  }
 }

@@ -137,7 +137,7 @@ function obey(
       running.peers.setTravel(message.travel);
       break;
     case "retime":
-      running.host.input(message);
+      running.host.input({ kind: "command", command: message });
       break;
     case "fence":
       void running.host.flushed().then(() => line?.send(message));

@@ -1,6 +1,6 @@
 /** Calculates throughput, latency and numbers of messages from the events of a range of time. */
 import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
-import type { DataOperation } from "../../shared/store/replication/types.ts";
+import type { DataOperation } from "../../shared/node/types.ts";
 
 export const dataOperations = ["put", "get", "delete"] as const satisfies readonly DataOperation[];
 

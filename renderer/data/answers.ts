@@ -1,9 +1,9 @@
 /** Texts for the results of data operations. */
 import type { DataAnswer } from "../../shared/contract/contract.ts";
-import type { DataOperation } from "../../shared/store/replication/types.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { linksOf, nodesLabel } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
+import type { DataOperation } from "../../shared/node/types.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
 export type WriteMode = "coordinator" | "read" | "blind";

@@ -1,12 +1,13 @@
 import { create } from "zustand";
 import type { CommandParams, DataAnswer } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { Consistency, DataOperation } from "../../shared/store/replication/types.ts";
+import type { Consistency } from "../../shared/store/replication/types.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import type { Exchange, Failure, WriteMode } from "./answers.ts";
 import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
+import type { DataOperation } from "../../shared/node/types.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {

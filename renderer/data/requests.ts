@@ -1,10 +1,10 @@
 /** Opens the forms Write and Read, and sends their requests. */
-import type { DataOperation } from "../../shared/store/replication/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { followKey } from "../base/followed-key.ts";
 import { strokeOwner } from "../base/keys.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
+import type { DataOperation } from "../../shared/node/types.ts";
 import { type Exchange, summary } from "./answers.ts";
 import { ask, useData } from "./operations.ts";
 

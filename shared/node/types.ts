@@ -22,6 +22,7 @@ import type { RarePaths } from "../buggify.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Operation, TraceEvent } from "../trace/event.ts";
+import type { Agreement } from "./agreement.ts";
 import type { Feature } from "./features.ts";
 import type { Tables } from "./tables/tables.ts";
 import type { Mutation } from "./tables/types.ts";
@@ -61,18 +62,43 @@ export interface OutgoingMessage<Body = Tagged> {
   readonly envelope: Envelope<Body>;
 }
 
-export type NodeInput<Body = Tagged, Request = Tagged> =
+export type DataOperation = "put" | "get" | "delete";
+
+/** The request that every kind with the feature "keys" answers. */
+export interface KeyRequest {
+  readonly kind: "data";
+  readonly op: DataOperation;
+  readonly key: Key;
+  /** Present on put. */
+  readonly value?: string;
+}
+
+/** The result of a `KeyRequest`. A kind with the feature "dots" answers with its versions instead. */
+export interface KeyResult {
+  /** The values of the key after the request. Empty when the key is absent. */
+  readonly values: readonly string[];
+}
+
+export type NodeInput<Body = Tagged, Request = Tagged, Command = Tagged> =
   | { readonly kind: "tick" }
   | { readonly kind: "message"; readonly envelope: Envelope<Body> }
   /** `undelivered`: messages that certainly never reached that node. Others may still have arrived. */
   | { readonly kind: "unreachable"; readonly to: Destination; readonly undelivered: readonly MessageId[] }
   /** A request of a client or an operator. This step or a later one has its reply. */
   | { readonly kind: "request"; readonly id: RequestId; readonly request: Request }
+  /** An order that only the host can give, and only to a kind that it knows. It has no reply. */
+  | { readonly kind: "command"; readonly command: Command }
   /**
    * From now on, the node's wall clock shows `now + offset`, and runs faster or slower by `driftPpm` microseconds per
    * second. It is only used in stamps; all waiting uses `now`.
    */
   | { readonly kind: "wall"; readonly offset: TimeMs; readonly driftPpm: number }
+  /** The machine's clock was set (by NTP or after a sleep), and its time is `now + correction`. */
+  | { readonly kind: "wall-set"; readonly correction: TimeMs }
+  /** The host refused a connection. The node writes that into the trace. */
+  | { readonly kind: "stranger"; readonly from: string; readonly reason: string }
+  /** An operator says that another node is gone for good. A kind with fixed members ignores it. */
+  | { readonly kind: "evict"; readonly node: NodeId }
   /** Asks the node to end gracefully. Its `phase` says when it has. */
   | { readonly kind: "leave" };
 
@@ -98,6 +124,9 @@ export interface Reply {
 /** An event without its place in a lane, which the host adds. */
 export type Emitted = Omit<TraceEvent, "node" | "life" | "seq">;
 
+/** Whether events with this name and operation will be read. */
+export type IsSeen = (name: string, op: Operation) => boolean;
+
 export interface NodeOutput<Body = Tagged> {
   /** One transaction: after a crash, all of them are there or none. */
   readonly mutations: readonly Mutation[];
@@ -106,15 +135,20 @@ export interface NodeOutput<Body = Tagged> {
   readonly messages: readonly OutgoingMessage<Body>[];
   readonly replies: readonly Reply[];
   readonly events: readonly Emitted[];
+  /** Lines of the node's log of operations, for people. They need no flush, and the host keeps only the newest. */
+  readonly operations: readonly unknown[];
 }
 
 /** One life of a node. It reads no clock, does no I/O and takes random numbers only from its seed. */
-export interface NodeCore<Body = Tagged, Request = Tagged> {
-  step(input: NodeInput<Body, Request>, now: TimeMs): NodeOutput<Body>;
+export interface NodeCore<Body = Tagged, Request = Tagged, Command = Tagged> {
+  step(input: NodeInput<Body, Request, Command>, now: TimeMs): NodeOutput<Body>;
   /** When it needs the next tick; null when it waits for nothing. */
   readonly deadline: TimeMs | null;
   readonly clock: VectorClock;
-  readonly phase: "starting" | "ready" | "ended";
+  /** "ready": an operator may count on the node. After "ended", inputs have no effect. */
+  readonly phase: "starting" | "ready" | "leaving" | "ended";
+  /** What the operator must do, when the node has ended without finishing its leave. Otherwise null. */
+  readonly failure: string | null;
   /** Its state, for judges and people. */
   view(): unknown;
 }
@@ -125,7 +159,7 @@ export interface NodeContext<Settings = unknown> {
   readonly address: string;
   /** Start time of this life in whole milliseconds. It makes message ids unique over restarts. */
   readonly life: number;
-  /** The other nodes that the host knows of. */
+  /** The other nodes that the host knows of. A kind without the feature "membership" gets all, with their names. */
   readonly peers: readonly Destination[];
   readonly settings: Settings;
   /** Seed of the node's only random source. */
@@ -133,7 +167,11 @@ export interface NodeContext<Settings = unknown> {
   /** When absent, `noRarePaths`. A real process never sets it. */
   readonly rare?: RarePaths;
   /** Whether anybody will read such an event. When absent, always true. An unread event only counts in the clock. */
-  readonly isSeen?: (name: string, op: Operation) => boolean;
+  readonly isSeen?: IsSeen;
+  /** True in a lab: the first event of a request says how the client asked, so that a session can become a scenario. */
+  readonly tracesOptions?: boolean;
+  /** Name of the host's clock store, shown in the "start" event; "memory" when absent. */
+  readonly clockStore?: string;
 }
 
 /** What the host found on the node's disk. */
@@ -141,15 +179,27 @@ export interface Disk {
   readonly tables: Tables;
   /** Null when the clock store was empty. */
   readonly clock: VectorClock | null;
+  /** The newest `operations` of earlier lives, oldest first. */
+  readonly operations: readonly unknown[];
+  /** When the newest of this data was made durable, by the clock of inputs. Absent when not known. */
+  readonly at?: TimeMs;
 }
 
-export interface NodeKind<Settings = unknown, Body = Tagged, Request = Tagged> {
+export interface NodeKind<Settings = unknown, Body = Tagged, Request = Tagged, Command = Tagged> {
   /** Its name in scenarios, flags and sessions. */
   readonly name: string;
   /** One sentence for people who choose a kind. */
   readonly about: string;
   readonly features: readonly Feature[];
+  /** Checks the settings that a user gives as JSON, and adds the defaults. */
   readonly settings: z.ZodType<Settings>;
-  create(context: NodeContext<Settings>, disk: Disk, now: TimeMs): NodeCore<Body, Request>;
+  /** Checks the requests of its own that a user gives as JSON. A `KeyRequest` is not among them. */
+  readonly requests: z.ZodType<Request>;
+  /** Throws a RangeError when the settings are not valid. */
+  create(context: NodeContext<Settings>, disk: Disk, now: TimeMs): NodeCore<Body, Request, Command>;
   describe(body: Body): About;
+  /** The settings that must be the same on all nodes. Hosts refuse connections between nodes that differ. */
+  agreement(settings: Settings): Agreement;
+  /** For settings whose value in an agreement is a digest: what two nodes do when their digests differ. */
+  readonly differences?: Readonly<Record<string, string>>;
 }

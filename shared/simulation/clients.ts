@@ -2,7 +2,6 @@
  * Clients of a simulated cluster. They are near their node and never cut off from it, and they report correctly what a
  * failure means.
  */
-import type { ActAnswer } from "../store/broadcast/types.ts";
 import { formatDot } from "../clock/dotted.ts";
 import type { NodeId, RequestId } from "../ids.ts";
 import type { OperationOutcome } from "../store/replication/types.ts";
@@ -13,6 +12,7 @@ import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
 import { transactionOf } from "../scenario/store/transactions.ts";
 import type { CallOutcome } from "../store/tables/runtime.ts";
 import type { TransactionResult } from "../store/strong/operations.ts";
+import type { StoreOutcomes } from "../store/replica/types.ts";
 import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -94,26 +94,27 @@ function send(host: SimulatedHost, { request }: ClientCall, caller: Caller<CallA
     broken: () => caller.broken(),
   });
   if (request.kind === "call") throw new RangeError("The store has no request of its own for call.");
-  if (request.kind === "act") return host.act(request.act, reading(answerToAct));
+  if (request.kind === "act") return host.request(request, reading(answerToAct));
   if (request.kind !== "data") {
     const [asked, token] =
       request.kind === "steer" ? [request.order] : [transactionOf(request.body), request.token];
-    return host.strong(
-      asked,
-      token,
-      reading((outcome) => answerToStrong(outcome, request.kind === "transaction")),
+    return host.request(
+      { kind: "strong", asked, token },
+      reading((outcome: CallOutcome) => answerToStrong(outcome, request.kind === "transaction")),
     );
   }
-  const { kind: _, session, ...asked } = request;
+  const { session, ...asked } = request;
   const isCausal = asked.consistency === "causal";
   host.request(
     { quorum: {}, ...asked, ...(isCausal && { session: typeof session === "object" ? session : {} }) },
-    reading((outcome, id) => answerToData(asked.token, outcome, id)),
+    reading((outcome: OperationOutcome, id) => answerToData(asked.token, outcome, id)),
   );
 }
 
-function answerToAct(answer: ActAnswer, request: RequestId): CallAnswer {
-  return answer.ok ? actAnswered(answer.id, request) : failed(answer.code, answer.message, true);
+function answerToAct(outcome: StoreOutcomes["act"], request: RequestId): CallAnswer {
+  return outcome.ok
+    ? actAnswered(outcome.result.id, request)
+    : failed(outcome.error.code, outcome.error.message, true);
 }
 
 function answerToStrong(outcome: CallOutcome, isTransaction: boolean): CallAnswer {

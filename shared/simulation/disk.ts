@@ -16,11 +16,11 @@
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, TimeMs } from "../ids.ts";
-import { mutationsOf, restoredFrom } from "../store/replica/durable.ts";
-import type { Output, Restored } from "../store/replica/types.ts";
-import type { OperationLogItem } from "../store/replication/types.ts";
+import { restoredFrom } from "../store/replica/durable.ts";
+import type { Restored } from "../store/replica/types.ts";
 import { Tables } from "../node/tables/tables.ts";
 import type { Mutation } from "../node/tables/types.ts";
+import type { NodeOutput } from "../node/types.ts";
 import { type DiskFailure, Failures } from "./disk-failures.ts";
 import { type Recovery, recovered } from "./disk-recovery.ts";
 
@@ -30,7 +30,7 @@ interface Content {
   /** Time of the newest stored event. */
   at: TimeMs | null;
   tables: Tables;
-  operations: OperationLogItem[];
+  operations: unknown[];
   /** Keys whose stored value has a flipped bit. */
   damaged: Set<Key>;
 }
@@ -92,7 +92,7 @@ export class SimulatedDisk {
    * The clock, operations and rows at the last flush, to which a power cut may return. Null when the rows are flushed.
    */
   #flushedClock: VectorClock | null = null;
-  #unflushed: OperationLogItem[] = [];
+  #unflushed: unknown[] = [];
   #flushedTables: Tables | null = null;
   #unflushedCommits = 0;
 
@@ -133,11 +133,11 @@ export class SimulatedDisk {
   }
 
   /** Writes the records of a turn, and flushes them if `flush` is true. */
-  commit(outputs: readonly Output[], clock: VectorClock, flush: boolean): void {
+  commit(outputs: readonly NodeOutput[], clock: VectorClock, flush: boolean): void {
     this.#content.clock = clock;
-    for (const { records, operations, events } of outputs) {
+    for (const { mutations, operations, events } of outputs) {
       if (events.length > 0) this.#content.at = events[events.length - 1]!.at;
-      if (records.length > 0) this.#keep(mutationsOf(records), flush);
+      if (mutations.length > 0) this.#keep(mutations, flush);
       for (const item of operations) this.#unflushed.push(item);
     }
     if (flush || this.#unflushedCommits > unflushedMax) this.#flush();
@@ -145,7 +145,7 @@ export class SimulatedDisk {
   }
 
   /** The process or the power has failed while `inFlight` was being committed. */
-  crash(inFlight: readonly Output[] | null, clock: VectorClock): CrashOutcome {
+  crash(inFlight: readonly NodeOutput[] | null, clock: VectorClock): CrashOutcome {
     this.#failures.clear();
     if (!this.willTear) {
       if (inFlight === null) return null;
@@ -165,7 +165,7 @@ export class SimulatedDisk {
   }
 
   /** The process ended itself. After a failed flush, nobody knows whether the commit is on the disk. */
-  ended(inFlight: readonly Output[] | null, clock: VectorClock): "kept" | null {
+  ended(inFlight: readonly NodeOutput[] | null, clock: VectorClock): "kept" | null {
     const isInDoubt = this.#failures.hasFailed("sync") && inFlight !== null;
     this.#failures.clear();
     if (!isInDoubt || this.#random() < 0.5) return null;
@@ -190,7 +190,8 @@ export class SimulatedDisk {
     this.#isOther = false;
     content.tables = found.tables;
     content.damaged = new Set();
-    const restored = restoredFrom(content.tables, {
+    const restored = restoredFrom({
+      tables: content.tables,
       clock: keepsClock ? content.clock : null,
       ...(content.at === null ? {} : { at: content.at }),
       operations: [...content.operations, ...this.#unflushed].slice(-operationsMax),

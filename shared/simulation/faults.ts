@@ -79,7 +79,7 @@ export class Faults {
         const { process } = this.#in(node, "running");
         this.#comparisons += 1;
         this.#world.lab("compare", { node, with: peer });
-        process!.input({ kind: "compare", exchange: `compare-${this.#comparisons}`, peer });
+        process!.command({ kind: "compare", exchange: `compare-${this.#comparisons}`, peer });
         break;
       }
       case "note":

@@ -1,10 +1,10 @@
 /**
  * One life of a simulated node: the loop around the core that a real process has, with the same duties (see
- * replica/types.ts).
+ * shared/node/types.ts).
  *
  * Inputs are processed and committed at once. During a flush, the process is blocked, like a real one in fsync. Inputs
  * that arrive meanwhile wait, and are then processed in one turn with one commit. The events of a turn reach the trace,
- * and its messages and replies the network, only after its commit, unless they claim none of its records. In a paused
+ * and its messages and replies the network, only after its commit, unless they claim none of its mutations. In a paused
  * process, everything waits in the sockets. When it continues, its overdue timer fires first.
  *
  * With `repliesEarly`, the process behaves like a node without a lab: a reply that `mayOvertake` leaves before the flush
@@ -12,15 +12,21 @@
  */
 import type { NodeId, RequestId } from "../ids.ts";
 import { asRequestId } from "../ids.ts";
-import type { Act, ActAnswer } from "../store/broadcast/types.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
-import { type AskedDetails, type DataRequest, withoutMark } from "../store/replica/asked-detail.ts";
-import { claimsRecords } from "../store/replica/durable.ts";
 import type { Replica } from "../store/replica/replica.ts";
-import type { Emitted, Input, OutgoingMessage, Output, Reply, StrongAsk } from "../store/replica/types.ts";
-import type { Agreement } from "../store/replication/agreement.ts";
-import type { OperationOutcome } from "../store/replication/types.ts";
-import type { CallOutcome } from "../store/tables/runtime.ts";
+import type { Agreement } from "../node/agreement.ts";
+import type {
+  Emitted,
+  NodeCore,
+  NodeInput,
+  NodeKind,
+  NodeOutput,
+  Outcome,
+  OutgoingMessage,
+  Reply,
+  Tagged,
+} from "../node/types.ts";
+import { kindNamed } from "../kinds.ts";
 import type { SimulatedDisk } from "./disk.ts";
 import { Timed, usOf, type VirtualTime } from "./virtual-time.ts";
 
@@ -35,23 +41,18 @@ export interface HostOwner {
   turned?(host: SimulatedHost): void;
 }
 
-type Waiting = Input | { readonly kind: "emit"; readonly event: Emitted };
+type Waiting = NodeInput | { readonly kind: "emit"; readonly event: Emitted };
 /** The caller of a request. One of the functions is called, once. `broken` is called when the process ends first. */
 export interface Caller<Answer> {
   answered(answer: Answer, request: RequestId): void;
   broken(): void;
 }
-type ReplyTo =
-  | { readonly kind: "request"; readonly caller: Caller<OperationOutcome> }
-  | { readonly kind: "strong"; readonly caller: Caller<CallOutcome> }
-  | { readonly kind: "act"; readonly caller: Caller<ActAnswer> };
 
-const nothingOf = (events: readonly Emitted[]): Output => ({
-  records: [],
+const nothingOf = (events: readonly Emitted[]): NodeOutput => ({
+  mutations: [],
+  isClaimed: false,
   messages: [],
   replies: [],
-  answers: [],
-  calls: [],
   events,
   operations: [],
 });
@@ -72,22 +73,21 @@ class Tick extends Timed {
 export class SimulatedHost {
   readonly node: NodeId;
   readonly life: number;
+  readonly kind: NodeKind = kindNamed();
   readonly replica: Replica;
   /** The settings that the process compares with others before they exchange messages. */
   readonly agreement: Agreement;
   /** Number of events so far, which is the last seq. */
   seq = 0;
-  /** Null unless the first event of a request says how the client asked. */
-  asked: AskedDetails | null = null;
   /** True when replies that `mayOvertake` do not wait for the flush of their turn. */
   repliesEarly = false;
   readonly #owner: HostOwner;
   readonly #time: VirtualTime;
   readonly #disk: SimulatedDisk;
-  readonly #replies = new Map<RequestId, ReplyTo>();
+  readonly #replies = new Map<RequestId, Caller<Outcome>>();
   #inbox: Waiting[] = [];
   /** The turn that is being flushed, with the clock at its end. */
-  #inFlight: { readonly outputs: readonly Output[]; readonly clock: VectorClock } | null = null;
+  #inFlight: { readonly outputs: readonly NodeOutput[]; readonly clock: VectorClock } | null = null;
   /** True when the flush ended while the process was paused. */
   #isFlushOver = false;
   #isPaused = false;
@@ -125,7 +125,7 @@ export class SimulatedHost {
     return this.#inFlight === null && this.#inbox.length === 0 && !this.#isPaused;
   }
 
-  input(input: Input): void {
+  input(input: NodeInput): void {
     if (this.#hasEnded) return;
     if (this.#isBlocked) {
       this.#inbox.push(input);
@@ -144,25 +144,16 @@ export class SimulatedHost {
     this.#commit([nothingOf([event])]);
   }
 
-  request(request: DataRequest, caller: Caller<OperationOutcome>): void {
-    const id = this.#newRequest();
-    this.#replies.set(id, { kind: "request", caller });
-    this.asked?.noteData(id, request);
-    this.input({ kind: "request", request: { id, ...(request.isLoad ? withoutMark(request) : request) } });
+  /** `Answer` is the outcome that the node's kind gives to this request. */
+  request<Request extends Tagged, Answer extends Outcome>(request: Request, caller: Caller<Answer>): void {
+    this.#requests += 1;
+    const id = asRequestId(`${this.node}.${this.life.toString(36)}.${this.#requests}`);
+    this.#replies.set(id, caller);
+    this.input({ kind: "request", id, request });
   }
 
-  act(act: Act, caller: Caller<ActAnswer>): void {
-    const request = this.#newRequest();
-    this.#replies.set(request, { kind: "act", caller });
-    this.input({ kind: "act", request, act });
-  }
-
-  strong(asked: StrongAsk, token: string | undefined, caller: Caller<CallOutcome>): void {
-    const request = this.#newRequest();
-    this.#replies.set(request, { kind: "strong", caller });
-    const ordered = this.asked?.noteStrong(request, asked, token, this.#time.now) ?? null;
-    if (ordered !== null) this.emit(ordered);
-    this.input({ kind: "strong", request, asked, token });
+  command<Command extends Tagged>(command: Command): void {
+    this.input({ kind: "command", command });
   }
 
   pause(): void {
@@ -181,13 +172,13 @@ export class SimulatedHost {
   }
 
   /** The process has ended. Returns the commit that was under way, because the disk decides whether it survives. */
-  end(): { readonly outputs: readonly Output[]; readonly clock: VectorClock } | null {
+  end(): { readonly outputs: readonly NodeOutput[]; readonly clock: VectorClock } | null {
     this.#hasEnded = true;
     const inFlight = this.#inFlight;
     this.#inFlight = null;
     this.#inbox = [];
     this.#timer = null;
-    for (const { caller } of this.#replies.values()) caller.broken();
+    for (const caller of this.#replies.values()) caller.broken();
     this.#replies.clear();
     return inFlight;
   }
@@ -204,50 +195,45 @@ export class SimulatedHost {
     return this.#isPaused || this.#inFlight !== null;
   }
 
-  #newRequest(): RequestId {
-    this.#requests += 1;
-    return asRequestId(`${this.node}.${this.life.toString(36)}.${this.#requests}`);
+  #step(input: NodeInput): NodeOutput {
+    return (this.replica as NodeCore).step(input, this.#time.now);
   }
 
-  #step(input: Input): Output {
-    return this.replica.step(input, this.#time.now);
-  }
-
-  #tickIfDue(): Output[] {
+  #tickIfDue(): NodeOutput[] {
     const { deadline } = this.replica;
     return deadline !== null && deadline <= this.#time.now ? [this.#step({ kind: "tick" })] : [];
   }
 
   /** Ends the turn with these outputs: makes them durable and then sends them. */
-  #commit(outputs: readonly Output[]): void {
+  #commit(outputs: readonly NodeOutput[]): void {
     this.#arm();
-    let records = 0;
+    let mutations = 0;
     let isEmpty = true;
     for (const output of outputs) {
-      records += output.records.length;
+      mutations += output.mutations.length;
       isEmpty &&= output.events.length === 0;
     }
-    if (records === 0 && isEmpty) return this.#release(outputs);
+    if (mutations === 0 && isEmpty) return this.#release(outputs);
     const problem = this.#disk.problemOf("write");
     if (problem !== null) return this.#owner.commitFailed(this, problem);
     const { clock } = this.replica;
-    if (records === 0 || !this.#disk.isSynced) {
+    if (mutations === 0 || !this.#disk.isSynced) {
       this.#disk.commit(outputs, clock, false);
       return this.#release(outputs);
     }
     if (this.repliesEarly) this.#overtake(outputs, clock);
-    if (outputs.some(claimsRecords)) return this.#flush(outputs, clock);
-    const leaving = outputs.map((output) => ({ ...output, records: [] }));
+    if (outputs.some(({ isClaimed }) => isClaimed)) return this.#flush(outputs, clock);
+    const leaving = outputs.map((output) => ({ ...output, mutations: [] }));
     this.#disk.commit(leaving, clock, false);
     this.#flush(
-      outputs.map(({ records }) => ({ ...nothingOf([]), records })),
+      outputs.map((output) => ({ ...nothingOf([]), mutations: output.mutations })),
       clock,
     );
     this.#release(leaving);
   }
 
   /** Saves only the clock, without a flush, and sends the replies that need no more. */
-  #overtake(outputs: readonly Output[], clock: VectorClock): void {
+  #overtake(outputs: readonly NodeOutput[], clock: VectorClock): void {
     const early = outputs.flatMap(({ replies }) => replies).filter(({ mayOvertake }) => mayOvertake);
     if (early.length === 0) return;
     this.#disk.commit([], clock, false);
@@ -258,10 +244,10 @@ export class SimulatedHost {
   #reply({ request, outcome }: Reply): void {
     const waiting = this.#replies.get(request);
     this.#replies.delete(request);
-    if (waiting?.kind === "request") waiting.caller.answered(outcome, request);
+    waiting?.answered(outcome, request);
   }
 
-  #flush(outputs: readonly Output[], clock: VectorClock): void {
+  #flush(outputs: readonly NodeOutput[], clock: VectorClock): void {
     this.#inFlight = { outputs, clock };
     this.#time.after(this.#disk.flushUs(), () => {
       if (this.#hasEnded) return;
@@ -292,23 +278,11 @@ export class SimulatedHost {
     this.#commit(turn);
   }
 
-  #release(outputs: readonly Output[]): void {
+  #release(outputs: readonly NodeOutput[]): void {
     const owner = this.#owner;
     for (const { events } of outputs) if (events.length > 0) owner.emitted(this, events);
     for (const { messages } of outputs) for (const message of messages) owner.send(this, message);
-    for (const { replies, answers, calls } of outputs) {
-      for (const reply of replies) this.#reply(reply);
-      for (const { request, outcome } of calls) {
-        const waiting = this.#replies.get(request);
-        this.#replies.delete(request);
-        if (waiting?.kind === "strong") waiting.caller.answered(outcome, request);
-      }
-      for (const { request, answer } of answers) {
-        const waiting = this.#replies.get(request);
-        this.#replies.delete(request);
-        if (waiting?.kind === "act") waiting.caller.answered(answer, request);
-      }
-    }
+    for (const { replies } of outputs) for (const reply of replies) this.#reply(reply);
     owner.turned?.(this);
   }
 

@@ -7,15 +7,15 @@ import type { RarePaths } from "../buggify.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
 import { membershipWith } from "../store/membership/settings.ts";
-import { AskedDetails } from "../store/replica/asked-detail.ts";
 import { recoveredEvent } from "../store/replica/recovered-event.ts";
 import { Replica } from "../store/replica/replica.ts";
 import { agreementOf } from "../store/replication/agreement.ts";
-import type { Emitted, OutgoingMessage, ReplicaConfig } from "../store/replica/types.ts";
+import type { ReplicaConfig } from "../store/replica/types.ts";
 import { quorumOf } from "../scenario/store/quorum.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";
 import type { Detail } from "../trace/event.ts";
+import type { Emitted, OutgoingMessage } from "../node/types.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { type HostOwner, SimulatedHost } from "./host.ts";
 import { simulatedAddress } from "./network.ts";
@@ -253,7 +253,6 @@ export class Machines implements HostOwner {
     const replica = new Replica(this.#config(machine, life, cluster), found.restored, this.time.now);
     const agreement = agreementOf({ ...cluster, ...quorumOf(cluster) });
     const process = new SimulatedHost(life, replica, node, disk, this, agreement);
-    if (this.#options.notesAsked) process.asked = new AskedDetails();
     process.repliesEarly = this.#options.repliesEarly && clocks === "durable";
     machine.process = process;
     machine.status = "running";
@@ -319,6 +318,7 @@ export class Machines implements HostOwner {
       clockStore: clockStoreOf(clocks),
       seed: streams.seedOf(`core ${node} ${life}`),
       rare,
+      tracesOptions: this.#options.notesAsked,
     };
   }
 }

@@ -10,12 +10,11 @@
  * sender still runs. Messages are immutable, so they are not copied.
  */
 import type { NodeId } from "../ids.ts";
-import { lostEvent } from "../store/replica/lost-event.ts";
-import type { OutgoingMessage } from "../store/replica/types.ts";
-import { disagreement } from "../store/replication/agreement.ts";
 import { Link, type LinkFaults, type LossReason, noCounts } from "../lab/network/link.ts";
 import { type ActiveRule, pass, RuleSet } from "../lab/network/rules.ts";
-import { aboutMessage } from "../store/replica/describe.ts";
+import type { OutgoingMessage } from "../node/types.ts";
+import { lostEvent } from "../node/lost-event.ts";
+import { disagreement } from "../node/agreement.ts";
 import type { SimulatedHost } from "./host.ts";
 import type { Streams } from "./streams.ts";
 import { Timed, type VirtualTime } from "./virtual-time.ts";
@@ -135,7 +134,7 @@ export class SimulatedNetwork {
     const { body } = message.envelope;
     const decision = this.#rules.isEmpty
       ? pass
-      : this.#rules.decide({ from: host.node, to, kind: body.kind, key: aboutMessage(body).key }, sent);
+      : this.#rules.decide({ from: host.node, to, kind: body.kind, key: host.kind.describe(body).key }, sent);
     this.#link(host.node, to, message.to.address).send(sent, decision);
   }
 
@@ -224,7 +223,7 @@ export class SimulatedNetwork {
     reason: LossReason | "unreachable",
     rule: string | null = null,
   ): void {
-    host.emit(lostEvent(message.envelope, to, reason, this.#time.now, rule));
+    host.emit(lostEvent(host.kind, message.envelope, to, reason, this.#time.now, rule));
   }
 
   #hand(link: SimulatedLink, sent: Sent, target: SimulatedHost): void {

@@ -1,7 +1,7 @@
 /** Converts emitted events to events of a trace. */
 import type { NodeId } from "../ids.ts";
-import type { Emitted } from "../store/replica/types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
+import type { Emitted } from "../node/types.ts";
 
 /** Consecutive events of one lane. The first has this id and this seq. */
 export interface Batch {

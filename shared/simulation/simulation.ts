@@ -6,12 +6,12 @@
  */
 import { createRarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
-import type { Emitted } from "../store/replica/types.ts";
 import { judge, judgeEndedEarly, readsMessages } from "../scenario/expectations/judge.ts";
 import { isRaftEvent, RaftGroups } from "../scenario/store/raft-groups.ts";
 import { ScenarioRun } from "../scenario/run.ts";
 import type { RunInput, RunOutput } from "../scenario/run.types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
+import type { Emitted } from "../node/types.ts";
 import { portableHasher, TraceHash } from "./canonical.ts";
 import { type Batch, recorded, recordedOf } from "./recorded.ts";
 import { Streams } from "./streams.ts";

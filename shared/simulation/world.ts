@@ -8,7 +8,6 @@ import type { RarePaths } from "../buggify.ts";
 import { restingLink } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import type { Emitted } from "../store/replica/types.ts";
 import type { FaultAction, StoreView } from "../scenario/run.types.ts";
 import { quorumOf } from "../scenario/store/quorum.ts";
 import { LinkTable } from "../lab/network/link-table.ts";
@@ -16,6 +15,7 @@ import { Network } from "../lab/network/network.ts";
 import { RuleTable } from "../lab/network/rule-table.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
+import type { Emitted } from "../node/types.ts";
 import { Clients } from "./clients.ts";
 import type { DiskImage } from "./disk.ts";
 import { Faults } from "./faults.ts";
@@ -229,13 +229,7 @@ export class World {
   }
 
   #emitted(host: SimulatedHost, events: readonly Emitted[]): void {
-    const { node, life, seq, asked } = host;
-    this.#options.recorded(
-      node,
-      life,
-      seq + 1,
-      asked === null ? events : events.map((each) => asked.addedTo(each)),
-    );
+    this.#options.recorded(host.node, host.life, host.seq + 1, events);
     host.seq += events.length;
   }
 }

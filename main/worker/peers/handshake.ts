@@ -18,8 +18,9 @@ import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { z } from "zod";
 import { isNodeId, type NodeId } from "../../../shared/ids.ts";
 import { protocolVersion } from "../../../shared/store/replica/types.ts";
-import { type Agreement, agreement, disagreement } from "../../../shared/store/replication/agreement.ts";
 import { forms } from "../store/compact/forms.ts";
+import { type Agreement, agreement, disagreement } from "../../../shared/node/agreement.ts";
+import { differences } from "../../../shared/store/replication/agreement.ts";
 
 /** The token of the HTTP upgrade that opens a peer connection. */
 export const peerUpgrade = "lightcone";
@@ -111,7 +112,7 @@ export function readIntroduction(frame: unknown, me: Identity): Introduction {
       `${other.node} belongs to cluster "${other.cluster}" and ${me.node} to cluster "${me.cluster}"`,
     );
   }
-  const differs = other.node === me.node ? null : disagreement(other, me);
+  const differs = other.node === me.node ? null : disagreement(other, me, differences);
   if (differs !== null) throw new HandshakeError(differs);
   if (other.node === me.node) {
     const reason = other.instance === me.instance ? wasMyself : sameName(me.node);

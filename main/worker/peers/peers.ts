@@ -11,12 +11,11 @@
 import type { Duplex } from "node:stream";
 import type { LinkCounts } from "../../../shared/contract/state.ts";
 import type { MessageId, NodeId } from "../../../shared/ids.ts";
-import type { Destination } from "../../../shared/store/membership/types.ts";
-import { aboutMessage } from "../../../shared/store/replica/describe.ts";
-import type { Envelope, OutgoingMessage } from "../../../shared/store/replica/types.ts";
 import type { LinkFaults, LossReason, Travel } from "../../../shared/lab/network/link.ts";
 import { OutgoingLinks } from "../../../shared/lab/network/outgoing-links.ts";
 import type { ActiveRule } from "../../../shared/lab/network/rules.ts";
+import type { Destination, Envelope, OutgoingMessage } from "../../../shared/node/types.ts";
+import { kindNamed } from "../../../shared/kinds.ts";
 import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
@@ -77,7 +76,7 @@ export class Peers {
       now: () => performance.now(),
       after,
       random: chance,
-      describe: ({ envelope: { body } }) => ({ kind: body.kind, key: aboutMessage(body).key }),
+      describe: ({ envelope: { body } }) => ({ kind: body.kind, key: kindNamed().describe(body).key }),
       deliver: (message) => this.#write(message),
       lost: ({ to, envelope }, reason, rule) => owner.lost(envelope, to, reason, rule),
       counted: (seen) => owner.counted(seen),

@@ -6,11 +6,11 @@
  */
 import { formatDot, liveVersions } from "../../../shared/clock/dotted.ts";
 import type { Key, RequestId } from "../../../shared/ids.ts";
-import type { DataRequest } from "../../../shared/store/replica/asked-detail.ts";
 import { isCut } from "../../../shared/store/replication/session.ts";
 import type { OperationError, OperationResult } from "../../../shared/store/replication/types.ts";
 import { writtenDot } from "../../../shared/store/replication/written.ts";
 import { errorBody, type Responder, sendJson, statusOf } from "../http/http.ts";
+import type { DataRequest } from "../../../shared/store/replica/types.ts";
 import type { Tokens } from "./tokens.ts";
 
 /**

@@ -11,17 +11,18 @@ import { isContext } from "../../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asKey, type Key, valueBytesMax } from "../../../shared/ids.ts";
 import type { Mutable } from "../../../shared/mutable.ts";
-import type { DataRequest } from "../../../shared/store/replica/asked-detail.ts";
 import {
   keyProblem,
   optionsProblem,
   type RequestProblem,
   valueProblem,
 } from "../../../shared/store/replication/request-problems.ts";
-import type { DataOperation, Expected } from "../../../shared/store/replication/types.ts";
+import type { Expected } from "../../../shared/store/replication/types.ts";
 import { readJson } from "../http/body.ts";
 import { parseQuery } from "./data-query.ts";
 import { HttpError, notAllowed, type RequestHead, shortened, type Target } from "../http/http.ts";
+import type { DataOperation } from "../../../shared/node/types.ts";
+import type { DataRequest } from "../../../shared/store/replica/types.ts";
 import type { Tokens } from "./tokens.ts";
 
 export const dataPath = "/api/v1/data/";

@@ -7,12 +7,12 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { RequestId } from "../../../shared/ids.ts";
-import type { DataRequest } from "../../../shared/store/replica/asked-detail.ts";
 import { valuesShown } from "../../../shared/store/replication/shown.ts";
 import type { OperationOutcome, OperationResult } from "../../../shared/store/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
 import { readDataRequest, type RequestDefaults } from "./data-request.ts";
 import { type Responder, sendError, type Target } from "../http/http.ts";
+import type { DataRequest } from "../../../shared/store/replica/types.ts";
 
 export interface DataService extends RequestDefaults {
   readonly run: RunOperation;

@@ -1,7 +1,6 @@
 /** The metrics of a node, for `/metrics`. */
-import type { DataOperation, OperationOutcome } from "../../../shared/store/replication/types.ts";
+import type { OperationOutcome } from "../../../shared/store/replication/types.ts";
 import type { LinkCounts } from "../../../shared/contract/state.ts";
-import type { Emitted, IsSeen } from "../../../shared/store/replica/types.ts";
 import { texts } from "../../../shared/trace/detail.ts";
 import {
   byLabel,
@@ -12,6 +11,7 @@ import {
   renderMetrics,
   type Sample,
 } from "../http/metrics.ts";
+import type { DataOperation, Emitted, IsSeen } from "../../../shared/node/types.ts";
 
 /** Client operations by kind and outcome, and how long they took. */
 export class OperationMetrics {

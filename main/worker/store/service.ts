@@ -65,7 +65,7 @@ export function serviceOf(parts: ServiceParts): Service {
     snapshots: parts.snapshots,
     join: (address) => {
       seeds.add(address);
-      host.input({ kind: "join", addresses: [address] });
+      host.input({ kind: "command", command: { kind: "join", addresses: [address] } });
     },
     leave: () => parts.leave(),
     evict: (node) => host.input({ kind: "evict", node }),

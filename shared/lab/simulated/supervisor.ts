@@ -107,7 +107,7 @@ export class SimulatedSupervisor implements LabSupervisor {
 
   tell(id: string, message: PaceMessage): void {
     const { id: from, machine } = this.get(id);
-    if (message.kind === "retime") return machine.process?.input(message);
+    if (message.kind === "retime") return machine.process?.command(message);
     for (const { id: to } of this.all())
       if (to !== from) this.#world.network.link(from, to).travelMs = message.travel?.to[to] ?? 0;
   }

@@ -24,9 +24,9 @@ import { PushPull } from "./push-pull.ts";
 import { MemberTable } from "./members.ts";
 import { Prober } from "./probe.ts";
 import type { Random } from "../../random.ts";
+import type { Destination } from "../../node/types.ts";
 import type {
   Claim,
-  Destination,
   Member,
   MembershipConfig,
   MembershipEffects,

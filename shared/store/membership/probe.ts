@@ -13,10 +13,11 @@
  */
 import type { RarePaths } from "../../buggify.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
+import type { Destination } from "../../node/types.ts";
 import type { Awareness } from "./awareness.ts";
 import type { Beliefs } from "./beliefs.ts";
 import { isActive } from "./claims.ts";
-import type { Destination, Member, MembershipConfig, MembershipEffects, MembershipMessage } from "./types.ts";
+import type { Member, MembershipConfig, MembershipEffects, MembershipMessage } from "./types.ts";
 
 interface Probe {
   readonly target: NodeId;

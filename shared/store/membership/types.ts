@@ -1,6 +1,7 @@
 /** The messages of membership, its effects, and what it needs from its owner. */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { MemberStatus } from "../../trace/names.ts";
+import type { Destination } from "../../node/types.ts";
 
 /** One node as another node believes it to be. */
 export interface Member {
@@ -84,12 +85,6 @@ export interface MembershipConfig {
 
 export const presets = ["lab", "lan", "classroom"] as const;
 export type Preset = (typeof presets)[number];
-
-/** A receiver: a known node, or only an address while its name is unknown (a seed). */
-export interface Destination {
-  readonly node: NodeId | null;
-  readonly address: string;
-}
 
 /** What membership asks of its replica, which adds stamps and events and passes everything on to its host. */
 export interface MembershipEffects {

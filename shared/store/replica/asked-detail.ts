@@ -1,42 +1,40 @@
 /**
  * What a lab's node adds to the first event of a request: how the client asked. A session needs that to be saved as a
- * scenario. The core does not record it, so the traces of scenarios do not depend on it.
+ * scenario. Other nodes do not record it, so the traces of scenarios do not depend on it.
  */
 import { withoutAbsent } from "../../fields.ts";
 import type { RequestId, TimeMs } from "../../ids.ts";
 import { tracedValue } from "../replication/traced-value.ts";
-import type { ClientRequest } from "../replication/types.ts";
 import type { TransactionStep } from "../strong/operations.ts";
 import type { Detail } from "../../trace/event.ts";
-import type { Emitted, StrongAsk } from "./types.ts";
-
-/** `isLoad`: the request belongs to a background load. */
-export type DataRequest = Omit<ClientRequest, "id"> & { readonly isLoad?: true };
-
-export const withoutMark = ({ isLoad: _isLoad, ...request }: DataRequest): Omit<ClientRequest, "id"> =>
-  request;
+import type { Emitted } from "../../node/types.ts";
+import type { DataRequest, Output, StoreRequest, StrongAsk } from "./types.ts";
 
 /** Keeps how clients asked, until the first event of each request comes. */
-export class AskedDetails {
+export class RequestOptions {
   readonly #details = new Map<RequestId, Detail>();
+  /** The events of this step for the two requests that have no event of their own. */
+  readonly #ordered: Emitted[] = [];
 
-  noteData(id: RequestId, request: DataRequest): void {
-    const detail = dataDetail(request);
-    if (detail !== null) this.#details.set(id, detail);
+  note(id: RequestId, request: StoreRequest, at: TimeMs): void {
+    if (request.kind !== "data" && request.kind !== "strong") return;
+    const detail = request.kind === "data" ? dataDetail(request) : strongDetail(request.asked, request.token);
+    if (detail === null) return;
+    if (detail["action"] === "campaign" || detail["action"] === "recover")
+      this.#ordered.push({ at, type: "local", op: "consensus", name: "ordered", clock: null, detail });
+    else this.#details.set(id, detail);
   }
 
-  /** For the two requests for which the core has no event, returns one for the host to add. */
-  noteStrong(id: RequestId, asked: StrongAsk, token: string | undefined, at: TimeMs): Emitted | null {
-    const detail = strongDetail(asked, token);
-    if (detail === null) return null;
-    if (asked.kind === "campaign" || asked.kind === "recover")
-      return { at, type: "local", op: "consensus", name: "ordered", clock: null, detail };
-    this.#details.set(id, detail);
-    return null;
+  addedTo(output: Output): Output {
+    if (this.#details.size + this.#ordered.length === 0) return output;
+    return {
+      ...output,
+      events: [...this.#ordered.splice(0), ...output.events.map((each) => this.#completed(each))],
+    };
   }
 
-  addedTo(event: Emitted): Emitted {
-    if (this.#details.size === 0 || (event.name !== "request" && event.name !== "raft-request")) return event;
+  #completed(event: Emitted): Emitted {
+    if (event.name !== "request" && event.name !== "raft-request") return event;
     const request = event.request ?? (event.detail?.["request"] as RequestId);
     const asked = this.#details.get(request);
     this.#details.delete(request);

@@ -1,28 +1,28 @@
 /**
- * Calls of reducers at this node. Each is carried out once, in the step that receives it, and its mutations are a
- * record of that step. So the answer leaves only when they are durable, and a client that got an answer finds its
+ * Calls of reducers at this node. Each is carried out once, in the step that receives it, and its mutations are
+ * saved with that step. So the answer leaves only when they are durable, and a client that got an answer finds its
  * change after any crash.
  *
  * These rows belong to the node that was called. Calls on the replicated tables go through ./strong-front.
  */
-import type { NodeId } from "../../ids.ts";
+import type { NodeId, RequestId } from "../../ids.ts";
 import type { Call } from "../tables/runtime.ts";
 import { Runtime } from "../tables/runtime.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import { deletionOf } from "../strong/rows.ts";
-import { internal } from "./describe.ts";
-import type { Outbox } from "./outbox.ts";
+import type { StoreOutbox } from "./outbox.ts";
 import { createRandom } from "../../random.ts";
-import type { Input, ReplicaConfig } from "./types.ts";
+import { internal } from "../../node/outbox.ts";
+import type { ReplicaConfig } from "./types.ts";
 
 export class Calls {
   readonly #node: NodeId;
   readonly #runtime: Runtime;
   readonly #random: () => number;
-  readonly #out: Outbox;
+  readonly #out: StoreOutbox;
 
   /** Throws a RangeError when the modules are not valid. */
-  constructor({ node, modules, seed }: ReplicaConfig, rows: Iterable<Mutation>, out: Outbox) {
+  constructor({ node, modules, seed }: ReplicaConfig, rows: Iterable<Mutation>, out: StoreOutbox) {
     this.#node = node;
     this.#out = out;
     this.#runtime = new Runtime(modules);
@@ -39,16 +39,16 @@ export class Calls {
   clear(): void {
     const mutations = this.rows().map(deletionOf);
     this.#runtime.tables.applyAll({ mutations });
-    if (mutations.length > 0) this.#out.record({ kind: "mutations", mutations });
+    this.#out.saveAll(mutations);
   }
 
-  call({ request, module, reducer, args }: Call & Extract<Input, { kind: "call" }>): void {
+  call(request: RequestId, { module, reducer, args }: Call): void {
     const context = { now: this.#out.wall, random: this.#random, node: this.#node };
     const { outcome, mutations } = this.#runtime.call({ module, reducer, args }, context);
     const { ok } = outcome;
     const detail = ok ? { ok, changed: outcome.changed } : { ok, error: outcome.error.code };
     this.#out.local("reducer", internal, { module, reducer, ...detail });
-    if (mutations.length > 0) this.#out.record({ kind: "mutations", mutations });
-    this.#out.called(request, outcome);
+    this.#out.saveAll(mutations);
+    this.#out.answer(request, outcome);
   }
 }

@@ -4,17 +4,18 @@
  */
 import type { Claim } from "../membership/types.ts";
 import { isTracedWhole, tracedValue } from "../replication/traced-value.ts";
-import type { About, OperationOutcome } from "../replication/types.ts";
+import type { OperationOutcome } from "../replication/types.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { Detail } from "../../trace/event.ts";
 import { valuesShown } from "../replication/shown.ts";
 import { aboutStrongMessage, strongMessageDetail } from "../strong/describe.ts";
 import { isStrongMessage } from "../strong/types.ts";
+import type { About } from "../../node/types.ts";
+import { internal } from "../../node/outbox.ts";
 import { exchangeDetail } from "./describe-exchange.ts";
 import type { MessageBody, ReplicaConfig, Restored } from "./types.ts";
 
 export const aboutMembership: About = { op: "membership" };
-export const internal: About = { op: "internal" };
 
 /** The subject of a message: a key and a client's request, or the cluster itself. */
 export function aboutMessage(body: MessageBody): About {

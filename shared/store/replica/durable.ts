@@ -15,28 +15,15 @@ import type { Claim } from "../membership/types.ts";
 import type { PurgedKey } from "../replication/purged-tombstones.ts";
 import type { MissedState } from "../replication/rebalance/missed-purges.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
-import type { Hint } from "../replication/types.ts";
+import type { Hint, OperationLogItem } from "../replication/types.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
 import type { Tables } from "../../node/tables/tables.ts";
 import type { Mutation, Row } from "../../node/tables/types.ts";
 import { isMemberName } from "../strong/rows.ts";
-import type { DurableRecord, Output, Restored } from "./types.ts";
+import type { Disk } from "../../node/types.ts";
+import type { DurableRecord, Restored } from "./types.ts";
 
-/** The mutations in the order of the records. If a row has several, the last one counts. */
-export function mutationsOf(records: readonly DurableRecord[]): Mutation[] {
-  const mutations: Mutation[] = [];
-  for (const record of records) {
-    if (record.kind === "mutations") for (const mutation of record.mutations) mutations.push(mutation);
-    else mutations.push(mutationOf(record));
-  }
-  return mutations;
-}
-
-/** True when nothing of the output may leave before its records are durable. */
-export const claimsRecords = ({ records }: Output): boolean =>
-  records.some((record) => record.kind !== "mutations" || record.isUnclaimed !== true);
-
-function mutationOf(record: Exclude<DurableRecord, { kind: "mutations" }>): Mutation {
+export function mutationOf(record: DurableRecord): Mutation {
   switch (record.kind) {
     case "entry": {
       const { index, term, op, key, state, origin, replicas } = record.entry;
@@ -79,10 +66,7 @@ function mutationOf(record: Exclude<DurableRecord, { kind: "mutations" }>): Muta
  * The state with which the core starts. `at`: the time of the newest transaction, or of the snapshot without one.
  * `broadcast` is lost together with the clock.
  */
-export function restoredFrom(
-  tables: Tables,
-  { clock, operations, at }: Pick<Restored, "clock" | "operations" | "at">,
-): Restored {
+export function restoredFrom({ tables, clock, operations, at }: Disk): Restored {
   const own = <Value>(key: string, otherwise: Value) =>
     (tables.row("node", "self", key) ?? otherwise) as unknown as Value;
   const aside = own<number | null>("aside", null);
@@ -99,7 +83,7 @@ export function restoredFrom(
     hints: Array.from(tables.rows("kv", "hints"), ({ row }) => row as unknown as Hint),
     logIndex: tables.index,
     ...(at === undefined ? {} : { at }),
-    operations,
+    operations: operations as readonly OperationLogItem[],
     broadcast: clock === null ? null : own<BroadcastState | null>("broadcast", null),
     tables: tables.rowsBeside(["kv", "node"]),
     rebuild: own("rebuild", false),

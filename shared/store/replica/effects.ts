@@ -5,7 +5,7 @@
 import type { BroadcastEffects } from "../broadcast/broadcast.ts";
 import type { RarePaths } from "../../buggify.ts";
 import type { NodeId } from "../../ids.ts";
-import type { Destination, MembershipEffects } from "../membership/types.ts";
+import type { MembershipEffects } from "../membership/types.ts";
 import { hasData, isCounted } from "../replication/rebalance/records.ts";
 import type { ReplicationEffects } from "../replication/types.ts";
 import { cutOf } from "../cluster-snapshots/cut.ts";
@@ -13,16 +13,18 @@ import type { CutterEffects } from "../cluster-snapshots/cutter.ts";
 import { aboutConsensus, aboutStrongMessage } from "../strong/describe.ts";
 import type { StrongStore } from "../strong/store.ts";
 import type { StrongEffects } from "../strong/types.ts";
-import { aboutMembership, internal } from "./describe.ts";
-import type { Outbox } from "./outbox.ts";
+import { aboutMembership } from "./describe.ts";
+import type { StoreOutbox } from "./outbox.ts";
 import type { Parts } from "./parts.ts";
 import { createRandom } from "../../random.ts";
+import type { Destination } from "../../node/types.ts";
+import { internal } from "../../node/outbox.ts";
 import { isAboutRecords } from "./readiness.ts";
 import type { Topology } from "./topology.ts";
 import type { ReplicaConfig } from "./types.ts";
 
 /** `gone` is called for each node that was found dead or has left. */
-export function membershipEffects(out: Outbox, gone: (node: NodeId) => void): MembershipEffects {
+export function membershipEffects(out: StoreOutbox, gone: (node: NodeId) => void): MembershipEffects {
   return {
     send: (to, message) => out.send(to, message, aboutMembership),
     changed: ({ node, status, incarnation, address }, previous) => {
@@ -35,7 +37,7 @@ export function membershipEffects(out: Outbox, gone: (node: NodeId) => void): Me
 }
 
 export function replicationEffects(
-  out: Outbox,
+  out: StoreOutbox,
   rare: RarePaths,
   destination: (node: NodeId) => Destination,
   strong: Pick<StrongStore, "charter">,
@@ -63,12 +65,12 @@ export function replicationEffects(
       return out.send(destination(to), isMarked ? { ...message, hasGroups: true } : message, about);
     },
     reply: (request, about, outcome, mayOvertake) => out.reply(request, about, outcome, mayOvertake),
-    logged: (item) => out.logged(item),
+    logged: (item) => out.logOperation(item),
   };
 }
 
 export function applicationEffects(
-  out: Outbox,
+  out: StoreOutbox,
   rare: RarePaths,
   topology: Topology,
   destination: (node: NodeId) => Destination,
@@ -89,7 +91,7 @@ export function applicationEffects(
 
 export function cutterEffects(
   node: NodeId,
-  out: Outbox,
+  out: StoreOutbox,
   { store, hints, records }: Parts,
   strong: StrongStore,
 ): CutterEffects {
@@ -100,14 +102,14 @@ export function cutterEffects(
       return cutOf({ keys: store.all, hints: hints.all(), strong, clock: out.stamps.stamp, hasItsKeys });
     },
     mark: (epoch) => (out.cut = epoch),
-    save: (mutation) => out.record({ kind: "mutations", mutations: [mutation] }),
+    save: (mutation) => out.save(mutation),
     note: (detail) => out.local("snapshot-cut", internal, detail),
   };
 }
 
 export function strongEffects(
   { node, life, seed, dataBytesMax = Infinity }: ReplicaConfig,
-  out: Outbox,
+  out: StoreOutbox,
   rare: RarePaths,
   { placements, records, seeds, topology }: Parts,
   destination: (node: NodeId) => Destination | undefined,
@@ -141,9 +143,7 @@ export function strongEffects(
       const found = to === node ? undefined : destination(to);
       if (found !== undefined) out.send(found, message, aboutStrongMessage(message));
     },
-    save: (mutations, isUnclaimed = false) => {
-      if (mutations.length > 0) out.record({ kind: "mutations", mutations, isUnclaimed });
-    },
+    save: (mutations, isUnclaimed = false) => out.saveAll(mutations, !isUnclaimed),
     note: (name, detail) => out.local(name, aboutConsensus, detail),
   };
 }

@@ -11,13 +11,13 @@
  *   and its keys for the next start. A node without keys also stops like this instead of failing.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { internal } from "../replication/rebalance/progress.ts";
 import { hasData, isCounted, type TopologyRecord } from "../replication/rebalance/records.ts";
 import { aboutTopology } from "../replication/rebalance/topology-broadcast.ts";
 import type { TopologyMessage } from "../replication/messages.ts";
 import type { ReplicationEffects } from "../replication/types.ts";
 import { neededVotes } from "../strong/needed-votes.ts";
 import type { StrongStore } from "../strong/store.ts";
+import { internal } from "../../node/outbox.ts";
 import type { Parts } from "./parts.ts";
 
 /** Time between two looks at the progress. Patience is counted in rounds, so a node's own pause does not use it up. */

@@ -6,7 +6,7 @@
  */
 import { aboutMembership } from "./describe.ts";
 import { createRandom } from "../../random.ts";
-import type { Outbox } from "./outbox.ts";
+import type { StoreOutbox } from "./outbox.ts";
 import { Topology, viewOf } from "./topology.ts";
 import type { ReplicaConfig, Restored } from "./types.ts";
 import { noRarePaths } from "../../buggify.ts";
@@ -59,7 +59,7 @@ export class Parts {
   readonly #byKind = new Map<string, ReplicationPart>();
 
   /** Throws a RangeError when the configuration is not valid. */
-  constructor(config: ReplicaConfig, restored: Restored, out: Outbox, now: TimeMs) {
+  constructor(config: ReplicaConfig, restored: Restored, out: StoreOutbox, now: TimeMs) {
     const { stamps } = out;
     const replication = replicationOf(config);
     const { node, address, seeds, life } = config;

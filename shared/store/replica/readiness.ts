@@ -51,6 +51,10 @@ export class Readiness {
     this.#expectsGroups = asksForRaft(consistency, raft);
   }
 
+  get isReady(): boolean {
+    return this.#readyIn !== null;
+  }
+
   /** Empty when the node is ready. */
   get obstacles(): readonly Obstacle[] {
     return this.#readyIn === null ? [...this.#findObstacles()] : [];

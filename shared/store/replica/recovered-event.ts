@@ -9,7 +9,7 @@ import { formatDot, type KeyState } from "../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../ids.ts";
 import { keepsSiblings, Strategies } from "../replication/strategies/behaviours.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
-import type { Emitted } from "./types.ts";
+import type { Emitted } from "../../node/types.ts";
 
 /** If a node has more keys than this, the event leaves out the others, and readers keep the earlier state for them. */
 const keysMax = 5_000;

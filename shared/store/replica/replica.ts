@@ -3,7 +3,7 @@
  *
  * `step(input, now)` is the whole interface. It reads no clock, does no I/O and takes random numbers only from its
  * seed. So the same inputs give the same outputs byte for byte, in a process or in a simulator. The duties of the host
- * are listed in ./types.
+ * are listed in shared/node/types and ./types.
  *
  * How the parts work together:
  *
@@ -15,16 +15,10 @@
  */
 import { Broadcast, type BroadcastEffects } from "../broadcast/broadcast.ts";
 import { noRarePaths, type RarePaths } from "../../buggify.ts";
-import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
+import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { KeyState } from "../../clock/dotted.ts";
-import type { Key, NodeId, TimeMs } from "../../ids.ts";
-import type {
-  Destination,
-  Member,
-  MembershipEffects,
-  MembershipMessage,
-  Rumour,
-} from "../membership/types.ts";
+import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
+import type { Member, MembershipEffects, MembershipMessage, Rumour } from "../membership/types.ts";
 import type { KeyRanges } from "../replication/anti-entropy/ranges.ts";
 import type { HintProgress } from "../replication/hinted-handoff.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
@@ -39,8 +33,11 @@ import { Cutter, isPartMessage } from "../cluster-snapshots/cutter.ts";
 import type { StrongStore } from "../strong/store.ts";
 import { isStrongMessage } from "../strong/types.ts";
 import type { Detail } from "../../trace/event.ts";
+import type { Destination, Envelope, NodeCore } from "../../node/types.ts";
+import { internal } from "../../node/outbox.ts";
+import { RequestOptions } from "./asked-detail.ts";
 import { hasRoomFor } from "./admission.ts";
-import { aboutMessage, internal, receivedDetail, startDetail } from "./describe.ts";
+import { aboutMessage, receivedDetail, startDetail } from "./describe.ts";
 import {
   applicationEffects,
   cutterEffects,
@@ -50,17 +47,35 @@ import {
 } from "./effects.ts";
 import { Calls } from "./calls.ts";
 import { Leave } from "./leave.ts";
-import { Outbox } from "./outbox.ts";
+import { StoreOutbox } from "./outbox.ts";
 import { Parts } from "./parts.ts";
 import { isAboutRecords, type Obstacle, Readiness } from "./readiness.ts";
 import { StrongFront } from "./strong-front.ts";
-import type { Envelope, Input, Output, ReplicaConfig, Restored } from "./types.ts";
+import type {
+  Input,
+  MessageBody,
+  Output,
+  ReplicaConfig,
+  Restored,
+  StoreCommand,
+  StoreRequest,
+} from "./types.ts";
 
 const strangersMax = 1_000;
 
-export class Replica {
+export interface StoreView {
+  readonly members: readonly Pick<Member, "node" | "status" | "incarnation">[];
+  /** The nodes on its ring. */
+  readonly ring: readonly NodeId[];
+  readonly virtualNodes: number;
+  /** All keys that it holds. */
+  readonly keys: readonly (readonly [Key, KeyState])[];
+}
+
+export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand> {
   readonly #config: ReplicaConfig;
-  readonly #out: Outbox;
+  readonly #out: StoreOutbox;
+  readonly #options: RequestOptions | null;
   readonly #parts: Parts;
   readonly #application: Broadcast;
   readonly #front: StrongFront;
@@ -92,7 +107,8 @@ export class Replica {
     const rare = config.rare ?? noRarePaths;
     this.#config = config;
     this.#rare = rare;
-    this.#out = new Outbox(config, restored.clock ?? emptyClock, restored.logIndex, now);
+    this.#out = new StoreOutbox(config, restored, now);
+    this.#options = config.tracesOptions === true ? new RequestOptions() : null;
     this.#parts = new Parts(config, restored, this.#out, now);
     this.#application = new Broadcast(node, restored.broadcast);
     const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
@@ -132,7 +148,7 @@ export class Replica {
       if (this.#leave !== null) this.#stopIfOver(this.#leave);
     }
     this.#readiness.update();
-    const output = this.#out.take();
+    const output = this.#options === null ? this.#out.take() : this.#options.addedTo(this.#out.take());
     const isSeveral = output.messages.length > 1;
     const isReversed = isSeveral && this.#rare.buggify("messages of a step in reverse order");
     return isReversed ? { ...output, messages: output.messages.toReversed() } : output;
@@ -147,6 +163,21 @@ export class Replica {
   /** The whole clock, which must be saved. Stamps may contain less. */
   get clock(): VectorClock {
     return this.#out.stamps.all;
+  }
+
+  get phase(): NodeCore["phase"] {
+    if (this.#leave !== null) return this.#hasLeft ? "ended" : "leaving";
+    return this.#readiness.isReady ? "ready" : "starting";
+  }
+
+  get failure(): string | null {
+    const end = this.#leave?.end;
+    return end?.outcome === "failed" ? end.advice : null;
+  }
+
+  view(): StoreView {
+    const members = this.members().map(({ node, status, incarnation }) => ({ node, status, incarnation }));
+    return { members, ring: this.ring.nodes, virtualNodes: this.ring.virtualNodes, keys: [...this.keys] };
   }
 
   get incarnation(): number {
@@ -310,42 +341,16 @@ export class Replica {
         }
         break;
       case "request":
-        if (this.#front.isStrong(input.request)) this.#front.request(input.request);
-        else this.#parts.coordinator.request(this.#replicationEffects, input.request);
+        this.#request(input.id, input.request);
         break;
-      case "act":
-        this.#out.answer(input.request, this.#application.act(this.#applicationEffects, input.act));
-        break;
-      case "call":
-        this.#front.call(input);
-        break;
-      case "strong":
-        this.#front.ask(input);
-        break;
-      case "send": {
-        const to = this.#findDestination(input.to);
-        if (to !== undefined) this.#out.send(to, input.body, internal);
-        break;
-      }
-      case "compare":
-        this.#parts.antiEntropy.compare(this.#replicationEffects, input.exchange, input.peer);
+      case "command":
+        this.#command(input.command);
         break;
       case "wall":
-        this.#out.setWall(input.offset, input.driftPpm);
-        break;
-      case "retime":
-        this.#parts.membership.retime(input.membership);
-        this.#parts.antiEntropy.rarity = input.rarity;
-        this.#front.store.allowFor(input.roundTrip ?? 0);
+        this.#out.wallClock.set(now, input.offset, input.driftPpm);
         break;
       case "wall-set":
-        this.#out.correctWall(input.correction);
-        break;
-      case "memory":
-        this.#parts.memory.level = input.level;
-        break;
-      case "join":
-        if (gossip) this.#parts.membership.join(now, input.addresses, this.#membershipEffects);
+        this.#out.wallClock.correct(input.correction);
         break;
       case "evict":
         if (!gossip) break;
@@ -362,20 +367,67 @@ export class Replica {
           fx: this.#replicationEffects,
         });
         break;
-      case "answered":
-        this.#parts.seeds.answered(input.address, input.node);
-        this.#parts.moves.tick(this.#replicationEffects);
-        break;
-      case "namesake":
-        if (gossip) this.#parts.membership.metNamesake(input.address, input.isOlder);
-        break;
       case "stranger":
         this.#out.local("stranger", internal, { from: input.from, reason: input.reason });
         break;
     }
   }
 
-  #receive(envelope: Envelope): void {
+  #request(id: RequestId, request: StoreRequest): void {
+    this.#options?.note(id, request, this.#out.now);
+    switch (request.kind) {
+      case "data": {
+        // A request may be forwarded, so it must have only the fields that other nodes know.
+        const { kind: _kind, isLoad: _isLoad, ...fields } = request;
+        const asked = Object.assign(fields, { id });
+        if (this.#front.isStrong(asked)) return this.#front.request(asked);
+        return this.#parts.coordinator.request(this.#replicationEffects, asked);
+      }
+      case "act": {
+        const answer = this.#application.act(this.#applicationEffects, request.act);
+        return this.#out.answer(id, answer.ok ? { ok: true, result: answer } : { ok: false, error: answer });
+      }
+      case "call":
+        return this.#front.call(id, request);
+      case "strong":
+        return this.#front.ask(id, request.asked, request.token);
+    }
+  }
+
+  #command(command: StoreCommand): void {
+    const { gossip } = this.#config;
+    const { antiEntropy, membership, memory, moves, seeds } = this.#parts;
+    switch (command.kind) {
+      case "send": {
+        const to = this.#findDestination(command.to);
+        if (to !== undefined) this.#out.send(to, command.body, internal);
+        break;
+      }
+      case "compare":
+        antiEntropy.compare(this.#replicationEffects, command.exchange, command.peer);
+        break;
+      case "retime":
+        membership.retime(command.membership);
+        antiEntropy.rarity = command.rarity;
+        this.#front.store.allowFor(command.roundTrip ?? 0);
+        break;
+      case "memory":
+        memory.level = command.level;
+        break;
+      case "join":
+        if (gossip) membership.join(this.#out.now, command.addresses, this.#membershipEffects);
+        break;
+      case "answered":
+        seeds.answered(command.address, command.node);
+        moves.tick(this.#replicationEffects);
+        break;
+      case "namesake":
+        if (gossip) membership.metNamesake(command.address, command.isOlder);
+        break;
+    }
+  }
+
+  #receive(envelope: Envelope<MessageBody>): void {
     const { now } = this.#out;
     const { from, body, cut = 0 } = envelope;
     if (cut > this.#cutter.epoch) this.#cutter.cut(cut, from, now);
@@ -444,8 +496,8 @@ export class Replica {
     const { node, gossip } = this.#config;
     const { membership, records } = this.#parts;
     if (gossip && !isCounted(records.get(node)!)) membership.leave(this.#out.now, this.#membershipEffects);
-    const { outcome, advice, voteWarning } = leave.end;
-    const failure = outcome === "failed" ? advice : null;
+    const { voteWarning } = leave.end;
+    const { failure } = this;
     this.#out.local("stop", internal, { ...(failure && { failure }), ...(voteWarning && { voteWarning }) });
   }
 

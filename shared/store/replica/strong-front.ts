@@ -30,9 +30,9 @@ import type { StrongEffects, StrongRequest } from "../strong/types.ts";
 import { addsData, callAddsData } from "./admission.ts";
 import { shortened } from "./asked-detail.ts";
 import type { Calls } from "./calls.ts";
-import type { Outbox } from "./outbox.ts";
+import type { StoreOutbox } from "./outbox.ts";
 import type { Parts } from "./parts.ts";
-import type { Input, ReplicaConfig } from "./types.ts";
+import type { ReplicaConfig, StrongAsk, TableCall } from "./types.ts";
 
 /** The row `own-tables`: whether the node's own rows were ever taken over, and the take-over that is not decided yet. */
 type OwnTables = { readonly wereTaken: boolean; readonly taking: string | null };
@@ -42,7 +42,7 @@ export class StrongFront {
   readonly modules: readonly Module[];
   readonly #node: NodeId;
   readonly #consistency: ConsistencySetting;
-  readonly #out: Outbox;
+  readonly #out: StoreOutbox;
   readonly #parts: Parts;
   readonly #calls: Calls;
   readonly #fx: StrongEffects;
@@ -50,7 +50,7 @@ export class StrongFront {
   /** The latest request for a take-over. */
   #takenBy: RequestId | null = null;
 
-  constructor(config: ReplicaConfig, out: Outbox, parts: Parts, calls: Calls, fx: StrongEffects) {
+  constructor(config: ReplicaConfig, out: StoreOutbox, parts: Parts, calls: Calls, fx: StrongEffects) {
     const { consistency = "eventual", raft, n, requestTimeout } = config.replication;
     this.#node = config.node;
     this.#consistency = consistency;
@@ -106,7 +106,7 @@ export class StrongFront {
       const { operations } = this.#parts;
       const clock = out.stamps.stamp;
       const item = operations.append(id, op, key, valueRead(liveValues(result.state)), clock, out.wall);
-      out.logged(item);
+      out.logOperation(item);
       out.reply(id, about, {
         ok: true,
         result: { clock, eventCount: operations.count, hash: item.hash, ...result },
@@ -122,8 +122,8 @@ export class StrongFront {
   }
 
   /** A call of a reducer, on the replicated tables or on the node's own. */
-  call(input: Extract<Input, { kind: "call" }>): void {
-    const { request, module, reducer, args = {}, isReplicated = this.areTablesReplicated, token } = input;
+  call(request: RequestId, call: TableCall): void {
+    const { module, reducer, args = {}, isReplicated = this.areTablesReplicated, token } = call;
     const { refusal } = this.#parts.memory;
     if (isReplicated) {
       const seed = Math.floor(this.#fx.random() * 2 ** 32);
@@ -132,24 +132,24 @@ export class StrongFront {
         { kind: "call", module, reducer, args: args as Row, node: this.#node, seed },
         token,
       );
-    } else if (refusal !== null && callAddsData(this.modules, input))
-      this.#out.called(request, failure(refusal.code, refusal.message));
-    else if (this.#ownTables.taking === null) this.#calls.call(input);
+    } else if (refusal !== null && callAddsData(this.modules, call))
+      this.#out.answer(request, failure(refusal.code, refusal.message));
+    else if (this.#ownTables.taking === null) this.#calls.call(request, call);
     else {
       const message = `The tables of ${this.#node} cannot change while they are being taken over. To finish that, send POST /api/v1/raft/take-over again.`;
-      this.#out.called(request, failure("unavailable", message));
+      this.#out.answer(request, failure("unavailable", message));
     }
   }
 
-  ask({ request, asked, token }: Extract<Input, { kind: "strong" }>): void {
+  ask(request: RequestId, asked: StrongAsk, token: string | undefined): void {
     switch (asked.kind) {
       case "campaign":
-        return this.#out.called(request, this.store.campaign(asked.group));
+        return this.#out.answer(request, this.store.campaign(asked.group));
       case "recover":
         return this.store.recover({
           id: request,
           isDryRun: asked.isDryRun === true,
-          done: (outcome) => this.#out.called(request, outcome),
+          done: (outcome) => this.#out.answer(request, outcome),
         });
       case "cluster-snapshot":
         return this.#submit(request, { kind: "snapshot", after: this.#out.cut });
@@ -178,7 +178,7 @@ export class StrongFront {
         ok: outcome.ok,
         ...(!outcome.ok && { error: outcome.error.code }),
       }));
-      this.#out.called(request, outcome);
+      this.#out.answer(request, outcome);
     };
     // Anything else could arrive at the followers as another value than the leader has.
     const problem = problemOfRow(operation);

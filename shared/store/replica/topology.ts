@@ -8,11 +8,12 @@
  */
 import type { NodeId } from "../../ids.ts";
 import type { Membership } from "../membership/membership.ts";
-import type { Claim, Destination, Member } from "../membership/types.ts";
+import type { Claim, Member } from "../membership/types.ts";
 import type { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import type { Placements } from "../replication/rebalance/placements.ts";
 import type { Records } from "../replication/rebalance/records.ts";
 import type { ClusterView } from "../replication/types.ts";
+import type { Destination } from "../../node/types.ts";
 
 export class Topology {
   readonly #node: NodeId;

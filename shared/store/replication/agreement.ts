@@ -5,7 +5,7 @@
  * not hold the key, and keep copies where nobody looks for them: some keys would time out, others show old values. So
  * such a node is refused, with a sentence that says why, before it can join.
  */
-import { z } from "zod";
+import type { Agreement } from "../../node/agreement.ts";
 import { canonicalText } from "../../text/canonical.ts";
 import { sha256Hex } from "../../text/sha256.ts";
 import type { ReplicationSettings } from "./settings.ts";
@@ -19,15 +19,8 @@ interface Alike {
     | undefined;
 }
 
-/**
- * Values by flag. Settings with many parts are given as a digest. Nodes of earlier versions send
- * none.
- */
-export const agreement = z.record(z.string().max(40), z.string().max(80));
-export type Agreement = z.infer<typeof agreement>;
-
 /** For the flags with a digest: what two nodes do when their digests differ. */
-const differences: Readonly<Record<string, string>> = {
+export const differences: Readonly<Record<string, string>> = {
   "--replication conflicts": "resolve conflicts by different strategies",
   "--replication consistency": "take different keys to be strong",
   "--replication raft": "run Raft with different settings",
@@ -46,25 +39,4 @@ export function agreementOf({ virtualNodes, n, replication }: Alike): Agreement 
     ),
     "--replication raft": digestOf(strongSettingsOf(replication?.raft)),
   };
-}
-
-interface Side {
-  readonly node: string;
-  readonly agreement?: Agreement | undefined;
-}
-
-/**
- * Describes the first difference, in a sentence that suits both sides. Null when there is none, or when one side does
- * not send its options.
- */
-export function disagreement(one: Side, other: Side): string | null {
-  for (const [flag, value] of Object.entries(one.agreement ?? {})) {
-    const theirs = other.agreement?.[flag];
-    if (theirs === undefined || theirs === value) continue;
-    const what = Object.hasOwn(differences, flag)
-      ? `${one.node} and ${other.node} ${differences[flag]} (${flag})`
-      : `${one.node} runs with ${flag}=${value} and ${other.node} with ${flag}=${theirs}`;
-    return `${what}: all nodes of a cluster need the same. To change it, stop them all, then start them with the new value`;
-  }
-  return null;
 }

@@ -18,13 +18,14 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Random } from "../../random.ts";
+import { internal } from "../../node/outbox.ts";
 import { answer, type Question } from "./anti-entropy/answer.ts";
 import { MerkleExchange } from "./anti-entropy/exchange.ts";
 import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";
 import { KeyRanges } from "./anti-entropy/ranges.ts";
 import { accept, type LocalData, newerStates } from "./anti-entropy/repair.ts";
 import { lacking, Strays } from "./anti-entropy/strays.ts";
-import { internal, sendSized } from "./anti-entropy/wire.ts";
+import { sendSized } from "./anti-entropy/wire.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { ReplicationMessage } from "./messages.ts";
 import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";

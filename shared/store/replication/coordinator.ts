@@ -14,6 +14,7 @@
  */
 import { entriesText } from "../../clock/vector-clock.ts";
 import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
+import type { About } from "../../node/types.ts";
 import { Copies } from "./copies.ts";
 import { EarlyRequests } from "./early-requests.ts";
 import { Forwarder } from "./forwarder.ts";
@@ -29,7 +30,6 @@ import { ReadPath } from "./read-path.ts";
 import { RecentRequests } from "./recent-requests.ts";
 import { isTracedWhole, tracedValue } from "./traced-value.ts";
 import type {
-  About,
   ClientRequest,
   ClusterView,
   OperationError,

@@ -10,9 +10,10 @@
  */
 import { emptyClock } from "../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
+import type { About } from "../../node/types.ts";
 import type { CoordinatorOptions } from "./coordinator.ts";
 import type { CoordinationMessage } from "./messages.ts";
-import type { About, ReplicationEffects } from "./types.ts";
+import type { ReplicationEffects } from "./types.ts";
 
 type Message<Kind extends CoordinationMessage["kind"]> = Extract<
   CoordinationMessage,

@@ -11,9 +11,9 @@
  * longer than any other request.
  */
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../ids.ts";
+import type { About } from "../../node/types.ts";
 import { refusal } from "./quorum.ts";
 import type {
-  About,
   ClientRequest,
   ClusterView,
   OperationOutcome,

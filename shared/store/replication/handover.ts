@@ -14,12 +14,13 @@
  * sent again, less and less often, so that the repeats do not fill a slow link. Keys are gone through in slices, so that a large store does not block the node.
  */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type { About } from "../../node/types.ts";
 import { takeBatch } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { Placements, Rings } from "./rebalance/placements.ts";
 import { hasData, isCollecting, isEvicted, type Records, type TopologyRecord } from "./rebalance/records.ts";
 import { isReachable } from "./reach.ts";
-import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
+import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 import type { ReplicationMessage } from "./messages.ts";
 
 export const handoverKeysMax = 100;

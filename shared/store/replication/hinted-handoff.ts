@@ -18,18 +18,12 @@
  */
 import { formatDot, type KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type { About } from "../../node/types.ts";
 import { batchBytesMax, sizeOf } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { HintMessage, ReplicationMessage } from "./messages.ts";
 import { isReachable } from "./reach.ts";
-import type {
-  About,
-  ClusterView,
-  Hint,
-  ReplicationConfig,
-  ReplicationEffects,
-  ReplicationPart,
-} from "./types.ts";
+import type { ClusterView, Hint, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 
 const batchKeysMax = 100;
 const keysPerStep = 1_000;

@@ -4,9 +4,10 @@
 import type { KeyState } from "../../clock/dotted.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId } from "../../ids.ts";
+import type { DataOperation } from "../../node/types.ts";
 import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
-import type { ClientRequest, DataOperation, OperationOutcome } from "./types.ts";
+import type { ClientRequest, OperationOutcome } from "./types.ts";
 
 export type ReplicationMessage =
   | CoordinationMessage

@@ -7,7 +7,8 @@
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import { sha256Hex } from "../../text/sha256.ts";
-import type { DataOperation, OperationLogItem } from "./types.ts";
+import type { DataOperation } from "../../node/types.ts";
+import type { OperationLogItem } from "./types.ts";
 
 /** Number of lines that are kept in memory. The host stores older ones. */
 export const operationsMax = 1_000;

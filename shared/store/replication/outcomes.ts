@@ -10,13 +10,13 @@ import type { Mutable } from "../../mutable.ts";
 import type { KeyState } from "../../clock/dotted.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
+import type { About } from "../../node/types.ts";
 import type { CoordinatorOptions } from "./coordinator.ts";
 import { respondents, type Pending } from "./pending.ts";
 import { describeQuorumFailure, refusal } from "./quorum.ts";
 import { isCut, sessionAfter } from "./session.ts";
 import { isMerged } from "./strategies/behaviours.ts";
 import type {
-  About,
   ClientRequest,
   OperationErrorCode,
   OperationOutcome,

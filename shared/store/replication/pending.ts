@@ -8,7 +8,8 @@
  */
 import { absentKey, type KeyState } from "../../clock/dotted.ts";
 import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
-import type { About, ClientRequest, Placement, Quorum, ReplicationEffects } from "./types.ts";
+import type { About } from "../../node/types.ts";
+import type { ClientRequest, Placement, Quorum, ReplicationEffects } from "./types.ts";
 
 interface Fallback {
   /** The owner that could not be reached. */

@@ -47,13 +47,14 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import type { KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { digestBytes, digestOf } from "../merkle/digest.ts";
+import type { About } from "../../node/types.ts";
 import { Candidates, type PurgeKind } from "./purge/candidates.ts";
 import { sendCatchUp, mergeCatchUp } from "./purge/catch-up.ts";
 import { departedIn, withoutDeparted } from "./purge/departed.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { MissedPurges } from "./rebalance/missed-purges.ts";
-import type { PurgeMessage, KeyDigest, ReplicationMessage } from "./messages.ts";
-import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
+import type { KeyDigest, PurgeMessage, ReplicationMessage } from "./messages.ts";
+import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
 
 /** Most keys in one agreement. */
 const batchKeysMax = 100;

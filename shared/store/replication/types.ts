@@ -5,6 +5,7 @@ import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { Member } from "../membership/types.ts";
 import type { Ring } from "../ring/ring.ts";
+import type { About, DataOperation } from "../../node/types.ts";
 import type { PurgedKey } from "./purged-tombstones.ts";
 import type { MissedState } from "./rebalance/missed-purges.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
@@ -19,8 +20,6 @@ export interface Quorum {
   /** Number of durable copies that a write waits for. */
   readonly w: number;
 }
-
-export type DataOperation = "put" | "get" | "delete";
 
 export interface ClientRequest {
   readonly id: RequestId;
@@ -259,13 +258,6 @@ export interface ClusterView {
   isJoining?(): boolean;
   /** True while no known node has data, and this one waits for its seeds. Owners without data then coordinate writes. */
   isWithoutCluster?(): boolean;
-}
-
-/** The subject of a message or an event. It decides the colour, the key and the request on the timeline. */
-export interface About {
-  readonly op: DataOperation | "internal" | "membership" | "consensus";
-  readonly key?: Key;
-  readonly request?: RequestId;
 }
 
 /** The detail of an event: names and shapes as in shared/trace/names. */

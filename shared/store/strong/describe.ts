@@ -2,7 +2,6 @@
 import type { RaftLog } from "../raft/log.ts";
 import type { Configuration, Entry } from "../raft/types.ts";
 import { asKey } from "../../ids.ts";
-import type { About } from "../replication/types.ts";
 import type { Detail } from "../../trace/event.ts";
 import type { RaftEventDetails, TracedEntry } from "../../trace/store/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
@@ -10,6 +9,7 @@ import { type Command, keysOf, type Operation, type Proposal, type Versioned } f
 import type { Marked } from "./heartbeats.ts";
 import type { StrongMessage } from "./types.ts";
 import type { Mutation } from "../../node/tables/types.ts";
+import type { About } from "../../node/types.ts";
 
 export const aboutConsensus: About = { op: "consensus" };
 

@@ -361,7 +361,7 @@ describe("rows that no other node has", () => {
     const store = openStore();
     const row = { module: "counter", table: "counters", key: "visits", row: 3 };
     store.commit({
-      transactions: [transaction({ kind: "mutations", mutations: [row] })],
+      transactions: [{ ...transaction(), mutations: [row] }],
       events: [],
       operations: [],
       clock: null,

@@ -131,11 +131,10 @@ it.each(["sqlite", "file"] as const)(
           const transactions = records.length > 0 ? [transaction(...records)] : [];
           store.commit({ transactions, events: [], operations: [], clock });
           const output = {
-            records,
+            mutations: transaction(...records).mutations,
+            isClaimed: true,
             messages: [],
             replies: [],
-            answers: [],
-            calls: [],
             events: [],
             operations: [],
           };

@@ -8,7 +8,6 @@ import { NodeStoreError } from "../../../main/storage/node-store-error.ts";
 import { type Batch, NodeStore } from "../../../main/storage/node-store.ts";
 import { asKey, asRequestId } from "../../../shared/ids.ts";
 import { membershipPresets } from "../../../shared/store/membership/presets.ts";
-import { mutationsOf } from "../../../shared/store/replica/durable.ts";
 import { Replica } from "../../../shared/store/replica/replica.ts";
 import type { Input } from "../../../shared/store/replica/types.ts";
 import type { Transaction } from "../../../shared/node/tables/types.ts";
@@ -25,17 +24,16 @@ const limits = { segmentBytes: 4_096, snapshotLogBytesMin: 6_000 };
 
 /** One step of the workload, by its number. */
 function inputOf(number: number): Input {
-  const request = asRequestId(`request ${number}`);
+  const id = asRequestId(`request ${number}`);
   const call = (module: string, reducer: string, args: unknown): Input => ({
-    kind: "call",
-    request,
-    module,
-    reducer,
-    args,
+    kind: "request",
+    id,
+    request: { kind: "call", module, reducer, args },
   });
   const ask = (op: "put" | "get" | "delete", value?: string): Input => ({
     kind: "request",
-    request: { id: request, op, key: asKey(`key ${number % 7}`), ...(value !== undefined && { value }) },
+    id,
+    request: { kind: "data", op, key: asKey(`key ${number % 7}`), ...(value !== undefined && { value }) },
   });
   const [account, other] = [accounts[number % 4]!, accounts[(number + 1) % 4]!];
   if (number < 4) return call("bank", "open", { account, balance: balanceAtFirst });
@@ -154,9 +152,9 @@ export class NodeLife {
       const at = (this.#ledger.now += 10);
       const output = this.#replica.step(input, at);
       for (const event of output.events) events.push({ node, life: this.#life, seq: ++this.#seq, ...event });
-      const { records } = output;
+      const { mutations } = output;
       const { clock } = this.#replica;
-      if (records.length > 0) transactions.push({ clock, at, mutations: mutationsOf(records) });
+      if (mutations.length > 0) transactions.push({ clock, at, mutations });
     }
     const { clock } = this.#replica;
     this.#ledger.attempt(transactions);

@@ -216,7 +216,7 @@ describe("a node's store", () => {
     first.commit({
       ...nothing,
       transactions: [
-        transaction({ kind: "mutations", mutations: [row] }),
+        { ...transaction(), mutations: [row] },
         transaction({ kind: "entry", entry: entry(1, "a") }, { kind: "entry", entry: entry(2, "b") }),
         transaction({ kind: "dropped", key: asKey("b") }),
       ],

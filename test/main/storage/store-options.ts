@@ -3,7 +3,7 @@ import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import type { NodeStore, NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
-import { mutationsOf, restoredFrom } from "../../../shared/store/replica/durable.ts";
+import { mutationOf, restoredFrom } from "../../../shared/store/replica/durable.ts";
 import type { DurableRecord, Restored } from "../../../shared/store/replica/types.ts";
 import type { Transaction } from "../../../shared/node/tables/types.ts";
 import { node } from "./entries.ts";
@@ -28,12 +28,12 @@ export const withSeed = { refill: storeRefill(node, ["127.0.0.1:1"]) };
 /** The state with which a replica would start on this storage. */
 export function restoredOf(store: NodeStore, clock?: VectorClock | null): Restored {
   const found = store.found(clock);
-  return restoredFrom(found.tables, { ...found, operations: found.operations as Restored["operations"] });
+  return restoredFrom(found);
 }
 
 /** One output's worth of records. */
 export const transaction = (...records: DurableRecord[]): Transaction => ({
   clock: { [node]: 1 },
   at: 1_751_536_553_000,
-  mutations: mutationsOf(records),
+  mutations: records.map(mutationOf),
 });

@@ -152,7 +152,8 @@ describe("a turn", () => {
     const mutations = [raftRow("log", "0 1", { term: 1 })];
     vi.spyOn(replica, "step").mockImplementationOnce((input, at) => ({
       ...step(input, at),
-      records: [{ kind: "mutations", mutations, isUnclaimed: true }],
+      mutations,
+      isClaimed: false,
     }));
     const get = (key: string) =>
       host.request({ op: "get", key: asKey(key) }, () => journal.push(`read ${key}`));

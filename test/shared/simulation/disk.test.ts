@@ -78,11 +78,10 @@ describe("a crash in the middle of a commit", () => {
 });
 
 const output = (index: number | null): Output => ({
-  records: index === null ? [] : [{ kind: "incarnation", incarnation: index }],
+  mutations: index === null ? [] : [{ module: "node", table: "self", key: "incarnation", row: index }],
+  isClaimed: true,
   messages: [],
   replies: [],
-  answers: [],
-  calls: [],
   events: [],
   operations: [],
 });

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asKey, asMessageId, asNodeId } from "../../../shared/ids.ts";
-import type { Emitted } from "../../../shared/store/replica/types.ts";
 import { recordedOf } from "../../../shared/simulation/recorded.ts";
 import type { Operation } from "../../../shared/trace/event.ts";
+import type { Emitted } from "../../../shared/node/types.ts";
 
 /** With any of the fields that may be absent, in the order in which the core writes them. */
 const anyEvent: fc.Arbitrary<Emitted> = fc.record(

@@ -6,7 +6,7 @@
  * that transaction leaves the old file, which the next start reads again; a kill after it leaves the new one. So one of
  * the two is always complete.
  */
-import { mutationsOf } from "../../../../shared/store/replica/durable.ts";
+import { mutationOf } from "../../../../shared/store/replica/durable.ts";
 import type { DurableRecord } from "../../../../shared/store/replica/types.ts";
 import type { SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import {
@@ -29,7 +29,7 @@ export function upgrader(node: string, versions: SchemaVersions): NonNullable<Da
     const clock = readOldClock(database, node) ?? {};
     const writer = snapshots.begin({ position, clock, at, versions, index: position });
     for (const records of inSlices(readOldRecords(database, format as OldFormat, node)))
-      writer.add(mutationsOf(records));
+      writer.add(records.map(mutationOf));
     const { rows } = writer.finish();
     sql.transact(true, () => {
       database.exec(dropOldTables);

@@ -5,7 +5,8 @@
  * A node says in the handshake how many forms it can read, so an earlier release gets whole envelopes.
  */
 import { asMessageId, asNodeId } from "../../../../shared/ids.ts";
-import type { Envelope } from "../../../../shared/store/replica/types.ts";
+import type { Envelope } from "../../../../shared/node/types.ts";
+import type { MessageBody } from "../../../../shared/store/replica/types.ts";
 import { forms } from "./forms.ts";
 import type { ItemReader, ItemWriter } from "./items.ts";
 
@@ -16,7 +17,7 @@ const numberOfKind = new Map(forms.map(({ kind }, number) => [kind, number]));
  * first `known` forms fits.
  */
 export function writeEnvelope(out: ItemWriter, envelope: Envelope, known: number): boolean {
-  const { id, from, address, clock, body, cut = 0 } = envelope;
+  const { id, from, address, clock, body, cut = 0 } = envelope as Envelope<MessageBody>;
   const number = numberOfKind.get(body.kind);
   if (number === undefined || number >= known || !forms[number]!.fits(body)) return false;
   out.items.push(number, cut, id);

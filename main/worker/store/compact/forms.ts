@@ -9,9 +9,9 @@ import type { Version } from "../../../../shared/clock/dotted.ts";
 import type { Entry } from "../../../../shared/store/raft/types.ts";
 import { asKey, asNodeId, asRequestId, type NodeId } from "../../../../shared/ids.ts";
 import type { MessageBody } from "../../../../shared/store/replica/types.ts";
-import type { DataOperation } from "../../../../shared/store/replication/types.ts";
 import type { Command, Proposal, Write } from "../../../../shared/store/strong/operations.ts";
 import { compressAboveBytes } from "../../../storage/compression.ts";
+import type { DataOperation } from "../../../../shared/node/types.ts";
 import type { ItemReader, ItemWriter } from "./items.ts";
 
 type Body<Kind> = Extract<MessageBody, { readonly kind: Kind }>;

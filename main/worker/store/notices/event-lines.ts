@@ -1,9 +1,9 @@
 /** The events of a node that an operator must hear of, each as one sentence. */
-import type { Emitted } from "../../../../shared/store/replica/types.ts";
 import { nodeOfMember } from "../../../../shared/store/strong/charter.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import type { NodeEventDetails } from "../../../../shared/trace/names.ts";
 import type { RaftEventDetails } from "../../../../shared/trace/store/raft-names.ts";
+import type { Emitted } from "../../../../shared/node/types.ts";
 
 export interface Line {
   readonly text: string;

@@ -6,8 +6,8 @@
  * is printed, when the minute is over: the log always ends with what is true now.
  */
 import type { Replica } from "../../../../shared/store/replica/replica.ts";
-import type { Emitted } from "../../../../shared/store/replica/types.ts";
 import { inFull } from "../../http/probes.ts";
+import type { Emitted } from "../../../../shared/node/types.ts";
 import { lineOfEvent } from "./event-lines.ts";
 
 const windowMs = 60_000;

@@ -91,6 +91,9 @@ export class Messenger {
   }
 
   #send(to: NodeId, kind: PartMessage["kind"], id: string, content: unknown): void {
-    this.#host.input({ kind: "send", to, body: { kind, id, content, rumours: [] } });
+    this.#host.input({
+      kind: "command",
+      command: { kind: "send", to, body: { kind, id, content, rumours: [] } },
+    });
   }
 }

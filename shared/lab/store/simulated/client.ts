@@ -6,9 +6,8 @@ import { withoutAbsent } from "../../../fields.ts";
 import type { Key } from "../../../ids.ts";
 import { refusalOf, shownBeside } from "../../answers.ts";
 import type { DataRequest, GroupStatus, NodeClient, RaftOrder } from "../../types.ts";
-import type { DataRequest as NodeRequest } from "../../../store/replica/asked-detail.ts";
+import type { DataRequest as NodeRequest } from "../../../store/replica/types.ts";
 import type { Replica } from "../../../store/replica/replica.ts";
-import type { StrongAsk } from "../../../store/replica/types.ts";
 import { keyProblem, optionsProblem, valueProblem } from "../../../store/replication/request-problems.ts";
 import { valuesShown } from "../../../store/replication/shown.ts";
 import { isStrongKey } from "../../../store/replication/strong-settings.ts";
@@ -38,7 +37,7 @@ export class SimulatedNodeClient implements NodeClient {
   async data(node: string, asked: DataRequest): Promise<DataAnswer> {
     const request = this.#requestOf(asked);
     const { outcome, ms } = await this.#ask<OperationOutcome>(node, request.op === "get", (host, caller) =>
-      host.request(request, caller),
+      host.request({ kind: "data", ...request }, caller),
     );
     if (!outcome.ok) throw refusalOf(outcome.error);
     const { key, state, coordinator, replicas, successful, failed, session, repeated, raft } = outcome.result;
@@ -68,7 +67,7 @@ export class SimulatedNodeClient implements NodeClient {
     if (!others.some(({ status }) => status === "alive"))
       throw new LabError("refused", `${id} sees no other node alive to compare with.`);
     const exchange = `compare-${(this.#comparisons += 1)}`;
-    host.input({ kind: "compare", exchange, peer: supervisor.get(other).id });
+    host.command({ kind: "compare", exchange, peer: supervisor.get(other).id });
     return { exchange };
   }
 
@@ -86,7 +85,7 @@ export class SimulatedNodeClient implements NodeClient {
 
   async steer(node: string, order: RaftOrder): Promise<void> {
     const { outcome } = await this.#ask<CallOutcome>(node, false, (host, caller) =>
-      host.strong(order as StrongAsk, undefined, caller),
+      host.request({ kind: "strong", asked: order }, caller),
     );
     if (!outcome.ok) throw refusalOf(outcome.error);
   }

@@ -13,11 +13,12 @@ import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { depthMax, fanout } from "../../merkle/tree.ts";
 import { takeBatch } from "../batch.ts";
 import type { ReplicationEffects } from "../types.ts";
+import { internal } from "../../../node/outbox.ts";
 import { keysUnder, ownDigest, type Question } from "./answer.ts";
 import type { AntiEntropyMessage } from "./messages.ts";
 import type { KeyRanges } from "./ranges.ts";
 import { accept, batchGap, batchKeysMax, type LocalData } from "./repair.ts";
-import { internal, sendSized, type Unsized } from "./wire.ts";
+import { sendSized, type Unsized } from "./wire.ts";
 
 /** Most tree nodes or leaves in one question. */
 const opened = 32;

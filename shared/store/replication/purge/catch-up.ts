@@ -5,7 +5,8 @@
 import type { Key, NodeId } from "../../../ids.ts";
 import { type KeyItem, takeBatch } from "../batch.ts";
 import type { KeyStore } from "../key-store.ts";
-import type { About, ClusterView, ReplicationConfig, ReplicationEffects } from "../types.ts";
+import type { ClusterView, ReplicationConfig, ReplicationEffects } from "../types.ts";
+import type { About } from "../../../node/types.ts";
 
 const internal: About = { op: "internal" };
 

@@ -7,7 +7,8 @@
  */
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { About, ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "../types.ts";
+import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "../types.ts";
+import type { About } from "../../../node/types.ts";
 
 /** How often entries are checked in a lifetime, because other nodes may bring old entries again. */
 const checksPerLifetime = 4;

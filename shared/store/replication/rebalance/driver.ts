@@ -9,10 +9,11 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { ReplicationMessage } from "../messages.ts";
 import { isReachable } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
+import { internal } from "../../../node/outbox.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { agreementOf, ownersBefore } from "./required-owners.ts";
 import { nameOf } from "./placements.ts";
-import { internal, isAhead, type Move, type MoveProgress, initialProgress, phaseAfter } from "./progress.ts";
+import { initialProgress, isAhead, type Move, type MoveProgress, phaseAfter } from "./progress.ts";
 import {
   canRefill,
   hasData,

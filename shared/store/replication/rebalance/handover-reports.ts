@@ -5,9 +5,9 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { isReachable } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
+import { internal } from "../../../node/outbox.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { nameOf } from "./placements.ts";
-import { internal } from "./progress.ts";
 import { isCollecting } from "./records.ts";
 
 interface Report {

@@ -1,10 +1,7 @@
 /** The progress of a move, for the nodes that carry it out and for people. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { About } from "../types.ts";
 import type { Rings } from "./placements.ts";
 import { isUnfinished, type Phase, type TopologyRecord } from "./records.ts";
-
-export const internal: About = { op: "internal" };
 
 /** The detail of the event "move" (shared/trace/names). */
 export interface MoveProgress {

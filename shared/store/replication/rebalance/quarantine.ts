@@ -21,7 +21,7 @@ import type { Key, TimeMs } from "../../../ids.ts";
 import type { HintedHandoff } from "../hinted-handoff.ts";
 import type { KeyStore } from "../key-store.ts";
 import type { ReplicationEffects } from "../types.ts";
-import { internal } from "./progress.ts";
+import { internal } from "../../../node/outbox.ts";
 
 /** Most keys that are dropped in one step, so that a large disk does not block the node. */
 const keysPerStep = 1_000;

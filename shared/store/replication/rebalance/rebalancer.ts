@@ -27,11 +27,12 @@ import { listed } from "../../../text/listed.ts";
 import type { ReplicationMessage, TopologyMessage } from "../messages.ts";
 import { isReachable } from "../reach.ts";
 import type { ReplicationEffects, ReplicationPart } from "../types.ts";
+import { internal } from "../../../node/outbox.ts";
 import { Bootstrap } from "./bootstrap.ts";
 import { MoveDriver, type MoveDriverOptions } from "./driver.ts";
 import { disksUnknownToSender, LostData } from "./lost-data.ts";
 import type { RebalanceOptions } from "./options.ts";
-import { internal, type TopologyView } from "./progress.ts";
+import type { TopologyView } from "./progress.ts";
 import {
   hasData,
   isCounted,

@@ -9,7 +9,8 @@
  * moving node died before it had told all.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { About, ReplicationEffects } from "../types.ts";
+import type { ReplicationEffects } from "../types.ts";
+import type { About } from "../../../node/types.ts";
 import type { MissedPurges } from "./missed-purges.ts";
 import type { Records } from "./records.ts";
 

@@ -6,8 +6,8 @@ import { frameBytesMax } from "../../../../main/worker/peers/frames.ts";
 import { acceptPeer } from "../../../../main/worker/peers/incoming.ts";
 import { Outgoing } from "../../../../main/worker/peers/outgoing.ts";
 import { asMessageId, asNodeId } from "../../../../shared/ids.ts";
-import type { Envelope, OutgoingMessage } from "../../../../shared/store/replica/types.ts";
 import { eventually } from "../cluster.ts";
+import type { Envelope, OutgoingMessage } from "../../../../shared/node/types.ts";
 
 const secret = "test";
 const identity = (node: string) => ({

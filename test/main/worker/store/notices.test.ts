@@ -4,8 +4,8 @@ import { withoutNotices } from "../../../../main/terminal/notices.ts";
 import { Notices } from "../../../../main/worker/store/notices/notices.ts";
 import { OneWay } from "../../../../main/worker/store/notices/one-way.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import type { Emitted } from "../../../../shared/store/replica/types.ts";
 import type { Detail } from "../../../../shared/trace/event.ts";
+import type { Emitted } from "../../../../shared/node/types.ts";
 
 const event = (name: string, detail: Detail): Emitted => ({
   at: 0,

@@ -8,12 +8,12 @@ import { Membership } from "../../../../shared/store/membership/membership.ts";
 import type { Random } from "../../../../shared/random.ts";
 import type {
   Claim,
-  Destination,
   MembershipConfig,
   MembershipEffects,
   MembershipMessage,
 } from "../../../../shared/store/membership/types.ts";
 import type { MemberStatus } from "../../../../shared/trace/names.ts";
+import type { Destination } from "../../../../shared/node/types.ts";
 
 /** Mulberry32: small, and good enough to shuffle a test. */
 export function randomFrom(seed: number): Random {

@@ -15,7 +15,6 @@ import { Membership } from "../../../../shared/store/membership/membership.ts";
 import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
 import type {
   Claim,
-  Destination,
   MembershipConfig,
   MembershipEffects,
   MembershipMessage,
@@ -25,6 +24,7 @@ import type { MemberStatus } from "../../../../shared/trace/names.ts";
 import { createRandom } from "../../../../shared/random.ts";
 import { Streams } from "../../../../shared/simulation/streams.ts";
 import { epochMs, Timed, usOf, VirtualTime } from "../../../../shared/simulation/virtual-time.ts";
+import type { Destination } from "../../../../shared/node/types.ts";
 
 export interface MembershipRunOptions {
   readonly members: number;

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { BroadcastOrder } from "../../../../shared/store/broadcast/types.ts";
 import { format, type VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
-import type { Emitted } from "../../../../shared/store/replica/types.ts";
+import type { Emitted } from "../../../../shared/node/types.ts";
 import { Cluster } from "./cluster.ts";
 
 const nodes = ["node-1", "node-2", "node-3"];

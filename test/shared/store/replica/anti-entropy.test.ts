@@ -22,7 +22,7 @@ const endings = (cluster: Cluster) =>
     event.name === "exchange-ended" && "detail" in event ? [{ node, ...event.detail }] : [],
   );
 const compare = (cluster: Cluster, node: string, peer: string, exchange: string) => {
-  cluster.input(node, { kind: "compare", exchange, peer: asNodeId(peer) });
+  cluster.input(node, { kind: "command", command: { kind: "compare", exchange, peer: asNodeId(peer) } });
   cluster.runUntil(
     () => endings(cluster).some((ended) => "exchange" in ended && ended["exchange"] === exchange),
     60_000,

@@ -87,13 +87,11 @@ describe("a call", () => {
     const roll = (seed: number) => {
       const replica = new Replica({ ...config, seed }, nothingRestored, 5);
       replica.step({ kind: "wall", offset: 100, driftPpm: 0 }, 5);
-      const call = { kind: "call", request: "r" as never, module: "dice", reducer: "roll" } as const;
-      const { records, calls } = replica.step(call, 6);
-      const [answer] = calls;
+      const call = { kind: "call", module: "dice", reducer: "roll" } as const;
+      const { mutations, replies } = replica.step({ kind: "request", id: "r" as never, request: call }, 6);
+      const [answer] = replies;
       const row = answer!.outcome.ok ? answer!.outcome.result : null;
-      expect(records).toEqual([
-        { kind: "mutations", mutations: [{ module: "dice", table: "rolls", key: "last", row }] },
-      ]);
+      expect(mutations).toEqual([{ module: "dice", table: "rolls", key: "last", row }]);
       expect(row).toMatchObject({ now: 106, node: "node-1" });
       return row;
     };

@@ -8,21 +8,26 @@ import type { Call, CallOutcome } from "../../../../shared/store/tables/runtime.
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import type { Act, ActAnswer } from "../../../../shared/store/broadcast/types.ts";
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
-import { asNodeId, asRequestId, type Key, type NodeId } from "../../../../shared/ids.ts";
+import { asNodeId, asRequestId, type Key, type NodeId, type RequestId } from "../../../../shared/ids.ts";
 import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
 import type { Preset } from "../../../../shared/store/membership/types.ts";
 import { Replica } from "../../../../shared/store/replica/replica.ts";
 import {
-  type Emitted,
-  type Envelope,
   type Input,
+  type MessageBody,
   nothingRestored,
-  type OutgoingMessage,
   type Output,
   type Restored,
+  type StoreRequest,
 } from "../../../../shared/store/replica/types.ts";
 import type { ReplicationSettings } from "../../../../shared/store/replication/settings.ts";
-import type { ClientRequest, OperationOutcome, Quorum } from "../../../../shared/store/replication/types.ts";
+import type {
+  ClientRequest,
+  OperationLogItem,
+  OperationOutcome,
+  Quorum,
+} from "../../../../shared/store/replication/types.ts";
+import type { Emitted, Envelope, Outcome, OutgoingMessage } from "../../../../shared/node/types.ts";
 
 const latency = 1;
 const epoch = 1_000_000;
@@ -57,6 +62,8 @@ export class Cluster {
   #travelling: { at: number; from: NodeId; message: OutgoingMessage }[] = [];
   #requests = 0;
   #atOneMoment = 0;
+  /** The requests that are not a put, get or delete. */
+  readonly #calls = new Set<string>();
   readonly #messageIds = new Set<string>();
 
   constructor(
@@ -166,16 +173,19 @@ export class Cluster {
   /** Hands a request to a node and returns its id; the outcome is in `outcomes` when it has arrived. */
   request(name: string, request: Omit<ClientRequest, "id">): string {
     const id = `request-${++this.#requests}`;
-    this.#step(asNodeId(name), { kind: "request", request: { id: asRequestId(id), ...request } });
+    this.#step(asNodeId(name), {
+      kind: "request",
+      id: asRequestId(id),
+      request: { kind: "data", ...request },
+    });
     return id;
   }
 
   /** Carries out an act of the application on a node. */
   act(name: string, act: Act): ActAnswer {
     const request = asRequestId(`request-${++this.#requests}`);
-    const { answers } = this.#step(asNodeId(name), { kind: "act", request, act });
-    expect(answers.map((each) => each.request)).toEqual([request]);
-    return answers[0]!.answer;
+    const outcome = this.#answeredAtOnce(name, request, { kind: "act", act });
+    return (outcome.ok ? outcome.result : outcome.error) as ActAnswer;
   }
 
   /** The outcome of a request, after all messages about data have arrived. */
@@ -194,9 +204,13 @@ export class Cluster {
   call(node: string, call: Call): CallOutcome {
     this.#requests += 1;
     const request = asRequestId(`call-${this.#requests}`);
-    const { calls } = this.#step(asNodeId(node), { kind: "call", request, ...call });
-    expect(calls.map((each) => each.request)).toEqual([request]);
-    return calls[0]!.outcome;
+    return this.#answeredAtOnce(node, request, { kind: "call", ...call }) as CallOutcome;
+  }
+
+  #answeredAtOnce(node: string, id: RequestId, request: StoreRequest): Outcome {
+    const { replies } = this.#step(asNodeId(node), { kind: "request", id, request });
+    expect(replies.map((each) => each.request)).toEqual([id]);
+    return replies[0]!.outcome;
   }
 
   get hasDataTravelling(): boolean {
@@ -252,7 +266,10 @@ export class Cluster {
     if (target && isCut) lost(target);
     else if (machine?.replica) {
       // Over the wire nothing keeps its identity.
-      this.#step(target!, { kind: "message", envelope: JSON.parse(JSON.stringify(envelope)) as Envelope });
+      this.#step(target!, {
+        kind: "message",
+        envelope: JSON.parse(JSON.stringify(envelope)) as Envelope<MessageBody>,
+      });
     } else {
       if (target) lost(target);
       this.#step(from, { kind: "unreachable", to, undelivered: [envelope.id] });
@@ -263,14 +280,17 @@ export class Cluster {
     const machine = this.machines.get(node)!;
     const { replica } = machine;
     if (!replica)
-      return { records: [], messages: [], replies: [], answers: [], calls: [], events: [], operations: [] };
+      return { mutations: [], isClaimed: false, messages: [], replies: [], events: [], operations: [] };
     const before = replica.clock;
     const output = replica.step(input, this.now);
     this.#check(node, before, output);
     machine.disk = { ...stored(machine.disk, output, replica.clock), at: this.now };
     for (const event of output.events) this.happenings.push({ at: this.now, node, event });
-    for (const { request, outcome } of output.replies) this.outcomes.set(request, outcome);
-    for (const { request, outcome } of output.calls) this.called.set(request, outcome);
+    if (input.kind === "request" && input.request.kind !== "data") this.#calls.add(input.id);
+    for (const { request, outcome } of output.replies) {
+      if (this.#calls.has(request)) this.called.set(request, outcome as CallOutcome);
+      else this.outcomes.set(request, outcome as OperationOutcome);
+    }
     for (const message of output.messages) {
       this.#travelling.push({ at: this.now + latency, from: node, message });
     }
@@ -297,69 +317,51 @@ export class Cluster {
   }
 }
 
+const write = <Value>(table: Map<string, Value>, { key, row }: Mutation) =>
+  row === undefined ? table.delete(key) : table.set(key, row as Value);
+
 const rowName = ({ module, table, key }: Mutation) => JSON.stringify([module, table, key]);
 
 const isMembership = ({ body }: Envelope) =>
   "rumours" in body || "members" in body || body.kind === "TOPOLOGY" || body.kind === "TOPOLOGY_ACK";
 
 /** The disk after an output has been committed: written out field by field, whatever any store makes of it. */
-export function stored(
-  disk: Restored,
-  output: Pick<Output, "records" | "operations">,
-  clock: VectorClock,
-): Restored {
+function stored(disk: Restored, { mutations, operations }: Output, clock: VectorClock): Restored {
   const keys = new Map(disk.keys);
   const hints = new Map(disk.hints.map((hint) => [`${hint.target} ${hint.key}`, hint]));
   const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));
-  let aside = disk.setAside === undefined ? null : new Map(disk.setAside);
-  let { incarnation, members, topology, logIndex, broadcast, rebuild = false, missed, writer = null } = disk;
   const forgotten = new Map(disk.forgotten);
-  for (const record of output.records) {
-    if (record.kind === "entry") {
-      expect(record.entry.index).toBe(logIndex + 1);
-      logIndex = record.entry.index;
-      keys.set(record.entry.key, record.entry.state);
-      aside?.delete(record.entry.key);
-    } else if (record.kind === "incarnation") ({ incarnation } = record);
-    else if (record.kind === "members") ({ members } = record);
-    else if (record.kind === "topology") topology = record.records;
-    else if (record.kind === "broadcast") broadcast = record.state;
-    else if (record.kind === "missed") missed = record.state;
-    else if (record.kind === "writer") writer = record.name;
-    else if (record.kind === "forgotten") {
-      if (record.row === null) forgotten.delete(record.key);
-      else forgotten.set(record.key, record.row);
-    } else if (record.kind === "hint") hints.set(`${record.hint.target} ${record.hint.key}`, record.hint);
-    else if (record.kind === "hint-done") hints.delete(`${record.target} ${record.key}`);
-    else if (record.kind === "dropped") {
-      keys.delete(record.key);
-      aside?.delete(record.key);
-    } else if (record.kind === "set-aside" && record.upTo !== null) {
-      expect(record.upTo).toBe(logIndex);
+  const own: Record<string, unknown> = {};
+  let aside = disk.setAside === undefined ? null : new Map(disk.setAside);
+  let { logIndex } = disk;
+  for (const mutation of mutations) {
+    const { module, table, key, row, from } = mutation;
+    if (from !== undefined) expect(from.index).toBe((logIndex += 1));
+    if (module === "kv") {
+      write<unknown>({ keys, hints, forgotten }[table]!, mutation);
+      if (table === "keys") aside?.delete(key as Key);
+    } else if (module !== "node") rows.set(rowName(mutation), mutation);
+    else if (key !== "aside") own[key] = row;
+    else if (row !== undefined) {
+      expect(row).toBe(logIndex);
       aside = new Map([...(aside ?? []), ...keys]);
       keys.clear();
-    } else if (record.kind === "set-aside") {
-      for (const [key, state] of aside ?? []) keys.set(key, state);
+    } else {
+      for (const [each, state] of aside ?? []) keys.set(each, state);
       aside = null;
-    } else if (record.kind === "rebuild-begun") rebuild = false;
-    else for (const row of record.mutations) rows.set(rowName(row), row);
+    }
   }
-  const operations =
-    output.operations.length > 0 ? [...disk.operations, ...output.operations] : disk.operations;
+  const { setAside: _, ...before } = disk;
   return {
+    ...before,
+    ...own,
     clock,
-    incarnation,
-    members,
-    topology,
     keys,
     hints: [...hints.values()],
     logIndex,
-    operations,
-    broadcast,
+    operations:
+      operations.length > 0 ? [...disk.operations, ...(operations as OperationLogItem[])] : disk.operations,
     tables: [...rows.values()].filter(({ row }) => row !== undefined),
-    rebuild,
-    missed,
-    writer,
     forgotten,
     ...(aside === null ? {} : { setAside: aside }),
   };

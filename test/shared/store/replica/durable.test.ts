@@ -2,14 +2,15 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { BroadcastState } from "../../../../shared/store/broadcast/types.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
-import { keptOnRebuild, mutationsOf, restoredFrom } from "../../../../shared/store/replica/durable.ts";
+import { keptOnRebuild, mutationOf, restoredFrom } from "../../../../shared/store/replica/durable.ts";
 import {
   type DurableRecord,
   nothingRestored,
   type Restored,
 } from "../../../../shared/store/replica/types.ts";
 import { Tables } from "../../../../shared/node/tables/tables.ts";
-import { stored } from "./cluster.ts";
+import type { Mutation } from "../../../../shared/node/tables/types.ts";
+import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 
 const node = asNodeId("node-1");
 const key = fc.constantFrom(asKey("a"), asKey("a b"), asKey("ключ"), asKey("__proto__"));
@@ -96,16 +97,22 @@ const comparable = ({ keys, hints, tables = [], setAside, forgotten, ...rest }: 
   tables: [...tables].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)),
 });
 
+/** A record, or the changes by a reducer. */
+type Saved = DurableRecord | { readonly kind: "mutations"; readonly mutations: readonly Mutation[] };
+
+const mutationsOf = (saved: readonly Saved[]) =>
+  saved.flatMap((each) => (each.kind === "mutations" ? each.mutations : mutationOf(each)));
+
 function recordsOf(plans: readonly (typeof plan extends fc.Arbitrary<infer Plan> ? Plan : never)[]) {
   let index = 0;
-  return plans.map((each): DurableRecord => {
+  return plans.map((each): Saved => {
     if (each.kind === "set-aside") return { kind: "set-aside", upTo: index };
     if (each.kind === "counts-again") return { kind: "set-aside", upTo: null };
     if (each.kind !== "write") return each;
     const { key: name, state: now, op } = each as typeof each & { readonly op: "put" };
     index += 1;
     const entry = { index, term: 2, op, key: name, state: now, origin: node, replicas: [node] };
-    return { kind: "entry", entry: { ...entry, clock: { "node-1": index }, at: index } };
+    return { kind: "entry", entry };
   });
 }
 
@@ -117,9 +124,9 @@ describe("what a core keeps", () => {
         const records = recordsOf(plans);
         const tables = new Tables();
         tables.applyAll({ mutations: mutationsOf(records) });
-        const direct = stored(nothingRestored, { records, operations: [] }, clock);
+        const direct = stored(nothingRestored, records, clock);
         const expected = hasClock ? direct : { ...direct, clock: null, broadcast: null };
-        const restored = restoredFrom(tables, { clock: hasClock ? clock : null, operations: [] });
+        const restored = restoredFrom({ tables, clock: hasClock ? clock : null, operations: [] });
         expect(comparable(restored)).toEqual(comparable(expected));
       }),
     );
@@ -150,11 +157,70 @@ describe("what a core keeps", () => {
     tables.applyAll({ mutations: mutationsOf(records) });
     const after = new Tables();
     after.applyAll({ mutations: keptOnRebuild(tables) });
-    const restored = restoredFrom(after, { clock: { "node-1": 3 }, operations: [] });
+    const restored = restoredFrom({ tables: after, clock: { "node-1": 3 }, operations: [] });
     expect(comparable(restored)).toEqual(
       comparable({ ...nothingRestored, clock: { "node-1": 3 }, incarnation: 4, rebuild: true }),
     );
     after.applyAll({ mutations: mutationsOf([{ kind: "rebuild-begun" }]) });
-    expect(restoredFrom(after, { clock: null, operations: [] }).rebuild).toBe(false);
+    expect(restoredFrom({ tables: after, clock: null, operations: [] }).rebuild).toBe(false);
   });
 });
+
+const rowName = ({ module, table, key }: Mutation) => JSON.stringify([module, table, key]);
+
+/** The naive twin: the disk after these records, written out field by field. */
+function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): Restored {
+  const keys = new Map(disk.keys);
+  const hints = new Map(disk.hints.map((hint) => [`${hint.target} ${hint.key}`, hint]));
+  const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));
+  let aside = disk.setAside === undefined ? null : new Map(disk.setAside);
+  let { incarnation, members, topology, logIndex, broadcast, rebuild = false, missed, writer = null } = disk;
+  const forgotten = new Map(disk.forgotten);
+  for (const record of records) {
+    if (record.kind === "entry") {
+      expect(record.entry.index).toBe(logIndex + 1);
+      logIndex = record.entry.index;
+      keys.set(record.entry.key, record.entry.state);
+      aside?.delete(record.entry.key);
+    } else if (record.kind === "incarnation") ({ incarnation } = record);
+    else if (record.kind === "members") ({ members } = record);
+    else if (record.kind === "topology") topology = record.records;
+    else if (record.kind === "broadcast") broadcast = record.state;
+    else if (record.kind === "missed") missed = record.state;
+    else if (record.kind === "writer") writer = record.name;
+    else if (record.kind === "forgotten") {
+      if (record.row === null) forgotten.delete(record.key);
+      else forgotten.set(record.key, record.row);
+    } else if (record.kind === "hint") hints.set(`${record.hint.target} ${record.hint.key}`, record.hint);
+    else if (record.kind === "hint-done") hints.delete(`${record.target} ${record.key}`);
+    else if (record.kind === "dropped") {
+      keys.delete(record.key);
+      aside?.delete(record.key);
+    } else if (record.kind === "set-aside" && record.upTo !== null) {
+      expect(record.upTo).toBe(logIndex);
+      aside = new Map([...(aside ?? []), ...keys]);
+      keys.clear();
+    } else if (record.kind === "set-aside") {
+      for (const [key, state] of aside ?? []) keys.set(key, state);
+      aside = null;
+    } else if (record.kind === "rebuild-begun") rebuild = false;
+    else for (const row of record.mutations) rows.set(rowName(row), row);
+  }
+  return {
+    clock,
+    incarnation,
+    members,
+    topology,
+    keys,
+    hints: [...hints.values()],
+    logIndex,
+    operations: [],
+    broadcast,
+    tables: [...rows.values()].filter(({ row }) => row !== undefined),
+    rebuild,
+    missed,
+    writer,
+    forgotten,
+    ...(aside === null ? {} : { setAside: aside }),
+  };
+}

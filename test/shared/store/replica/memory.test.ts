@@ -14,7 +14,8 @@ const put = (key = fresh, more: Partial<ClientRequest> = {}) =>
 function started(nodes = 3, quorum = { n: 3, r: 2, w: 2 }) {
   const cluster = new Cluster(quorum);
   cluster.startAll(nodes);
-  const setLevel = (node: string, level: MemoryLevel) => cluster.input(node, { kind: "memory", level });
+  const setLevel = (node: string, level: MemoryLevel) =>
+    cluster.input(node, { kind: "command", command: { kind: "memory", level } });
   return { cluster, setLevel };
 }
 
@@ -39,7 +40,11 @@ describe("eventual keys", () => {
     const other = cluster.up.find((node) => node !== owner)!;
     setLevel(owner!, "no-writes");
     expect(cluster.ask(other, put())).toMatchObject(refused);
-    const sent = cluster.input(other, { kind: "request", request: { id: asRequestId("r"), ...put() } });
+    const sent = cluster.input(other, {
+      kind: "request",
+      id: asRequestId("r"),
+      request: { kind: "data", ...put() },
+    });
     const { messages } = cluster.input(owner!, { kind: "message", envelope: sent.messages[0]!.envelope });
     expect(messages[0]!.envelope.body).toMatchObject({
       outcome: { error: { code: "too_large", definite: true } },
@@ -62,7 +67,10 @@ describe("eventual keys", () => {
       const read = cluster.ask(node, { op: "get", key: fresh, quorum: { r: 3 } });
       expect(read).toMatchObject({ result: { state: { versions: [{ value: "x" }] } } });
       for (const peer of cluster.up.filter((each) => each !== node))
-        cluster.input(node, { kind: "compare", exchange: `${node} ${peer}`, peer });
+        cluster.input(node, {
+          kind: "command",
+          command: { kind: "compare", exchange: `${node} ${peer}`, peer },
+        });
     }
     cluster.run(4_000);
     expect(cluster.replica("node-3").keys.size).toBe(0);
@@ -102,7 +110,7 @@ describe("strong keys", () => {
     for (const node of cluster.up) setLevel(node, "no-copies");
     const transact = (id: string, success: Extract<StrongAsk, { kind: "transaction" }>["success"]) => {
       const asked = { kind: "transaction", compare: [], success, failure: [] } as const;
-      cluster.input(follower, { kind: "strong", request: asRequestId(id), asked });
+      cluster.input(follower, { kind: "request", id: asRequestId(id), request: { kind: "strong", asked } });
       cluster.runUntil(() => cluster.called.has(id), 2_000);
       return cluster.called.get(id);
     };

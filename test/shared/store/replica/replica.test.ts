@@ -64,10 +64,11 @@ describe("a life", () => {
     const seen = new Replica(alone, nothingRestored, 5);
     const unseen = new Replica({ ...alone, isSeen: () => false }, nothingRestored, 5);
     for (const op of ["put", "put", "get", "delete"] as const) {
-      const request = { id: asRequestId(`r-${op}`), op, key, ...(op === "put" && { value: "red" }) };
-      const { events, ...output } = seen.step({ kind: "request", request }, 6);
+      const id = asRequestId(`r-${op}`);
+      const request = { kind: "data" as const, op, key, ...(op === "put" && { value: "red" }) };
+      const { events, ...output } = seen.step({ kind: "request", id, request }, 6);
       expect(events).not.toEqual([]);
-      expect(unseen.step({ kind: "request", request }, 6)).toEqual({ ...output, events: [] });
+      expect(unseen.step({ kind: "request", id, request }, 6)).toEqual({ ...output, events: [] });
       expect(unseen.clock).toEqual(seen.clock);
     }
   });

@@ -6,15 +6,10 @@
  */
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import { asKey } from "../../../../shared/ids.ts";
-import type {
-  ClientRequest,
-  DataOperation,
-  OperationOutcome,
-  Quorum,
-} from "../../../../shared/store/replication/types.ts";
+import type { ClientRequest, OperationOutcome, Quorum } from "../../../../shared/store/replication/types.ts";
 import type { NodeEventDetails } from "../../../../shared/trace/names.ts";
-import type { Emitted } from "../../../../shared/store/replica/types.ts";
 import { checkCommands } from "../../transcript.ts";
+import type { DataOperation, Emitted } from "../../../../shared/node/types.ts";
 import { Cluster, type Happening } from "./cluster.ts";
 
 interface Session {

@@ -16,7 +16,6 @@ import { KeyStore } from "../../../../shared/store/replication/key-store.ts";
 import { Memory } from "../../../../shared/store/replication/memory.ts";
 import { OperationLog } from "../../../../shared/store/replication/operation-log.ts";
 import type {
-  About,
   ClientRequest,
   ClusterView,
   LogEntry,
@@ -32,6 +31,7 @@ import {
   type ReplicationSettings,
 } from "../../../../shared/store/replication/settings.ts";
 import { Ring } from "../../../../shared/store/ring/ring.ts";
+import type { About } from "../../../../shared/node/types.ts";
 
 type EventDetail = Readonly<Record<string, unknown>>;
 

@@ -81,10 +81,11 @@ export class StrongCluster extends Cluster {
   /** Begins a request. The function waits for its outcome. */
   begin(node: string, asked: StrongAsk | TableCall) {
     const request = asRequestId(`strong-${++this.#asked}`);
-    this.input(
-      node,
-      "kind" in asked ? { kind: "strong", request, asked } : { kind: "call", request, ...asked },
-    );
+    this.input(node, {
+      kind: "request",
+      id: request,
+      request: "kind" in asked ? { kind: "strong", asked } : { kind: "call", ...asked },
+    });
     return () => {
       this.runUntil(() => this.called.has(request), 5_000);
       return this.called.get(request)!;

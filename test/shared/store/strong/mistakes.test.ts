@@ -1,7 +1,8 @@
 /** Mistakes that other Raft libraries made around their cores. Each test names what it prevents. */
 import { expect, it } from "vitest";
-import { agreementOf, disagreement } from "../../../../shared/store/replication/agreement.ts";
+import { agreementOf, differences } from "../../../../shared/store/replication/agreement.ts";
 import type { RaftOptions } from "../../../../shared/store/replication/strong-settings.ts";
+import { disagreement } from "../../../../shared/node/agreement.ts";
 import { StrongCluster, strongPut } from "./cluster.ts";
 
 const side = (node: string, raft: RaftOptions) => ({
@@ -10,7 +11,7 @@ const side = (node: string, raft: RaftOptions) => ({
 });
 
 it("nodes with and without pre-vote do not meet in one group", () => {
-  expect(disagreement(side("a", {}), side("b", { preVote: false }))).toContain(
+  expect(disagreement(side("a", {}), side("b", { preVote: false }), differences)).toContain(
     "run Raft with different settings",
   );
   expect(disagreement(side("a", {}), side("b", { preVote: true }))).toBeNull();

@@ -192,7 +192,7 @@ function meeting(prepare: (cluster: StrongCluster) => void): StrongCluster {
   cluster.run(1_000);
   expect(cluster.order("other", recover).ok).toBe(true);
   prepare(cluster);
-  cluster.input("other", { kind: "join", addresses: ["node-1:1"] });
+  cluster.input("other", { kind: "command", command: { kind: "join", addresses: ["node-1:1"] } });
   cluster.run(2_000);
   for (const node of cluster.up) expect(cluster.put(node, "k", "v")).toMatchObject(refusal("unavailable"));
   return cluster;

@@ -42,7 +42,10 @@ describe("founding", () => {
 
   it("asks once in each round trip of slow motion", () => {
     const cluster = new StrongCluster(2);
-    cluster.input("node-1", { kind: "retime", membership: slowMembership, rarity: 1, roundTrip: 1_600 });
+    cluster.input("node-1", {
+      kind: "command",
+      command: { kind: "retime", membership: slowMembership, rarity: 1, roundTrip: 1_600 },
+    });
     cluster.lose("RAFT_HELLO", "node-1");
     cluster.request("node-1", strongPut("k", "v"));
     cluster.run(1_600);
@@ -109,7 +112,7 @@ describe("founding", () => {
     const cluster = new StrongCluster(1, {}, 1);
     cluster.start("other");
     for (const node of ["node-1", "other"]) cluster.put(node, node, "v");
-    cluster.input("other", { kind: "join", addresses: ["node-1:1"] });
+    cluster.input("other", { kind: "command", command: { kind: "join", addresses: ["node-1:1"] } });
     cluster.run(2_000);
     for (const node of cluster.up) expect(cluster.put(node, "k", "v")).toMatchObject(saying("founded apart"));
     cluster.order("other", { kind: "recover" });

@@ -4,18 +4,19 @@ import { readEnvelopes, writeEnvelope } from "../../../../../main/worker/store/c
 import { forms } from "../../../../../main/worker/store/compact/forms.ts";
 import { ItemReader, ItemWriter } from "../../../../../main/worker/store/compact/items.ts";
 import { encodeJsonFrame, FrameDecoder, FrameError } from "../../../../../main/worker/peers/frames.ts";
-import type { Envelope } from "../../../../../shared/store/replica/types.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { Machines } from "../../../../../shared/simulation/machines.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
+import type { Envelope } from "../../../../../shared/node/types.ts";
+import type { MessageBody } from "../../../../../shared/store/replica/types.ts";
 
 /** The messages that real cores send in a scenario. */
-function messagesOf(text: string): Envelope[] {
+function messagesOf(text: string): Envelope<MessageBody>[] {
   const sent = vi.spyOn(Machines.prototype, "send");
   simulate({ scenario: parseScenario(text, "storm"), seed: 1, version: "test", buggify: true, hasher: null });
   const envelopes = sent.mock.calls.map(([, { envelope }]) => envelope);
   sent.mockRestore();
-  return envelopes;
+  return envelopes as Envelope<MessageBody>[];
 }
 
 const plainPuts = (consistency: string) => `
@@ -47,7 +48,7 @@ function expectToArrive(envelopes: readonly Envelope[]): number {
   return sent.length;
 }
 
-const isFounding = ({ body }: Envelope) =>
+const isFounding = ({ body }: Envelope<MessageBody>) =>
   body.kind === "APPEND" && body.entries.some(({ command }) => !command);
 
 it.each(forms.map(({ kind }) => kind))("every %s of plain puts is compact, and arrives unchanged", (kind) => {

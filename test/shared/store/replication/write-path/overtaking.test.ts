@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, it, vi } from "vitest";
 import type { KeyState } from "../../../../../shared/clock/dotted.ts";
-import { Outbox } from "../../../../../shared/store/replica/outbox.ts";
+import { StoreOutbox } from "../../../../../shared/store/replica/outbox.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { SimulatedDisk } from "../../../../../shared/simulation/disk.ts";
 import { SimulatedHost } from "../../../../../shared/simulation/host.ts";
@@ -16,14 +16,14 @@ function repliesOf(text: string, seed: number) {
   const counts = { written: 0, overtaking: 0 };
   const durable = new WeakSet<KeyState>();
   const { commit } = Object.getOwnPropertyDescriptors(SimulatedDisk.prototype);
-  const { reply } = Object.getOwnPropertyDescriptors(Outbox.prototype);
+  const { reply } = Object.getOwnPropertyDescriptors(StoreOutbox.prototype);
   const wrong: string[] = [];
   vi.spyOn(SimulatedDisk.prototype, "commit").mockImplementation(function (this: SimulatedDisk, ...args) {
-    for (const record of args[0].flatMap(({ records }) => records))
-      if (record.kind === "entry") durable.add(record.entry.state);
+    for (const { row, from } of args[0].flatMap(({ mutations }) => mutations))
+      if (from !== undefined) durable.add(row as unknown as KeyState);
     commit.value!.apply(this, args);
   });
-  vi.spyOn(Outbox.prototype, "reply").mockImplementation(function (this: Outbox, ...args) {
+  vi.spyOn(StoreOutbox.prototype, "reply").mockImplementation(function (this: StoreOutbox, ...args) {
     const [request, { op }, outcome, mayOvertake] = args;
     if (outcome.ok && op !== "get") counts.written += 1;
     if (outcome.ok && mayOvertake === true) {

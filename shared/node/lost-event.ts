@@ -2,22 +2,22 @@
  * The trace event "lost": a message that was dropped on the sender's side, with the reason. It has no stamp, because it
  * is not an event of a node.
  */
-import type { NodeId, TimeMs } from "../../ids.ts";
-import { aboutMessage } from "./describe.ts";
-import type { Emitted, Envelope } from "./types.ts";
+import type { NodeId, TimeMs } from "../ids.ts";
+import type { Emitted, Envelope, NodeKind } from "./types.ts";
 
 /**
  * `peer` is null while the receiver is not known. `rule` is the name of the message rule that dropped the message, if
  * it has one. The host puts the event into the sender's lane.
  */
 export function lostEvent(
+  kind: Pick<NodeKind, "describe">,
   { id, body }: Envelope,
   peer: NodeId | null,
   reason: string,
   at: TimeMs,
   rule: string | null = null,
 ): Emitted {
-  const { op, key, request } = aboutMessage(body);
+  const { op, key, request } = kind.describe(body);
   return {
     at,
     type: "lost",

@@ -1,0 +1,31 @@
+/** The settings that must be the same on all nodes of a cluster, compared when two nodes first talk to each other. */
+import { z } from "zod";
+
+/** Values by flag. Settings with many parts are given as a digest. Nodes of earlier versions send none. */
+export const agreement = z.record(z.string().max(40), z.string().max(80));
+export type Agreement = z.infer<typeof agreement>;
+
+interface Side {
+  readonly node: string;
+  readonly agreement?: Agreement | undefined;
+}
+
+/**
+ * Describes the first difference, in a sentence for both sides. Null when there is none, or when one side does not send its
+ * options. `differences`: those of the nodes' kind.
+ */
+export function disagreement(
+  one: Side,
+  other: Side,
+  differences: Readonly<Record<string, string>> = {},
+): string | null {
+  for (const [flag, value] of Object.entries(one.agreement ?? {})) {
+    const theirs = other.agreement?.[flag];
+    if (theirs === undefined || theirs === value) continue;
+    const what = Object.hasOwn(differences, flag)
+      ? `${one.node} and ${other.node} ${differences[flag]} (${flag})`
+      : `${one.node} runs with ${flag}=${value} and ${other.node} with ${flag}=${theirs}`;
+    return `${what}: all nodes of a cluster need the same. To change it, stop them all, then start them with the new value`;
+  }
+  return null;
+}
