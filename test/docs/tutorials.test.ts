@@ -1,0 +1,39 @@
+/** The tutorials, followed word for word: their files are saved, their commands run, and the output is compared. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { extractText } from "unpdf";
+import { expect, it } from "vitest";
+import { temporaryDir } from "../main/lab/temporary.ts";
+import { follow, instructionsOf } from "./tutorial.ts";
+
+const patternOf = (prints: string): RegExp =>
+  new RegExp(`^${prints.split(/…\n?/).map(RegExp.escape).join("[^]*")}$`);
+
+/** Returns the folder with the reader's files, and the exit code of each command. */
+function followAll(name: string): { folder: string; statuses: (number | null)[] } {
+  const folder = temporaryDir();
+  const statuses = instructionsOf(name).flatMap((instruction) => {
+    const { stdout, stderr, status } = follow(instruction, folder);
+    if (instruction.kind === "save") return [];
+    const { line, prints } = instruction;
+    // Windows prints paths with backslashes.
+    if (prints !== null) expect(stdout.replaceAll("\\", "/"), line).toMatch(patternOf(prints));
+    else expect(stdout + stderr, line).toBe("");
+    return [status];
+  });
+  return { folder, statuses };
+}
+
+it("the first lesson holds, and its handout has the question, the answer and the change", async () => {
+  const { folder, statuses } = followAll("first-lesson.md");
+  expect(statuses).toEqual([0, 0, 0]);
+  const pdf = new Uint8Array(readFileSync(join(folder, "carts.pdf")));
+  const { text } = await extractText(pdf, { mergePages: true });
+  for (const part of ["Only eggs", "Neither write knew of the other", "The later write wins"])
+    expect(text).toContain(part);
+  expect(readFileSync(join(folder, "carts.html"), "utf8")).toContain("Two writes, one cart");
+});
+
+it("the first hunt finds the stale read, explains it, and finds none with strict quorums", () => {
+  expect(followAll("first-hunt.md").statuses).toEqual([1, 0, 1, 0, 0, 0]);
+});
