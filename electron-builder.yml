@@ -25,7 +25,6 @@ files:
       # The manual of the Help menu, with its pictures.
       - "{README,ARCHITECTURE,CONTRIBUTING}.md"
       - docs/**
-      - assets/*.png
       - assets/icons/icon.png
       - assets/scenario.schema.json
       - assets/scenarios/*.yaml

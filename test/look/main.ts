@@ -1,6 +1,6 @@
 /**
  * `npm run -s look -- <folder>`: plays every card, lesson and scenario in a real browser and leaves a picture of each
- * answer or last step, so that anybody can look at them one by one.
+ * answer or last step, so that anybody can look at them one by one. With `--manual`, it takes the manual's pictures.
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -13,18 +13,20 @@ import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { launchBrowser } from "../browser.ts";
 import { command, listScenarios, liveSign } from "../renderer/shell/ways.ts";
 import { nextSlide, playLesson, slideIn } from "../renderer/slides/ways.ts";
-import { writeOnBothSides } from "../renderer/timeline/story/by-hand.ts";
 import setup from "../setup.ts";
 import { withShownLab } from "../shown-lab.ts";
+import { takeManualPictures } from "./manual/take.ts";
 
 const themes = ["light", "dark", "projector"];
 const sizes = ["1024x768", "1920x1080"];
-const usage = `npm run -s look -- <folder> [--theme ${themes.join(",")}] [--size ${sizes.join(",")}] [--only <words>] [--every-step] [--lecture] [--readme]
+const usage = `npm run -s look -- <folder> [--theme ${themes.join(",")}] [--size ${sizes.join(",")}] [--only <words>] [--every-step] [--lecture]
+npm run -s look -- --manual [<picture> …]
 
 Plays each card, lesson and scenario, and writes a picture of its answer or last step into the folder. Without
-options: the light theme at ${sizes[0]}. --readme takes only the README's picture, assets/window.png, anew.
+options: the light theme at ${sizes[0]}.
 --only takes a part of a title or file name; --every-step leaves a picture of each slide and step.
 --lecture shows cards and scenarios without slides in lecture mode. Slides are always presented.
+--manual takes the pictures in docs/pictures anew: all of them, or those with these names, such as window.
 `;
 
 const { values, positionals } = parseArgs({
@@ -35,7 +37,7 @@ const { values, positionals } = parseArgs({
     only: { type: "string", default: "" },
     "every-step": { type: "boolean", default: false },
     lecture: { type: "boolean", default: false },
-    readme: { type: "boolean", default: false },
+    manual: { type: "boolean", default: false },
   },
 });
 const [folder] = positionals;
@@ -64,33 +66,6 @@ async function keep({ page, size }: Looks, name: string): Promise<void> {
     const path = join(folder!, `${theme}-${size}-${name}.png`);
     await page.screenshot({ path });
     process.stdout.write(`${path}\n`);
-  }
-}
-
-/** Two concurrent writes on the two sides of a cut, made by hand. */
-async function keepForReadme(url: string): Promise<void> {
-  const browser = await launchBrowser();
-  try {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce" });
-    await page.goto(url);
-    await page.getByText("5 nodes").first().waitFor();
-    // With other keys, the Merkle tree has branches.
-    const lab = await connectToLab(url, (...given) => new WebSocket(...given));
-    const put = (index: number) =>
-      lab.call("data.put", { node: "node-1", key: `item-${index}`, value: "x", w: 3 });
-    for (let index = 0; index < 700; index += 100)
-      await Promise.all(Array.from({ length: 100 }, (_, more) => put(index + more)));
-    lab.close();
-    await writeOnBothSides(page);
-    await page.mouse.move(0, 0);
-    await page
-      .getByText(/: written on/)
-      .last()
-      .waitFor({ state: "detached" });
-    await page.getByText("Two concurrent writes").waitFor();
-    await page.screenshot({ path: join(import.meta.dirname, "..", "..", "assets", "window.png") });
-  } finally {
-    await browser.close();
   }
 }
 
@@ -190,13 +165,16 @@ async function lookAt(url: string, size: string): Promise<void> {
   }
 }
 
-if (folder === undefined) {
+if (values.manual) {
+  setup();
+  await takeManualPictures(positionals);
+} else if (folder === undefined) {
   process.stderr.write(usage);
   process.exit(2);
+} else {
+  setup();
+  mkdirSync(folder, { recursive: true });
+  await withShownLab(["--pace=slow", "--load=0"], async (url) => {
+    for (const size of values.size.split(",")) await lookAt(url, size);
+  });
 }
-setup();
-mkdirSync(folder, { recursive: true });
-await withShownLab(["--pace=slow", "--load=0"], async (url) => {
-  if (values.readme) return keepForReadme(url);
-  for (const size of values.size.split(",")) await lookAt(url, size);
-});

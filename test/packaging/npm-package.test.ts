@@ -75,6 +75,11 @@ describe("the package of npm", () => {
     ]);
   });
 
+  it("holds the whole manual, with its subfolders and pictures", () => {
+    const [packed, own] = [installed, root].map((cwd) => globSync(["*.md", "docs/**"], { cwd }).sort());
+    expect(packed).toEqual(own);
+  });
+
   it("asks npm to run no script, and leaves the checkout as it was", () => {
     const { scripts } = JSON.parse(readFileSync(join(installed, "package.json"), "utf8")) as {
       scripts: object;

@@ -69,7 +69,7 @@ function patternsIn(files: Configuration["files"]): string[] {
     .filter((pattern) => !pattern.startsWith("!"));
 }
 
-const isOfManual = (file: string) => /^(?:(?:docs\/)?[\w-]+\.md|assets\/\w+\.png)$/.test(file);
+const isOfManual = (file: string) => /^(?:[A-Z]+\.md|docs\/[\w/-]+\.(?:md|png|svg))$/.test(file);
 
 describe("the package configuration", () => {
   it("is held against electron-builder's schema", async () => {
@@ -135,7 +135,14 @@ const runPacked = (...words: string[]) => {
 
 describe("a packed application", () => {
   it("holds the build, the manual and the licences, and no source, test or package", () => {
-    expect(archived().filter(isOfManual)).toEqual(expect.arrayContaining(["README.md", "docs/desktop.md"]));
+    expect(archived().filter(isOfManual)).toEqual(
+      expect.arrayContaining([
+        "README.md",
+        "docs/desktop.md",
+        "docs/design/interface.md",
+        "docs/pictures/window.png",
+      ]),
+    );
     const others = archived().filter((file) => !isOfManual(file));
     const folders = new Set(others.map((file) => file.split("/").slice(0, 2).join("/")));
     expect([...folders].sort()).toEqual([

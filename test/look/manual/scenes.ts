@@ -1,0 +1,225 @@
+/** What is done in the window for each picture of the manual. */
+import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Locator, Page } from "playwright-core";
+import type { connectToLab } from "../../../main/web/connect.ts";
+import { codeBlocks, guideText, textOfFile } from "../../docs/guides/guide.ts";
+import { follow, instructionsOf } from "../../docs/tutorial.ts";
+import { command, enlarge, fillWrite, goTo, openView } from "../../renderer/shell/ways.ts";
+import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
+import { labelOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
+import { dropFile } from "../../renderer/transfer/ways.ts";
+
+interface Stage {
+  readonly page: Page;
+  readonly lab: Awaited<ReturnType<typeof connectToLab>>;
+  /** Saves a picture that is cropped to the parts, or of the whole window. */
+  readonly take: (name: string, ...parts: Locator[]) => Promise<void>;
+}
+
+/** Each scene has a lab of its own. */
+export interface Scene {
+  readonly pictures: readonly string[];
+  /** Flags of the lab. Absent when the scene does not show the live cluster: it then has one node. */
+  readonly flags?: readonly string[];
+  readonly size: readonly [width: number, height: number];
+  play(stage: Stage): Promise<void>;
+}
+
+const part = (page: Page, name: string): Locator => page.locator(`[data-part="${name}"]`);
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole("button", { name }).first();
+const sees = (page: Page, text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const drop = (page: Page, name: string, text: string): Promise<void> =>
+  dropFile(page, name, Buffer.from(text));
+
+const firstBlockOf = (page: string): string => codeBlocks(guideText(page))[0]!.text;
+
+const partition: Scene = {
+  pictures: ["window", "timeline", "ring", "controls", "conflicts"],
+  flags: ["--pace=slow"],
+  size: [1280, 820],
+  async play({ page, lab, take }) {
+    // With other keys, the Merkle tree has branches.
+    const put = (index: number) =>
+      lab.call("data.put", { node: "node-1", key: `item-${index}`, value: "x", w: 3 });
+    for (let index = 0; index < 700; index += 100)
+      await Promise.all(Array.from({ length: 100 }, (_, more) => put(index + more)));
+    await writeOnBothSides(page);
+    await page.mouse.move(0, 0);
+    await page
+      .getByText(/: written on/)
+      .last()
+      .waitFor({ state: "detached" });
+    await sees(page, "Two concurrent writes");
+    await take("window");
+    await take("timeline", part(page, "timeline"));
+    await take("ring", part(page, "cluster"), part(page, "ring"));
+    const form = await fillWrite(page, "cart", "butter");
+    await take("controls", page.getByRole("region", { name: "Lab controls" }), form);
+    await page.keyboard.press("Escape");
+    await openView(page, "keys");
+    await enlarge(page, "keys");
+    await page.setViewportSize({ width: 1280, height: 570 });
+    await take("conflicts", part(page, "keys"));
+  },
+};
+
+const merkle: Scene = {
+  pictures: ["merkle", "cluster-snapshots", "export"],
+  flags: ["--nodes=3"],
+  size: [1200, 620],
+  async play({ page, take }) {
+    await button(page, "Make these two differ").click();
+    await sees(page, "1 of 40 keys differs.");
+    await enlarge(page, "merkle");
+    await take("merkle", part(page, "merkle"));
+    await page.keyboard.press("Escape");
+    await button(page, "Export").click();
+    await take("export", page.getByRole("menu"));
+    await page.keyboard.press("Escape");
+    await command(page, "Cluster snapshots");
+    await button(page, "Take a snapshot").click();
+    await sees(page, /is stored on/);
+    await take("cluster-snapshots", page.getByRole("dialog"));
+  },
+};
+
+const raft: Scene = {
+  pictures: ["raft-views"],
+  flags: ["--nodes=3"],
+  size: [1200, 760],
+  async play({ page, lab, take }) {
+    // With a long election timeout, a busy machine causes no election of its own.
+    const replication = { consistency: "strong", raft: { electionTimeout: 1_500 } } as const;
+    await lab.call("cluster.new", { nodes: 3, preset: "lab", replication });
+    await sees(page, /leads term/);
+    const old = (await lab.call("raft.leader", {})).leader!.node;
+    const node = old === "node-1" ? "node-2" : "node-1";
+    for (const value of ["ann", "bob"]) await lab.call("data.put", { node, key: "lock", value });
+    await lab.call("raft.killLeader", {});
+    await sees(page, new RegExp(String.raw`(?!${old})node-\d leads term`));
+    for (const value of ["cem", "dee"]) await lab.call("data.put", { node, key: "lock", value });
+    await openView(page, "raft");
+    await button(page, "put lock = dee").waitFor();
+    await take("raft-views", part(page, "raft"));
+  },
+};
+
+const storage: Scene = {
+  pictures: ["storage"],
+  flags: ["--nodes=3", "--log=file", "--snapshots=file"],
+  size: [1200, 700],
+  async play({ page, lab, take }) {
+    for (const [key, value] of Object.entries({ colour: "blue", fruit: "kiwi", river: "Rhine" }))
+      await lab.call("data.put", { node: "node-1", key, value, w: 3 });
+    await openView(page, "storage");
+    await enlarge(page, "storage");
+    await button(page, / fruit kv keys .*, put, /).click();
+    await button(page, "Break it").click();
+    await button(page, /Not what was written/).waitFor();
+    await take("storage", part(page, "storage"));
+  },
+};
+
+const lessons: Scene = {
+  pictures: ["catalogue", "lessons"],
+  size: [1024, 700],
+  async play({ page, take }) {
+    await goTo(page, "Lessons");
+    await button(page, "Play Causality").waitFor();
+    await take("catalogue");
+    await command(page, "Lesson 12:");
+    await slideIn(page, 0).waitFor();
+    await goOnTo(page, "answer");
+    await take("lessons");
+  },
+};
+
+async function playToAnswer(page: Page, lesson: string): Promise<void> {
+  await drop(page, "lesson.yaml", lesson);
+  await slideIn(page, 0).waitFor();
+  await goOnTo(page, "answer");
+}
+
+const writingLessons: Scene = {
+  pictures: ["writing-lessons"],
+  size: [900, 560],
+  async play({ page, take }) {
+    await playToAnswer(page, firstBlockOf("writing-lessons.md"));
+    await take("writing-lessons", slideIn(page));
+  },
+};
+
+const firstLesson: Scene = {
+  pictures: ["first-lesson-answer", "first-lesson-change"],
+  size: [900, 560],
+  async play({ page, take }) {
+    await playToAnswer(
+      page,
+      instructionsOf("first-lesson.md").findLast((each) => each.kind === "save")!.text,
+    );
+    await take("first-lesson-answer", slideIn(page));
+    await nextSlide(page);
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await take("first-lesson-change", slideIn(page));
+  },
+};
+
+/** The minimised failure that the tutorial's reader gets. */
+function huntedSession(): Buffer {
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-look-"));
+  try {
+    const instructions = instructionsOf("first-hunt.md");
+    const hunt = instructions.findIndex((each) => each.kind === "run" && each.line.includes(" hunt "));
+    for (const instruction of instructions.slice(0, hunt + 1)) follow(instruction, folder);
+    const [session] = globSync("hunt-*/seed-*/session.lightcone", { cwd: folder });
+    return readFileSync(join(folder, session!));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+const firstHunt: Scene = {
+  pictures: ["first-hunt"],
+  size: [1200, 760],
+  async play({ page, take }) {
+    await dropFile(page, "session.lightcone", huntedSession());
+    await sees(page, "Recorded session");
+    await labelOf(page, "read: nothing").first().click();
+    await page.keyboard.press("y");
+    await sees(page, "The two quorums have no replica in common.");
+    await take("first-hunt");
+  },
+};
+
+const files: Scene = {
+  pictures: ["import", "sketch", "sessions", "comparing"],
+  size: [1100, 640],
+  async play({ page, take }) {
+    await drop(page, "checkout.json", textOfFile("test/samples/call-timed-out.otlp.json"));
+    await labelOf(page, "charge card · 10 ms").waitFor();
+    await take("import", part(page, "timeline"));
+    await goTo(page, "Sketch");
+    await page.getByRole("textbox", { name: "Text of the sketch" }).press("ControlOrMeta+A");
+    await page.keyboard.insertText(firstBlockOf("sketch.md"));
+    await take("sketch", part(page, "sketch"));
+    await goTo(page, "Recordings");
+    await take("sessions", part(page, "recordings"));
+    await button(page, /last write wins/i).click();
+    await page.getByRole("region", { name: "The left run" }).waitFor();
+    await take("comparing", page.getByRole("main", { name: "Comparison" }));
+  },
+};
+
+export const scenes: readonly Scene[] = [
+  partition,
+  merkle,
+  raft,
+  storage,
+  lessons,
+  writingLessons,
+  firstLesson,
+  firstHunt,
+  files,
+];
