@@ -2,8 +2,8 @@
  * The manual and the licences as one web page, made from the Markdown files of the installation. It has no script and
  * loads nothing: links jump inside of it, and its style shows only the chapter that was jumped to.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join, posix } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, extname, join, posix } from "node:path";
 import { app } from "electron";
 import { Marked } from "marked";
 
@@ -28,6 +28,8 @@ th, td { padding: 0.35rem 0.7rem; border-bottom: 1px solid var(--line); text-ali
 code, pre { font: 0.9em ui-monospace, Consolas, monospace; }
 pre { padding: 0.8rem; overflow: auto; border-radius: 6px; background: #8881; }
 #licences pre { white-space: pre-wrap; }`;
+
+const imageTypes: Readonly<Record<string, string>> = { ".png": "image/png", ".svg": "image/svg+xml" };
 
 const escaped = (text: string) => text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.codePointAt(0)};`);
 const read = (path: string) => readFileSync(path, "utf8");
@@ -64,8 +66,9 @@ function chapterOf(root: string, file: string, onLink: (file: string) => void): 
       },
       image({ href, text }) {
         const path = join(root, beside(href));
-        if (!path.endsWith(".png") || !existsSync(path)) return escaped(text);
-        return `<img alt="${escaped(text)}" src="data:image/png;base64,${readFileSync(path).toString("base64")}">`;
+        const type = imageTypes[extname(path)];
+        if (type === undefined || !existsSync(path)) return escaped(text);
+        return `<img alt="${escaped(text)}" src="data:${type};base64,${readFileSync(path).toString("base64")}">`;
       },
     },
   });
@@ -90,16 +93,12 @@ function licences(root: string): Chapter {
   return { id: "licences", title: "Licences", html: `<h1>Licences</h1>${chromium}${texts.join("")}` };
 }
 
-/** `root` is the folder with README.md. The chapters come in the order of its links, and then the other pages of docs. */
+/** `root` is the folder with README.md. After it, the chapters come in the order of the index, docs/README.md. */
 export function manualPage(root: string): string {
-  const files = new Set(["README.md"]);
-  const chapters: Chapter[] = [];
-  for (const file of files) {
-    chapters.push(chapterOf(root, file, (linked) => files.add(linked)));
-    if (file === "README.md")
-      for (const name of readdirSync(join(root, "docs")).sort())
-        if (name.endsWith(".md")) files.add(`docs/${name}`);
-  }
+  const files = new Set(["docs/README.md"]);
+  const chapters = [chapterOf(root, "README.md", () => undefined)];
+  for (const file of files)
+    if (file !== "README.md") chapters.push(chapterOf(root, file, (linked) => files.add(linked)));
   chapters.push(licences(root));
   const links = chapters.map(({ id, title }) => `<a href="#${id}">${title}</a>`);
   const articles = chapters.map(({ id, html }) => `<article id="${id}">${html}</article>`);

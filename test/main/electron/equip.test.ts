@@ -1,5 +1,5 @@
 /** What the application does by itself around its page: zoom, recent files, the full screen, Help, and keys on macOS. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
@@ -149,4 +149,16 @@ it("has a manual in which every link leads somewhere", () => {
   const ids = new Set(all(/ id="([^"]+)"/g));
   expect(ids).toContain("docs-desktop");
   expect(all(/href="#([^"]+)"/g).filter((id) => !ids.has(id))).toEqual([]);
+});
+
+it("shows each page of the manual once, with all its pictures", () => {
+  const cwd = join(import.meta.dirname, "..", "..", "..");
+  const html = manualPage(cwd);
+  for (const page of globSync(["*.md", "docs/**/*.md"], { cwd })) {
+    const id = page.slice(0, -".md".length).replaceAll(/[\\/]/g, "-");
+    const [, article, again] = html.split(`<article id="${id}">`);
+    expect(again, page).toBeUndefined();
+    const shown = article!.split("</article>")[0]!.match(/<img [^>]*src="data:image\//g);
+    expect(shown?.length, page).toBe(readFileSync(join(cwd, page), "utf8").match(/^!\[/gm)?.length);
+  }
 });
