@@ -19,16 +19,16 @@ export function typedPath(text: string): string {
 }
 
 /** Placeholders in `--help` that stand for a path: `--data-dir <dir>`, `<history>`. */
-const pathWords = /^<?(dir|data-dir|folder|file|path|yaml|history|log|scenario|snapshot)>?$/;
+const pathPlaceholder = /^<?(dir|data-dir|folder|file|path|yaml|history|log|scenario|snapshot)>?$/;
 
 /** Applies these rules to every option and argument of the command that has no parser of its own. */
-export function takeTypedWords(command: Command): void {
+export function addArgumentParsers(command: Command): void {
   for (const option of command.options) {
     const value = option.flags.split(/[ =]/).at(-1) ?? "";
-    if (pathWords.test(value) && option.parseArg === undefined) option.argParser(typedPath);
+    if (pathPlaceholder.test(value) && option.parseArg === undefined) option.argParser(typedPath);
   }
   for (const argument of command.registeredArguments) {
-    if (pathWords.test(argument.name())) argument.argParser(typedPath);
+    if (pathPlaceholder.test(argument.name())) argument.argParser(typedPath);
   }
   for (const each of [...command.options, ...command.registeredArguments]) {
     if (each.argChoices !== undefined) each.argParser(choiceOf(each.argChoices));
@@ -43,8 +43,8 @@ function typed(value: unknown): string {
 }
 
 const choiceOf = (choices: readonly string[]) => (written: string) => {
-  const meant = matchName(written, choices);
-  if (meant !== undefined) return meant;
+  const matched = matchName(written, choices);
+  if (matched !== undefined) return matched;
   throw new InvalidArgumentError(
     `Allowed choices are ${choices.join(", ")}${suggestion(written, choices) || "."}`,
   );
@@ -54,8 +54,8 @@ const choiceOf = (choices: readonly string[]) => (written: string) => {
  * Node replaces everything that is not UTF-8 by the same character: two different keys would become one, and no file
  * would be found.
  */
-export function refuseUnreadable(command: Command, words: readonly string[]): void {
-  const unreadable = words.find((word) => word.includes("\uFFFD"));
+export function refuseUnreadable(command: Command, args: readonly string[]): void {
+  const unreadable = args.find((arg) => arg.includes("\uFFFD"));
   if (unreadable === undefined) return;
   command.error(
     `error: "${unreadable}" holds a letter that is not UTF-8: set the terminal to UTF-8, and give files such names`,

@@ -5,6 +5,7 @@
 import { Argument, Command } from "commander";
 import { type CommandName, commandSchemas } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import { parseJson } from "../../shared/text/json.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { matchName, suggestion } from "../../shared/text/names.ts";
 import { connect } from "../client/main.ts";
@@ -19,16 +20,17 @@ const isPair = /^[a-z]\w*=/i;
  * Parses the parameters: either one JSON text, or pairs like name=value. The shells of Windows remove quotes, and what
  * they leave of `{"node":"node-1"}` is not JSON.
  */
-export function paramsOf(command: CommandName, words: readonly string[]): unknown {
-  if (words.length === 0) return {};
-  if (!words.every((word) => isPair.test(word))) return withKnownNames(command, parseJson(words.join(" ")));
-  const pairs = words.map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)]);
+export function paramsOf(command: CommandName, args: readonly string[]): unknown {
+  if (args.length === 0) return {};
+  if (!args.every((arg) => isPair.test(arg))) return withKnownNames(command, jsonParams(args.join(" ")));
+  const pairs = args.map((arg) => [arg.slice(0, arg.indexOf("=")), arg.slice(arg.indexOf("=") + 1)]);
   const given = withKnownNames(command, Object.fromEntries(pairs)) as Record<string, unknown>;
   // Texts stay texts, even "1" and "true". Only where the command expects something else, the text is parsed as JSON.
   const issues = commandSchemas[command].safeParse(given).error?.issues ?? [];
   for (const name of new Set(issues.map(({ path }) => String(path[0])))) {
     const text = given[name];
-    if (typeof text === "string") given[name] = jsonOr(text);
+    const json = typeof text === "string" ? parseJson(text) : undefined;
+    if (json !== undefined) given[name] = json;
   }
   return given;
 }
@@ -41,8 +43,8 @@ function withKnownNames(command: CommandName, given: unknown): unknown {
   if (typeof given !== "object" || given === null || Array.isArray(given)) return given;
   const known = Object.keys(commandSchemas[command].shape);
   const named = Object.entries(given).map(([name, value]): [string, unknown] => {
-    const meant = matchName(name, known);
-    if (meant !== undefined) return [meant, value];
+    const matched = matchName(name, known);
+    if (matched !== undefined) return [matched, value];
     const takes = known.length === 0 ? "it takes none" : `it takes ${listed(known)}`;
     throw new LabError(
       "bad_input",
@@ -52,23 +54,13 @@ function withKnownNames(command: CommandName, given: unknown): unknown {
   return Object.fromEntries(named);
 }
 
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new LabError(
-      "bad_input",
-      `The parameters are not JSON: ${text}. Write them like node=node-1 or, where the shell leaves quotes alone, like '{"node":"node-1"}'.`,
-    );
-  }
-}
-
-function jsonOr(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
+function jsonParams(text: string): unknown {
+  const params = parseJson(text);
+  if (params !== undefined) return params;
+  throw new LabError(
+    "bad_input",
+    `The parameters are not JSON: ${text}. Write them like node=node-1 or, where the shell leaves quotes alone, like '{"node":"node-1"}'.`,
+  );
 }
 
 export function callCommand(): Command {
@@ -86,8 +78,8 @@ Examples:
   lightcone call partition.heal
   lightcone call data.put '{"node":"node-1","key":"cart","value":"milk"}'`,
     )
-    .action(async (command: CommandName, words: string[], options: { dataDir: string }) => {
-      const parsed = paramsOf(command, words);
+    .action(async (command: CommandName, args: string[], options: { dataDir: string }) => {
+      const parsed = paramsOf(command, args);
       const lab = await connect({ dataDir: options.dataDir });
       try {
         const answer = await lab.call(command, parsed as never);

@@ -6,8 +6,7 @@
  * not fit, is never called valid: the command ends with code 2, as when a limit cuts the check short.
  */
 import { statSync } from "node:fs";
-import { open } from "node:fs/promises";
-import { basename, resolve } from "node:path";
+import { basename } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { Argument, Command, Option } from "commander";
 import { stateBytes } from "../../shared/checks/causal-order.ts";
@@ -22,14 +21,14 @@ import { canonical, inShort, type Value } from "../../shared/checks/value.ts";
 import { answered, asked, plural } from "../../shared/checks/describe.ts";
 import { lineOf } from "../../shared/text/escape.ts";
 import { LookAlikes } from "../../shared/text/look-alikes.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { parseBytes } from "../../shared/text/size.ts";
-import { textOf } from "../files/text.ts";
-import { SessionFile } from "../sessions/file.ts";
-import { print, printJson, tell } from "../terminal/print.ts";
-import { refuse } from "./refuse.ts";
+import { isSqlite, textOf } from "../files/text.ts";
+import { aligned, print, printJson } from "../terminal/print.ts";
+import { withSession } from "./recorded.ts";
+import { refusing } from "./refuse.ts";
 import { parsed, timeLimit } from "./typed-values.ts";
 
-const pageLimit = 10_000;
 /** Measured: a history takes about this many bytes of memory for each byte of its file. */
 const bytesPerFileByte = 3;
 const exitCodes = { valid: 0, invalid: 1, unknown: 2 } as const;
@@ -77,16 +76,14 @@ export function checkCommand(): Command {
     )
     .option("--json", "print the verdict as JSON (a return that never came is null)")
     .addHelpText("after", helpText)
-    .action(async (path: string, flags: CheckOptions & { json?: boolean }) => {
-      try {
+    .action(
+      refusing(async (path: string, flags: CheckOptions & { json?: boolean }) => {
         const verdict = await checkFile(path, flags);
         if (flags.json) printJson(verdict);
         else print(...readable(verdict));
         process.exitCode = exitCodes[verdict.verdict];
-      } catch (error) {
-        process.exitCode = refuse(error, flags.json);
-      }
-    });
+      }),
+    );
 }
 
 const helpText = `
@@ -118,7 +115,7 @@ export async function checkFile(path: string, options: CheckOptions): Promise<Ve
     history,
     notes,
     leftOut = [],
-  } = (await isSession(path)) ? readSession(path, model) : await readHistory(path, name, options);
+  } = isSession(path) ? readSession(path, model) : await readHistory(path, name, options);
   const deadline = performance.now() + time;
   const limits = {
     states: Math.floor(memory / stateBytes),
@@ -128,7 +125,7 @@ export async function checkFile(path: string, options: CheckOptions): Promise<Ve
     const verdict = withoutKeys(checkModel(model, history, limits, initial), leftOut);
     const likely = initial === undefined ? likelyInitial(model, history, verdict, limits) : null;
     const hints = [
-      ...(likely === null ? [] : [wayOut(likely)]),
+      ...(likely === null ? [] : [adviseInitial(likely)]),
       ...(initial === undefined ? weakerModel(model, history, verdict, limits) : []),
     ];
     const all = [...(verdict.notes ?? []), ...notes, ...hints];
@@ -179,7 +176,7 @@ function weakerModel(
   ];
 }
 
-function wayOut({ value, explains }: LikelyInitial): string {
+function adviseInitial({ value, explains }: LikelyInitial): string {
   const option = `--initial ${typed(value)}`;
   return explains
     ? `The history is valid if ${inShort(value)} was there before its first operation: then check it with ${option}.`
@@ -194,7 +191,7 @@ function typed(value: Value): string {
 }
 
 /** Throws Error with one sentence when the file does not exist. */
-async function isSession(path: string): Promise<boolean> {
+function isSession(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
   const isThere = found !== undefined || path === "-";
   if (!isThere) throw new Error(`There is no file ${path}.`);
@@ -202,33 +199,19 @@ async function isSession(path: string): Promise<boolean> {
   if (found?.isFile() !== true) {
     throw new Error(`${path} is not a file: save the history to one, and name that.`);
   }
-  const file = await open(path, "r").catch((cause: Error) => {
-    throw new Error(`${path} cannot be read: ${cause.message}.`, { cause });
-  });
   try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(16), 0, 16, 0);
-    return buffer.toString("latin1", 0, bytesRead) === "SQLite format 3\0";
-  } finally {
-    await file.close();
+    return isSqlite(path);
+  } catch (cause) {
+    throw new Error(`${path} cannot be read: ${messageOf(cause)}.`, { cause });
   }
 }
 
 function readSession(path: string, model: keyof typeof models): Read {
-  const name = basename(path);
-  const session = SessionFile.open(resolve(path), true);
-  try {
-    const reader = new SessionHistory(name);
-    for (let after = 0; after < session.last;) {
-      const page = session.page(after, pageLimit);
-      for (const event of page) reader.add(event);
-      after = page.at(-1)?.id ?? session.last;
-    }
-    if (session.note !== null) tell(`${name}: ${session.note}`);
-    const history = reader.finish(models[model].needsSessions);
-    return { history, notes: [], leftOut: reader.leftOut };
-  } finally {
-    session.close();
-  }
+  return withSession(path, (session) => {
+    const reader = new SessionHistory(basename(path));
+    for (const page of session.pages()) for (const event of page) reader.add(event);
+    return { history: reader.finish(models[model].needsSessions), notes: [], leftOut: reader.leftOut };
+  });
 }
 
 async function readHistory(path: string, name: string, { memory, order }: CheckOptions): Promise<Read> {
@@ -303,10 +286,7 @@ function table(operations: readonly Operation[]): string[] {
         : milliseconds(operation.returnedNs),
     ]),
   ].map((row) => row.map(lineOf));
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
-  return rows.map((row) =>
-    `  ${row.map((cell, column) => cell.padEnd(widths[column]!)).join("  ")}`.trimEnd(),
-  );
+  return aligned(rows);
 }
 
 const milliseconds = (ns: number) => `${(ns / 1e6).toFixed(3)} ms`;

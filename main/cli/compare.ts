@@ -1,5 +1,4 @@
 /** `lightcone compare`: the differences between two runs, step by step. */
-import { join } from "node:path";
 import { Command, Option } from "commander";
 import { finish } from "../../shared/trace/causes/work.ts";
 import {
@@ -24,9 +23,10 @@ import { nativeHasher } from "../scenario/native-hasher.ts";
 import { Library } from "../studio/library.ts";
 import { print, printJson } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
-import { refuse } from "./refuse.ts";
+import { refusing } from "./refuse.ts";
+import { shippedScenarios } from "./scenario-path.ts";
 import { sessionPath } from "./session-path.ts";
-import { parsed } from "./typed-values.ts";
+import { wholeNumber } from "./typed-values.ts";
 import { typedPath } from "./arguments.ts";
 
 interface CompareFlags {
@@ -42,8 +42,6 @@ interface Run {
   readonly history: History;
 }
 
-const count = parsed((text) => (/^\d+$/.test(text) ? Number(text) : null), "a whole number");
-
 export function compareCommand(version: string): Command {
   return new Command("compare")
     .description("Compare two runs, aligned by the steps of their scenario")
@@ -56,28 +54,26 @@ export function compareCommand(version: string): Command {
     )
     .addOption(new Option("--kind <kind>", "only differences of this kind").choices(differenceKinds))
     .option("--background", "also compare probes, rumours and housekeeping")
-    .option("--limit <count>", "print at most so many differences", count, 50)
+    .option("--limit <count>", "print at most so many differences", wholeNumber(0), 50)
     .option("--json", "print the result as one JSON object")
     .addHelpText("after", "\nExit code 0: no difference. 1: the runs differ. 2: they could not be compared.")
-    .action((left: string | undefined, right: string | undefined, flags: CompareFlags) => {
-      try {
+    .action(
+      refusing((left: string | undefined, right: string | undefined, flags: CompareFlags) => {
         const pair = pairs.find(({ id }) => id === flags.pair);
         if (pair !== undefined && left === undefined)
           report({ left: simulated(pair.left, version), right: simulated(pair.right, version) }, flags);
         else if (pair === undefined && left !== undefined && right !== undefined)
           withRun(left, (one) => withRun(right, (other) => report({ left: one, right: other }, flags)));
         else throw new LabError("bad_input", "Name either two sessions, or one pair with --pair.");
-      } catch (error) {
-        process.exitCode = refuse(error, flags.json);
-      }
-    });
+      }),
+    );
 }
 
 const withRun = (file: string, use: (run: Run) => void) =>
   withRecorded(sessionPath(file), (history, name) => use({ history, title: `${file}: ${name}` }));
 
 function simulated({ title, scenario: id, seed }: PairedRun, version: string): Run {
-  const { scenario } = new Library([join(import.meta.dirname, "..", "..", "assets", "scenarios")]).load(id);
+  const { scenario } = new Library([shippedScenarios]).load(id);
   const buggify = takesRarePaths(scenario);
   const history = new History();
   history.append(simulate({ scenario, seed, version, buggify, hasher: nativeHasher() }).record.events);
@@ -104,18 +100,18 @@ function report(runs: Both<Run>, flags: CompareFlags): void {
   if (more > 0) print("", `${more} more: raise --limit, or choose a --kind.`);
 }
 
-const changeWords = ({ field, left, right }: Change) => `${field}: ${left} | ${right}`;
+const describeChange = ({ field, left, right }: Change) => `${field}: ${left} | ${right}`;
 
 const headOf = (runs: Both<Run>, comparison: Comparison): string[] => [
   `< ${runs.left.title}`,
   `> ${runs.right.title}`,
-  ...comparison.settings.map((change) => `Setting ${changeWords(change)}`),
+  ...comparison.settings.map((change) => `Setting ${describeChange(change)}`),
   summaryOf(comparison),
   ...comparison.counts.map(([kind, number]) => `${String(number).padStart(7)} ${kind}`),
 ];
 
 const linesOf = (runs: Both<Run>, row: Row): string[] => [
-  `  ${[`${row.kind}, ${row.how}`, ...row.changes.map(changeWords)].join("; ")}`,
+  `  ${[`${row.kind}, ${row.how}`, ...row.changes.map(describeChange)].join("; ")}`,
   ...sides.flatMap((side) => {
     const event = row[side];
     return event === null

@@ -16,7 +16,7 @@ import { exportTo, piecesOf } from "../transfer/export.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { inputPath, withSessionOf } from "./export-input.ts";
 import { diagramOption, type PictureFlags, slideOption, writePictures } from "./export-pictures.ts";
-import { parseSeed } from "./seed.ts";
+import { parsed, parseSeed, wholeNumber } from "./typed-values.ts";
 import { assertFree, Work } from "./work.ts";
 
 const formatNames = [...exportFormatNames, ...pictureFormatNames];
@@ -61,7 +61,7 @@ export function exportCommand(version: string): Command {
     )
     .option("--force", "replace the file")
     .option("--seed <number>", "the seed with which a scenario is simulated (default: 1)", parseSeed)
-    .option("--slide <number>", "only this slide, counted from 1", slideNumber)
+    .option("--slide <number>", "only this slide, counted from 1", wholeNumber(1))
     .option("--wide", "slides in 16:9 instead of 4:3")
     .option("--diagram", "a diagram for a paper, also of a session that has slides")
     .option(
@@ -83,16 +83,7 @@ export function exportCommand(version: string): Command {
     .action((file: string, flags: ExportFlags) => Work.run((work) => run(file, flags, version, work)));
 }
 
-function moment(text: string): number {
-  const ms = parseDuration(text);
-  if (ms === null) throw new InvalidArgumentError("It takes a duration like 250ms, 12s or 2m.");
-  return ms;
-}
-
-function slideNumber(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError("It takes a whole number, 1 or more.");
-  return Number(text);
-}
+const moment = parsed(parseDuration, "a duration like 250ms, 12s or 2m");
 
 const cmPer: Readonly<Record<string, number>> = { cm: 1, mm: 0.1, in: 2.54, pt: 2.54 / 72.27 };
 

@@ -7,14 +7,15 @@ import { basename, extname, join } from "node:path";
 import { Command, Option } from "commander";
 import { huntsRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { hunt, type HuntProgress } from "../hunt/hunt.ts";
-import { setHuntAside } from "../hunt/hunt-folder.ts";
+import { moveOldHunt } from "../hunt/hunt-folder.ts";
 import { parseSeeds, parseShard } from "../hunt/seeds.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { exitCodes } from "../scenario/verdict-lines.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, StatusLine, tell } from "../terminal/print.ts";
+import { refusing } from "./refuse.ts";
 import { scenarioArgument, scenarioPath } from "./scenario-path.ts";
-import { parsed, timeLimit } from "./typed-values.ts";
+import { parsed, timeLimit, wholeNumber } from "./typed-values.ts";
 
 interface HuntFlags {
   seeds: { from: number; to: number };
@@ -35,9 +36,6 @@ const quietMs = 10_000;
 /** Number of failures that are printed; the ledger has all of them. */
 const printedMax = 20;
 
-const wholeFrom = (low: number) => (text: string) =>
-  /^\d+$/.test(text) && Number(text) >= low ? Number(text) : null;
-
 export function huntCommand(version: string): Command {
   return new Command("hunt")
     .description("Simulate a scenario under many seeds, and minimise the failures")
@@ -50,10 +48,7 @@ export function huntCommand(version: string): Command {
     .option(
       "--jobs <count>",
       "runs at a time (default, and at most: one per core)",
-      parsed((text) => {
-        const jobs = wholeFrom(1)(text);
-        return jobs === null ? null : Math.min(jobs, availableParallelism());
-      }, "a whole number from 1 up"),
+      (text) => Math.min(wholeNumber(1)(text), availableParallelism()),
       availableParallelism(),
     )
     .option("--time <duration>", "end after this long, like 10m", timeLimit(1))
@@ -69,29 +64,16 @@ export function huntCommand(version: string): Command {
     .option(
       "--minimise <count>",
       "failures to minimise, at most (without --collect only the first)",
-      parsed(wholeFrom(0), "a whole number"),
+      wholeNumber(0),
       3,
     )
-    .option(
-      "--budget <runs>",
-      "runs to spend on minimising one failure",
-      parsed(wholeFrom(1), "a whole number from 1 up"),
-      2_000,
-    )
+    .option("--budget <runs>", "runs to spend on minimising one failure", wholeNumber(1), 2_000)
     .option("--json", "print the outcome as one JSON object")
     .addHelpText(
       "after",
       "\nExit code 0: every run held. 1: a run violated an expectation. 2: some runs could not be judged, or the hunt was interrupted or could not start.",
     )
-    .action(async (file: string, flags: HuntFlags) => {
-      try {
-        process.exitCode = await runHunt(scenarioPath(file), flags, version);
-      } catch (error) {
-        if (!(error instanceof Error)) throw error;
-        tell(error.message);
-        process.exitCode = exitCodes.unknown;
-      }
-    });
+    .action(refusing((file: string, flags: HuntFlags) => runHunt(scenarioPath(file), flags, version)));
 }
 
 type Ended = "interrupted" | "its time is up" | null;
@@ -106,8 +88,8 @@ async function runHunt(file: string, flags: HuntFlags, version: string): Promise
   if (flags.force === true && flags.resume === true) {
     throw new Error("--force starts over and --resume goes on: use only one of them.");
   }
-  const aside = flags.force === true ? setHuntAside(folder) : null;
-  if (aside !== null) tell(`The hunt that was in ${folder} was moved to ${aside}.`);
+  const movedTo = flags.force === true ? moveOldHunt(folder) : null;
+  if (movedTo !== null) tell(`The hunt that was in ${folder} was moved to ${movedTo}.`);
   const ending = new AbortController();
   let ended: Ended = null;
   const end = (why: Ended) => {
@@ -120,7 +102,7 @@ async function runHunt(file: string, flags: HuntFlags, version: string): Promise
     () => process.exit(130),
   );
   const timer = flags.time === undefined ? undefined : setTimeout(() => end("its time is up"), flags.time);
-  const meter = new Meter(flags.json === true);
+  const meter = new ProgressMeter(flags.json === true);
   let progress: HuntProgress;
   try {
     progress = await hunt({
@@ -147,7 +129,7 @@ async function runHunt(file: string, flags: HuntFlags, version: string): Promise
   const verdict = verdictOf(progress, ended);
   const outcome: Outcome = { progress, verdict, ended, folder, file, rarePaths: huntsRarePaths(scenario) };
   if (flags.json) printJson(asJson(outcome));
-  else print(...inWords(outcome, flags));
+  else print(...outcomeLines(outcome, flags));
   return exitCodes[verdict];
 }
 
@@ -186,7 +168,7 @@ const asJson = ({ progress, verdict, ended, folder }: Outcome) => ({
   reached: progress.reached,
 });
 
-function inWords({ progress, ended, folder, file, rarePaths }: Outcome, { shard }: HuntFlags): string[] {
+function outcomeLines({ progress, ended, folder, file, rarePaths }: Outcome, { shard }: HuntFlags): string[] {
   const flag = rarePaths ? " --rare-paths" : "";
   const { done, total, failures, minimised, reached } = progress;
   const lines: string[] = [];
@@ -227,7 +209,7 @@ function timeText(seconds: number): string {
 }
 
 /** One line that is overwritten on a terminal; elsewhere a new line now and then. */
-class Meter {
+class ProgressMeter {
   readonly #isQuiet: boolean;
   readonly #status = new StatusLine();
   readonly #startedAt = performance.now();

@@ -4,6 +4,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { Command, Option } from "commander";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
+import { plural } from "../../shared/text/phrases.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import type { CheckedSession } from "../sessions/check.ts";
@@ -95,15 +96,12 @@ async function run(paths: readonly string[], flags: ImportFlags, version: string
       work.clear();
       if (session.note !== undefined) tell(session.note);
       if (flags.json) printJson(session);
-      else
-        print(
-          `${session.name}: ${session.events} ${session.events === 1 ? "event" : "events"}, in ${session.path}`,
-        );
+      else print(`${session.name}: ${plural(session.events, "event")}, in ${session.path}`);
     }
   });
 }
 
-/** No code can catch the end of the memory. It ends only the other process, and this one can still speak. */
+/** No code can catch the end of the memory. It ends only the other process, so this one can report it. */
 async function inOwnProcess(job: TransferJob, work: Work): Promise<readonly CheckedSession[]> {
   const transfer = new Transfer();
   const running = transfer.run(join(import.meta.dirname, "transfer-worker.js"), job);

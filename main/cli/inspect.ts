@@ -1,13 +1,15 @@
 /** `lightcone inspect`: shows what is in a node's transaction log, as counts or record by record. Changes nothing. */
-import { Command, InvalidArgumentError } from "commander";
+import { Command } from "commander";
+import { setImmediate } from "node:timers/promises";
 import type { RecordView } from "../../shared/contract/storage.ts";
-import { refuse } from "./refuse.ts";
+import { refusing } from "./refuse.ts";
 import { isInRange, isWanted, LogCounter, type LogFilter } from "./storage/log-summary.ts";
 import { openLog, type ReadableLog } from "./storage/open-log.ts";
 import { Output } from "../terminal/output.ts";
 import { tell } from "../terminal/print.ts";
 import { type Inspected, summaryLines } from "./storage/summary-lines.ts";
 import { targetAt } from "./storage/target.ts";
+import { wholeNumber } from "./typed-values.ts";
 
 interface InspectFlags extends LogFilter {
   readonly limit?: number;
@@ -22,24 +24,22 @@ export function inspectCommand(): Command {
     .option("--module <name>", "only this module")
     .option("--table <name>", "only this table")
     .option("--key <key>", "only this key")
-    .option("--from <position>", "only from this transaction on", position)
-    .option("--to <position>", "only up to this transaction", position)
-    .option("--limit <count>", "stop after so many records", position)
+    .option("--from <position>", "only from this transaction on", wholeNumber(1))
+    .option("--to <position>", "only up to this transaction", wholeNumber(1))
+    .option("--limit <count>", "stop after so many records", wholeNumber(1))
     .option("--records", "print the records themselves, in the order of the log")
     .option("--json", "print JSON: one object, or with --records one a line")
     .addHelpText("after", helpText)
-    .action(async (path: string, flags: InspectFlags) => {
-      try {
+    .action(
+      refusing(async (path: string, flags: InspectFlags) => {
         const log = await openLog(targetAt(path));
         try {
           await (flags.records ? printRecords(log, flags) : printSummary(log, flags));
         } finally {
           log.close();
         }
-      } catch (error) {
-        process.exitCode = refuse(error, flags.json);
-      }
-    });
+      }),
+    );
 }
 
 const helpText = `
@@ -51,14 +51,6 @@ Examples:
   lightcone inspect data/node-1 --module=kv --table=keys --key=cart --records
   lightcone inspect data/node-1 --records --json --from=100 --to=199 | head`;
 
-function position(text: string): number {
-  const value = Number(text);
-  if (!/^\d+$/.test(text) || !Number.isSafeInteger(value) || value < 1) {
-    throw new InvalidArgumentError("It takes a whole number from 1 up.");
-  }
-  return value;
-}
-
 /** Number of transactions read between two turns of the event loop. */
 const stride = 10_000;
 
@@ -68,7 +60,7 @@ async function printSummary({ path, owner, scan }: ReadableLog, flags: InspectFl
   let read = 0;
   for (const committed of scan.sound()) {
     counter.add(committed, flags);
-    if (++read % stride === 0) await output.breathe();
+    if (++read % stride === 0) await setImmediate();
   }
   const { segments, damage } = scan;
   const { node = null, cluster = null } = owner ?? {};
@@ -83,7 +75,7 @@ async function printRecords(log: ReadableLog, flags: InspectFlags): Promise<void
   let read = 0;
   let printed = 0;
   for (const record of log.records()) {
-    if (++read % stride === 0) await output.breathe();
+    if (++read % stride === 0) await setImmediate();
     if (!isInRange(record, flags) || !isWanted(record, flags)) continue;
     if (printed >= limit || !output.isOpen) return;
     if (flags.json) await output.json(record);

@@ -46,6 +46,7 @@ import {
   type ClusterConsistency,
   clusterConsistencies,
 } from "../../shared/store/replication/strong-settings.ts";
+import { wholeNumber } from "./typed-values.ts";
 
 interface LabOptions extends StorageSettings {
   nodes: number;
@@ -74,14 +75,6 @@ const worthyBytes = 1_000_000_000;
 
 const closedPort =
   "Browsers refuse to open pages on this port: to see the window, choose another with --port.";
-
-const wholeNumber = (low: number, high: number) => (text: string) => {
-  const value = Number(text);
-  if (!Number.isInteger(value) || value < low || value > high) {
-    throw new InvalidArgumentError(`It takes a whole number from ${low} to ${high}.`);
-  }
-  return value;
-};
 
 function loadRate(text: string): number {
   const rate = startLoadSchema.safeParse(text).data;

@@ -3,7 +3,7 @@ import { Command } from "commander";
 import { checkLaws } from "../worker/store/merges/laws.ts";
 import { MergeFunction } from "../worker/store/merges/merge-function.ts";
 import { print } from "../terminal/print.ts";
-import { refuse } from "./refuse.ts";
+import { refusing } from "./refuse.ts";
 
 const exitCodes = { lawful: 0, broken: 1, unknown: 2 } as const;
 
@@ -14,9 +14,7 @@ export function mergeCheckCommand(): Command {
     )
     .argument("<file>", "JavaScript that exports merge(a, b) on strings")
     .addHelpText("after", helpText)
-    .action(async (file: string) => {
-      process.exitCode = await checkFile(file);
-    });
+    .action(refusing(checkFile));
 }
 
 const helpText = `
@@ -37,12 +35,7 @@ Example:
     --merge=union=union.js --replication='{"conflicts": {"cart:": "custom:union"}}'`;
 
 async function checkFile(file: string): Promise<number> {
-  let tried: MergeFunction;
-  try {
-    tried = await MergeFunction.load(file);
-  } catch (error) {
-    return refuse(error);
-  }
+  const tried = await MergeFunction.load(file);
   try {
     const found = await checkLaws(tried);
     const lines =

@@ -22,7 +22,7 @@ import { runCommand } from "./run.ts";
 import { simulateCommand } from "./simulate.ts";
 import { snapshotCommand } from "./snapshot.ts";
 import { tidyCommand } from "./tidy.ts";
-import { refuseUnreadable, refuseWhatNpmKept, takeTypedWords } from "./arguments.ts";
+import { refuseUnreadable, refuseWhatNpmKept, addArgumentParsers } from "./arguments.ts";
 import { validateCommand } from "./validate.ts";
 import { whyCommand } from "./why.ts";
 import { compareCommand } from "./compare.ts";
@@ -63,7 +63,7 @@ export function lightconeProgram(): Command {
     .showHelpAfterError("Run it with --help to see what it takes.");
 
   for (const command of [program, ...program.commands]) {
-    takeTypedWords(command);
+    addArgumentParsers(command);
     // The error message already contains the wrong word.
     command.configureOutput({ outputError: (text) => tell(text.trimEnd()) });
     // Mistakes on the command line end with code 2, like wrong options of a node. Later failures end with code 1.

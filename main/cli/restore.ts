@@ -59,13 +59,13 @@ async function assertSound(file: string): Promise<void> {
   throw new TargetError(`${file} cannot be restored from; nothing was changed. ${why}`);
 }
 
-function linesOf({ owner, info, from, aside }: Restored, dataDir: string): string[] {
+function linesOf({ owner, info, from, movedTo }: Restored, dataDir: string): string[] {
   const { node, cluster } = owner;
   const at = new Date(from.head.at).toISOString();
   const data = `${info.rows} rows as after transaction ${from.head.position} of ${from.owner.node}, ${at}`;
   const isOther = node !== from.owner.node;
   return [
-    ...(aside === null ? [] : [`The old contents of ${dataDir} were moved to ${dataDir}/${aside}.`]),
+    ...(movedTo === null ? [] : [`The old contents of ${dataDir} were moved to ${dataDir}/${movedTo}.`]),
     `${dataDir} belongs to ${node} of cluster "${cluster}": ${data}.`,
     `Its own counter goes on after ${info.clock[node]} and its log after ${info.position}, so that no number is used twice.`,
     ...(isOther

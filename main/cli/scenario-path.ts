@@ -2,13 +2,13 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 
-const shipped = join(import.meta.dirname, "..", "..", "assets", "scenarios");
+export const shippedScenarios = join(import.meta.dirname, "..", "..", "assets", "scenarios");
 
 export const scenarioArgument = "a scenario file (YAML), or the name of one that comes with Lightcone";
 
 /** The file that an argument names. A shipped scenario counts only if no file has that name. */
 export function scenarioPath(typed: string): string {
   if (existsSync(typed) || basename(typed) !== typed) return typed;
-  const file = join(shipped, typed.endsWith(".yaml") ? typed : `${typed}.yaml`);
+  const file = join(shippedScenarios, typed.endsWith(".yaml") ? typed : `${typed}.yaml`);
   return existsSync(file) ? file : typed;
 }

@@ -3,7 +3,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { Command, InvalidArgumentError, Option } from "commander";
+import { Command, Option } from "commander";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { format } from "../../shared/clock/vector-clock.ts";
@@ -15,7 +15,7 @@ import { defaultDataDir } from "../lab/data-dir.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
-import { refuse } from "./refuse.ts";
+import { refusing } from "./refuse.ts";
 import { sessionPath } from "./session-path.ts";
 import { walkSentence } from "../../shared/trace/causes/walk.ts";
 import { lettersWide } from "../../shared/text/abbreviate.ts";
@@ -25,22 +25,21 @@ import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import { writtenWords } from "../../shared/trace/written.ts";
 import { queryHelp, queryOf, termsOf } from "../../shared/trace/query.ts";
+import { wholeNumber } from "./typed-values.ts";
 
 export function sessionsCommand(): Command {
   return new Command("sessions")
     .description("List the recorded sessions, newest first")
     .option("--data-dir <dir>", "the lab's data directory", defaultDataDir())
     .option("--json", "print one JSON object a line")
-    .action((options: { dataDir: string; json?: boolean }) => {
-      try {
+    .action(
+      refusing((options: { dataDir: string; json?: boolean }) => {
         const sessions = sessionsIn(options.dataDir);
         if (options.json) for (const session of sessions) printJson(session);
         else if (sessions.length === 0) tell(`There are no sessions in ${options.dataDir} yet.`);
         else print(...table(sessions));
-      } catch (error) {
-        process.exitCode = refuse(error, options.json);
-      }
-    });
+      }),
+    );
 }
 
 function sessionsIn(dataDir: string): SessionInfo[] {
@@ -111,31 +110,22 @@ export function eventsCommand(): Command {
     .option("--mismatches", "only events whose clock contradicts what truly happened before")
     .option("--json", "print one JSON object a line")
     .option("--sentences", "describe each event in sentences, with its causes and effects")
-    .option("--limit <count>", "stop after so many", positive, Number.POSITIVE_INFINITY)
+    .option("--limit <count>", "stop after so many", wholeNumber(1), Number.POSITIVE_INFINITY)
     .addHelpText("after", queryLines.join("\n"))
-    .action((file: string, flags: EventFlags) => {
-      try {
-        withRecorded(sessionPath(file), (history) => printHistory(history, flags));
-      } catch (error) {
-        process.exitCode = refuse(error, flags.json);
-      }
-    });
-}
-
-function positive(text: string): number {
-  const value = Number(text);
-  if (!Number.isInteger(value) || value < 1)
-    throw new InvalidArgumentError("It takes a whole number from 1 up.");
-  return value;
+    .action(
+      refusing((file: string, flags: EventFlags) =>
+        withRecorded(sessionPath(file), (history) => printHistory(history, flags)),
+      ),
+    );
 }
 
 function printHistory(history: History, flags: EventFlags): void {
   const causality = new Causality(history);
   const { isMatch, problem } = queryOf(termsOf(flags.filter ?? ""), { history, order: causality });
   if (problem !== null) throw new LabError("bad_input", problem);
-  const inWords = flags.sentences
+  const describe = flags.sentences
     ? (event: RecordedEvent) => walkSentence(event, history, causality)
-    : wordsFor(history);
+    : eventFormatter(history);
   let printed = 0;
   for (const event of history.all) {
     if (printed >= flags.limit) return;
@@ -143,7 +133,7 @@ function printHistory(history: History, flags: EventFlags): void {
     const mismatch = event.clock === null ? null : causality.mismatch(event.id);
     if (flags.mismatches && mismatch === null) continue;
     if (flags.json) printJson({ ...event, ...(mismatch && { mismatch: mismatch.sentence }) });
-    else print(inWords(event) + (mismatch ? `  ! ${mismatch.sentence}` : ""));
+    else print(describe(event) + (mismatch ? `  ! ${mismatch.sentence}` : ""));
     printed++;
   }
 }
@@ -157,13 +147,13 @@ function isWanted(history: History, event: RecordedEvent, flags: EventFlags): bo
 }
 
 /** The words of another program may name the peer themselves, so it stands apart from them. */
-function peerWords(event: RecordedEvent, peer: string): string {
+function describePeer(event: RecordedEvent, peer: string): string {
   const words = `${event.type === "receive" ? "from" : "to"} ${peer}`;
   return isWritten(event) ? ` (${words})` : ` ${words}`;
 }
 
 /** Formats events as lines. The columns are as wide as the longest number, time and node name of the session need. */
-function wordsFor(history: History): (event: RecordedEvent) => string {
+function eventFormatter(history: History): (event: RecordedEvent) => string {
   const { first, last, lanes, size } = history;
   const nameOf = (node: string) => laneName(history, node);
   const since = (at: number) => `+${((at - first) / 1000).toFixed(3)} s`;
@@ -173,13 +163,13 @@ function wordsFor(history: History): (event: RecordedEvent) => string {
   return (event) => {
     const { id, at, node, type } = event;
     const name = isWritten(event) ? writtenWords(event) : event.name;
-    const peer = event.peer === undefined ? "" : peerWords(event, nameOf(event.peer));
+    const peer = event.peer === undefined ? "" : describePeer(event, nameOf(event.peer));
     const key = event.key === undefined ? "" : ` ${event.key}`;
     const clock = event.clock === null ? "" : ` ${format(event.clock, lanes)}`;
     const detail = event.detail === undefined ? "" : ` ${JSON.stringify(event.detail)}`;
     const time = (isTimed(history, event) ? since(at) : "").padStart(timeWidth);
     const lane = nameOf(node) + " ".repeat(Math.max(0, nodeWidth - lettersWide(nameOf(node))));
-    const place = `${String(id).padStart(idWidth)} ${time}  ${lane}`;
-    return `${place} ${type} ${name}${key}${peer}${clock}${detail}`;
+    const prefix = `${String(id).padStart(idWidth)} ${time}  ${lane}`;
+    return `${prefix} ${type} ${name}${key}${peer}${clock}${detail}`;
   };
 }

@@ -76,12 +76,13 @@ function ofStopped(dataDir: string, { out }: SnapshotFlags): string[] {
 function taken({ owner, snapshots }: StoppedNode, recovered: ReturnType<typeof recover>): string[] {
   const { position, clock, versions, tables } = recovered;
   const there = snapshots.list().find((info) => info.position === position);
-  if (there !== undefined) return [`The newest snapshot is of the end of the log already: ${words(there)}.`];
+  if (there !== undefined)
+    return [`The newest snapshot is of the end of the log already: ${describe(there)}.`];
   const writer = snapshots.begin({ position, clock, at: Date.now(), versions, index: tables.index });
-  return [`Snapshot of ${owner.node}: ${words(writeRows(writer, tables.rowsBeside([])))}.`];
+  return [`Snapshot of ${owner.node}: ${describe(writeRows(writer, tables.rowsBeside([])))}.`];
 }
 
-const words = ({ name, rows, bytes, position }: SnapshotInfo) =>
+const describe = ({ name, rows, bytes, position }: SnapshotInfo) =>
   `${plural(rows, "row")} as after transaction ${position}, ${sizeText(bytes)}, ${name}`;
 
 function exported({ owner, snapshots }: StoppedNode, position: number, out: string): string {

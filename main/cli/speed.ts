@@ -10,7 +10,7 @@ import {
 } from "../../shared/contract/speed.ts";
 import { measureSpeed } from "../speed/measure.ts";
 import { print, printJson, StatusLine, tell } from "../terminal/print.ts";
-import { onInterrupts } from "../worker/interrupts.ts";
+import { abortOnInterrupt } from "../worker/interrupts.ts";
 
 const headings = ["nodes", "consistency", "median ms", "99 % ms", "writes/s", "failed"];
 
@@ -46,19 +46,14 @@ export function speedCommand(): Command {
     )
     .option("--json", "print one JSON object a row")
     .action(async ({ json = false, ...plan }: SpeedPlan & { json?: boolean }) => {
-      const cancel = new AbortController();
-      onInterrupts(
-        ["SIGINT", "SIGTERM", "SIGHUP"],
-        () => cancel.abort(),
-        () => process.exit(1),
-      );
+      const signal = abortOnInterrupt(1);
       const line = new StatusLine();
       let printed = 0;
       if (!json) print(headings.join("  "));
       const end = await measureSpeed(
         join(import.meta.dirname, "worker.js"),
         plan,
-        cancel.signal,
+        signal,
         ({ status, rows, words }) => {
           line.clear();
           for (const row of rows.slice(printed)) {

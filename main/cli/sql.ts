@@ -4,7 +4,7 @@ import { assertSqlite, columns as eventColumns } from "../sessions/validate.ts";
 import { withRows } from "../sessions/sql/read.ts";
 import { print, printJson } from "../terminal/print.ts";
 import { sessionPath } from "./session-path.ts";
-import { refuse } from "./refuse.ts";
+import { refusing } from "./refuse.ts";
 
 export function sqlCommand(): Command {
   return new Command("sql")
@@ -13,8 +13,8 @@ export function sqlCommand(): Command {
     .argument("<query>", "one SELECT statement of SQLite")
     .option("--json", "print one JSON object a row")
     .addHelpText("after", `\nThe table "events" has the columns\n  ${eventColumns.join(", ")}`)
-    .action((file: string, sql: string, { json }: { json?: boolean }) => {
-      try {
+    .action(
+      refusing((file: string, sql: string, { json }: { json?: boolean }) => {
         const path = sessionPath(file);
         assertSqlite(path);
         withRows(path, sql, (columns, rows) => {
@@ -25,8 +25,6 @@ export function sqlCommand(): Command {
             if (!process.stdout.writable) return;
           }
         });
-      } catch (error) {
-        process.exitCode = refuse(error, json);
-      }
-    });
+      }),
+    );
 }

@@ -12,6 +12,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { bytesOf, planTidying, type TidyPlan } from "../../shared/contract/tidy.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
+import { plural } from "../../shared/text/phrases.ts";
 import { bytesText, parseBytes } from "../../shared/text/size.ts";
 import { connect } from "../client/main.ts";
 import { DataDir, defaultDataDir } from "../lab/data-dir.ts";
@@ -71,7 +72,7 @@ Examples:
 }
 
 /** What there is, and how it is deleted. */
-interface Shelf {
+interface Inventory {
   readonly clusters: readonly ClusterInfo[];
   readonly sessions: readonly SessionInfo[];
   deleteCluster(cluster: string): unknown;
@@ -83,26 +84,26 @@ async function tidy(flags: TidyFlags): Promise<void> {
   const { dataDir, olderThan: olderThanMs, downTo: bytesMax = null, recordings = false } = flags;
   if (!existsSync(join(dataDir, "nodes")))
     throw new LabError("bad_input", `There is nothing to tidy up in ${dataDir}: no lab has run there yet.`);
-  const shelf = await openShelf(dataDir);
+  const inventory = await openInventory(dataDir);
   try {
     const plan = planTidying(
-      shelf.clusters,
-      shelf.sessions,
+      inventory.clusters,
+      inventory.sessions,
       { olderThanMs, bytesMax, recordings },
       Date.now(),
     );
     const isEmpty = plan.clusters.length + plan.sessions.length === 0;
-    if (flags.json !== true) show(dataDir, shelf, plan);
+    if (flags.json !== true) show(dataDir, inventory, plan);
     const isWanted = !isEmpty && flags.dryRun !== true && (flags.force === true || (await isAgreed(flags)));
     if (isWanted) {
-      for (const { name } of plan.clusters) await shelf.deleteCluster(name);
-      for (const { id } of plan.sessions) await shelf.deleteSession(id);
+      for (const { name } of plan.clusters) await inventory.deleteCluster(name);
+      for (const { id } of plan.sessions) await inventory.deleteSession(id);
     }
     if (flags.json === true) printJson({ ...plan, deleted: isWanted });
     else if (isWanted) print(`Deleted: ${bytesText(plan.bytes)}.`);
     else if (!isEmpty) print("Nothing was deleted.");
   } finally {
-    shelf.close();
+    inventory.close();
   }
 }
 
@@ -121,9 +122,9 @@ async function isAgreed({ json }: TidyFlags): Promise<boolean> {
 }
 
 const counted = (count: number, what: string, bytes: number): string =>
-  `${count} ${what}${count === 1 ? "" : "s"} (${bytesText(bytes)})`;
+  `${plural(count, what)} (${bytesText(bytes)})`;
 
-function show(dataDir: string, { clusters, sessions }: Shelf, plan: TidyPlan): void {
+function show(dataDir: string, { clusters, sessions }: Inventory, plan: TidyPlan): void {
   print(
     `${dataDir} holds ${counted(clusters.length, "cluster", bytesOf(clusters))} and ${counted(sessions.length, "recording", bytesOf(sessions))}.`,
   );
@@ -134,7 +135,7 @@ function show(dataDir: string, { clusters, sessions }: Shelf, plan: TidyPlan): v
   print(
     "To be deleted:",
     ...plan.clusters.map(({ name, startedAt, bytes, nodes }) =>
-      lineOf(startedAt, bytes, `data of ${name}, ${nodes.length} node${nodes.length === 1 ? "" : "s"}`),
+      lineOf(startedAt, bytes, `data of ${name}, ${plural(nodes.length, "node")}`),
     ),
     ...plan.sessions.map(({ name, createdAt, bytes }) => lineOf(createdAt, bytes, `recording "${name}"`)),
     `Together ${bytesText(plan.bytes)}.`,
@@ -144,12 +145,12 @@ function show(dataDir: string, { clusters, sessions }: Shelf, plan: TidyPlan): v
 const lineOf = (at: number, bytes: number, what: string) =>
   `  ${new Date(at).toISOString().slice(0, 16).replace("T", " ")}  ${bytesText(bytes).padStart(7)}  ${what}`;
 
-async function openShelf(dataDir: string): Promise<Shelf> {
+async function openInventory(dataDir: string): Promise<Inventory> {
   const address = announcedLab(dataDir);
-  return address === null ? shelfOnDisk(dataDir) : shelfOfLab(address);
+  return address === null ? inventoryOnDisk(dataDir) : inventoryOfLab(address);
 }
 
-async function shelfOfLab(address: string): Promise<Shelf> {
+async function inventoryOfLab(address: string): Promise<Inventory> {
   const lab = await connect({ address });
   try {
     const { clusters } = await lab.call("cluster.list", {});
@@ -167,7 +168,7 @@ async function shelfOfLab(address: string): Promise<Shelf> {
   }
 }
 
-function shelfOnDisk(path: string): Shelf {
+function inventoryOnDisk(path: string): Inventory {
   const dataDir = new DataDir(path);
   const { clusters } = dataDir;
   const sessions = new Sessions(dataDir.sessions, "");

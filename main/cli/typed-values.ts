@@ -23,3 +23,15 @@ export const timeLimit = (msMin: number) =>
     const ms = parseDuration(text);
     return ms !== null && ms >= msMin && ms <= timeMsMax ? ms : null;
   }, "a duration like 30s or 10m, of 24 days at most");
+
+export const wholeNumber = (
+  low: number,
+  high = Infinity,
+  range = high === Infinity ? `from ${low} up` : `from ${low} to ${high}`,
+) =>
+  parsed((text) => {
+    const value = Number(text);
+    return text.trim() !== "" && Number.isSafeInteger(value) && value >= low && value <= high ? value : null;
+  }, `a whole number ${range}`);
+
+export const parseSeed = wholeNumber(0, Infinity, "from 0 to 2^53 - 1");

@@ -1,10 +1,11 @@
 /** `lightcone validate`: checks whether a directory or file still holds what was written there. Changes nothing. */
 import { join } from "node:path";
 import { Command } from "commander";
-import { onInterrupts } from "../worker/interrupts.ts";
+import { setImmediate } from "node:timers/promises";
+import { abortOnInterrupt } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
-import { refuse } from "./refuse.ts";
-import { check, type Looking } from "./storage/check.ts";
+import { refusing } from "./refuse.ts";
+import { check, type CheckHooks } from "./storage/check.ts";
 import { exitCodes } from "./storage/report.ts";
 import { reportLines } from "./storage/report-lines.ts";
 import { targetAt } from "./storage/target.ts";
@@ -18,16 +19,14 @@ export function validateCommand(): Command {
     .argument("<path>", "a data directory, its log, a log segment, a snapshot, a clock file or node.db")
     .option("--json", "print everything as one JSON object")
     .addHelpText("after", helpText)
-    .action(async (path: string, flags: { json?: boolean }) => {
-      try {
-        const report = await check(targetAt(path), looking());
+    .action(
+      refusing(async (path: string, flags: { json?: boolean }) => {
+        const report = await check(targetAt(path), checkHooks());
         if (flags.json) printJson(report);
         else print(...reportLines(report));
         process.exitCode = exitCodes[report.verdict];
-      } catch (error) {
-        process.exitCode = refuse(error, flags.json);
-      }
-    });
+      }),
+    );
 }
 
 const helpText = `
@@ -43,24 +42,19 @@ Examples:
   lightcone validate data/node-1 --json`;
 
 /** Ends at the first interrupt. On a terminal it shows what is being checked. */
-function looking(): Looking {
-  let isInterrupted = false;
-  onInterrupts(
-    ["SIGINT", "SIGTERM"],
-    () => (isInterrupted = true),
-    () => process.exit(exitCodes.unknown),
-  );
-  let toldAt = performance.now();
+function checkHooks(): CheckHooks {
+  const interrupt = abortOnInterrupt(exitCodes.unknown);
+  let reportedAt = performance.now();
   return {
     pause: async () => {
-      await new Promise((done) => setImmediate(done));
-      if (isInterrupted)
+      await setImmediate();
+      if (interrupt.aborted)
         throw new Error("Interrupted: not everything was looked at, so nothing can be said.");
     },
-    progress: (words) => {
-      if (!process.stderr.isTTY || performance.now() - toldAt < progressMs) return;
-      toldAt = performance.now();
-      tell(`${words} …`);
+    progress: (text) => {
+      if (!process.stderr.isTTY || performance.now() - reportedAt < progressMs) return;
+      reportedAt = performance.now();
+      tell(`${text} …`);
     },
   };
 }

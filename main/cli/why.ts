@@ -18,11 +18,11 @@ import { faultsAt } from "../../shared/trace/faults.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { queryOf, termsOf } from "../../shared/trace/query.ts";
 import { timeWords } from "../../shared/trace/times.ts";
-import { readText } from "../files/text.ts";
+import { readJsonFile } from "../files/json.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
-import { refuse } from "./refuse.ts";
+import { refusing } from "./refuse.ts";
 import { sessionPath } from "./session-path.ts";
 
 interface WhyFlags {
@@ -54,8 +54,8 @@ export function whyCommand(): Command {
     )
     .option("--json", "print one JSON object a line")
     .addHelpText("after", examples)
-    .action((file: string, event: string | undefined, other: string | undefined, flags: WhyFlags) => {
-      try {
+    .action(
+      refusing((file: string, event: string | undefined, other: string | undefined, flags: WhyFlags) => {
         if (event !== undefined && (flags.verdict || flags.model))
           throw new LabError("bad_input", "A verdict is about the whole run: leave out the event.");
         const path = sessionPath(file);
@@ -63,10 +63,8 @@ export function whyCommand(): Command {
         withRecorded(path, (history) =>
           answer(new Inquiry(history, new Causality(history)), path, named, flags),
         );
-      } catch (error) {
-        process.exitCode = refuse(error, flags.json);
-      }
-    });
+      }),
+    );
 }
 
 function answer(inquiry: Inquiry, path: string, named: readonly string[], flags: WhyFlags): void {
@@ -124,7 +122,7 @@ function list(inquiry: Inquiry, { json }: WhyFlags): void {
   for (const { kind, event } of findings) {
     const { words } = inquiry.tell(event);
     if (json) printJson({ kind, event: event.id, words });
-    else print(`${placeWords(inquiry.history, event.id)}  ${kind.padEnd(15)}  ${words}`);
+    else print(`${idAndTime(inquiry.history, event.id)}  ${kind.padEnd(15)}  ${words}`);
   }
   if (findings.length === 0)
     tell("No conflict, discarded write, stale read, failed request or suspicion was found.");
@@ -144,17 +142,15 @@ const resultsSchema = z.object({
 
 function resultsBeside(session: string): z.infer<typeof resultsSchema>["results"] {
   const path = join(dirname(session), runFiles.verdict);
-  try {
-    return resultsSchema.parse(JSON.parse(readText(path, { bytesMax: 2 ** 26, name: path }))).results;
-  } catch {
-    throw new LabError(
-      "bad_input",
-      `${path} is missing or damaged: name the folder of a run, or check the session with --model.`,
-    );
-  }
+  const verdict = readJsonFile(path, resultsSchema);
+  if (verdict !== undefined) return verdict.results;
+  throw new LabError(
+    "bad_input",
+    `${path} is missing or damaged: name the folder of a run, or check the session with --model.`,
+  );
 }
 
-function placeWords(history: History, id: number | undefined): string {
+function idAndTime(history: History, id: number | undefined): string {
   const event = history.event(id ?? 0);
   const time = event === undefined ? "" : timeWords(history, event);
   return `${String(id ?? "").padStart(7)} ${time.padStart(9)}`;
@@ -163,6 +159,6 @@ function placeWords(history: History, id: number | undefined): string {
 const linesOf = (history: History, explanation: Explanation): string[] => [
   explanation.question,
   explanation.answer,
-  ...explanation.sentences.map(({ words, events }) => `${placeWords(history, events.at(-1))}  ${words}`),
+  ...explanation.sentences.map(({ words, events }) => `${idAndTime(history, events.at(-1))}  ${words}`),
   "",
 ];

@@ -2,8 +2,9 @@
  * Parses JSON that people type for a flag or a command. Shells and word processors change quotes, and the error message
  * says so.
  */
+import type { ZodType } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
-import { typedText } from "./text.ts";
+import { readText, typedText } from "./text.ts";
 
 /** `what` names the place, such as `--replication`; `example` is valid JSON for it. Throws LabError. */
 export function typedJson(text: string, what: string, example: string): unknown {
@@ -26,4 +27,13 @@ function hint(text: string): string {
   if (/^\s*\{\s*\w+\s*:/.test(text))
     return `: its quotes are missing; where the shell takes them away, write \\"`;
   return "";
+}
+
+/** Reads a JSON file that the product wrote. Undefined when it is missing or damaged. */
+export function readJsonFile<Value>(path: string, schema: ZodType<Value>): Value | undefined {
+  try {
+    return schema.parse(JSON.parse(readText(path, { bytesMax: 2 ** 26 })));
+  } catch {
+    return undefined;
+  }
 }

@@ -5,9 +5,10 @@
  *
  * Folders from before there were marks are recognised by their contents, by the module for each kind.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
+import { readJsonFile } from "./json.ts";
 
 /**
  * `cluster`: the data of a cluster's nodes. `run`: the results of a scenario. `hunt`: the results of a hunt. `restore`:
@@ -31,9 +32,5 @@ export function markFolder(dir: string, kind: FolderKind): void {
 
 /** Returns null when there is no mark, or one that this version does not know: such a folder is not touched. */
 export function kindOfFolder(dir: string): FolderKind | null {
-  try {
-    return markSchema.parse(JSON.parse(readFileSync(join(dir, markName), "utf8"))).kind;
-  } catch {
-    return null;
-  }
+  return readJsonFile(join(dir, markName), markSchema)?.kind ?? null;
 }

@@ -68,7 +68,7 @@ export class TextDecoding {
   /** Whether lines end with carriage returns only. The first line end decides; undefined until then. */
   #hasReturnsOnly: boolean | undefined;
   /** Carriage returns at the end of a piece, held back until the next character decides what they mean. */
-  #held = "";
+  #pendingReturns = "";
 
   constructor(name: string) {
     this.#name = name;
@@ -110,14 +110,14 @@ export class TextDecoding {
   /** `isMore` means that the text continues after this piece. */
   #withLineEnds(piece: string, isMore: boolean): string {
     if (this.#hasReturnsOnly === false) return piece;
-    const text = this.#held + piece;
-    this.#held = "";
+    const text = this.#pendingReturns + piece;
+    this.#pendingReturns = "";
     if (this.#hasReturnsOnly === undefined) {
       const found = /\r*\n|\r+/.exec(text);
       if (found === null) return text;
       const [end] = found;
       if (isMore && !end.endsWith("\n") && found.index + end.length === text.length) {
-        this.#held = end;
+        this.#pendingReturns = end;
         return text.slice(0, -end.length);
       }
       this.#hasReturnsOnly = !end.endsWith("\n");
@@ -238,13 +238,13 @@ function unreadable(name: string, error: unknown, packing: Packing | null): Text
 }
 
 const tooLarge = (name: string, bytesMax: number) =>
-  new TextError(`${name} is larger than ${sizeInWords(bytesMax)}.`);
+  new TextError(`${name} is larger than ${formatLimit(bytesMax)}.`);
 
-const sizeInWords = (bytes: number) =>
+const formatLimit = (bytes: number) =>
   bytes >= 2 ** 20 ? `${Math.floor(bytes / 2 ** 20)} MiB` : `${Math.floor(bytes / 2 ** 10)} KiB`;
 
 /** Reads the file up to this length, so that a huge file does not fill the memory. */
-function readAtMost(path: string, length: number): Buffer {
+export function readAtMost(path: string, length: number): Buffer {
   const file = openSync(path, "r");
   try {
     const chunks: Buffer[] = [];

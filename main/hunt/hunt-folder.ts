@@ -85,16 +85,16 @@ function removeIfEmpty(folder: string): void {
 }
 
 /** Makes room for a new hunt. Returns the new place of the old one; null when there was none. */
-export function setHuntAside(folder: string): string | null {
+export function moveOldHunt(folder: string): string | null {
   if (!isFolder(folder)) return null;
   const hasLedger = lstatSync(join(folder, ledgerName), { throwIfNoEntry: false }) !== undefined;
   const names = [...(hasLedger ? [ledgerName] : []), ...failuresIn(folder)];
   if (names.length === 0) return null;
   const lock = lockHunt(folder);
   try {
-    const aside = join(folder, setAsideDirectory(new RealDisk(), folder, "before-hunt", Date.now()));
-    for (const name of names) rename(join(folder, name), join(aside, name));
-    return aside;
+    const movedTo = join(folder, setAsideDirectory(new RealDisk(), folder, "before-hunt", Date.now()));
+    for (const name of names) rename(join(folder, name), join(movedTo, name));
+    return movedTo;
   } finally {
     lock.close();
   }

@@ -38,7 +38,7 @@ export interface HuntOptions extends SeedRange {
 
 export interface HuntProgress {
   readonly total: number;
-  /** Number of finished seeds, earlier sittings included. */
+  /** Number of finished seeds, earlier runs of this hunt included. */
   readonly done: number;
   readonly events: number;
   readonly virtualMs: number;
@@ -66,7 +66,7 @@ export async function hunt(options: HuntOptions): Promise<HuntProgress> {
   }
 }
 
-interface Hand {
+interface Thread {
   readonly worker: Worker;
   /** Number of seeds to give it next. */
   batch: number;
@@ -78,12 +78,12 @@ class Hunt {
   readonly #options: HuntOptions;
   readonly #ledger: Ledger;
   readonly #queue: SeedQueue;
-  readonly #hands = new Set<Hand>();
+  readonly #threads = new Set<Thread>();
   readonly #reached: Record<string, number> = {};
   /** Violations in the order in which they were found. */
   readonly #toMinimise: FoundFailure[] = [];
   /** Seeds that are minimised or being minimised. */
-  readonly #small: Set<number>;
+  readonly #minimisedSeeds: Set<number>;
   /** The failure with the lowest seed. */
   #first: FoundFailure | null = null;
   #done = 0;
@@ -106,7 +106,7 @@ class Hunt {
     this.#ledger = new Ledger(options.folder, { scenario, name, version, from, to, shard }, options.resume);
     this.#queue = new SeedQueue(options, this.#ledger.batches);
     for (const { runs, reached } of this.#ledger.batches) this.#count(runs, reached);
-    this.#small = new Set(this.#ledger.minimised.keys());
+    this.#minimisedSeeds = new Set(this.#ledger.minimised.keys());
     for (const failure of this.#ledger.failures.values()) this.#note(failure);
   }
 
@@ -114,8 +114,8 @@ class Hunt {
     const { jobs, signal } = this.#options;
     signal.addEventListener("abort", this.#finish);
     if (!signal.aborted) {
-      this.#tell();
-      for (let i = 0; i < jobs; i++) this.#hire();
+      this.#scheduleProgress();
+      for (let i = 0; i < jobs; i++) this.#startThread();
       if (this.#isIdle) this.#finish();
       await this.#ended;
     }
@@ -127,38 +127,38 @@ class Hunt {
     // The caller already knows the reason, so threads that are ended now need not be reported.
     this.#ended.catch(() => {});
     if (this.#progressTimer !== null) clearTimeout(this.#progressTimer);
-    await Promise.all([...this.#hands].map(({ worker }) => worker.terminate()));
+    await Promise.all([...this.#threads].map(({ worker }) => worker.terminate()));
     this.#ledger.close();
   }
 
   get #isIdle(): boolean {
-    return this.#hands.values().every(({ work }) => work === null);
+    return this.#threads.values().every(({ work }) => work === null);
   }
 
   /** A thread takes memory and time to start, so none is started without work for it. */
-  #hire(): void {
+  #startThread(): void {
     const work = this.#workOf(1);
     if (work === null) return;
     const { text, file, version, workerEntry } = this.#options;
     const workerData: WorkerSetup = { text, file, version };
-    const hand: Hand = {
+    const thread: Thread = {
       worker: new Worker(workerEntry, { workerData }),
       batch: 1,
       work: null,
       startedAt: 0,
     };
-    this.#hands.add(hand);
-    hand.worker.on("message", (message: FromWorker) => this.#hear(hand, message));
-    hand.worker.on("error", (error) => this.#lost(hand, error.message));
-    hand.worker.on("exit", () => this.#lost(hand, "it ended of itself"));
-    this.#employ(hand, work);
+    this.#threads.add(thread);
+    thread.worker.on("message", (message: FromWorker) => this.#receive(thread, message));
+    thread.worker.on("error", (error) => this.#threadDied(thread, error.message));
+    thread.worker.on("exit", () => this.#threadDied(thread, "it ended of itself"));
+    this.#assign(thread, work);
   }
 
-  #employ(hand: Hand, work: ToWorker | null): void {
-    hand.work = work;
+  #assign(thread: Thread, work: ToWorker | null): void {
+    thread.work = work;
     if (work === null) return;
-    hand.startedAt = performance.now();
-    hand.worker.postMessage(work);
+    thread.startedAt = performance.now();
+    thread.worker.postMessage(work);
   }
 
   #workOf(batch: number): ToWorker | null {
@@ -175,11 +175,11 @@ class Hunt {
   }
 
   #isToMinimise({ seed }: FoundFailure): boolean {
-    return this.#small.size < this.#options.minimiseMax && !this.#small.has(seed);
+    return this.#minimisedSeeds.size < this.#options.minimiseMax && !this.#minimisedSeeds.has(seed);
   }
 
   #minimise({ seed, expectation }: FoundFailure): ToWorker {
-    this.#small.add(seed);
+    this.#minimisedSeeds.add(seed);
     this.#minimising = `seed ${seed}`;
     const folder = join(this.#options.folder, `seed-${seed}`);
     return {
@@ -192,15 +192,15 @@ class Hunt {
   }
 
   /** An error here, such as a full disk, ends the hunt and not the process. */
-  #hear(hand: Hand, message: FromWorker): void {
+  #receive(thread: Thread, message: FromWorker): void {
     try {
-      this.#take(hand, message);
+      this.#handle(thread, message);
     } catch (error) {
       this.#fail(error as Error);
     }
   }
 
-  #take(hand: Hand, message: FromWorker): void {
+  #handle(thread: Thread, message: FromWorker): void {
     switch (message.kind) {
       case "failure":
         this.#ledger.failure(message.failure);
@@ -214,7 +214,7 @@ class Hunt {
       case "minimised":
         this.#ledger.smaller(message.minimised);
         this.#minimising = null;
-        this.#goOn(hand);
+        this.#assignIdle(thread);
         break;
       case "batch": {
         const { batch, events, virtualMs } = message;
@@ -222,31 +222,32 @@ class Hunt {
         this.#count(batch.runs, batch.reached);
         this.#events += events;
         this.#virtualMs += virtualMs;
-        const took = performance.now() - hand.startedAt;
+        const took = performance.now() - thread.startedAt;
         const fitting = Math.ceil((batch.runs * batchMs) / Math.max(1, took));
-        hand.batch = Math.max(1, Math.min(batchMax, hand.batch * 4, fitting));
-        this.#goOn(hand);
+        thread.batch = Math.max(1, Math.min(batchMax, thread.batch * 4, fitting));
+        this.#assignIdle(thread);
         break;
       }
       case "playing":
       case "played":
         throw new Error("A hunt plays nothing.");
     }
-    this.#tell();
+    this.#scheduleProgress();
   }
 
   /** This worker is free, and there may be new work for others that were idle. */
-  #goOn(hand: Hand): void {
-    hand.work = null;
-    for (const other of this.#hands) if (other.work === null) this.#employ(other, this.#workOf(other.batch));
+  #assignIdle(thread: Thread): void {
+    thread.work = null;
+    for (const other of this.#threads)
+      if (other.work === null) this.#assign(other, this.#workOf(other.batch));
     if (this.#isIdle) this.#finish();
   }
 
-  #lost({ work }: Hand, why: string): void {
+  #threadDied({ work }: Thread, why: string): void {
     this.#fail(
       new LabError(
         "internal",
-        `A thread of the hunt died ${inWords(work)} (${why.replace(/\.$/, "")}): what was found is kept in ${this.#options.folder}; go on with --resume, with fewer --jobs where memory was short.`,
+        `A thread of the hunt died ${describeWork(work)} (${why.replace(/\.$/, "")}): what was found is kept in ${this.#options.folder}; go on with --resume, with fewer --jobs where memory was short.`,
       ),
     );
   }
@@ -265,7 +266,7 @@ class Hunt {
     }
   }
 
-  #tell(): void {
+  #scheduleProgress(): void {
     this.#progressTimer ??= setTimeout(() => {
       this.#progressTimer = null;
       try {
@@ -290,7 +291,7 @@ class Hunt {
   }
 }
 
-function inWords(work: ToWorker | null): string {
+function describeWork(work: ToWorker | null): string {
   if (work?.kind === "minimise") return `while it minimised seed ${work.seed}`;
   if (work?.kind !== "run") return "without work";
   const [first, last] = [work.seeds[0]!, work.seeds.at(-1)!];

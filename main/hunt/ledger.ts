@@ -10,6 +10,7 @@ import { appendFileSync, closeSync, fsyncSync, openSync, readFileSync, truncateS
 import { basename, dirname, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Sizes } from "../../shared/simulation/minimise.ts";
+import { parseJson } from "../../shared/text/json.ts";
 import type { Lock } from "../lab/lock.ts";
 import { ledgerName, lockHunt, makeHuntFolder } from "./hunt-folder.ts";
 
@@ -60,7 +61,7 @@ type Line =
   | { readonly kind: "minimised"; readonly minimised: MinimisedFailure };
 
 export class Ledger {
-  /** Results of earlier sittings. */
+  /** Results of earlier runs of this hunt. */
   readonly batches: FinishedBatch[] = [];
   readonly failures = new Map<number, FoundFailure>();
   readonly minimised = new Map<number, MinimisedFailure>();
@@ -181,12 +182,8 @@ const firstLine = '{"kind":"hunt","hunt":{';
 const begins = (text: string) => text.startsWith(firstLine) || firstLine.startsWith(text);
 
 function parseLine(json: string): Line | null {
-  try {
-    const line = JSON.parse(json) as Line;
-    return ["hunt", "done", "failure", "minimised"].includes(line.kind) ? line : null;
-  } catch {
-    return null;
-  }
+  const line = parseJson(json) as Line | null | undefined;
+  return line && ["hunt", "done", "failure", "minimised"].includes(line.kind) ? line : null;
 }
 
 function sameHunt(path: string, there: HuntIdentity, wanted: HuntIdentity): void {

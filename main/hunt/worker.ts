@@ -27,11 +27,11 @@ const { text, file, version } = workerData as WorkerSetup;
 const scenario = parseScenario(text, file);
 const buggify = huntsRarePaths(scenario);
 const port = parentPort!;
-const tell = (message: FromWorker) => port.postMessage(message);
+const post = (message: FromWorker) => port.postMessage(message);
 
 port.on("message", (message: ToWorker) => {
   if (message.kind === "run") runAll(message.seeds);
-  else if (message.kind === "minimise") makeSmall(message);
+  else if (message.kind === "minimise") minimiseFailure(message);
   else play(message.seed, message.folder);
 });
 
@@ -43,15 +43,15 @@ function play(seed: number, folder: string): void {
     version,
     buggify: rarePaths,
     hasher: nativeHasher(),
-    onEvents: (events) => events.forEach(tellStep),
+    onEvents: (events) => events.forEach(postStep),
   });
   keep(folder, text, result, rarePaths);
-  tell({ kind: "played", verdict: result.verdict, traceSha256: result.traceSha256 });
+  post({ kind: "played", verdict: result.verdict, traceSha256: result.traceSha256 });
 }
 
-function tellStep(event: RecordedEvent): void {
+function postStep(event: RecordedEvent): void {
   const step = stepAt(event);
-  if (step !== null) tell({ kind: "playing", ...step });
+  if (step !== null) post({ kind: "playing", ...step });
 }
 
 function keep(folder: string, source: string, result: SimulationResult, rarePaths: boolean): void {
@@ -78,17 +78,17 @@ function runAll(seeds: readonly number[]): void {
       result = run(scenario, seed);
     } catch (error) {
       const words = "the code under test does not throw";
-      const found = inWords(error);
-      tell({ kind: "failure", failure: { seed, verdict: "violated", expectation: null, words, found } });
+      const found = describeError(error);
+      post({ kind: "failure", failure: { seed, verdict: "violated", expectation: null, words, found } });
       continue;
     }
     events += result.events;
     virtualMs += result.virtualMs;
     for (const path of Object.keys(result.reached)) reached[path] = (reached[path] ?? 0) + 1;
     const failure = failureOf(seed, result);
-    if (failure !== null) tell({ kind: "failure", failure });
+    if (failure !== null) post({ kind: "failure", failure });
   }
-  tell({
+  post({
     kind: "batch",
     batch: { first: seeds[0]!, last: seeds.at(-1)!, runs: seeds.length, reached },
     events,
@@ -97,7 +97,7 @@ function runAll(seeds: readonly number[]): void {
 }
 
 /** Describes an error of the code under test, with its place. It counts as much as a violation. */
-function inWords(error: unknown): string {
+function describeError(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? "") : "";
   const where = /\n\s+(at .*)/.exec(stack)?.[1];
   return where === undefined ? String(error) : `${String(error)} (${where})`;
@@ -116,16 +116,16 @@ function failureOf(seed: number, { verdict }: SimulationResult): FoundFailure | 
   };
 }
 
-type Order = Extract<ToWorker, { kind: "minimise" }>;
+type MinimiseJob = Extract<ToWorker, { kind: "minimise" }>;
 
 /**
  * Leaves the smallest run that fails in the same way, judged again from the text that is written. If the failure does
  * not appear then, which should not happen, the original scenario is left instead.
  */
-function makeSmall(order: Order): void {
-  const { seed, folder } = order;
+function minimiseFailure(job: MinimiseJob): void {
+  const { seed, folder } = job;
   const whole = sizesOf(expand(scenario, seed));
-  const small = smallest(order) ?? {
+  const small = smallest(job) ?? {
     source: text,
     result: ended(scenario, seed).result,
     before: whole,
@@ -136,26 +136,26 @@ function makeSmall(order: Order): void {
   keep(folder, source, result, buggify);
   const { results } = result.verdict;
   const proof = results.find(({ verdict }) => verdict === "violated")?.proof[0] ?? null;
-  tell({ kind: "minimised", minimised: { seed, folder, before, after, isMinimal, proof } });
+  post({ kind: "minimised", minimised: { seed, folder, before, after, isMinimal, proof } });
 }
 
 /**
  * Keeps only the failed expectation. The result is no longer a lesson, so `lightcone simulate` runs it with rare paths,
  * as the hunt did.
  */
-function smallest({ seed, expectation, budget }: Order) {
+function smallest({ seed, expectation, budget }: MinimiseJob) {
   const { lesson: _lesson, setting: _setting, predict: _predict, ...rest } = scenario;
   const alone: Scenario = { ...rest, expect: expectation === null ? [] : [scenario.expect[expectation]!] };
-  const crash = expectation === null ? placeOf(ended(scenario, seed).thrown) : null;
+  const crash = expectation === null ? crashSignature(ended(scenario, seed).thrown) : null;
   const fails = (candidate: Scenario) => {
     try {
       return run(candidate, seed).verdict.verdict === "violated";
     } catch (error) {
-      return crash !== null && placeOf(inWords(error)) === crash;
+      return crash !== null && crashSignature(describeError(error)) === crash;
     }
   };
   const goOn = (tried: number, sizes: Sizes) => {
-    tell({ kind: "smaller", seed, tried, sizes });
+    post({ kind: "smaller", seed, tried, sizes });
     return true;
   };
   try {
@@ -170,7 +170,7 @@ function smallest({ seed, expectation, budget }: Order) {
 }
 
 /** The same assertion with other numbers counts as the same crash. */
-const placeOf = (thrown: string | null) => thrown?.replaceAll(/\d+/g, "#") ?? null;
+const crashSignature = (thrown: string | null) => thrown?.replaceAll(/\d+/g, "#") ?? null;
 
 /** Runs with a trace, to the end or to an error, which counts as a violation. */
 function ended(candidate: Scenario, seed: number): { result: SimulationResult; thrown: string | null } {
@@ -180,7 +180,7 @@ function ended(candidate: Scenario, seed: number): { result: SimulationResult; t
     while (simulation.advance(strideMs));
     return { result: simulation.result(), thrown: null };
   } catch (error) {
-    const thrown = inWords(error);
+    const thrown = describeError(error);
     const result = simulation.result();
     const verdict: RunVerdict = { ...result.verdict, verdict: "violated", broken: `It threw: ${thrown}` };
     return { result: { ...result, verdict }, thrown };

@@ -246,13 +246,7 @@ export function readRunFolder(folder: string): {
   }
   const session = SessionFile.open(join(folder, runFiles.session), true);
   try {
-    const events: RecordedEvent[] = [];
-    while (events.length < session.last) {
-      const page = session.page(events.length, batchEvents);
-      if (page.length === 0) break;
-      for (const event of page) events.push(event);
-    }
-    return { ...run, events };
+    return { ...run, events: [...session.pages()].flat() };
   } finally {
     session.close();
   }

@@ -1,10 +1,10 @@
 /** The page that a violated run leaves. It opens at the proof, with a note for each violated expectation. */
 import { pageEventsMax } from "../../shared/formats/html-page/blocks.ts";
 import { noAnnotations, noteLengthMax } from "../../shared/contract/annotations.ts";
+import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { pageOf } from "../transfer/page-file.ts";
-import type { Recording } from "../transfer/recording.ts";
 
 /** Returns null when nothing is violated, or when the run is too long for a page. */
 export function violationPage(
@@ -12,7 +12,7 @@ export function violationPage(
     meta,
     events,
     source,
-  }: Required<Pick<Recording, "meta" | "source">> & { events: readonly RecordedEvent[] },
+  }: Required<Pick<WholeSession, "meta" | "source">> & { events: readonly RecordedEvent[] },
   verdict: RunVerdict,
   rendererDir: string,
 ): string | null {

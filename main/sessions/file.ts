@@ -305,6 +305,15 @@ export class SessionFile {
     }
   }
 
+  /** All events, a page at a time. */
+  *pages(): Generator<RecordedEvent[]> {
+    for (let after = 0; after < this.last;) {
+      const page = this.page(after, 10_000);
+      yield page;
+      after = page.at(-1)?.id ?? this.last;
+    }
+  }
+
   /** Events with first ≤ id ≤ last that contain all these words, roughly: some others may be among them. */
   *containing(
     words: readonly string[],

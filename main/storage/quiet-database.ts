@@ -44,6 +44,19 @@ export function openQuietly(path: string, inUse: boolean): QuietDatabase {
   }
 }
 
+export function readQuietly<Result>(
+  path: string,
+  inUse: boolean,
+  read: (opened: QuietDatabase) => Result,
+): Result {
+  const opened = openQuietly(path, inUse);
+  try {
+    return read(opened);
+  } finally {
+    opened.close();
+  }
+}
+
 const openToRead = (path: string) =>
   new Database(path, { readonly: true, fileMustExist: true, timeout: 1_000 });
 

@@ -32,11 +32,6 @@ export class Output {
     if (!isTaken) await this.#drained();
   }
 
-  /** Lets the process handle errors and signals. */
-  async breathe(): Promise<void> {
-    await new Promise((done) => setImmediate(done));
-  }
-
   #drained(): Promise<void> {
     return new Promise((done) => {
       const { stdout } = process;

@@ -4,6 +4,7 @@
  * is shown, not printed.
  */
 import { jsonOf, lineOf } from "../../shared/text/escape.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 
 const written = (lines: readonly string[]) => lines.map((line) => `${lineOf(line)}\n`).join("");
 
@@ -24,8 +25,7 @@ export function tell(message: string): void {
 }
 
 /** Prints the message of any thrown value. */
-export const tellError = (error: unknown): void =>
-  tell(error instanceof Error ? error.message : String(error));
+export const tellError = (error: unknown): void => tell(messageOf(error));
 
 /**
  * A line that the next one replaces. If standard error is not a terminal, the lines are printed one below the other.
@@ -50,4 +50,12 @@ export class StatusLine {
     if (this.#isShown) process.stderr.write("\r\x1b[K");
     this.#isShown = false;
   }
+}
+
+/** The lines of a table, indented, with each column as wide as its longest cell. */
+export function aligned(rows: readonly (readonly string[])[], rightColumn = -1): string[] {
+  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
+  const padded = (cell: string, column: number) =>
+    column === rightColumn ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!);
+  return rows.map((row) => `  ${row.map(padded).join("  ")}`.trimEnd());
 }

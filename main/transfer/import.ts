@@ -8,12 +8,13 @@ import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { isPage } from "../../shared/formats/import/page.ts";
 import { Problems } from "../../shared/formats/import/problems.ts";
 import { readExecutions } from "../../shared/formats/import/read.ts";
-import { Room, tooLarge } from "../../shared/formats/import/room.ts";
+import { MemoryBudget, tooLarge } from "../../shared/formats/import/room.ts";
+import type { WholeSession } from "../../shared/formats/import/session.ts";
 import { isSketch, readSketch } from "../../shared/formats/import/sketch.ts";
 import { isSqlite } from "../files/text.ts";
 import { importMemory } from "./memory.ts";
 import { readPageFile } from "./page-file.ts";
-import { type Recording, type Report, writeRecording } from "./recording.ts";
+import { type Report, writeRecording } from "./recording.ts";
 import { readTexts } from "./texts.ts";
 
 export interface ImportWish extends LogSyntax {
@@ -38,7 +39,7 @@ export function isSessionFile(path: string): boolean {
 }
 
 /** Returns the path of each file that is a session already, and a recording for everything else. Throws LabError. */
-export async function readImport(wish: ImportWish): Promise<(string | Recording)[]> {
+export async function readImport(wish: ImportWish): Promise<(string | WholeSession)[]> {
   const { paths, version, report } = wish;
   const sessions = new Set(paths.filter(isSessionFile));
   const memory = importMemory(wish.memoryShare ?? 1);
@@ -50,7 +51,7 @@ export async function readImport(wish: ImportWish): Promise<(string | Recording)
     report,
   );
   const cut = cuts.sentences;
-  const room = new Room(memory.roomBytes(files.map(({ text }) => text)));
+  const room = new MemoryBudget(memory.roomBytes(files.map(({ text }) => text)));
   await report({ words: "Finding the events and their causes", share: null });
   const {
     pages = [],
@@ -61,7 +62,7 @@ export async function readImport(wish: ImportWish): Promise<(string | Recording)
   );
   try {
     const executions = logs.length === 0 ? [] : readExecutions(logs, { ...wish, room, inTime: timeLimit() });
-    const recordings = executions.map(({ label, events, notes }, index): Recording => {
+    const recordings = executions.map(({ label, events, notes }, index): WholeSession => {
       const source = logs.length === 1 ? logs[0]!.name : `${logs[0]!.name} and ${logs.length - 1} more`;
       const name =
         executions.length === 1 ? source : `${source}: ${label.slice(0, 100) || `execution ${index + 1}`}`;
@@ -69,7 +70,7 @@ export async function readImport(wish: ImportWish): Promise<(string | Recording)
       const meta = { name, createdAt: Date.now(), recordedBy: version, ...(note !== "" && { note }) };
       return { meta, events, annotations: noAnnotations };
     });
-    const made: Recording[] = [
+    const made: WholeSession[] = [
       ...pages.map((file) => readPageFile(file, room)),
       ...sketches.map((file) => readSketch(file, version, Date.now())),
       ...recordings,
@@ -92,7 +93,7 @@ const withCut = (cut: readonly string[], words = "") =>
 
 /** Writes the recordings into `folder`, and returns the paths of all sessions. */
 export async function asSessionFiles(
-  found: readonly (string | Recording)[],
+  found: readonly (string | WholeSession)[],
   folder: string,
   report: Report,
 ): Promise<string[]> {

@@ -6,7 +6,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { readPage, unpackedBytesMax } from "../../shared/formats/import/page.ts";
 import type { InputFile } from "../../shared/formats/import/problems.ts";
-import { Room } from "../../shared/formats/import/room.ts";
+import { MemoryBudget } from "../../shared/formats/import/room.ts";
 import {
   blockEvents,
   blockTypes,
@@ -15,10 +15,10 @@ import {
   pageVersion,
 } from "../../shared/formats/html-page/blocks.ts";
 import { toColumns } from "../../shared/formats/html-page/columns.ts";
+import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { markupOf } from "../../shared/text/escape.ts";
-import type { Recording } from "./recording.ts";
 import { loader, viewerIn } from "./viewer.ts";
 
 const block = (type: string, text: string, attributes = "") =>
@@ -27,7 +27,10 @@ const block = (type: string, text: string, attributes = "") =>
 /** Only a session with a source needs the code of decks, and only a lesson with changes needs the simulator. */
 function lazyModulesFor(source: Source | null, scenario: Scenario | null): string[] {
   if (source === null) return [];
-  return ["slides/decks.ts", ...(scenario?.changes === undefined ? [] : ["../shared/pictures/slides/changes.ts"])];
+  return [
+    "slides/decks.ts",
+    ...(scenario?.changes === undefined ? [] : ["../shared/pictures/slides/changes.ts"]),
+  ];
 }
 
 function scenarioOf(source: Source | null): Scenario | null {
@@ -41,7 +44,7 @@ function scenarioOf(source: Source | null): Scenario | null {
 }
 
 export function* pageOf(
-  { meta, events, annotations, source = null }: Recording,
+  { meta, events, annotations, source = null }: WholeSession,
   view: PageView,
   rendererDir: string,
 ): Generator<string> {
@@ -82,7 +85,7 @@ export function* pageOf(
   yield `<template id="licences">\n${licences.split(/\r?\n/).map(markupOf).join("\n")}</template>\n</html>\n`;
 }
 
-export function readPageFile(file: InputFile, room = new Room()): Recording {
+export function readPageFile(file: InputFile, room = new MemoryBudget()): WholeSession {
   let left = unpackedBytesMax;
   const unpack = (packed: string) => {
     // A block is mostly numbers and short texts, which take less memory than the worst of values.

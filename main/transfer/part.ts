@@ -3,8 +3,9 @@ import { getHeapStatistics } from "node:v8";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { choosePart, type Chosen, isSetting } from "../../shared/formats/export/part.ts";
+import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { SessionFile } from "../sessions/file.ts";
-import type { Recording, Report } from "./recording.ts";
+import type { Report } from "./recording.ts";
 
 /** Like `choosePart`. It stops with a LabError before the memory is full. */
 export function readPart(
@@ -29,7 +30,7 @@ export function asRecording(
   session: SessionFile,
   { history, isWanted }: Chosen,
   view: PageView,
-): { readonly recording: Recording; readonly view: PageView } {
+): { readonly recording: WholeSession; readonly view: PageView } {
   const wanted = history.all.filter(isWanted);
   const start = wanted.reduce((least, { at }) => Math.min(least, at), Infinity);
   const end = wanted.reduce((most, { at }) => Math.max(most, at), start);

@@ -19,13 +19,13 @@ export async function scenarioOf(
       "bad_input",
       `A scenario needs every fault from the beginning, so --${other} cannot choose a part of it: use --key or --to.`,
     );
-  const hand = new HandEvents();
+  const manual = new HandEvents();
   for (let after = 0; after < session.last; after += batchEvents) {
     await report({ words: "Reading the session", share: after / session.last });
-    hand.add(session.page(after, batchEvents));
+    manual.add(session.page(after, batchEvents));
   }
   await report({ words: "Trying the scenario", share: null });
-  const { text, notes } = savedScenario(hand, { name: session.meta.name, key, to });
+  const { text, notes } = savedScenario(manual, { name: session.meta.name, key, to });
   for (const note of notes) warn(note);
   return text;
 }

@@ -1,8 +1,9 @@
 /** Lets a command in another terminal find the lab that runs on a data directory. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
+import { readJsonFile } from "../files/json.ts";
 
 const runningSchema = z.object({
   url: z.string(),
@@ -45,13 +46,7 @@ export function announce(dataDir: string, url: string, host: HostKind = "browser
 }
 
 /** Returns null when the file was not written by a lab. */
-function addressIn(file: string): z.infer<typeof runningSchema> | null {
-  try {
-    return runningSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-  } catch {
-    return null;
-  }
-}
+const addressIn = (file: string) => readJsonFile(file, runningSchema) ?? null;
 
 /** The address of the lab that runs on this data directory; null when there is none. */
 export function announcedLab(dataDir: string): string | null {

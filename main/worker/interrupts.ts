@@ -20,3 +20,14 @@ export function onInterrupts(signals: readonly Interrupt[], once: () => void, ag
   };
   for (const signal of signals) process.on(signal, interrupted);
 }
+
+/** A signal that the first interrupt aborts. A later one ends the process with `exitCode`. */
+export function abortOnInterrupt(exitCode: number): AbortSignal {
+  const controller = new AbortController();
+  onInterrupts(
+    ["SIGINT", "SIGTERM", "SIGHUP"],
+    () => controller.abort(),
+    () => process.exit(exitCode),
+  );
+  return controller.signal;
+}

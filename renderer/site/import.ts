@@ -2,7 +2,7 @@
 import { LabError } from "../../shared/contract/errors.ts";
 import { isPage, packedBlocksOf, readPage, unpackedBytesMax } from "../../shared/formats/import/page.ts";
 import type { InputFile } from "../../shared/formats/import/problems.ts";
-import type { ImportedSession } from "../../shared/formats/import/session.ts";
+import type { WholeSession } from "../../shared/formats/import/session.ts";
 import { isSketch, readSketch } from "../../shared/formats/import/sketch.ts";
 import { textOf } from "../base/bytes.ts";
 import { unpack } from "./packing.ts";
@@ -21,7 +21,7 @@ async function blocksOf(file: InputFile): Promise<ReadonlyMap<string, string>> {
 }
 
 /** Throws LabError. */
-export async function readFile(name: string, bytes: Uint8Array, version: string): Promise<ImportedSession> {
+export async function readFile(name: string, bytes: Uint8Array, version: string): Promise<WholeSession> {
   const text = textOf(bytes);
   const file = { name, text: text ?? "" };
   if (!isPage(file) && isSketch(file)) {

@@ -15,6 +15,7 @@
  * Source: Kulkarni, Demirbas, Madappa, Avva, Leone 2014, "Logical Physical Clocks", §3.
  */
 import type { TimeMs } from "../ids.ts";
+import { compareText } from "../text/canonical.ts";
 import type { Version } from "./dotted.ts";
 
 export interface Stamp {
@@ -63,6 +64,3 @@ export function compareStamps(a: Version, b: Version): number {
     a.dot.counter - b.dot.counter
   );
 }
-
-/** Compares UTF-16 code units, so that no locale has an influence. */
-const compareText = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);

@@ -23,3 +23,6 @@ function hasNoProperties(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return value !== undefined;
   return Array.isArray(value) && value.every(hasNoProperties);
 }
+
+/** Compares UTF-16 code units, so that no locale has an influence. */
+export const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

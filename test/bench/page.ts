@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { pageOf } from "../../main/transfer/page-file.ts";
-import type { Recording } from "../../main/transfer/recording.ts";
 import { noAnnotations } from "../../shared/contract/annotations.ts";
+import type { WholeSession } from "../../shared/formats/import/session.ts";
 import { launchBrowser } from "../browser.ts";
 import { rendererDir } from "../main/transfer/recordings.ts";
 import { SimulatedLab } from "../shared/simulation/lab.ts";
@@ -14,7 +14,7 @@ import { median, report } from "./report.ts";
 const count = 100_000;
 
 /** Five simulated nodes under a load of writes and reads. */
-function recordLoad(): Recording {
+function recordLoad(): WholeSession {
   const lab = SimulatedLab.ready(5, { seed: 1 });
   for (let call = 0; lab.events.length < count; call++) {
     lab.call(`node-${1 + (call % 5)}`, {

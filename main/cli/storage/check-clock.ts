@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { readClockFile } from "../../storage/clocks/clock-file.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
-import type { FileReport } from "./report.ts";
+import { fileReport, type FileReport, wholeFile } from "./report.ts";
 
 /** No clock is nearly as long. */
 const bytesMax = 16 * 2 ** 20;
@@ -17,15 +17,13 @@ export function checkClock(path: string, file: string): FileReport {
   const { size } = statSync(path);
   const decoded =
     size > bytesMax ? { problem: "is far too long for a clock" } : readClockFile(new RealDisk(), path);
-  const base = { file, what: "clock" as const, bytes: size, remarks: [] };
-  if (decoded === null) return { ...base, verdict: "sound", contents: "gone meanwhile", damage: [] };
-  if ("clock" in decoded) {
-    return { ...base, verdict: "sound", contents: contentsOf(decoded.clock), damage: [] };
-  }
+  const about = { file, what: "clock", bytes: size } as const;
+  if (decoded === null) return fileReport(about, "gone meanwhile");
+  if ("clock" in decoded) return fileReport(about, contentsOf(decoded.clock));
   const message = `The vector clock in ${file} ${decoded.problem}.`;
-  const nowhere = { offset: 0, length: size, after: null, before: null };
-  const finding = { kind: "content" as const, file, ...nowhere, message, meaning, advice };
-  return { ...base, verdict: "damaged", contents: "", damage: [finding] };
+  return fileReport(about, "", [
+    { kind: "content", file, ...wholeFile, offset: 0, length: size, message, meaning, advice },
+  ]);
 }
 
 function contentsOf(clock: Readonly<Record<string, number>>): string {

@@ -9,7 +9,7 @@ import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { checkFormat } from "../../storage/node-database.ts";
 import { NodeStoreError } from "../../storage/node-store-error.ts";
 import { openQuietly, type QuietDatabase } from "../../storage/quiet-database.ts";
-import type { FileReport, Finding } from "./report.ts";
+import { fileReport, type FileReport, type Finding, unreadable, wholeFile } from "./report.ts";
 
 export interface CheckedDatabase {
   readonly report: FileReport;
@@ -26,50 +26,33 @@ const advice =
   "Where other nodes have the data, start the node with one of them as --seed-node: it sets the file aside and is filled again. Alone, start it with --recovery=salvage to keep what can still be read, or restore a snapshot with lightcone restore.";
 
 export function checkDatabase(path: string, file: string, inUse: boolean): CheckedDatabase {
-  const bytes = statSync(path).size;
-  const of = (
-    verdict: FileReport["verdict"],
-    contents: string,
-    damage: readonly Finding[] = [],
-  ): FileReport => ({ file, what: "database", verdict, bytes, contents, damage, remarks: [] });
-  const damaged = (contents: string, messages: readonly string[]) =>
-    of(
-      "damaged",
-      contents,
-      messages.map((message) => findingOf(file, message)),
-    );
-
+  const about = { file, what: "database", bytes: statSync(path).size } as const;
+  const finding = (message: string): Finding => ({
+    kind: "database",
+    file,
+    ...wholeFile,
+    message,
+    meaning,
+    advice,
+  });
   let opened: QuietDatabase | null = null;
   try {
     opened = openQuietly(path, inUse);
     checkFormat(opened.database);
     const owner = ownerIn(opened);
-    const problems = problemsIn(opened);
-    const contents = contentsOf(opened);
-    return {
-      report: problems.length > 0 ? damaged(contents, problems) : of("sound", contents),
-      owner,
-      opened,
-    };
+    const damage = problemsIn(opened).map(finding);
+    return { report: fileReport(about, contentsOf(opened), damage), owner, opened };
   } catch (error) {
-    const code = (error as { code?: string }).code ?? "";
-    if (error instanceof NodeStoreError) {
-      opened?.close();
-      return { report: of("unknown", error.message), owner: null, opened: null };
-    }
-    if (!code.startsWith("SQLITE_CORRUPT") && code !== "SQLITE_NOTADB") {
-      opened?.close();
+    const { code = "", message } = error as NodeJS.ErrnoException;
+    if (code.startsWith("SQLITE_CORRUPT") || code === "SQLITE_NOTADB")
       return {
-        report: of("unknown", `it cannot be read (${code || String(error)})`),
+        report: fileReport(about, "", [finding(`SQLite cannot read it: ${message}.`)]),
         owner: null,
-        opened: null,
+        opened,
       };
-    }
-    return {
-      report: damaged("", [`SQLite cannot read it: ${(error as Error).message}.`]),
-      owner: null,
-      opened,
-    };
+    opened?.close();
+    const why = error instanceof NodeStoreError ? message : `it cannot be read (${code || String(error)})`;
+    return { report: unreadable(about, why), owner: null, opened: null };
   }
 }
 
@@ -97,15 +80,3 @@ function contentsOf({ database }: QuietDatabase): string {
     .get()!;
   return `trace of ${plural(commits, "commit")}`;
 }
-
-const findingOf = (file: string, message: string): Finding => ({
-  kind: "database",
-  file,
-  offset: null,
-  length: null,
-  after: null,
-  before: null,
-  message,
-  meaning,
-  advice,
-});

@@ -1,8 +1,9 @@
 /** The part of `validate` for a log: one report for each segment, with the damage in it. */
 import { plural } from "../../../shared/checks/describe.ts";
+import { compareText } from "../../../shared/text/canonical.ts";
 import type { Damage, LogScan, SegmentInfo } from "../../storage/log/transaction-log.ts";
 import { findingOf } from "./describe-damage.ts";
-import type { FileReport } from "./report.ts";
+import { fileReport, type FileReport } from "./report.ts";
 
 /** A missing file gets a report of its own. */
 export function reportsOfLog({ segments, damage }: LogScan, what: FileReport["what"]): FileReport[] {
@@ -11,7 +12,7 @@ export function reportsOfLog({ segments, damage }: LogScan, what: FileReport["wh
   return [
     ...segments.map((segment) => reportOf(segment.file, what, segment.bytes, contentsOf(segment), damage)),
     ...missing.map((file) => reportOf(file, what, 0, "not there", damage)),
-  ].toSorted((a, b) => (a.file < b.file ? -1 : Number(a.file > b.file)));
+  ].toSorted((a, b) => compareText(a.file, b.file));
 }
 
 function reportOf(
@@ -29,15 +30,7 @@ function reportOf(
       ({ message }) =>
         `${message} That is a torn tail and not damage: the next start cuts it off and keeps a copy.`,
     );
-  return {
-    file,
-    what,
-    verdict: found.length > 0 ? "damaged" : "sound",
-    bytes,
-    contents,
-    damage: found,
-    remarks,
-  };
+  return { ...fileReport({ file, what, bytes }, contents, found), remarks };
 }
 
 function contentsOf({ records, first, last, sealed }: SegmentInfo): string {

@@ -1,6 +1,7 @@
 /** Checks a snapshot from its first byte to its last, with every checksum. Only one piece at a time is in memory. */
 import { closeSync, fstatSync, openSync } from "node:fs";
 import { plural } from "../../../shared/checks/describe.ts";
+import { asSentence } from "../../../shared/text/phrases.ts";
 import {
   type DecodedHead,
   FrameError,
@@ -10,7 +11,7 @@ import {
 } from "../../storage/snapshots/frames.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { ownerIn, readerOf } from "./snapshot-file.ts";
-import type { FileReport, Finding } from "./report.ts";
+import { fileReport, type FileReport, type Finding, unreadable, wholeFile } from "./report.ts";
 
 export interface CheckedSnapshot {
   readonly report: FileReport;
@@ -18,8 +19,8 @@ export interface CheckedSnapshot {
   readonly owner: LogOwner | null;
 }
 
-export const snapshotMeaning = "A start skips it, and uses an older snapshot or the log alone.";
-export const snapshotAdvice =
+const meaning = "A start skips it, and uses an older snapshot or the log alone.";
+const advice =
   "Nothing is lost while the log still goes back to an older snapshot or to its beginning; take a new one with lightcone snapshot.";
 
 /** `pause` is called between pieces. Throws what the file system throws. */
@@ -31,40 +32,32 @@ export async function checkSnapshot(
   const handle = openSync(path, "r");
   let head: DecodedHead | null = null;
   const size = fstatSync(handle).size;
-  const of = (verdict: FileReport["verdict"], contents: string, damage: readonly Finding[] = []) => ({
-    owner: head === null ? null : ownerIn(head),
-    report: { file, what: "snapshot" as const, verdict, bytes: size, contents, damage, remarks: [] },
-  });
+  const about = { file, what: "snapshot", bytes: size } as const;
+  const of = (report: FileReport) => ({ owner: head && ownerIn(head), report });
   try {
     const read = readerOf(handle);
     head = readHead(read);
     const { rows } = readFoot(read, size, head);
     const pieces = readRows(read, size, head);
     while (pieces.next().done !== true) await pause();
-    return of("sound", contentsOf(head, rows));
+    return of(fileReport(about, describeSnapshot(head.head, rows)));
   } catch (error) {
     if (!(error instanceof FrameError)) throw error;
-    const contents = head === null ? "" : contentsOf(head, null);
-    if (error.kind === "newer_format") return of("unknown", `${error.message}; use the newer Lightcone`);
-    return of("damaged", contents, [findingOf(file, size, error)]);
+    const contents = head === null ? "" : describeSnapshot(head.head, null);
+    if (error.kind === "newer_format")
+      return of(unreadable(about, `${error.message}; use the newer Lightcone`));
+    const finding = snapshotFinding(file, error.offset, asSentence(error.message));
+    return of(fileReport(about, contents, [{ ...finding, length: Math.max(0, size - error.offset) }]));
   } finally {
     closeSync(handle);
   }
 }
 
-function contentsOf({ head }: DecodedHead, rows: number | null): string {
+export function describeSnapshot(head: { position: number; at: number }, rows: number | null): string {
   const many = rows === null ? "rows" : plural(rows, "row");
   return `${many} as after transaction ${head.position}, ${new Date(head.at).toISOString()}`;
 }
 
-const findingOf = (file: string, size: number, { offset, message }: FrameError): Finding => ({
-  kind: "corrupt",
-  file,
-  offset,
-  length: Math.max(0, size - offset),
-  after: null,
-  before: null,
-  message: `${message.charAt(0).toUpperCase()}${message.slice(1)}.`,
-  meaning: snapshotMeaning,
-  advice: snapshotAdvice,
-});
+export function snapshotFinding(file: string, offset: number | null, message: string): Finding {
+  return { kind: "corrupt", file, ...wholeFile, offset, message, meaning, advice };
+}

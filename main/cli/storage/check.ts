@@ -17,10 +17,10 @@ import { checkSnapshot } from "./check-snapshot.ts";
 import { checkTables } from "./check-tables.ts";
 import { scanLogFiles } from "./log-files.ts";
 import { reachOfLog } from "./log-reach.ts";
-import { type FileReport, type Report, worst } from "./report.ts";
+import { type FileReport, type Report, unreadable, worst } from "./report.ts";
 import type { Target } from "./target.ts";
 
-export interface Looking {
+export interface CheckHooks {
   /** Called between pieces of work, so that the process can handle signals. Throws to end the check. */
   readonly pause: () => Promise<void>;
   /** Receives a description of what is being checked. */
@@ -34,9 +34,9 @@ interface Part {
 
 const nothing: Part = { reports: [], owner: null };
 
-export async function check(target: Target, looking: Looking): Promise<Report> {
+export async function check(target: Target, hooks: CheckHooks): Promise<Report> {
   const inUse = target.dataDir !== null && isDirectoryInUse(target.dataDir);
-  const parts = await partsOf(target, inUse, looking);
+  const parts = await partsOf(target, inUse, hooks);
   const files = parts.flatMap(({ reports }) => reports);
   const owners = parts.flatMap(({ owner }) => (owner === null ? [] : [owner]));
   const strangers = owners.filter(
@@ -56,50 +56,52 @@ export async function check(target: Target, looking: Looking): Promise<Report> {
   };
 }
 
-async function partsOf({ kind, path }: Target, inUse: boolean, looking: Looking): Promise<Part[]> {
+async function partsOf({ kind, path }: Target, inUse: boolean, hooks: CheckHooks): Promise<Part[]> {
   switch (kind) {
     case "data directory":
-      return dataDirectory(path, inUse, looking);
+      return dataDirectory(path, inUse, hooks);
     case "log":
     case "segment":
-      return [await logPart(path, kind === "log", looking)];
+      return [await logPart(path, kind === "log", hooks)];
     case "database":
-      return [await databasePart(path, basename(path), inUse, looking)];
+      return [await databasePart(path, basename(path), inUse, hooks)];
     case "snapshots":
     case "clocks":
-      return each(path, "", kind, looking);
+      return each(path, "", kind, hooks);
     case "snapshot":
-      return [await snapshotPart(path, basename(path), looking)];
+      return [await snapshotPart(path, basename(path), hooks)];
     case "clock":
       return [{ reports: [checkClock(path, basename(path))], owner: null }];
   }
 }
 
-async function dataDirectory(dir: string, inUse: boolean, looking: Looking): Promise<Part[]> {
+async function dataDirectory(dir: string, inUse: boolean, hooks: CheckHooks): Promise<Part[]> {
   const parts: Part[] = [];
   const has = (name: string) => statSync(join(dir, name), { throwIfNoEntry: false }) !== undefined;
   const reached = reachOfLog(dir, inUse);
   if (has("log") || reached.files > 0)
-    parts.push(await logPart(join(dir, "log"), true, looking, reached.files));
-  if (has("snapshots"))
-    parts.push(...(await each(join(dir, "snapshots"), "snapshots/", "snapshots", looking)));
-  if (has("clocks")) parts.push(...(await each(join(dir, "clocks"), "clocks/", "clocks", looking)));
+    parts.push(await logPart(join(dir, "log"), true, hooks, reached.files));
+  if (has("snapshots")) parts.push(...(await each(join(dir, "snapshots"), "snapshots/", "snapshots", hooks)));
+  if (has("clocks")) parts.push(...(await each(join(dir, "clocks"), "clocks/", "clocks", hooks)));
   if (has("node.db"))
-    parts.push(await databasePart(join(dir, "node.db"), "node.db", inUse, looking, reached.table));
+    parts.push(await databasePart(join(dir, "node.db"), "node.db", inUse, hooks, reached.table));
   return parts;
 }
 
-async function logPart(path: string, isDirectory: boolean, looking: Looking, reached = 0): Promise<Part> {
+async function logPart(path: string, isDirectory: boolean, hooks: CheckHooks, reached = 0): Promise<Part> {
   const pause = async (file: string) => {
-    looking.progress(`reading ${file}`);
-    await looking.pause();
+    hooks.progress(`reading ${file}`);
+    await hooks.pause();
   };
   try {
     const { scan, owner } = await scanLogFiles(path, isDirectory, pause, reached);
     return { reports: reportsOfLog(scan, "log segment"), owner };
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
-    return { reports: [unreadable(basename(path), "log segment", error.message)], owner: null };
+    return {
+      reports: [unreadable({ file: basename(path), what: "log segment", bytes: 0 }, error.message)],
+      owner: null,
+    };
   }
 }
 
@@ -107,31 +109,34 @@ async function each(
   dir: string,
   prefix: string,
   kind: "snapshots" | "clocks",
-  looking: Looking,
+  hooks: CheckHooks,
 ): Promise<Part[]> {
   const suffix = kind === "snapshots" ? ".snapshot" : ".clock.json";
   const parts: Part[] = [];
   for (const name of readdirSync(dir).toSorted()) {
     if (!name.endsWith(suffix)) continue;
-    await looking.pause();
+    await hooks.pause();
     const path = join(dir, name);
     if (kind === "clocks") parts.push({ reports: [checkClock(path, prefix + name)], owner: null });
-    else parts.push(await snapshotPart(path, prefix + name, looking));
+    else parts.push(await snapshotPart(path, prefix + name, hooks));
   }
   return parts;
 }
 
-async function snapshotPart(path: string, file: string, looking: Looking): Promise<Part> {
-  looking.progress(`reading the snapshot ${path}`);
+async function snapshotPart(path: string, file: string, hooks: CheckHooks): Promise<Part> {
+  hooks.progress(`reading the snapshot ${path}`);
   try {
-    const { report, owner } = await checkSnapshot(path, file, looking.pause);
+    const { report, owner } = await checkSnapshot(path, file, hooks.pause);
     return { reports: [report], owner };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
     // A running node drops old snapshots.
     if (code === "ENOENT") return nothing;
-    return { reports: [unreadable(file, "snapshot", `it cannot be read (${code})`)], owner: null };
+    return {
+      reports: [unreadable({ file, what: "snapshot", bytes: 0 }, `it cannot be read (${code})`)],
+      owner: null,
+    };
   }
 }
 
@@ -139,30 +144,20 @@ async function databasePart(
   path: string,
   file: string,
   inUse: boolean,
-  looking: Looking,
+  hooks: CheckHooks,
   reached = 0,
 ): Promise<Part> {
-  await looking.pause();
-  looking.progress(`reading ${path}`);
+  await hooks.pause();
+  hooks.progress(`reading ${path}`);
   const { report, owner, opened } = checkDatabase(path, file, inUse);
   if (opened === null) return { reports: [report], owner };
   try {
-    const tables = owner === null ? [] : await checkTables(opened, owner, looking.pause, reached);
+    const tables = owner === null ? [] : await checkTables(opened, owner, hooks.pause, reached);
     return { reports: [report, ...tables], owner };
   } catch (error) {
     if (!(error instanceof LogError || error instanceof SnapshotError)) throw error;
-    return { reports: [report, unreadable(file, "log table", error.message)], owner };
+    return { reports: [report, unreadable({ file, what: "log table", bytes: 0 }, error.message)], owner };
   } finally {
     opened.close();
   }
 }
-
-const unreadable = (file: string, what: FileReport["what"], contents: string): FileReport => ({
-  file,
-  what,
-  verdict: "unknown",
-  bytes: 0,
-  contents,
-  damage: [],
-  remarks: [],
-});

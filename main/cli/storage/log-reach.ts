@@ -8,7 +8,7 @@ import { notedReach } from "../../storage/log-reach.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { checkFormat, databasePath } from "../../storage/node-database.ts";
 import { NodeStoreError } from "../../storage/node-store-error.ts";
-import { openQuietly, type QuietDatabase } from "../../storage/quiet-database.ts";
+import { type QuietDatabase, readQuietly } from "../../storage/quiet-database.ts";
 import { FileSnapshotStore } from "../../storage/snapshots/file-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
@@ -26,18 +26,16 @@ const nowhere: LogReach = { files: 0, table: 0 };
 /** A database that cannot be read is reported by other checks. */
 export function reachOfLog(dataDir: string, inUse: boolean): LogReach {
   if (!existsSync(databasePath(dataDir))) return nowhere;
-  let opened: QuietDatabase | null = null;
   try {
-    opened = openQuietly(databasePath(dataDir), inUse);
-    checkFormat(opened.database);
-    const owner = ownerIn(opened);
-    return owner === null ? nowhere : reachIn(opened, dataDir, owner);
+    return readQuietly(databasePath(dataDir), inUse, (opened) => {
+      checkFormat(opened.database);
+      const owner = ownerIn(opened);
+      return owner === null ? nowhere : reachIn(opened, dataDir, owner);
+    });
   } catch (error) {
-    const isTold = error instanceof NodeStoreError || error instanceof SnapshotError;
-    if (!isTold && (error as { code?: string }).code === undefined) throw error;
+    const isKnown = error instanceof NodeStoreError || error instanceof SnapshotError;
+    if (!isKnown && (error as { code?: string }).code === undefined) throw error;
     return nowhere;
-  } finally {
-    opened?.close();
   }
 }
 

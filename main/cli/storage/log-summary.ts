@@ -3,6 +3,7 @@
  * the length of the log.
  */
 import type { Committed, Mutation } from "../../../shared/node/tables/types.ts";
+import { compareText } from "../../../shared/text/canonical.ts";
 
 /** Missing fields select everything. `from` and `to` are transactions, both included. */
 export interface LogFilter {
@@ -77,18 +78,15 @@ export class LogCounter {
   }
 
   #count({ module, table, row }: Mutation, { versions }: Committed): void {
-    let counted = this.#modules.get(module);
-    if (counted === undefined) {
-      counted = { versions: new Set(), tables: new Map() };
-      this.#modules.set(module, counted);
-    }
+    const counted = this.#modules.get(module) ?? {
+      versions: new Set<number>(),
+      tables: new Map<string, TableCount>(),
+    };
+    this.#modules.set(module, counted);
     const version = versions?.[module];
     if (version !== undefined) counted.versions.add(version);
-    let count = counted.tables.get(table);
-    if (count === undefined) {
-      count = { mutations: 0, removals: 0 };
-      counted.tables.set(table, count);
-    }
+    const count = counted.tables.get(table) ?? { mutations: 0, removals: 0 };
+    counted.tables.set(table, count);
     count.mutations += 1;
     if (row === undefined) count.removals += 1;
   }
@@ -115,8 +113,7 @@ const grown = (span: Span | null, value: number): Span =>
     ? { first: value, last: value }
     : { first: Math.min(span.first, value), last: Math.max(span.last, value) };
 
-const sorted = <Value>(map: ReadonlyMap<string, Value>) =>
-  [...map].toSorted(([a], [b]) => (a < b ? -1 : Number(a > b)));
+const sorted = <Value>(map: ReadonlyMap<string, Value>) => [...map].toSorted(([a], [b]) => compareText(a, b));
 
 const byName = <Value>(map: ReadonlyMap<string, Value>): Record<string, Value> =>
   Object.fromEntries(sorted(map));

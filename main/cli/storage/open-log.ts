@@ -1,6 +1,7 @@
 /** Opens a log for reading, by its directory, one of its segments, the data directory, or the node's database. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import type { LogKind, RecordView } from "../../../shared/contract/storage.ts";
 import { isDirectoryInUse } from "../../storage/directory-lock.ts";
 import { tableRecords } from "../../storage/log/inspect.ts";
@@ -9,7 +10,7 @@ import { hasLogTables } from "../../storage/log/sqlite-tables.ts";
 import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { readKinds } from "../../storage/node-kinds.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
-import { openQuietly } from "../../storage/quiet-database.ts";
+import { openQuietly, readQuietly } from "../../storage/quiet-database.ts";
 import { ownerIn } from "./check-database.ts";
 import { isSegmentName, scanLogFiles } from "./log-files.ts";
 import { type Target, TargetError } from "./target.ts";
@@ -58,29 +59,24 @@ async function fromDataDirectory(target: Target): Promise<ReadableLog> {
 /** The kind of log that is in force; null when the database does not say, or cannot be read. */
 function kindIn(path: string, target: Target): LogKind | null {
   try {
-    const { database, close } = quietly(path, target);
-    try {
-      return readKinds(new NodeMeta(database))?.log ?? null;
-    } finally {
-      close();
-    }
+    return readQuietly(
+      path,
+      isInUse(target),
+      ({ database }) => readKinds(new NodeMeta(database))?.log ?? null,
+    );
   } catch {
     return null;
   }
 }
 
-const quietly = (path: string, { dataDir }: Target) =>
-  openQuietly(path, dataDir !== null && isDirectoryInUse(dataDir));
+const isInUse = ({ dataDir }: Target) => dataDir !== null && isDirectoryInUse(dataDir);
 
 async function fromFiles(path: string, isDirectory: boolean): Promise<ReadableLog> {
-  return { path, ...(await scanLogFiles(path, isDirectory, breathe)), close: () => {} };
+  return { path, ...(await scanLogFiles(path, isDirectory, () => setImmediate())), close: () => {} };
 }
 
-/** Lets the process handle signals. */
-const breathe = () => new Promise<void>((done) => setImmediate(done));
-
 function fromDatabase(path: string, target: Target): ReadableLog {
-  const opened = attempt(path, () => quietly(path, target));
+  const opened = attempt(path, () => openQuietly(path, isInUse(target)));
   try {
     const { database } = opened;
     if (!attempt(path, () => hasLogTables(database))) {

@@ -2,6 +2,7 @@
 import { plural } from "../../../shared/checks/describe.ts";
 import { logTables } from "../../storage/log/sqlite-tables.ts";
 import { describeLoss } from "../../storage/recovery/describe.ts";
+import { aligned } from "../../terminal/print.ts";
 import type { FileReport, Finding, Report } from "./report.ts";
 
 export function reportLines(report: Report): string[] {
@@ -25,10 +26,7 @@ function ownerLine({ path, node, cluster, inUse }: Report): string {
 
 function fileLines(files: readonly FileReport[]): string[] {
   const rows = files.map(({ file, bytes, contents, verdict }) => [verdict, file, sizeText(bytes), contents]);
-  const widths = [0, 1, 2].map((column) => Math.max(0, ...rows.map((row) => row[column]!.length)));
-  return rows.map(([verdict, file, size, contents]) =>
-    `  ${verdict!.padEnd(widths[0]!)}  ${file!.padEnd(widths[1]!)}  ${size!.padStart(widths[2]!)}  ${contents}`.trimEnd(),
-  );
+  return aligned(rows, 2);
 }
 
 function findingLines(finding: Finding): string[] {

@@ -58,3 +58,20 @@ export function worst(verdicts: readonly Soundness[]): Soundness {
   if (verdicts.includes("damaged")) return "damaged";
   return verdicts.includes("unknown") ? "unknown" : "sound";
 }
+
+/** The report on a file that could be read. */
+export function fileReport(
+  about: Pick<FileReport, "file" | "what" | "bytes">,
+  contents: string,
+  damage: readonly Finding[] = [],
+): FileReport {
+  return { ...about, verdict: damage.length > 0 ? "damaged" : "sound", contents, damage, remarks: [] };
+}
+
+export const unreadable = (about: Pick<FileReport, "file" | "what" | "bytes">, why: string): FileReport => ({
+  ...fileReport(about, why),
+  verdict: "unknown",
+});
+
+/** The fields of a finding that is about a whole file, and not about transactions. */
+export const wholeFile = { offset: null, length: null, after: null, before: null } as const;

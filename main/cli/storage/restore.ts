@@ -55,16 +55,16 @@ export interface Restored {
   /** Owner and head of the snapshot that was used. */
   readonly from: { readonly owner: LogOwner; readonly head: SnapshotHead };
   /** Where the earlier contents of the directory are now. */
-  readonly aside: string | null;
+  readonly movedTo: string | null;
 }
 
 /** The snapshot must have been checked completely before. When this refuses, nothing was changed. */
-export function restore(options: RestoreOptions, held: LogOwner | null): Restored {
+export function restore(options: RestoreOptions, formerOwner: LogOwner | null): Restored {
   const { file, dataDir, force } = options;
   const source = openSnapshotFile(file);
   try {
     const from = { owner: ownerIn(source.head), head: source.head.head };
-    const owner = ownerFor(options, from.owner, held);
+    const owner = ownerFor(options, from.owner, formerOwner);
     if (contentsOf(dataDir).length > 0 && !force) {
       throw new Error(
         `${dataDir} is not empty: restore into a new directory, or use --force to set aside what is there.`,
@@ -75,12 +75,12 @@ export function restore(options: RestoreOptions, held: LogOwner | null): Restore
     makeDirectory(dataDir);
     const lock = lockDirectory(dataDir);
     try {
-      const stranger = setStrangerAside(dataDir);
+      const foreign = quarantineForeignFolder(dataDir);
       const info = make(dataDir, (dir) => {
         writeClockFile(dir, owner.node, head.clock);
         return write(dir, owner, head, rows);
       });
-      return { owner, from, info, aside: exchange(dataDir) ?? stranger };
+      return { owner, from, info, movedTo: swapContents(dataDir) ?? foreign };
     } finally {
       lock.release();
     }
@@ -92,16 +92,16 @@ export function restore(options: RestoreOptions, held: LogOwner | null): Restore
 function ownerFor(
   { file, dataDir, node, cluster }: RestoreOptions,
   from: LogOwner,
-  held: LogOwner | null,
+  formerOwner: LogOwner | null,
 ): LogOwner {
-  if (held !== null && node === null && held.node !== from.node) {
+  if (formerOwner !== null && node === null && formerOwner.node !== from.node) {
     throw new Error(
-      `${file} is a snapshot of ${from.node}, and ${dataDir} belongs to ${held.node}: say --node-id=${held.node} to give ${held.node} the data of ${from.node}, or --node-id=${from.node} to make it the directory of ${from.node}.`,
+      `${file} is a snapshot of ${from.node}, and ${dataDir} belongs to ${formerOwner.node}: say --node-id=${formerOwner.node} to give ${formerOwner.node} the data of ${from.node}, or --node-id=${from.node} to make it the directory of ${from.node}.`,
     );
   }
-  if (held !== null && cluster === null && held.cluster !== from.cluster) {
+  if (formerOwner !== null && cluster === null && formerOwner.cluster !== from.cluster) {
     throw new Error(
-      `${file} is a snapshot of cluster "${from.cluster}", and ${dataDir} belongs to "${held.cluster}": say --cluster=${held.cluster} to take the data over.`,
+      `${file} is a snapshot of cluster "${from.cluster}", and ${dataDir} belongs to "${formerOwner.cluster}": say --cluster=${formerOwner.cluster} to take the data over.`,
     );
   }
   return { node: node ?? from.node, cluster: cluster ?? from.cluster };
@@ -110,12 +110,12 @@ function ownerFor(
 /** The lock, the folder `set-aside`, and the rest of an interrupted restore do not count as contents. */
 function contentsOf(dataDir: string): string[] {
   if (!existsSync(dataDir)) return [];
-  const others = [setAsideFolder, markName, ...(hasStranger(dataDir) ? [] : [restoringFolder])];
+  const others = [setAsideFolder, markName, ...(hasForeignFolder(dataDir) ? [] : [restoringFolder])];
   return readdirSync(dataDir).filter((name) => !others.includes(name) && !name.startsWith("node.lock"));
 }
 
 /** Whether something that no restore of this version made has the name of the folder that a restore needs. */
-function hasStranger(dataDir: string): boolean {
+function hasForeignFolder(dataDir: string): boolean {
   const dir = join(dataDir, restoringFolder);
   const info = lstatSync(dir, { throwIfNoEntry: false });
   if (info === undefined) return false;
@@ -125,18 +125,18 @@ function hasStranger(dataDir: string): boolean {
 /**
  * This also applies to what an interrupted restore of version 0.1.0 left: it cannot be told from a user's own files.
  */
-function setStrangerAside(dataDir: string): string | null {
-  if (!hasStranger(dataDir)) return null;
+function quarantineForeignFolder(dataDir: string): string | null {
+  if (!hasForeignFolder(dataDir)) return null;
   const disk = new RealDisk();
-  const aside = setAsideDirectory(disk, dataDir, "before-restore", Date.now());
+  const movedTo = setAsideDirectory(disk, dataDir, "before-restore", Date.now());
   const dir = join(dataDir, restoringFolder);
-  const kept = join(dataDir, aside, restoringFolder);
+  const kept = join(dataDir, movedTo, restoringFolder);
   if (lstatSync(dir).isDirectory()) {
     // The folder itself stays: while it exists, no node starts in this directory.
     disk.makeDirectory(kept);
     moveAll(disk, dir, kept, readdirSync(dir));
   } else disk.rename(dir, kept);
-  return aside;
+  return movedTo;
 }
 
 /**
@@ -160,16 +160,16 @@ function make<Made>(dataDir: string, write: (dir: string) => Made): Made {
 }
 
 /** Sets the old contents aside, and moves the new ones into their place. */
-function exchange(dataDir: string): string | null {
+function swapContents(dataDir: string): string | null {
   const disk = new RealDisk();
   const made = join(dataDir, restoringFolder);
   const names = contentsOf(dataDir);
-  const aside = names.length === 0 ? null : setAsideDirectory(disk, dataDir, "before-restore", Date.now());
-  if (aside !== null) moveAll(disk, dataDir, join(dataDir, aside), names);
+  const movedTo = names.length === 0 ? null : setAsideDirectory(disk, dataDir, "before-restore", Date.now());
+  if (movedTo !== null) moveAll(disk, dataDir, join(dataDir, movedTo), names);
   moveAll(disk, made, dataDir, contentsOf(made));
   rmSync(made, { recursive: true });
   disk.syncDirectory(dataDir);
-  return aside;
+  return movedTo;
 }
 
 function moveAll(disk: RealDisk, from: string, to: string, names: readonly string[]): void {

@@ -10,7 +10,7 @@ import { databasePath, nodeFormatVersion, openNodeDatabase } from "../../storage
 import { foundKinds, readKinds, type Stores, storesOf } from "../../storage/node-kinds.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
 import { NodeSql } from "../../storage/node-sql.ts";
-import { openQuietly } from "../../storage/quiet-database.ts";
+import { readQuietly } from "../../storage/quiet-database.ts";
 import { ownerIn } from "./check-database.ts";
 import { isSegmentName } from "./log-files.ts";
 import { openSnapshotFile, ownerIn as ownerInSnapshot } from "./snapshot-file.ts";
@@ -36,12 +36,7 @@ export function ownerOfDirectory(dataDir: string): LogOwner | null {
 
 function ownerByDatabase(dataDir: string): LogOwner | null {
   if (!existsSync(databasePath(dataDir))) return null;
-  const opened = openQuietly(databasePath(dataDir), false);
-  try {
-    return ownerIn(opened);
-  } finally {
-    opened.close();
-  }
+  return readQuietly(databasePath(dataDir), false, ownerIn);
 }
 
 function ownerByLog(dataDir: string): LogOwner | null {
@@ -68,16 +63,13 @@ function ownerBySnapshots(dataDir: string): LogOwner | null {
 /** Throws Error for older formats, which have no log: a log made here would hide the old data. */
 function assertFormat(dataDir: string): void {
   if (!existsSync(databasePath(dataDir))) return;
-  const opened = openQuietly(databasePath(dataDir), false);
-  try {
-    const format = opened.database.pragma("user_version", { simple: true });
-    if (format === nodeFormatVersion) return;
-    throw new Error(
-      `${databasePath(dataDir)} has format ${String(format)}, an old one: start its node once with this Lightcone.`,
-    );
-  } finally {
-    opened.close();
-  }
+  const format = readQuietly(databasePath(dataDir), false, ({ database }) =>
+    database.pragma("user_version", { simple: true }),
+  );
+  if (format === nodeFormatVersion) return;
+  throw new Error(
+    `${databasePath(dataDir)} has format ${String(format)}, an old one: start its node once with this Lightcone.`,
+  );
 }
 
 export interface StoppedNode extends Stores {

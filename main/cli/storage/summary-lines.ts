@@ -2,6 +2,7 @@
 import { plural } from "../../../shared/checks/describe.ts";
 import type { Damage, SegmentInfo } from "../../storage/log/transaction-log.ts";
 import { describeLoss } from "../../storage/recovery/describe.ts";
+import { aligned } from "../../terminal/print.ts";
 import type { LogSummary } from "./log-summary.ts";
 import { placeOf, sizeText } from "./report-lines.ts";
 
@@ -75,11 +76,4 @@ function damageLine(damage: Damage): string {
   const { kind, file, message } = damage;
   const lost = kind === "torn-tail" ? "" : ` ${describeLoss(damage)}`;
   return `  ${kind}  ${file}${placeOf(damage)}: ${message}${lost}`;
-}
-
-function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
-  return rows.map((row) =>
-    `  ${row.map((cell, column) => cell.padEnd(widths[column]!)).join("  ")}`.trimEnd(),
-  );
 }

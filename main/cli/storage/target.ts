@@ -4,8 +4,9 @@
  * A file is recognised by its first bytes. If these match none of our formats, but the name does, the file counts as
  * ours with a damaged head: that is what a bad sector leaves, and to call it a foreign file would hide the damage.
  */
-import { closeSync, openSync, readdirSync, readSync, type Stats, statSync } from "node:fs";
+import { readdirSync, type Stats, statSync } from "node:fs";
 import { basename, dirname } from "node:path";
+import { readAtMost } from "../../files/text.ts";
 import { isSegmentName } from "./log-files.ts";
 
 type TargetKind =
@@ -34,11 +35,11 @@ const partsOfDataDir = ["node.db", "log", "snapshots", "clocks"];
 
 /** Throws TargetError. Symbolic links are followed. */
 export function targetAt(path: string): Target {
-  const found = look(path);
+  const found = statOf(path);
   return found.isDirectory() ? directoryAt(path) : fileAt(path, found);
 }
 
-function look(path: string): Stats {
+function statOf(path: string): Stats {
   let found: Stats | undefined;
   try {
     found = statSync(path, { throwIfNoEntry: false });
@@ -105,13 +106,7 @@ function kindOfName(name: string): TargetKind | null {
 
 function firstBytes(path: string, count: number): Buffer {
   try {
-    const file = openSync(path, "r");
-    try {
-      const buffer = Buffer.alloc(count);
-      return buffer.subarray(0, readSync(file, buffer, 0, count, 0));
-    } finally {
-      closeSync(file);
-    }
+    return readAtMost(path, count);
   } catch (error) {
     throw unreadable(path, error);
   }

@@ -16,7 +16,7 @@ import type { TimeMs } from "../../ids.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { faultsAt, faultsDuring } from "../../trace/faults.ts";
-import { requestEnd, type Source } from "./source.ts";
+import { type Source } from "./source.ts";
 
 /** How a form writes the function and the value of a line. */
 type Call = (line: ConventionalLine) => readonly [f: string, value: Value];
@@ -135,6 +135,10 @@ function nemesisLines(
     return [...pair("stop", periods[index - 1]?.faults), ...pair("start", faults)];
   });
 }
+
+/** Not `requestEnds`: a history also needs the replies whose request is missing, and none of Raft's own requests. */
+const requestEnd = ({ type, name, request }: RecordedEvent): "request" | "reply" | null =>
+  request !== undefined && type === "local" && (name === "request" || name === "reply") ? name : null;
 
 const placeOf = ({ node, life, seq }: EventRef) => `${node} ${life} ${seq}`;
 

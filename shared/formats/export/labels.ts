@@ -15,12 +15,12 @@ import { eventsOfRequest } from "../../trace/subjects.ts";
 import { writtenHappening } from "../../trace/written.ts";
 
 /** Whether another program wrote the event, whose words then stand as they are. */
-export const hasOwnWords = (history: History, event: RecordedEvent): boolean =>
+export const hasOwnText = (history: History, event: RecordedEvent): boolean =>
   isForeign(history) && isWritten(event);
 
 /** A few words for an event, on one line: "send REPLICATE cart:ada to node-2". */
 export function eventText(history: History, event: RecordedEvent): string {
-  if (hasOwnWords(history, event)) return lineOf(writtenHappening(event, history));
+  if (hasOwnText(history, event)) return lineOf(writtenHappening(event, history));
   const { node, type, key, peer, op, detail } = event;
   const name = writtenName(history, event) || event.name;
   const about = node === labLane ? text(detail?.["node"]) : null;
@@ -49,7 +49,7 @@ export const lettersMax = 120;
 export const lineLettersMax = 600;
 
 /** The story's words for what a node does by itself: "write k = red", "read k: timed out". Null when it has none. */
-export function storyWords(history: History, event: RecordedEvent): string | null {
+export function describeInStory(history: History, event: RecordedEvent): string | null {
   if (isRequest(event)) return requestWords(event, true, lettersMax);
   if (!isReply(event)) {
     const words = eventWords(event, lettersMax) ?? beliefWords(event);

@@ -1,7 +1,7 @@
 /** A sequence diagram for Mermaid. It sets no theme, so it takes that of the page around it. */
 import { lineOf } from "../../text/escape.ts";
 import { beginningOf, diagramOf } from "./diagram/diagram.ts";
-import { type Look, type Statement, statementsOf } from "./diagram/sequence.ts";
+import { type NoteStyle, type Statement, statementsOf } from "./diagram/sequence.ts";
 import type { Diagram } from "./diagram/types.ts";
 import { cutWarning } from "./left-out.ts";
 import type { Source } from "./source.ts";
@@ -12,7 +12,7 @@ const charactersMax = 50_000;
 const rowsMax = 2_500;
 
 /** Notes cannot have colours of their own, but the ground behind them can. */
-const grounds: Partial<Record<Look, string>> = {
+const grounds: Partial<Record<NoteStyle, string>> = {
   fault: "rgba(194, 37, 92, 0.22)",
   failure: "rgba(194, 37, 92, 0.22)",
   caption: "rgba(29, 79, 168, 0.18)",

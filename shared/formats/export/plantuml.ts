@@ -1,7 +1,7 @@
 /** A sequence diagram for PlantUML. Its PNG ends at 4,096 pixels without a word, so a long diagram has pages. */
 import { lineOf } from "../../text/escape.ts";
 import { diagramOf } from "./diagram/diagram.ts";
-import { type Look, type Statement, statementsOf } from "./diagram/sequence.ts";
+import { type NoteStyle, type Statement, statementsOf } from "./diagram/sequence.ts";
 import { cutWarning } from "./left-out.ts";
 import type { Source } from "./source.ts";
 
@@ -18,7 +18,7 @@ const markup = /[<>&%$\\"'*#=~[\]{}!@^–]|([-_/.])(?=\1)|^\|/g;
 const escape = (text: string): string =>
   lineOf(text).replaceAll(markup, (sign) => `<U+${sign.charCodeAt(0).toString(16).padStart(4, "0")}>`);
 
-const colours: Readonly<Record<Look, string>> = {
+const colours: Readonly<Record<NoteStyle, string>> = {
   step: "",
   failure: " #FBE4E4",
   fault: " #F9D3E1",

@@ -11,15 +11,15 @@ import { laneName } from "../../trace/sketched.ts";
 import { Wording } from "./diagram/wording.ts";
 import { lanesOf, type Source } from "./source.ts";
 import { keysOf } from "./story.ts";
-import { eventText, faultsText, hasOwnWords, noteText, storyWords } from "./labels.ts";
+import { eventText, faultsText, hasOwnText, noteText, describeInStory } from "./labels.ts";
 
 /** In a file, ShiViz takes the first line for the pattern of events, and the second for the delimiter of executions. */
 const head = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n";
 
 /** The words of another program stand as they were written. The lab's own events have those of the window. */
 function descriptionOf(history: History, wording: Wording, event: RecordedEvent): string {
-  if (hasOwnWords(history, event)) return eventText(history, event);
-  if (event.type === "local") return storyWords(history, event) || noteText(history, event);
+  if (hasOwnText(history, event)) return eventText(history, event);
+  if (event.type === "local") return describeInStory(history, event) || noteText(history, event);
   const { type, message, peer } = event;
   const send = message === undefined ? undefined : history.send(message);
   if (send === undefined || peer === undefined) return eventText(history, event);

@@ -59,7 +59,3 @@ export function slotsOf(source: Source, events: readonly RecordedEvent[]): Reado
   }
   return slots;
 }
-
-/** Whether a client's request begins or ends with this event; null for all other events. */
-export const requestEnd = ({ type, name, request }: RecordedEvent): "request" | "reply" | null =>
-  request !== undefined && type === "local" && (name === "request" || name === "reply") ? name : null;

@@ -23,7 +23,7 @@ export interface StoryWish {
   /** The story ends early if it is about more events than this. A mark stands for about two. */
   readonly eventsMax: number;
   /** Changes the words of a mark. */
-  readonly reword?: (meaning: Meaning, step: Step) => Meaning;
+  readonly relabel?: (meaning: Meaning, step: Step) => Meaning;
   /** The key whose values the lanes show, if the part has it. Otherwise that is its first key. */
   readonly followed?: Key | null;
   /** Gives each value a colour of its own, and not only the newest ones. */
@@ -52,7 +52,7 @@ export interface PartStory {
 }
 
 export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
-  const { eventsMax, reword, followed, coloursAll = false } = wish;
+  const { eventsMax, relabel, followed, coloursAll = false } = wish;
   const { history, isWanted, part = {} } = source;
   const wanted = history.all.filter(isWanted).sort(timeOrder);
   const { usual, events, isLiteral } = eventsToDraw(source, wanted);
@@ -61,19 +61,19 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
     event.at - history.first < (part.from ?? 0) ||
     event.at - history.first > (part.to ?? Infinity) ||
     (next !== undefined && timeOrder(event, next) >= 0);
-  const told = [...new Set(kept.flatMap((event) => withOtherEnds(history, event)))]
+  const shown = [...new Set(kept.flatMap((event) => withOtherEnds(history, event)))]
     .filter((event) => !isOutside(event) && event.type !== "lost")
     .sort(timeOrder);
-  const first = Math.min(wanted[0]?.at ?? history.first, told[0]?.at ?? Infinity);
-  const from = Math.min(isLiteral ? first : Math.max(first, usual.from), told[0]?.at ?? Infinity);
-  const to = Math.max((next === undefined ? wanted : kept).at(-1)?.at ?? first, told.at(-1)?.at ?? first);
+  const first = Math.min(wanted[0]?.at ?? history.first, shown[0]?.at ?? Infinity);
+  const from = Math.min(isLiteral ? first : Math.max(first, usual.from), shown[0]?.at ?? Infinity);
+  const to = Math.max((next === undefined ? wanted : kept).at(-1)?.at ?? first, shown.at(-1)?.at ?? first);
   const keys = keysOf(kept).sort((a, b) => Number(b === followed) - Number(a === followed));
   const chosen: Chosen = {
     keys,
     from,
     to,
-    events: told,
-    asked: new Set(isLiteral ? told.map(({ id }) => id) : []),
+    events: shown,
+    asked: new Set(isLiteral ? shown.map(({ id }) => id) : []),
     bands: usual.bands.filter((band) => band.from <= to && (band.to ?? Infinity) >= from),
     until: next === undefined ? (part.to === undefined ? null : history.first + part.to) : to,
     hasEarlier: false,
@@ -84,7 +84,7 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const drawn = new Set<number>();
   const story = storyOf(history, chosen, (meaning, step) => {
     for (const { id } of step.chosen) drawn.add(id);
-    return reword?.(meaning, step) ?? meaning;
+    return relabel?.(meaning, step) ?? meaning;
   });
   const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
   const beyond = events.length - kept.length;
@@ -106,8 +106,8 @@ function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
   const { history, part = {} } = source;
   const ofNodes = wanted.filter(({ node }) => node !== labLane);
   const usual = choose(history, { keys: keysOf(ofNodes), isWhole: true });
-  const told = new Set(usual.events);
-  const own = ofNodes.filter((event) => told.has(event));
+  const shown = new Set(usual.events);
+  const own = ofNodes.filter((event) => shown.has(event));
   const isPicked = part.events !== undefined || (part.filter ?? "") !== "";
   const isLiteral = own.length === 0 || (isPicked && !own.some(isAboutData));
   const events = isLiteral ? ofNodes.map((event) => sendIfLost(history, event)) : own;

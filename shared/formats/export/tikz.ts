@@ -97,7 +97,7 @@ export function* tikz(source: Source): Generator<string> {
       ...figure.placed.flatMap((placed) => messageLines(placed, page)),
       ...onPage.flatMap((placed) => rowLines(figure, placed)),
       ...below.map((line, place) =>
-        wordsLine(line, [0, page.bottom + (place + 1.5) * leading], "west", "lc-ink"),
+        textLine(line, [0, page.bottom + (place + 1.5) * leading], "west", "lc-ink"),
       ),
     ];
     const scaled = scale === 1 ? "" : ` scale=${(scale - 0.0005).toFixed(3)}, transform shape,`;
@@ -261,7 +261,7 @@ function labelLines(label: Label | null, colour: string, shape = ""): string[] {
       ? []
       : [`\\draw[leader] ${pathOf(leader, [x + (align === "left" ? -1.5 : 1.5), leader[1]])};`]),
     ...lines.map((line, index) =>
-      wordsLine(
+      textLine(
         line,
         [x, box.top + (index + 0.5) * leading],
         align === "left" ? "west" : "east",
@@ -273,5 +273,5 @@ function labelLines(label: Label | null, colour: string, shape = ""): string[] {
 }
 
 /** The point is at the middle of the line's height. */
-const wordsLine = (line: string, [x, y]: Point, side: string, colour: string, shape = ""): string =>
+const textLine = (line: string, [x, y]: Point, side: string, colour: string, shape = ""): string =>
   `\\node[words, anchor=base ${side}, ${colour}] at ${pointOf([x, y + font.size * 0.3])} {${shape}${texOf(line)}};`;

@@ -51,8 +51,8 @@ class Past {
 
   predict(node: string, send: TraceEvent | undefined): Record<string, number> {
     const clock: Record<string, number> = { ...this.#clocks.get(node) };
-    const told = send?.clock;
-    for (const name in told) clock[name] = Math.max(clock[name] ?? 0, told[name]!);
+    const sendClock = send?.clock;
+    for (const name in sendClock) clock[name] = Math.max(clock[name] ?? 0, sendClock[name]!);
     return clock;
   }
 }

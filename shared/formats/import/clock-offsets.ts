@@ -6,7 +6,7 @@
  * difference constraints). Takes time in proportion to lanes² for each pair of lanes that exchanged a message.
  */
 import { duration } from "../../text/time.ts";
-import type { Place, Problems } from "./problems.ts";
+import type { FileLocation, Problems } from "./problems.ts";
 
 interface Bound {
   readonly from: number;
@@ -16,7 +16,7 @@ interface Bound {
 }
 
 /** The shifts that a lane can have, given those of the lanes that have one already. */
-interface Room {
+interface ShiftRange {
   readonly lane: number;
   least: number;
   most: number;
@@ -120,7 +120,7 @@ function shortestPaths(count: number, bounds: Bound[]): Float64Array[] {
   return paths;
 }
 
-function shiftWithin({ least, most, likelyLeast, likelyMost }: Room): number {
+function shiftWithin({ least, most, likelyLeast, likelyMost }: ShiftRange): number {
   if (least < noiseMs && most > -noiseMs) return 0;
   const low = Math.min(Math.max(least, likelyLeast), most);
   return shiftBetween(low, Math.max(Math.min(most, likelyMost), low));
@@ -138,7 +138,7 @@ export function shiftBetween(low: number, high: number): number {
 export interface ShiftedLane {
   readonly name: string;
   readonly shiftMs: number;
-  readonly place: Place;
+  readonly place: FileLocation;
 }
 
 const namedMax = 8;

@@ -6,10 +6,10 @@ import type { VectorClock } from "../../clock/vector-clock.ts";
 import { isRecord } from "../../trace/detail.ts";
 import type { Detail, Json } from "../../trace/event.ts";
 import { brokenPlace, parseJson } from "./json.ts";
-import type { Place, Problems } from "./problems.ts";
+import type { FileLocation, Problems } from "./problems.ts";
 import type { Stamp } from "./time.ts";
 
-export interface Entry {
+export interface ClockEntry {
   readonly host: string;
   readonly clock: VectorClock;
   readonly description: string;
@@ -37,7 +37,12 @@ const isClock = (value: Json | undefined): value is VectorClock =>
   isRecord(value) && Object.values(value).every((count) => Number.isSafeInteger(count) && Number(count) >= 0);
 
 /** Null, with a report, if the text is not a clock of this host. */
-export function clockOf(written: string, host: string, place: Place, problems: Reporter): VectorClock | null {
+export function clockOf(
+  written: string,
+  host: string,
+  place: FileLocation,
+  problems: Reporter,
+): VectorClock | null {
   const clock = jsonOf(written);
   if (clock === undefined)
     problems.add(brokenPlace(written, place), "the clock is not valid JSON, so the event was left out");
@@ -81,21 +86,26 @@ function headOf(line: string): Head | null {
 }
 
 /** Reads `text`, which begins at `start`. Without a layout, the ends of the text tell it. */
-export function usualEntries(text: string, start: Place, given: Layout | null, problems: Reporter): Entry[] {
+export function usualEntries(
+  text: string,
+  start: FileLocation,
+  given: Layout | null,
+  problems: Reporter,
+): ClockEntry[] {
   let next = start.offset;
   const lines = text.split("\n").map((line): Line => {
     const offset = next;
     next += line.length + 1;
     return { text: line, offset, head: headOf(withPlainSpaces(line)) };
   });
-  const placeOf = ({ offset }: Line, column: number): Place => ({
+  const placeOf = ({ offset }: Line, column: number): FileLocation => ({
     file: start.file,
     offset: offset + column,
   });
   const hosts = new Set(lines.values().flatMap(({ head }) => (head === null ? [] : [head.host])));
-  const layout = given ?? layoutOf(lines, hosts, (line, words) => problems.add(placeOf(line, 0), words));
+  const layout = given ?? layoutOf(lines, hosts, (line, message) => problems.add(placeOf(line, 0), message));
   const inOrder = <Item>(items: Item[]) => (layout === "clock first" ? items : items.toReversed());
-  const entries: Entry[] = [];
+  const entries: ClockEntry[] = [];
   for (const [first, ...rest] of inOrder(blocksOf(inOrder(lines), hosts))) {
     const line = first!;
     if (line.head !== null) {
@@ -156,7 +166,7 @@ function isBrokenHead(line: string, hosts: ReadonlySet<string>): boolean {
 function layoutOf(
   lines: readonly Line[],
   hosts: ReadonlySet<string>,
-  report: (line: Line, words: string) => void,
+  report: (line: Line, message: string) => void,
 ): Layout {
   const [top, bottom] = [
     lines.findIndex((line) => !isBlank(line)),

@@ -4,7 +4,7 @@ import { importedMessage } from "../../trace/data-messages.ts";
 import { eventTypes, operations } from "../../trace/event.ts";
 import { importDetail } from "../../trace/imported.ts";
 import { livesOf } from "./lives.ts";
-import type { Place, Problems } from "./problems.ts";
+import type { FileLocation, Problems } from "./problems.ts";
 import type { Draft } from "./settle.ts";
 import { latestMs, timesOf } from "./time.ts";
 
@@ -57,7 +57,7 @@ interface Line {
 /** A value that should be an event. */
 export interface Written {
   readonly value: unknown;
-  readonly place: Place;
+  readonly place: FileLocation;
 }
 
 export function ownDrafts(values: Iterable<Written>, problems: Problems): Draft[] {

@@ -1,18 +1,13 @@
 /** Checks JSON in an imported file: where a value ends, or the place at which it is broken. */
 import type { Json } from "../../trace/event.ts";
-import type { Place } from "./problems.ts";
+import { parseJson as parseUnknown } from "../../text/json.ts";
+import type { FileLocation } from "./problems.ts";
 
 /** Returns undefined for a text that is not JSON. */
-export function parseJson(text: string): Json | undefined {
-  try {
-    return JSON.parse(text) as Json;
-  } catch {
-    return undefined;
-  }
-}
+export const parseJson = parseUnknown as (text: string) => Json | undefined;
 
 /** The place of the first wrong character of a text that begins at `start`. It is searched only when it is needed. */
-export const brokenPlace = (text: string, start: Place): Place => ({
+export const brokenPlace = (text: string, start: FileLocation): FileLocation => ({
   file: start.file,
   get offset() {
     return start.offset + behindSpace(text, scan(text, 0).end);

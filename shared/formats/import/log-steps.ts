@@ -1,15 +1,16 @@
 /** Turns the entries of one run into steps: in the lives and the program order of each host, with times and causes. */
 import { importDetail } from "../../trace/imported.ts";
 import { addCauses, type Life } from "./clock-causes.ts";
-import { countIn, type Entry } from "./entries.ts";
+import { countIn, type ClockEntry } from "./entries.ts";
 import { livesOf } from "./lives.ts";
 import type { Problems } from "./problems.ts";
-import type { Step } from "./steps.ts";
+import type { ForeignStep } from "./steps.ts";
 import { timesOf } from "./time.ts";
 
-const countOf = ({ clock, host }: Entry) => countIn(clock, host);
-const contentOf = ({ description, clock, stamp }: Entry) => JSON.stringify([description, clock, stamp.text]);
-const dateWayOut =
+const countOf = ({ clock, host }: ClockEntry) => countIn(clock, host);
+const contentOf = ({ description, clock, stamp }: ClockEntry) =>
+  JSON.stringify([description, clock, stamp.text]);
+const dateAdvice =
   "to decide it, put a group named day, month or year around its first number in the pattern";
 
 /**
@@ -17,10 +18,10 @@ const dateWayOut =
  * to its files, and then it does not write the first event of a process.
  */
 export function stepsOf(
-  starts: readonly (readonly Entry[])[],
+  starts: readonly (readonly ClockEntry[])[],
   isAppended: boolean,
   problems: Problems,
-): Step[] {
+): ForeignStep[] {
   const byHost = starts.flatMap((entries) => [...Map.groupBy(entries, ({ host }) => host).values()]);
   const hosts = [...Map.groupBy(byHost, ([first]) => first!.host)].map(([host, parts]) => {
     const lives = parts.flatMap((entries) => livesOf(entries, { countOf, contentOf }));
@@ -29,7 +30,7 @@ export function stepsOf(
     return { host, lives: sorted };
   });
   const stamps = hosts.map(({ lives }) => lives.flat().map(({ stamp }) => stamp));
-  const times = timesOf(stamps, dateWayOut, problems);
+  const times = timesOf(stamps, dateAdvice, problems);
   const lanes = new Map(
     hosts.map(({ host, lives }, index) => [host, laneOf(lives, times[index]!, problems)]),
   );
@@ -37,7 +38,7 @@ export function stepsOf(
   return [...lanes.values()].flat(2);
 }
 
-function byCount(life: Entry[], problems: Problems): Entry[] {
+function byCount(life: ClockEntry[], problems: Problems): ClockEntry[] {
   life.sort((a, b) => countOf(a) - countOf(b));
   return life.filter((entry, index) => {
     const before = life[index - 1];
@@ -54,7 +55,11 @@ function byCount(life: Entry[], problems: Problems): Entry[] {
 }
 
 /** `times` has one number for each entry. */
-function laneOf(lives: readonly (readonly Entry[])[], times: readonly number[], problems: Problems): Life[] {
+function laneOf(
+  lives: readonly (readonly ClockEntry[])[],
+  times: readonly number[],
+  problems: Problems,
+): Life[] {
   let position = 0;
   const timed = lives.map((entries) => ({
     entries,
@@ -87,7 +92,7 @@ function laneOf(lives: readonly (readonly Entry[])[], times: readonly number[], 
 }
 
 /** A restarted host may jump up to a count of an earlier life, because others tell it of that count. */
-function findGaps(lives: readonly (readonly Entry[])[], unwritten: number, problems: Problems): void {
+function findGaps(lives: readonly (readonly ClockEntry[])[], unwritten: number, problems: Problems): void {
   let highest = unwritten;
   for (const entry of lives.flat()) {
     if (countOf(entry) > highest + 1)

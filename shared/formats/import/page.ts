@@ -7,8 +7,8 @@ import { type Columns, fromColumns } from "../html-page/columns.ts";
 import { ownDrafts, type Written } from "./events.ts";
 import { type InputFile, type Problems, refusal } from "./problems.ts";
 import { executionOf } from "./read.ts";
-import { Room } from "./room.ts";
-import type { ImportedSession } from "./session.ts";
+import { MemoryBudget } from "./room.ts";
+import type { WholeSession } from "./session.ts";
 
 /** The size of all blocks together, unpacked. */
 export const unpackedBytesMax = 2 ** 28;
@@ -27,7 +27,7 @@ export const packedBlocksOf = (file: InputFile): string[] =>
   [...blocksIn(file, blockTypes.about), ...blocksIn(file, blockTypes.events)].map(([, packed]) => packed!);
 
 /** Reads only the data of a page, and runs none of its scripts. Of a damaged page, the beginning is kept. */
-export function readPage(file: InputFile, unpack: Unpack, room = new Room()): ImportedSession {
+export function readPage(file: InputFile, unpack: Unpack, room = new MemoryBudget()): WholeSession {
   const blocksOf = (type: string) =>
     blocksIn(file, type).map(({ 1: packed, index }) => ({
       place: { file, offset: index },

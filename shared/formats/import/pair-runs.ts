@@ -5,7 +5,7 @@
  * GoVector's labels are the dates at which each process started, and these differ a little within a run. Where the
  * labels do not settle it, the pairing is reported as a guess.
  */
-import type { InputFile, Place } from "./problems.ts";
+import type { InputFile, FileLocation } from "./problems.ts";
 import type { Section } from "./shiviz.ts";
 import { dateOf } from "./time.ts";
 
@@ -20,7 +20,7 @@ export interface Part extends Section {
 
 export interface Pairing {
   readonly parts: readonly Part[];
-  readonly guess: { readonly place: Place; readonly words: string } | null;
+  readonly guess: { readonly place: FileLocation; readonly message: string } | null;
 }
 
 type Group = readonly Part[];
@@ -29,7 +29,7 @@ type Group = readonly Part[];
 const nearMs = 60_000;
 /** No session has more nodes. */
 export const partsMax = 256;
-const wayOut = "to pair them otherwise, give the parts of a run the same label";
+const advice = "to pair them otherwise, give the parts of a run the same label";
 
 export function partOf(section: Section): Part {
   const [has, needs] = [new Map<string, number>(), new Map<string, number>()];
@@ -49,9 +49,9 @@ function raise(counts: Map<string, number>, host: string, count: number): void {
 }
 
 const fileOf = ({ place }: Part) => place.file;
-const guessed = (parts: Group, { place }: Part, words: string): Pairing => ({
+const guessed = (parts: Group, { place }: Part, message: string): Pairing => ({
   parts,
-  guess: { place, words: `${words}; ${wayOut}` },
+  guess: { place, message: `${message}; ${advice}` },
 });
 
 /** `parts` are in the order of the files. */
@@ -68,13 +68,14 @@ export function pairParts(parts: Group): Pairing[] {
   for (const loner of loners) {
     const index = runs.findLastIndex((run) => !clash(run.parts, [loner]));
     const joined = [...runs.at(index)!.parts, loner];
-    const words = "the file has no executions, and was taken as a part of the last one that lacks its hosts";
+    const message =
+      "the file has no executions, and was taken as a part of the last one that lacks its hosts";
     if (index === -1 && runs.length > 1) runs.push({ parts: [loner], guess: null });
     else
       runs.splice(
         index,
         1,
-        runs.length === 1 ? { ...runs[0]!, parts: joined } : guessed(joined, loner, words),
+        runs.length === 1 ? { ...runs[0]!, parts: joined } : guessed(joined, loner, message),
       );
   }
   return runs;
@@ -108,14 +109,14 @@ function byLabel(parts: Group): Pairing[] {
   const labels = [...Map.groupBy(parts, ({ label }) => label).values()];
   const isSeveralFiles = (group: Group) => group.some((part) => fileOf(part) !== fileOf(group[0]!));
   if (files.length > 1 && !labels.some(isSeveralFiles)) {
-    const words = "the files have no label in common, so their executions were paired by position";
+    const message = "the files have no label in common, so their executions were paired by position";
     const groups = Map.groupBy(
       files.flatMap((own) => [...own.entries()]),
       ([position]) => position,
     );
     return [...groups.values()].map((group) => {
       const run = group.map(([, part]) => part);
-      return groups.size > 1 && run.length > 1 ? guessed(run, run[1]!, words) : { parts: run, guess: null };
+      return groups.size > 1 && run.length > 1 ? guessed(run, run[1]!, message) : { parts: run, guess: null };
     });
   }
   const order = new Map(parts.map((part, index) => [part, index]));
@@ -125,9 +126,9 @@ function byLabel(parts: Group): Pairing[] {
     );
     const groups = [...Map.groupBy(same, (part) => positions.get(part)).values()];
     const isEven = groups.every(({ length }) => length === groups[0]!.length);
-    const words = "the processes have different numbers of executions, which were paired by position";
+    const message = "the processes have different numbers of executions, which were paired by position";
     return groups.map((run): Pairing =>
-      isEven ? { parts: run, guess: null } : guessed(run, run[0]!, words),
+      isEven ? { parts: run, guess: null } : guessed(run, run[0]!, message),
     );
   });
   return runs.sort((a, b) => order.get(a.parts[0]!)! - order.get(b.parts[0]!)!);
@@ -156,8 +157,8 @@ function byDate(unsorted: Group): Pairing[] {
       );
       const spread = spreadOf(run);
       if (spread === 0 || (spread <= nearMs && 3 * spread <= pause)) return { parts: run, guess: null };
-      const words = `the execution began ${Math.round(spread / 1_000)} s after "${run[0]!.label}", and was taken as a part of the same run`;
-      return guessed(run, run.at(-1)!, words);
+      const message = `the execution began ${Math.round(spread / 1_000)} s after "${run[0]!.label}", and was taken as a part of the same run`;
+      return guessed(run, run.at(-1)!, message);
     }),
   );
 }
@@ -204,11 +205,11 @@ function withRestarts(pairings: readonly Pairing[]): Pairing[] {
       before.some(({ has }) => (has.get(host) ?? 0) >= count);
     if (absent.length === 0 || !absent.every(goesOn)) runs.push(pairing);
     else {
-      const words =
+      const message =
         "the clocks of this execution know processes that began earlier, so it was taken as a restart within their run";
       runs[runs.length - 1] = {
         parts: [...before, ...pairing.parts],
-        guess: { place: pairing.parts[0]!.place, words },
+        guess: { place: pairing.parts[0]!.place, message },
       };
     }
   }

@@ -9,34 +9,35 @@ export interface InputFile {
 }
 
 /** A position in a file. Line and column are counted only when a problem is reported. */
-export interface Place {
+export interface FileLocation {
   readonly file: InputFile;
   readonly offset: number;
 }
 
-function placeText({ file: { name, text }, offset }: Place): string {
+function formatLocation({ file: { name, text }, offset }: FileLocation): string {
   let [line, start] = [1, 0];
   for (let end = text.indexOf("\n"); end !== -1 && end < offset; end = text.indexOf("\n", start))
     [line, start] = [line + 1, end + 1];
   return `${name}, line ${line}, column ${offset - start + 1}`;
 }
 
-export const refusal = (place: Place, words: string): LabError =>
-  new LabError("bad_input", `${placeText(place)}: ${words}.`);
+export const refusal = (place: FileLocation, message: string): LabError =>
+  new LabError("bad_input", `${formatLocation(place)}: ${message}.`);
 
 export class Problems {
-  readonly #found = new Map<string, { readonly place: Place; more: number }>();
+  readonly #found = new Map<string, { readonly place: FileLocation; more: number }>();
 
   /** Problems with the same words are counted. */
-  add(place: Place, words: string): void {
-    const known = this.#found.get(words);
-    if (known === undefined) this.#found.set(words, { place, more: 0 });
+  add(place: FileLocation, message: string): void {
+    const known = this.#found.get(message);
+    if (known === undefined) this.#found.set(message, { place, more: 0 });
     else known.more += 1;
   }
 
   get sentences(): string[] {
     return [...this.#found].map(
-      ([words, { place, more }]) => `${placeText(place)}${more === 0 ? "" : ` and ${more} more`}: ${words}.`,
+      ([message, { place, more }]) =>
+        `${formatLocation(place)}${more === 0 ? "" : ` and ${more} more`}: ${message}.`,
     );
   }
 }

@@ -7,7 +7,7 @@ import { behindSpace, scan } from "./json.ts";
 import { valuesIn } from "./json-values.ts";
 import { type InputFile, Problems, refusal } from "./problems.ts";
 import { type Format, recognise, type Recognised } from "./recognise.ts";
-import { Room, tooLarge } from "./room.ts";
+import { MemoryBudget, tooLarge } from "./room.ts";
 import { runsOf } from "./runs.ts";
 import { type Draft, settle } from "./settle.ts";
 import type { LogOptions } from "./shiviz.ts";
@@ -25,7 +25,7 @@ export interface Execution {
 
 export interface ReadOptions extends LogOptions {
   /** Without it, everything is read. */
-  readonly room?: Room;
+  readonly room?: MemoryBudget;
 }
 
 const advice: Readonly<Record<Format, string>> = {
@@ -45,7 +45,7 @@ export function readExecutions(given: readonly InputFile[], options: ReadOptions
   const files = given.filter(({ text }) => /\S/.test(text));
   const [first] = files;
   if (first === undefined) throw new LabError("bad_input", `${given[0]!.name} is empty.`);
-  const { pattern, room = new Room() } = options;
+  const { pattern, room = new MemoryBudget() } = options;
   const recognised = pattern === undefined ? files.map(recognise) : [];
   const format = commonFormat(recognised);
   const streams = recognised.flatMap((file) => file.streams);
@@ -115,7 +115,7 @@ export function executionOf(label: string, read: (problems: Problems) => readonl
   return { label, events, notes: [...problems.sentences, ...timeless] };
 }
 
-function eventDrafts(streams: readonly Stream[], room: Room, problems: Problems): Draft[] {
+function eventDrafts(streams: readonly Stream[], room: MemoryBudget, problems: Problems): Draft[] {
   const sources = streams.map((stream) =>
     valuesIn({ stream, dividedAt: new Set(), charsMax: room.valueCharsMax, problems }).map(
       ({ value, offset }) => ({ value, place: stream.placeAt(offset) }),
@@ -124,7 +124,7 @@ function eventDrafts(streams: readonly Stream[], room: Room, problems: Problems)
   return ownDrafts(room.takeEvents(sources, problems), problems);
 }
 
-function fromLogs(files: readonly InputFile[], options: LogOptions, room: Room): Execution[] {
+function fromLogs(files: readonly InputFile[], options: LogOptions, room: MemoryBudget): Execution[] {
   const cuts = new Problems();
   const logs = room.takeLogs(
     files.map(({ name, text }) => ({ name, text: text.replaceAll(/\r{1,2}\n/g, "\n") })),

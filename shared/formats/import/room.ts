@@ -6,7 +6,7 @@
  * The numbers here are measured at the peak of an import, when an event exists as a step, a draft and a result at once.
  */
 import type { Written } from "./events.ts";
-import type { InputFile, Place, Problems } from "./problems.ts";
+import type { InputFile, FileLocation, Problems } from "./problems.ts";
 
 export const eventBytes = 1_000;
 const fieldBytes = 60;
@@ -29,7 +29,7 @@ export function bytesOf(value: unknown): number {
   return bytes;
 }
 
-export class Room {
+export class MemoryBudget {
   /** The length of the longest value that may be parsed at once. */
   readonly valueCharsMax: number;
   #leftBytes: number;
@@ -43,7 +43,7 @@ export class Room {
    * Returns as many items of each source as fit, and notes where the others begin. The sources take turns, because the
    * beginnings of all processes tell more than the whole of one.
    */
-  take<Item extends { readonly place: Place }>(
+  take<Item extends { readonly place: FileLocation }>(
     sources: readonly Iterator<Item, unknown>[],
     cost: (item: Item) => number,
     problems: Problems,
@@ -80,7 +80,7 @@ export class Room {
 }
 
 /** A log is counted before a pattern reads it: each brace begins a clock, and each colon in it is an entry. */
-function* piecesOf(file: InputFile): Generator<{ place: Place; end: number; bytes: number }> {
+function* piecesOf(file: InputFile): Generator<{ place: FileLocation; end: number; bytes: number }> {
   // Two lines at a time, because most logs have two for an event.
   for (const { 0: piece, index: offset } of file.text.matchAll(/(?:[^\n]{1,100000}\n?|\n{1,1000}){1,2}/g)) {
     let [bytes, isInClock] = [itemBytes, false];

@@ -1,7 +1,7 @@
 /** Finds the runs in logs with vector clocks. GoVector writes a file for each process, and appends each run to it. */
 import { stepsOf } from "./log-steps.ts";
 import { type Part, pairParts, partOf, partsMax } from "./pair-runs.ts";
-import { type InputFile, type Place, type Problems, refusal } from "./problems.ts";
+import { type InputFile, type FileLocation, type Problems, refusal } from "./problems.ts";
 import type { Draft } from "./settle.ts";
 import { type LogOptions, type Section, sectionsOf } from "./shiviz.ts";
 import { draftsOf } from "./steps.ts";
@@ -17,7 +17,7 @@ const runsMax = 100;
 /** A merged file has a section for each process of each run. */
 const sectionsMax = runsMax * partsMax;
 
-const tooMany = (place: Place) =>
+const tooMany = (place: FileLocation) =>
   refusal(place, `the log has more than ${runsMax} executions: check the delimiter, or split the file`);
 
 export function runsOf(files: readonly InputFile[], options: LogOptions): Run[] {
@@ -36,9 +36,9 @@ export function runsOf(files: readonly InputFile[], options: LogOptions): Run[] 
   return runs.map(({ parts: own, guess }, index) => ({
     label: own.find(({ label }) => label !== "")?.label ?? "",
     drafts: (problems) => {
-      if (guess !== null) problems.add(guess.place, guess.words);
+      if (guess !== null) problems.add(guess.place, guess.message);
       for (const section of index === 0 ? [...empty, ...own] : own)
-        for (const [place, words] of section.problems) problems.add(place, words);
+        for (const [place, message] of section.problems) problems.add(place, message);
       const starts = [...Map.groupBy(own, ({ startedAt }) => startedAt).values()].map((same) =>
         same.flatMap(({ entries }) => entries),
       );

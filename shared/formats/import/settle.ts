@@ -6,17 +6,18 @@
  */
 import { LabError } from "../../contract/errors.ts";
 import { asNodeId, isNodeId, type NodeId } from "../../ids.ts";
+import type { Mutable } from "../../mutable.ts";
 import { causeFirst } from "../../trace/cause-first.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type TraceEvent } from "../../trace/event.ts";
 import { importDetail } from "../../trace/imported.ts";
 import { freeNodeId } from "../../trace/node-ids.ts";
 import { Delays, noiseMs, noteShifts } from "./clock-offsets.ts";
-import type { Place, Problems } from "./problems.ts";
+import type { FileLocation, Problems } from "./problems.ts";
 
 /** An event as it was read. Its node may have any name, and `at` is NaN when the file gives no time. */
-export type Draft = { -readonly [Name in keyof TraceEvent]: TraceEvent[Name] } & {
-  readonly place: Place;
+export type Draft = Mutable<TraceEvent> & {
+  readonly place: FileLocation;
   /** Its number in the session from which it was exported. */
   readonly id?: number;
 };

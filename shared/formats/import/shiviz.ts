@@ -9,14 +9,14 @@ import { listed } from "../../text/listed.ts";
 import { dateOrders } from "./date.ts";
 import {
   clockOf,
-  type Entry,
+  type ClockEntry,
   type Layout,
   type Reporter,
   unmatched,
   usualEntries,
   withPlainSpaces,
 } from "./entries.ts";
-import { type InputFile, type Place, refusal } from "./problems.ts";
+import { type InputFile, type FileLocation, refusal } from "./problems.ts";
 import type { Stamp } from "./time.ts";
 
 export interface LogOptions extends LogSyntax {
@@ -27,10 +27,10 @@ export interface LogOptions extends LogSyntax {
 /** The text between two delimiters: a run, or the part of one process in it. */
 export interface Section {
   readonly label: string;
-  readonly place: Place;
-  readonly entries: readonly Entry[];
+  readonly place: FileLocation;
+  readonly entries: readonly ClockEntry[];
   /** They wait here until it is known to which run the section belongs. */
-  readonly problems: readonly (readonly [Place, string])[];
+  readonly problems: readonly (readonly [FileLocation, string])[];
 }
 
 /** With timestamps, GoVector writes one on the line before its delimiter. A copy from a web page has no-break spaces. */
@@ -56,7 +56,7 @@ export function* sectionsOf(file: InputFile, options: LogOptions): Generator<Sec
     const offset = from + Number(from > start && text[from] === "\n");
     const part = text.slice(offset, to);
     if (part.trim() === "") return;
-    const problems: [Place, string][] = [];
+    const problems: [FileLocation, string][] = [];
     const entries = read(part, { file, offset }, { add: (...problem) => problems.push(problem) });
     yield { label, place, entries, problems };
   }
@@ -71,7 +71,7 @@ export function* sectionsOf(file: InputFile, options: LogOptions): Generator<Sec
   yield* endAt(text.length);
 }
 
-type Reader = (text: string, start: Place, problems: Reporter) => Entry[];
+type Reader = (text: string, start: FileLocation, problems: Reporter) => ClockEntry[];
 
 /** The patterns that ShiViz and GoVector suggest. They mean the usual layout, but fail on some of its entries. */
 const usualPatterns: readonly (readonly [string, Layout])[] = [
@@ -109,7 +109,7 @@ function compiled(source: string, what: string, needed: readonly string[]): RegE
 function* matchesOf(
   pattern: RegExp,
   text: string,
-  start: Place,
+  start: FileLocation,
   { inTime }: LogOptions,
 ): Generator<RegExpExecArray> {
   const matches = text.matchAll(pattern);
@@ -134,11 +134,11 @@ function* matchesOf(
 function entriesOf(
   matches: Iterable<RegExpExecArray>,
   text: string,
-  start: Place,
+  start: FileLocation,
   problems: Reporter,
-): Entry[] {
-  const placeAt = (index: number): Place => ({ file: start.file, offset: start.offset + index });
-  const entries: Entry[] = [];
+): ClockEntry[] {
+  const placeAt = (index: number): FileLocation => ({ file: start.file, offset: start.offset + index });
+  const entries: ClockEntry[] = [];
   let reached = 0;
   const skipTo = (index: number) => {
     const skipped = text.slice(reached, index).search(/\S/);
@@ -160,7 +160,7 @@ function entriesOf(
 }
 
 /** The date and the time of day may be in two groups. The first group named day, month or year tells a date's order. */
-function stampOf(fields: Readonly<Record<string, string>>, place: Place): Stamp {
+function stampOf(fields: Readonly<Record<string, string>>, place: FileLocation): Stamp {
   const { timestamp, date, time = "" } = fields;
   const ofDay = [timestamp ?? "", time].find((text) => /^\d\d?:\d\d/.test(text));
   const whole = timestamp ?? date ?? (/\d:\d\d/.test(time) ? time : "");

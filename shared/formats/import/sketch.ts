@@ -4,7 +4,7 @@ import { LabError } from "../../contract/errors.ts";
 import { sketchEvents } from "../../pictures/sketch/events.ts";
 import { problemText, validSketch } from "../../pictures/sketch/parse.ts";
 import type { InputFile } from "./problems.ts";
-import type { ImportedSession } from "./session.ts";
+import type { WholeSession } from "./session.ts";
 
 /** Notepad adds ".txt" to a name. A diagram of Mermaid is known by its first line, whatever its file is called. */
 export const isSketch = ({ name, text }: InputFile): boolean =>
@@ -19,7 +19,7 @@ export function readSketch(
   { name: file, text }: InputFile,
   version: string,
   createdAt: number,
-): ImportedSession {
+): WholeSession {
   if (text.length > charsMax)
     throw new LabError("bad_input", `${file} is too long for a sketch: write a long run as JSON Lines.`);
   const { sketch, problems } = validSketch(text, file);

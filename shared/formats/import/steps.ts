@@ -8,10 +8,10 @@ import { asMessageId, asNodeId, type RequestId } from "../../ids.ts";
 import { importedMessage } from "../../trace/data-messages.ts";
 import type { Detail, Json } from "../../trace/event.ts";
 import { importDetail, spanDetail } from "../../trace/imported.ts";
-import type { Place } from "./problems.ts";
+import type { FileLocation } from "./problems.ts";
 import type { Draft } from "./settle.ts";
 
-export interface Step {
+export interface ForeignStep {
   readonly host: string;
   /** Counts the starts of the host's process; 1 unless given. */
   readonly life?: number;
@@ -20,12 +20,12 @@ export interface Step {
   readonly at: number;
   readonly clock: VectorClock | null;
   readonly detail: Detail;
-  readonly place: Place;
+  readonly place: FileLocation;
   readonly request?: RequestId;
   /** Its direct causes on other hosts. */
-  readonly causes: Step[];
+  readonly causes: ForeignStep[];
   /** Those of its causes that the file does not prove, each with the reason. */
-  guessedCauses?: Map<Step, string>;
+  guessedCauses?: Map<ForeignStep, string>;
   /** Why it may not follow the step before it on its host. */
   guessedOrder?: string;
 }
@@ -36,9 +36,9 @@ const nameLengthMax = 200;
 const repeated = [spanDetail.trace, spanDetail.span, importDetail.writtenAt];
 
 /** The steps of each host must be in program order. */
-export function draftsOf(steps: readonly Step[]): Draft[] {
+export function draftsOf(steps: readonly ForeignStep[]): Draft[] {
   // Messages are numbered in the order of their receives.
-  const sends = new Map<Step, number[]>();
+  const sends = new Map<ForeignStep, number[]>();
   let messages = 0;
   for (const step of steps)
     for (const cause of step.causes)
@@ -66,7 +66,7 @@ export function draftsOf(steps: readonly Step[]): Draft[] {
 }
 
 /** The event at an index in the row of a step, without its message. The last cause is received first. */
-function draftOf(step: Step, index: number, seq: number): Draft {
+function draftOf(step: ForeignStep, index: number, seq: number): Draft {
   const { host, life = 1, text, at, clock, place, request, causes, guessedCauses, guessedOrder } = step;
   // The step itself is the first event that knows all of its causes.
   const isStep = index === Math.max(0, causes.length - 1);

@@ -5,14 +5,14 @@
  */
 import { isRecord, text } from "../../trace/detail.ts";
 import { parseJson } from "./json.ts";
-import type { InputFile, Place } from "./problems.ts";
+import type { InputFile, FileLocation } from "./problems.ts";
 
 export interface Stream {
   /** The name of the container, if the file has it; otherwise empty. */
   readonly container: string;
   readonly text: string;
   /** The place in the file of an offset in `text`. */
-  readonly placeAt: (offset: number) => Place;
+  readonly placeAt: (offset: number) => FileLocation;
 }
 
 interface Line {
@@ -83,12 +83,12 @@ export function streamsOf(file: InputFile): Stream[] {
   return Array.from(printedBy, ([container, { text, lines }]) => ({
     container,
     text: text + lines.join(""),
-    placeAt: (offset) => new FramedPlace(file, hasFrames, container, offset),
+    placeAt: (offset) => new FramedLocation(file, hasFrames, container, offset),
   }));
 }
 
 /** It is searched only when it is needed. */
-class FramedPlace implements Place {
+class FramedLocation implements FileLocation {
   readonly file: InputFile;
   readonly #hasFrames: boolean;
   readonly #container: string;

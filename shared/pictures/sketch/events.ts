@@ -41,7 +41,7 @@ export function sketchEvents(sketch: Sketch): SketchEvents {
   return { events: recorder.events, ofItem, itemOf };
 }
 
-type Said = Pick<TraceEvent, "type" | "name" | "message" | "peer" | "detail">;
+type EventFields = Pick<TraceEvent, "type" | "name" | "message" | "peer" | "detail">;
 
 const kindOf = ({ copies }: Send): string => (copies.length > 1 ? "BROADCAST" : "TELL");
 
@@ -95,10 +95,10 @@ class Recorder {
     return this.#lanes.get(node)!;
   }
 
-  #add(node: NodeId, said: Said, heard = emptyClock): RecordedEvent {
+  #add(node: NodeId, fields: EventFields, received = emptyClock): RecordedEvent {
     const lane = this.#laneOf(node);
-    const isStamped = node !== labLane && said.type !== "lost";
-    if (isStamped) lane.clock = tick(merge(lane.clock, heard), node);
+    const isStamped = node !== labLane && fields.type !== "lost";
+    if (isStamped) lane.clock = tick(merge(lane.clock, received), node);
     lane.seq += 1;
     const event: RecordedEvent = {
       id: this.events.length + 1,
@@ -108,7 +108,7 @@ class Recorder {
       at: this.#at,
       op: node === labLane ? "lab" : "internal",
       clock: isStamped ? lane.clock : null,
-      ...said,
+      ...fields,
     };
     this.events.push(event);
     return event;

@@ -27,9 +27,9 @@ export function lanesOf(read: readonly Numbered[], problems: Problems): Readonly
     const { line } = statement;
     for (const word of lanesIn(statement)) {
       if (words.has(word) || words.size === lanesMax) continue;
-      const meant = isDeclaration(statement) ? undefined : meantBy(word, words, read);
-      if (meant !== undefined)
-        problems.add(line, `"${word}" gets a lane of its own. Did you mean "${meant}"?`, "warning");
+      const intended = isDeclaration(statement) ? undefined : likelyIntended(word, words, read);
+      if (intended !== undefined)
+        problems.add(line, `"${word}" gets a lane of its own. Did you mean "${intended}"?`, "warning");
       words.add(word);
     }
   }
@@ -41,19 +41,23 @@ export function lanesOf(read: readonly Numbered[], problems: Problems): Readonly
   return new Map([...words].map((word, index) => [word, { id: ids[index]!, word, name: names[index]! }]));
 }
 
-const otherWords: Readonly<Record<string, readonly string[]>> = {
+const settingSynonyms: Readonly<Record<string, readonly string[]>> = {
   ask: ["question"],
   lanes: ["nodes", "processes", "participants"],
 };
 
 /** Another lane in other letters, or a setting, if the word resembles one and stands in only one line. */
-function meantBy(word: string, words: ReadonlySet<string>, read: readonly Numbered[]): string | undefined {
+function likelyIntended(
+  word: string,
+  words: ReadonlySet<string>,
+  read: readonly Numbered[],
+): string | undefined {
   const plain = word.toLowerCase();
   const alike = words.values().find((other) => other.toLowerCase() === plain);
   const [only, second] = read.values().filter((each) => lanesIn(each).includes(word));
   if (alike !== undefined || only?.kind !== "local" || second !== undefined) return alike;
   const setting = settings.find(
-    (name) => (name.length > 3 && suggestion(plain, [name]) !== "") || otherWords[name]?.includes(plain),
+    (name) => (name.length > 3 && suggestion(plain, [name]) !== "") || settingSynonyms[name]?.includes(plain),
   );
   return setting && `${setting}:`;
 }

@@ -30,19 +30,19 @@ const verbs = [
 
 const isOn = ({ lane }: Item, name = "") => [lane.word, lane.name].includes(unquoted(name));
 
-function fitting(words: string, items: readonly Item[]): readonly Item[] {
-  const exact = items.filter(({ text, kind }) => text === unquoted(words) && kind !== "crash");
+function fitting(phrase: string, items: readonly Item[]): readonly Item[] {
+  const exact = items.filter(({ text, kind }) => text === unquoted(phrase) && kind !== "crash");
   if (exact.length > 0) return exact;
-  const [, what, where] = /^(.+) (?:at|on) (.+)$/.exec(words) ?? [];
+  const [, what, where] = /^(.+) (?:at|on) (.+)$/.exec(phrase) ?? [];
   const onLane = items.filter((item) => isOn(item, where));
   if (what !== undefined && onLane.length > 0) return fitting(what, onLane);
-  const plain = words.replace(/^(the )?(event |message )?/i, "");
-  if (plain !== words) return fitting(plain, items);
-  const [, restarted] = /^restart (?:of )?(.+)$/.exec(words) ?? [];
+  const plain = phrase.replace(/^(the )?(event |message )?/i, "");
+  if (plain !== phrase) return fitting(plain, items);
+  const [, restarted] = /^restart (?:of )?(.+)$/.exec(phrase) ?? [];
   if (restarted !== undefined)
     return items.filter((item) => item.kind === "restart" && isOn(item, restarted));
   return verbs.flatMap(([kind, pattern]) => {
-    const [, behind, before] = pattern.exec(words) ?? [];
+    const [, behind, before] = pattern.exec(phrase) ?? [];
     const name = behind ?? before;
     return name === undefined
       ? []
@@ -51,18 +51,18 @@ function fitting(words: string, items: readonly Item[]): readonly Item[] {
 }
 
 /** The item, or a sentence that says why there is none. `bare`: what the name of a message means by itself. */
-export function itemCalled(words: string, items: readonly Item[], bare: "send" | "neither"): Item | string {
-  const all = fitting(words, items);
+export function itemCalled(phrase: string, items: readonly Item[], bare: "send" | "neither"): Item | string {
+  const all = fitting(phrase, items);
   const sends = all.filter(({ kind }) => kind !== "receive");
   const [first, second] = bare === "send" && sends.length > 0 ? sends : all;
   if (first === undefined) {
     const names = items.map(({ text }) => text).filter((text) => text !== "");
-    return `No event is called "${words}"${guessed(words, names)}`;
+    return `No event is called "${phrase}"${guessed(phrase, names)}`;
   }
   if (second === undefined) return first;
   if (second.kind === "receive" && second.send === first)
-    return `"${words}" is a message. Write "send ${first.text}" or "receive ${first.text}".`;
+    return `"${phrase}" is a message. Write "send ${first.text}" or "receive ${first.text}".`;
   return first.lane === second.lane
-    ? `"${words}" fits the events in lines ${first.line} and ${second.line}. Give them different names.`
-    : `"${words}" fits events on several lanes. Add the lane, as in "${words} at ${first.lane.word}".`;
+    ? `"${phrase}" fits the events in lines ${first.line} and ${second.line}. Give them different names.`
+    : `"${phrase}" fits events on several lanes. Add the lane, as in "${phrase} at ${first.lane.word}".`;
 }

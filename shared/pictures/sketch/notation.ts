@@ -102,9 +102,9 @@ function withoutColon(line: string): Statement {
   if (kind !== undefined && lane !== "") return { kind, lane, text: "" };
   if (settings.some((each) => each === first.toLowerCase()))
     return mistake(`A colon is missing behind "${first}".`);
-  const meant = last.length > 4 ? suggestion(last, ["crashes", "restarts"]) : "";
+  const intended = last.length > 4 ? suggestion(last, ["crashes", "restarts"]) : "";
   return mistake(
-    meant === "" ? `This line is not understood. ${forms}` : `This line is not understood${meant}`,
+    intended === "" ? `This line is not understood. ${forms}` : `This line is not understood${intended}`,
   );
 }
 

@@ -23,10 +23,10 @@ const patterns = forms.map(([form, claim]) => [new RegExp(`^${form}$`, "i"), cla
 
 /** A sentence instead, if the question has a known form but the sketch does not have what it names. */
 export function topicOf(question: string, items: readonly Item[], hasCut: boolean): Topic | string {
-  const words = question.replace(/ ?[?？.]$/, "");
+  const phrase = question.replace(/ ?[?？.]$/, "");
   const [asked, claim] =
     /^is (?:(?:the|this) cut|(?:it|this) an?) (consistent|inconsistent)(?: cut)?( or .+)?$/i
-      .exec(words)
+      .exec(phrase)
       ?.slice(1) ?? [];
   if (asked !== undefined) {
     if (!hasCut) return 'The sketch has no cut. Add one, as in "cut: a, send m1".';
@@ -35,12 +35,12 @@ export function topicOf(question: string, items: readonly Item[], hasCut: boolea
       claim: claim === undefined ? (asked.toLowerCase() as "consistent" | "inconsistent") : null,
     };
   }
-  return orderIn(words, items);
+  return orderIn(phrase, items);
 }
 
-function orderIn(words: string, items: readonly Item[]): Topic | string {
+function orderIn(phrase: string, items: readonly Item[]): Topic | string {
   for (const [pattern, claim] of patterns) {
-    const names = pattern.exec(words)?.slice(1);
+    const names = pattern.exec(phrase)?.slice(1);
     // A question that only has such a word in it, like "What happens before a?", is an open one.
     if (names === undefined || /^(what|which|why|who|when|where|how|can|could|must)\b/i.test(names[0]!))
       continue;

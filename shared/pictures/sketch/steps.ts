@@ -24,10 +24,10 @@ function sentenceOf(items: readonly Item[]): string {
   return items
     .flatMap((item) => {
       const { kind, lane, text } = item;
-      if (item.kind === "send") return sendWords(item, items);
+      if (item.kind === "send") return describeSend(item, items);
       if (item.kind !== "receive")
         return kind === "local"
-          ? localWords(lane.name, text)
+          ? describeLocal(lane.name, text)
           : `${lane.name} ${kind === "crash" ? "crashes" : "restarts"}.`;
       const all = items.filter((other) => other.kind === "receive" && other.send === item.send);
       if (items.includes(item.send) || all[0] !== item) return [];
@@ -40,12 +40,12 @@ function sentenceOf(items: readonly Item[]): string {
 const quoted = (text: string): string | null =>
   text === "" ? null : /^[\p{L}\p{N}_']+$/u.test(text) ? text : `“${text}”`;
 
-const localWords = (lane: string, text: string): string =>
+const describeLocal = (lane: string, text: string): string =>
   text.includes(" ")
     ? `${lane}: ${text}`
     : `${text === "" ? "An event" : `Event ${quoted(text)}`} happens at ${lane}.`;
 
-function sendWords(send: Send, step: readonly Item[]): string {
+function describeSend(send: Send, step: readonly Item[]): string {
   const { lane, text, copies } = send;
   const sent = `${lane.name} sends ${quoted(text) ?? "a message"} to ${listed(copies.map(({ to }) => to.name))}`;
   const lost = copies.filter(({ fate }) => fate === "lost").map(({ to }) => to.name);

@@ -1,5 +1,7 @@
 /** The table of members: what this node believes about each, itself included, with counts and lists derived from it. */
 import type { NodeId, TimeMs } from "../../ids.ts";
+import { compareText } from "../../text/canonical.ts";
+import type { Mutable } from "../../mutable.ts";
 import { isActive } from "./claims.ts";
 import { ProbeOrder } from "./probe-order.ts";
 import { sample } from "./random.ts";
@@ -7,7 +9,7 @@ import type { Random } from "../../random.ts";
 import type { Member } from "./types.ts";
 
 /** Fields that change with every message are changed in place. */
-type Row = { -readonly [Name in keyof Member]: Member[Name] };
+type Row = Mutable<Member>;
 
 export class MemberTable {
   readonly hasPlace: (node: NodeId) => boolean;
@@ -64,9 +66,7 @@ export class MemberTable {
 
   /** Sorted by node id. Sorted again only after a change. */
   list(): readonly Member[] {
-    this.#sorted ??= [...this.#members.values()].sort((a, b) =>
-      a.node < b.node ? -1 : a.node > b.node ? 1 : 0,
-    );
+    this.#sorted ??= [...this.#members.values()].sort((a, b) => compareText(a.node, b.node));
     return this.#sorted;
   }
 

@@ -28,7 +28,12 @@ import { lacking, Strays } from "./anti-entropy/strays.ts";
 import { sendSized } from "./anti-entropy/wire.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { ReplicationMessage } from "./messages.ts";
-import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
+import {
+  type ClusterView,
+  type ReplicationConfig,
+  type ReplicationEffects,
+  type ReplicationPart,
+} from "./types.ts";
 
 /** Number of keys whose digests are compared with the data at each turn of this node. */
 const verifiedKeys = 500;

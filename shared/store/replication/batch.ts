@@ -31,18 +31,28 @@ const markBytes = 120;
 
 export type KeyItem = readonly [Key, KeyState];
 
-/** Takes as many of these keys as fit into one batch, with their present states. At least one. */
-export function takeBatch(keys: Iterable<Key>, store: KeyStore, keysMax: number): KeyItem[] {
-  const items: KeyItem[] = [];
+/** The first items that fit into one batch. At least one. */
+export function fitting<Item>(
+  all: Iterable<Item>,
+  stateOf: (item: Item) => KeyState,
+  keysMax: number,
+): Item[] {
+  const items: Item[] = [];
   let bytes = 0;
-  for (const key of keys) {
-    const state = store.get(key);
-    bytes += sizeOf(state);
+  for (const item of all) {
+    bytes += sizeOf(stateOf(item));
     if (items.length > 0 && (items.length >= keysMax || bytes > batchBytesMax)) break;
-    items.push([key, state]);
+    items.push(item);
   }
   return items;
 }
+
+/** As many of these keys as fit into one batch, with their present states. */
+export const takeBatch = (keys: Iterable<Key>, store: KeyStore, keysMax: number): KeyItem[] =>
+  fitting(keys, (key) => store.get(key), keysMax).map((key) => [key, store.get(key)]);
+
+/** It must differ from the numbers of earlier lives, because their acknowledgements may still arrive. */
+export const nextBatchNumber = (last: number, now: number): number => Math.max(last + 1, Math.floor(now));
 
 /** The approximate number of bytes of a state in a message. It is rather too high than too low. */
 export function sizeOf({ context, versions, marks = [] }: KeyState): number {

@@ -14,8 +14,8 @@
  * sent again, less and less often, so that the repeats do not fill a slow link. Keys are gone through in slices, so that a large store does not block the node.
  */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
-import type { About } from "../../node/types.ts";
-import { takeBatch } from "./batch.ts";
+import { internal } from "../../node/outbox.ts";
+import { nextBatchNumber, takeBatch } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { Placements, Rings } from "./rebalance/placements.ts";
 import { hasData, isCollecting, isEvicted, type Records, type TopologyRecord } from "./rebalance/records.ts";
@@ -27,8 +27,6 @@ export const handoverKeysMax = 100;
 const keysPerStep = 1_000;
 /** The longest wait for an acknowledgement, in request timeouts. */
 const backoffMax = 3;
-
-const internal: About = { op: "internal" };
 
 interface Queue {
   readonly keys: Set<Key>;
@@ -222,16 +220,11 @@ export class Handover implements ReplicationPart {
     const { store, config } = this.#options;
     const keysMax = fx.rare.buggify("handover in batches of one key") ? 1 : handoverKeysMax;
     const items = takeBatch(queue.batch?.keys ?? queue.keys, store, keysMax);
-    const number = queue.batch?.number ?? this.#nextNumber(fx);
+    const number = queue.batch?.number ?? (this.#lastBatch = nextBatchNumber(this.#lastBatch, fx.now));
     const tries = (queue.batch?.tries ?? 0) + 1;
     const retryAt = fx.now + Math.min(tries, backoffMax) * config.requestTimeout;
     queue.batch = { number, keys: items.map(([key]) => key), tries, retryAt };
     fx.send(target, { kind: "HANDOVER", batch: number, items }, internal);
-  }
-
-  /** It must differ from the numbers of earlier lives, because their acknowledgements may still arrive. */
-  #nextNumber(fx: ReplicationEffects): number {
-    return (this.#lastBatch = Math.max(this.#lastBatch + 1, Math.floor(fx.now)));
   }
 
   #accept(

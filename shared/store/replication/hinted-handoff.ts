@@ -18,8 +18,9 @@
  */
 import { formatDot, type KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import { internal } from "../../node/outbox.ts";
 import type { About } from "../../node/types.ts";
-import { batchBytesMax, sizeOf } from "./batch.ts";
+import { fitting, nextBatchNumber } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { HintMessage, ReplicationMessage } from "./messages.ts";
 import { isReachable } from "./reach.ts";
@@ -27,8 +28,6 @@ import type { ClusterView, Hint, ReplicationConfig, ReplicationEffects, Replicat
 
 const batchKeysMax = 100;
 const keysPerStep = 1_000;
-
-const internal: About = { op: "internal" };
 
 /** The hints for one owner. */
 interface Queue {
@@ -226,7 +225,8 @@ export class HintedHandoff implements ReplicationPart {
     const again = unfinished?.hints.filter((hint) => queue.hints.get(hint.key) === hint) ?? [];
     if (again.length > 0) fx.rare.reached("hints sent again");
     const hints = again.length > 0 ? again : this.#nextBatch(fx, queue);
-    const number = again.length > 0 ? unfinished!.number : this.#nextNumber(fx);
+    const number =
+      again.length > 0 ? unfinished!.number : (this.#lastBatch = nextBatchNumber(this.#lastBatch, fx.now));
     queue.sendAt = fx.now + (hints.length * 1_000) / this.#config.hintsPerSecond;
     const retryAt = Math.max(queue.sendAt, fx.now + this.#config.requestTimeout);
     queue.batch = { number, to, hints, retryAt };
@@ -235,25 +235,10 @@ export class HintedHandoff implements ReplicationPart {
     fx.send(to, to === target ? message : { ...message, target }, internal);
   }
 
-  /**
-   * A new number for a batch. It must differ from numbers of earlier lives, because their acknowledgements may still
-   * arrive.
-   */
-  #nextNumber(fx: ReplicationEffects): number {
-    return (this.#lastBatch = Math.max(this.#lastBatch + 1, Math.floor(fx.now)));
-  }
-
   #nextBatch(fx: ReplicationEffects, { hints }: Queue): Hint[] {
-    const batch: Hint[] = [];
-    let bytes = 0;
     const isSmall = fx.rare.buggify("hints in batches of one key");
     const keysMax = isSmall ? 1 : Math.min(batchKeysMax, Math.max(1, this.#config.hintsPerSecond));
-    for (const hint of hints.values()) {
-      bytes += sizeOf(hint.state);
-      if (batch.length > 0 && (batch.length + 1 > keysMax || bytes > batchBytesMax)) break;
-      batch.push(hint);
-    }
-    return batch;
+    return fitting(hints.values(), (hint) => hint.state, keysMax);
   }
 
   /**

@@ -46,8 +46,8 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import { internal } from "../../node/outbox.ts";
 import { digestBytes, digestOf } from "../merkle/digest.ts";
-import type { About } from "../../node/types.ts";
 import { Candidates, type PurgeKind } from "./purge/candidates.ts";
 import { sendCatchUp, mergeCatchUp } from "./purge/catch-up.ts";
 import { departedIn, withoutDeparted } from "./purge/departed.ts";
@@ -63,8 +63,6 @@ const keysPerStep = 1_000;
 const batchGap: TimeMs = 50;
 /** Shortest pause between two rounds. The usual one is a tenth of the lifetime. */
 const roundGapMin: TimeMs = 2_000;
-
-const internal: About = { op: "internal" };
 
 const messages = {
   reap: { ask: "REAP_ASK", answer: "REAP_ANSWER", go: "REAP" },

@@ -204,7 +204,7 @@ describe("lightcone restore", () => {
     mkdirSync(join(path, restoringFolder), { recursive: true });
     writeFileSync(join(path, restoringFolder, "a-chair.txt"), "mine");
     expect(() => restore(restoring(file, path), null)).toThrow(/is not empty/);
-    const { aside } = restore(restoring(file, path, { force: true }), null);
+    const { movedTo: aside } = restore(restoring(file, path, { force: true }), null);
     expect(readFileSync(join(path, aside!, restoringFolder, "a-chair.txt"), "utf8")).toBe("mine");
     expect(existsSync(join(path, restoringFolder))).toBe(false);
     expect(started(path).position).toBe(1_000_150);
@@ -245,7 +245,7 @@ describe("lightcone restore", () => {
   it("sets aside what was there when it is forced, every byte of it", () => {
     const path = copy();
     const before = hashOf(path);
-    const { aside } = restore(restoring(file, path, { force: true }), owner);
+    const { movedTo: aside } = restore(restoring(file, path, { force: true }), owner);
     expect(hashOf(join(path, aside!))).toBe(before);
     expect(started(path).position).toBe(1_000_150);
   });

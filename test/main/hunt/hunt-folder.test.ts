@@ -18,7 +18,7 @@ import {
   makeHuntFolder,
   nextHuntFolder,
   removeHunt,
-  setHuntAside,
+  moveOldHunt,
 } from "../../../main/hunt/hunt-folder.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-hunt-folder-"));
@@ -91,10 +91,10 @@ it("sets a hunt aside whole", () => {
   const path = oldHunt();
   const ledger = readFileSync(join(path, "ledger.jsonl"), "utf8");
   writeFileSync(join(path, "notes.txt"), "mine");
-  const aside = setHuntAside(path)!;
+  const aside = moveOldHunt(path)!;
   expect(readdirSync(aside).sort()).toEqual(["ledger.jsonl", "seed-1"]);
   expect(readFileSync(join(aside, "ledger.jsonl"), "utf8")).toBe(ledger);
   expect(readFileSync(join(path, "notes.txt"), "utf8")).toBe("mine");
-  expect(setHuntAside(path)).toBeNull();
-  expect(setHuntAside(join(dir, "nowhere"))).toBeNull();
+  expect(moveOldHunt(path)).toBeNull();
+  expect(moveOldHunt(join(dir, "nowhere"))).toBeNull();
 });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { gzipSync, zstdCompressSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { readImport } from "../../../main/transfer/import.ts";
-import type { Recording } from "../../../main/transfer/recording.ts";
+import type { WholeSession } from "../../../shared/formats/import/session.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 import { recordings, writeLarge } from "./large.ts";
 import { report } from "./recordings.ts";
@@ -14,9 +14,9 @@ const sample = (name: string) => readFileSync(join(import.meta.dirname, "../../s
 async function imported(
   path: string,
   memoryShare = 1,
-): Promise<Pick<Recording, "events"> & { note?: string }> {
+): Promise<Pick<WholeSession, "events"> & { note?: string }> {
   const [found] = await readImport({ paths: [path], version: "0.0.0", report, memoryShare });
-  const { events, meta } = found as Recording;
+  const { events, meta } = found as WholeSession;
   return { events, ...(meta.note !== undefined && { note: meta.note }) };
 }
 

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { exportTo, type ExportWish } from "../../../main/transfer/export.ts";
 import { asSessionFiles, readImport } from "../../../main/transfer/import.ts";
-import type { Recording } from "../../../main/transfer/recording.ts";
 import { noAnnotations } from "../../../shared/contract/annotations.ts";
+import type { WholeSession } from "../../../shared/formats/import/session.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { storm } from "../../shared/simulation/storm.ts";
@@ -14,7 +14,7 @@ export const markup = `</title></script><img src=x onerror="document.title='run'
 export const report = (): Promise<void> => Promise.resolve();
 
 /** Its name has markup, and so has a note at its last request, during which a node is down. */
-export function stormRecording(): Recording {
+export function stormRecording(): WholeSession {
   const lab = storm({ seed: 7, nodes: 3, stormMs: 600, buggify: false });
   lab.act({ name: "kill", value: asNodeId("node-3") });
   lab.call("node-1", { op: "put", key: "last", value: "word" });
@@ -47,7 +47,7 @@ export async function exportFile(
 export async function importFile(
   path: string,
   folder: string,
-): Promise<Omit<Recording, "events"> & { events: RecordedEvent[] }> {
+): Promise<Omit<WholeSession, "events"> & { events: RecordedEvent[] }> {
   const [made] = await asSessionFiles(
     await readImport({ paths: [path], version: "0.0.0", report }),
     folder,

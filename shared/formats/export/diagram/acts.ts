@@ -13,7 +13,7 @@ import type { CaptionRow, FaultRow } from "./types.ts";
 /** The marks and the faults say all that these events do. */
 const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace"]);
 
-function beginWords(history: History, fault: Fault): string {
+function describeBegin(history: History, fault: Fault): string {
   if (fault.kind === "process")
     return `${laneName(history, fault.node)} ${fault.status === "failed" ? "crashed" : fault.status}`;
   if (fault.kind !== "partition") return faultLabel(fault);
@@ -24,7 +24,7 @@ function beginWords(history: History, fault: Fault): string {
 }
 
 /** Null when another row tells it: the mark of a restart, or the fault that takes its place. */
-function endWords(history: History, fault: Fault, standing: readonly Fault[]): string | null {
+function describeEnd(history: History, fault: Fault, standing: readonly Fault[]): string | null {
   if (fault.kind === "partition")
     return standing.some(({ kind }) => kind === "partition") ? null : "network healed";
   if (fault.kind === "rule") return `rule ended: ${fault.how}`;
@@ -49,12 +49,12 @@ export class Acts {
     const [before, standing] = [this.#standing, standingAt(history, moment)];
     this.#standing = standing;
     const without = (some: readonly Fault[], others: readonly Fault[]) => {
-      const known = new Set(others.map((fault) => beginWords(history, fault)));
-      return some.filter((fault) => !known.has(beginWords(history, fault)));
+      const known = new Set(others.map((fault) => describeBegin(history, fault)));
+      return some.filter((fault) => !known.has(describeBegin(history, fault)));
     };
     const changes = [
-      ...without(before, standing).map((fault) => ({ fault, words: endWords(history, fault, standing) })),
-      ...without(standing, before).map((fault) => ({ fault, words: beginWords(history, fault) })),
+      ...without(before, standing).map((fault) => ({ fault, words: describeEnd(history, fault, standing) })),
+      ...without(standing, before).map((fault) => ({ fault, words: describeBegin(history, fault) })),
     ].filter(({ words }) => words !== null);
     if (changes.length === 0) return [];
     const nodes = new Set(changes.map(({ fault }) => ("node" in fault ? (fault.node as NodeId) : null)));

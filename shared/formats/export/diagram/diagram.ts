@@ -22,18 +22,18 @@ const idleLanesUpTo = 5;
 const linesMax = 12;
 
 export function diagramOf(source: Source, rowsMax: number): Diagram {
-  const told = storyOfPart(source, { eventsMax: rowsMax * eventsPerRow });
-  const rows = rowsOf(source, told);
-  const { lanes, idle } = lanesOf(source, told, rows);
+  const partStory = storyOfPart(source, { eventsMax: rowsMax * eventsPerRow });
+  const rows = rowsOf(source, partStory);
+  const { lanes, idle } = lanesOf(source, partStory, rows);
   const remarks = [
     ...(rows.some(({ kind }) => kind === "step") ? [] : ["No node does anything in this part."]),
-    ...told.leftOut.filter((sentence) => sentence !== told.cut),
+    ...partStory.leftOut.filter((sentence) => sentence !== partStory.cut),
     ...(idle.length === 0 ? [] : [`Lanes without a step here are not drawn: ${nodesLabel(idle)}.`]),
-    ...(told.story.marks.some(({ guess }) => guess !== undefined)
+    ...(partStory.story.marks.some(({ guess }) => guess !== undefined)
       ? ["The import has guessed the order of some steps within a lane."]
       : []),
   ];
-  return beginningOf({ title: source.name, lanes, rows, remarks, beyond: told.beyond }, rowsMax);
+  return beginningOf({ title: source.name, lanes, rows, remarks, beyond: partStory.beyond }, rowsMax);
 }
 
 /** The diagram up to this many rows. A message that would end further down is under way. */
@@ -60,13 +60,13 @@ interface Placed {
   readonly unarrived?: readonly Unarrived[];
 }
 
-function rowsOf({ history, isWanted, origin = null }: Source, told: PartStory): Row[] {
-  const [steps, acts] = [new Steps(history, told), new Acts(history)];
+function rowsOf({ history, isWanted, origin = null }: Source, partStory: PartStory): Row[] {
+  const [steps, acts] = [new Steps(history, partStory), new Acts(history)];
   const captions = captionsOf(origin, history);
   const placed: Placed[] = [];
   const add = (event: RecordedEvent, rows: readonly Row[]) =>
     placed.push(...rows.map((row) => ({ row, event })));
-  const items = interleaved(told.story.marks, told.acts);
+  const items = interleaved(partStory.story.marks, partStory.acts);
   for (const [index, item] of items.entries()) {
     const event = "lead" in item ? item.events[0]! : item;
     if (index === 0) add(event, acts.faultsAt({ at: event.at, id: event.id - 0.5 }));

@@ -70,7 +70,7 @@ class Layout implements Figure {
   readonly #ends: ReadonlyMap<Message | null, readonly Row[]>;
   /** The lower edge of the last label in each margin. */
   readonly #used = { left: 0, right: 0 };
-  readonly #words = new Map<Placed, readonly string[]>();
+  readonly #innerLabels = new Map<Placed, readonly string[]>();
 
   constructor(diagram: Diagram) {
     const spaces = Math.max(1, diagram.lanes.length - 1);
@@ -166,7 +166,7 @@ class Layout implements Figure {
     if (label !== null) this.#used[side] = label.box.bottom;
     const placed = { row, at, from, label };
     this.placed.push(placed);
-    if (label?.leader) this.#words.set(placed, words);
+    if (label?.leader) this.#innerLabels.set(placed, words);
     return at;
   }
 
@@ -185,7 +185,7 @@ class Layout implements Figure {
         ? { left: 0, right: this.width, top: y - 0.5, bottom: y + 0.5 }
         : { left: x - 4, right: x + 4, top: y - 4, bottom: y + 4 },
     ]);
-    for (const [placed, words] of this.#words) {
+    for (const [placed, words] of this.#innerLabels) {
       const [[x, y], inner] = [placed.at, broken(words, this.pitch - gaps.beside - 3)];
       if (placed.row.kind !== "step" || inner.length > words.length) continue;
       const others = taken.filter((box) => box.top !== y - 0.5);

@@ -8,7 +8,7 @@ import type { Diagram, FaultRow, Message, Row, StepRow, StubRow, Work } from "./
 
 /** Lanes are given by their place from the left. `lines` are broken, but not escaped. */
 export type Statement = { readonly lines: readonly string[] } & (
-  | { readonly kind: "note"; readonly look: Look; readonly first: number; readonly last: number }
+  | { readonly kind: "note"; readonly look: NoteStyle; readonly first: number; readonly last: number }
   | {
       readonly kind: "arrow";
       readonly from: number;
@@ -20,7 +20,7 @@ export type Statement = { readonly lines: readonly string[] } & (
   | { readonly kind: "activate" | "deactivate"; readonly lane: number }
 );
 
-export type Look = "step" | "failure" | "fault" | "caption" | "remark";
+export type NoteStyle = "step" | "failure" | "fault" | "caption" | "remark";
 
 /** Letters in a line at one lane, and at most in one across all lanes. */
 const widths = { lane: 32, all: 64 };
@@ -135,7 +135,7 @@ class Sequence {
   }
 
   /** Without a node it spans all lanes. */
-  #note(look: Look, node: NodeId | null, lines: readonly string[]): Statement {
+  #note(look: NoteStyle, node: NodeId | null, lines: readonly string[]): Statement {
     const place = node === null ? undefined : this.#places.get(node)!;
     const [first, last] = [place ?? 0, place ?? this.#places.size - 1];
     return {

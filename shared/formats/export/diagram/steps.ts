@@ -9,7 +9,7 @@ import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/store/raft/flow.ts";
 import type { PartStory } from "../story.ts";
-import { hasOwnWords, noteText, requestFor, storyWords } from "../labels.ts";
+import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts";
 import { quotedLines, quotedMessage } from "./quoted.ts";
 import type { Message, StepRow, Work } from "./types.ts";
 import { type Holding, Wording } from "./wording.ts";
@@ -24,7 +24,7 @@ const isRefusal = (event: RecordedEvent): boolean => isReply(event) && event.det
 
 export class Steps {
   readonly #history: History;
-  readonly #told: PartStory;
+  readonly #partStory: PartStory;
   readonly #wording: Wording;
   readonly #received = new Map<Mark, Message>();
   /** By their sends. */
@@ -38,14 +38,18 @@ export class Steps {
   readonly #begun = new Set<NodeId>();
   readonly #lives = new Map<NodeId, number>();
 
-  constructor(history: History, told: PartStory) {
-    const { arrows, stubs, bars } = told.story;
-    [this.#history, this.#told, this.#wording] = [history, told, new Wording(history, told.keys)];
+  constructor(history: History, partStory: PartStory) {
+    const { arrows, stubs, bars } = partStory.story;
+    [this.#history, this.#partStory, this.#wording] = [
+      history,
+      partStory,
+      new Wording(history, partStory.keys),
+    ];
     this.#asked = Map.groupBy(bars, ({ asked }) => asked);
     let topic: Key | undefined;
-    for (const mark of told.story.marks)
+    for (const mark of partStory.story.marks)
       this.#topics.set(mark, (topic = mark.events.find(isRequest)?.key ?? topic));
-    const works = worksOf(told.story);
+    const works = worksOf(partStory.story);
     this.#opened = Map.groupBy(works, ({ first }) => first);
     this.#closed = Map.groupBy(works, ({ last }) => last);
     for (const arrow of arrows) {
@@ -87,7 +91,7 @@ export class Steps {
       node,
       sign: mark.kind,
       received,
-      lines: hasOwnWords(this.#history, mark.lead)
+      lines: hasOwnText(this.#history, mark.lead)
         ? [
             ...this.#restartAt(mark),
             ...quotedLines(this.#history, mark, received !== null || sent.length > 0),
@@ -115,41 +119,41 @@ export class Steps {
 
   /** What a lane brings with it from the time before the diagram. */
   #stateOf(mark: Mark, earlier: readonly Holding[]): string[] {
-    const roles = this.#told.story.roles.filter(
+    const roles = this.#partStory.story.roles.filter(
       ({ node, from, to }) => node === mark.node && from === -Infinity && (to ?? Infinity) > mark.x,
     );
     return [
       ...(mark.clock[mark.node] === 1 ? roles.map(({ text }) => `is ${text}`) : []),
-      ...earlier.map((holding) => `held ${this.#wording.heldWords(holding)} before`),
+      ...earlier.map((holding) => `held ${this.#wording.describeHolding(holding)} before`),
     ];
   }
 
   #linesOf(event: RecordedEvent, mark: Mark): readonly string[] | string | null {
     const stored = this.#wording.holdingsFrom(event).map((holding) => {
-      return `${holding.versions.length === 1 ? "stores" : "holds"} ${this.#wording.heldWords(holding, this.#topics.get(mark))}`;
+      return `${holding.versions.length === 1 ? "stores" : "holds"} ${this.#wording.describeHolding(holding, this.#topics.get(mark))}`;
     });
     if (stored.length > 0) return stored;
-    if (!this.#told.drawn.has(event.id)) return null;
+    if (!this.#partStory.drawn.has(event.id)) return null;
     if (event.type === "receive" && !this.#received.has(mark)) return this.#withoutArrow(event);
     if (event.type !== "local") return null;
     if (mark.kind === "join" && event === mark.lead) return mark.label;
     if (isRequest(event)) return this.#requestLines(event, mark);
     if (isReply(event)) return this.#replyLines(event);
-    const words = storyWords(this.#history, event);
+    const words = describeInStory(this.#history, event);
     if (words === "") return "event";
-    const needsWords = this.#told.isLiteral || isForeign(this.#history);
-    return words ?? (needsWords ? noteText(this.#history, event) : null);
+    const needsText = this.#partStory.isLiteral || isForeign(this.#history);
+    return words ?? (needsText ? noteText(this.#history, event) : null);
   }
 
   #requestLines(request: RecordedEvent, mark: Mark): string[] {
     const open = this.#asked.get(mark)?.find(({ answered }) => answered === null);
-    const words = storyWords(this.#history, request)!;
+    const words = describeInStory(this.#history, request)!;
     return [open === undefined ? words : `${words}: ${open.outcome === "open" ? "under way" : "no answer"}`];
   }
 
   #replyLines(reply: RecordedEvent): string[] {
     const quorum = quorumWords(requestFor(this.#history, reply), reply);
-    return [storyWords(this.#history, reply)!, ...(quorum === null ? [] : [`(${quorum})`])];
+    return [describeInStory(this.#history, reply)!, ...(quorum === null ? [] : [`(${quorum})`])];
   }
 
   #messageOf(send: RecordedEvent, from: Mark, arrow?: Arrow): Message {
@@ -161,7 +165,7 @@ export class Steps {
   #withoutArrow(receive: RecordedEvent): string {
     const send = this.#history.send(receive.message!);
     const words = send === undefined ? receive.name : this.#wording.message(send, receive.node).words;
-    const from = receive.peer === undefined ? "" : ` from ${this.#told.story.nameOf(receive.peer)}`;
+    const from = receive.peer === undefined ? "" : ` from ${this.#partStory.story.nameOf(receive.peer)}`;
     return `receives “${words}”${from}, sent before this part`;
   }
 }

@@ -77,7 +77,7 @@ export class Wording {
   }
 
   /** "red", "milk and bread", or "k = red" if the story has several keys and `topic` is another one. */
-  heldWords({ key, versions }: Holding, topic?: Key): string {
+  describeHolding({ key, versions }: Holding, topic?: Key): string {
     const held = versions.length === 0 ? "nothing" : listed(versions.map((version) => version.text));
     return this.hasOneKey || key === topic ? held : `${valueWords(key, lettersMax)} = ${held}`;
   }
@@ -101,15 +101,15 @@ export class Wording {
         atSend: said && `sends ${said}`,
         atArrival: said && `receives ${said}`,
       };
-    return { ...plain, ...this.#errand(send, topic) };
+    return { ...plain, ...this.#describeMessage(send, topic) };
   }
 
-  #errand(send: RecordedEvent, topic?: Key): Pick<Message, "words" | "atArrival" | "tone"> {
+  #describeMessage(send: RecordedEvent, topic?: Key): Pick<Message, "words" | "atArrival" | "tone"> {
     const { name, key, node } = send;
     const values = key && this.#values.get(key);
     if (name === "READ_REPLY" && values) {
       const held = this.#holding(key, heldAt(values, send));
-      const words = `has ${this.heldWords(held, topic)}`;
+      const words = `has ${this.describeHolding(held, topic)}`;
       const tone = held.versions.length === 1 ? held.versions[0]!.tone : null;
       return { words, atArrival: `${node} ${words}`, tone };
     }
@@ -120,7 +120,7 @@ export class Wording {
     if (carried !== null) {
       const held = this.#holding(this.#keys.get(requestOf(send)!)!, [carried]);
       return {
-        words: `${word} ${this.heldWords(held, topic)}`,
+        words: `${word} ${this.describeHolding(held, topic)}`,
         atArrival: special && `${special} from ${node}`,
         tone: held.versions[0]!.tone,
       };

@@ -6,7 +6,7 @@ import { asRequestId } from "../../../ids.ts";
 import { importDetail, spanDetail } from "../../../trace/imported.ts";
 import type { Problems } from "../problems.ts";
 import type { Draft } from "../settle.ts";
-import { draftsOf, type Step } from "../steps.ts";
+import { draftsOf, type ForeignStep } from "../steps.ts";
 import { type Answers, answersTo, guesses, isUnanswered } from "./calls.ts";
 import { alignClocks } from "./clocks.ts";
 import { attributeFields, endFields, type Fields, resourceKeeper, startFields } from "./details.ts";
@@ -18,7 +18,7 @@ import type { Span } from "./span.ts";
 import type { SpanStep } from "./step.ts";
 import { arrivalOf, causesOf, Forest, hasEnd, isCause, isPoll, type SpanNode } from "./tree.ts";
 
-const words = {
+const reasons = {
   sharedParent:
     "Several spans have the id of this span's parent, and the trace does not say which of them is meant.",
   link: "This is a link between two spans, which does not say which of them caused the other, or when.",
@@ -30,7 +30,7 @@ export function draftsOfSpans(spans: readonly Span[], problems: Problems): Draft
   return draftsOf(stepsOf(new Forest(spans, problems), problems));
 }
 
-function stepsOf(forest: Forest, problems: Problems): Step[] {
+function stepsOf(forest: Forest, problems: Problems): ForeignStep[] {
   const crowded = assignLanes(forest.nodes, problems);
   const rounded = roundedLanes(forest.nodes);
   alignClocks(forest.nodes, rounded, problems);
@@ -60,7 +60,7 @@ class StepBuilder {
   start(node: SpanNode): void {
     const { name, start, events, resource } = node.span;
     const fields = startFields(node, this.#keep(resource));
-    if (!hasEnd(node)) fields[importDetail.guess] = words.unended;
+    if (!hasEnd(node)) fields[importDetail.guess] = reasons.unended;
     this.#starts.set(node, this.#add(node, "start", name, start, fields));
     for (const event of events)
       this.#add(node, "event", event.name, event.at, attributeFields(event.attributes));
@@ -91,12 +91,12 @@ class StepBuilder {
       if (cause.lane === node.lane) continue;
       const send = this.#starts.get(cause)!;
       const isInTime = end !== undefined && send.at <= end.at;
-      const doubt = cause === parent && isParentGuessed ? words.sharedParent : undefined;
-      const guess = isCause(cause, node) ? doubt : words.link;
-      const guessAtStart = isPoll(node) ? words.waited : guess;
+      const doubt = cause === parent && isParentGuessed ? reasons.sharedParent : undefined;
+      const guess = isCause(cause, node) ? doubt : reasons.link;
+      const guessAtStart = isPoll(node) ? reasons.waited : guess;
       if (isPoll(node) && isInTime && node.children.length === 0) draw(send, end, guess);
       else if (send.at <= start.at) draw(send, start, guessAtStart);
-      else if (isInTime && (cause !== parent || span.kind === "consumer")) draw(send, end, words.waited);
+      else if (isInTime && (cause !== parent || span.kind === "consumer")) draw(send, end, reasons.waited);
       else if (cause === parent && arrivalOf(node) < Infinity) draw(send, isPoll(node) ? end! : start, guess);
       else this.#problems.add(span.place, "the span links to a later one, so the link is not drawn");
     }
@@ -104,7 +104,7 @@ class StepBuilder {
 
   /** Steps with equal times keep the order of the walk, in which every message leaves before it arrives. */
   finish(): SpanStep[] {
-    const latest = new Map<string, Step>();
+    const latest = new Map<string, ForeignStep>();
     for (const step of this.#steps.sort((a, b) => a.at - b.at)) {
       // An early answer surely follows the start of its span. Whether it follows anything after that is a guess.
       if (step.role === "answer" && latest.get(step.host) !== this.#starts.get(step.node)) {
@@ -149,7 +149,7 @@ class StepBuilder {
   }
 }
 
-function draw(send: Step, receive: Step, guess: string | undefined): void {
+function draw(send: ForeignStep, receive: ForeignStep, guess: string | undefined): void {
   receive.causes.push(send);
   if (guess !== undefined) (receive.guessedCauses ??= new Map()).set(send, guess);
 }

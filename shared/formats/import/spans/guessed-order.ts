@@ -4,13 +4,13 @@
  */
 import { importDetail } from "../../../trace/imported.ts";
 import type { Problems } from "../problems.ts";
-import type { Step } from "../steps.ts";
+import type { ForeignStep } from "../steps.ts";
 import type { Visits } from "./replicas.ts";
 import { roundingMoveMsMax } from "./rounding.ts";
 import type { SpanStep } from "./step.ts";
 import { isPoll, roundingMs } from "./tree.ts";
 
-const words = {
+const reasons = {
   equal: "This and the event before it have the same time, so the trace does not say which came first.",
   rounded:
     "The times of this process are rounded to a millisecond, so the trace does not say whether this or the event before it came first.",
@@ -28,11 +28,11 @@ export function markCloseTimes(steps: readonly SpanStep[], rounded: ReadonlySet<
     latest.set(step.host, step);
     if (before === undefined || isWrittenBefore(before, step, rounded)) continue;
     if (before.node.apartMs !== step.node.apartMs) {
-      step.guessedOrder = words.moved;
+      step.guessedOrder = reasons.moved;
       continue;
     }
     if (isNested(before, step)) continue;
-    step.guessedOrder = isRounded ? words.rounded : words.equal;
+    step.guessedOrder = isRounded ? reasons.rounded : reasons.equal;
     step.detail[importDetail.orderDoubtMs] = isRounded ? roundingMs + roundingMoveMsMax : 0;
   }
 }
@@ -63,7 +63,7 @@ export function markReplicas(
   problems: Problems,
 ): void {
   const latest = new Map<string, SpanStep>();
-  const answered = new Map<Step, SpanStep>();
+  const answered = new Map<ForeignStep, SpanStep>();
   /** Whichever replicas served two calls, their order is certain if the caller waited for the first. */
   const hasWaited = (answer: SpanStep | undefined, [call, ...others]: SpanStep[]) =>
     answer !== undefined &&
@@ -78,7 +78,7 @@ export function markReplicas(
     for (const cause of proven) answered.set(cause, step);
     if (before === undefined || visits.shareProcess(before.node, step.node)) continue;
     if (step.causes.length === 1 && hasWaited(answered.get(before), proven)) continue;
-    step.guessedOrder = words.replicas;
+    step.guessedOrder = reasons.replicas;
     if (importDetail.orderDoubtMs in step.detail) delete step.detail[importDetail.orderDoubtMs];
     problems.add(
       step.place,

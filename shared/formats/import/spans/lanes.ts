@@ -1,7 +1,7 @@
 /** Gives each process of a trace a lane, with a short name. */
 import type { Problems } from "../problems.ts";
 import { nodesMax } from "../settle.ts";
-import { type Mark, marks, mayBeSame, type Process } from "./processes.ts";
+import { type ProcessAttribute, marks, mayBeSame, type Process } from "./processes.ts";
 import { isReceiving, isSending, type SpanNode } from "./tree.ts";
 
 /** Whether a span runs in the process of its parent, as far as the file tells. A call may go to any replica. */
@@ -78,15 +78,17 @@ const shortened = (value: string) =>
 
 /** Adds to the name what tells the processes apart, and no more. */
 function* namesOf(name: string, processes: readonly Process[], unused = marks): Generator<[Process, string]> {
-  const valuesOf = (mark: Mark) => [...new Set(processes.map((process) => process.marks[mark] ?? ""))];
-  const telling = unused.filter((mark) => valuesOf(mark).length > 1);
-  const mark = telling.find((each) => !valuesOf(each).some(isOpaque)) ?? telling[0];
+  const valuesOf = (mark: ProcessAttribute) => [
+    ...new Set(processes.map((process) => process.marks[mark] ?? "")),
+  ];
+  const distinguishing = unused.filter((mark) => valuesOf(mark).length > 1);
+  const mark = distinguishing.find((each) => !valuesOf(each).some(isOpaque)) ?? distinguishing[0];
   if (mark === undefined) {
     for (const process of processes) yield [process, name];
     return;
   }
   const valueOf = ({ marks: own }: Process) =>
-    own[mark] ?? telling.map((each) => own[each]).find(Boolean) ?? "";
+    own[mark] ?? distinguishing.map((each) => own[each]).find(Boolean) ?? "";
   const groups = Map.groupBy(processes, valueOf);
   const canShorten = new Set(groups.keys().map(shortened)).size === groups.size;
   for (const [value, alike] of groups) {
@@ -96,7 +98,7 @@ function* namesOf(name: string, processes: readonly Process[], unused = marks): 
     yield* namesOf(
       longer,
       alike,
-      telling.filter((each) => each !== mark),
+      distinguishing.filter((each) => each !== mark),
     );
   }
 }

@@ -30,14 +30,23 @@ const markNames = {
   client: ["client-uuid"],
 } as const;
 
-export type Mark = keyof typeof markNames;
-type Marks = Partial<Record<Mark, string>>;
-export const marks = Object.keys(markNames) as Mark[];
+export type ProcessAttribute = keyof typeof markNames;
+type Marks = Partial<Record<ProcessAttribute, string>>;
+export const marks = Object.keys(markNames) as ProcessAttribute[];
 
 /** Marks that only one process has. */
-const unique: readonly Mark[] = ["instance", "container", "function", "client"];
+const unique: readonly ProcessAttribute[] = ["instance", "container", "function", "client"];
 /** Marks that say where a process runs. Replicas often agree in all others, even in their pid. */
-const placing: readonly Mark[] = [...unique, "pod", "podId", "host", "hostId", "ip", "ipv6", "task"];
+const placing: readonly ProcessAttribute[] = [
+  ...unique,
+  "pod",
+  "podId",
+  "host",
+  "hostId",
+  "ip",
+  "ipv6",
+  "task",
+];
 
 export interface Process {
   readonly service: string;
@@ -110,7 +119,8 @@ function identityOf(resource: Detail, isServer: boolean): Identity {
 const comparedMax = 1_024;
 
 const sizeOf = (process: Process) => Object.keys(process.marks).length;
-const has = (process: Process, some: readonly Mark[]) => some.some((mark) => mark in process.marks);
+const has = (process: Process, some: readonly ProcessAttribute[]) =>
+  some.some((mark) => mark in process.marks);
 
 function findProcesses(identities: Identity[]): void {
   const processes: Process[] = [];

@@ -5,7 +5,7 @@
  * `none` and `noAttributes` for what is empty.
  */
 import type { Detail } from "../../../trace/event.ts";
-import type { Place } from "../problems.ts";
+import type { FileLocation } from "../problems.ts";
 
 export type SpanKind = "internal" | "server" | "client" | "producer" | "consumer";
 
@@ -42,7 +42,7 @@ export interface Span extends SpanId {
   readonly resource: Detail;
   /** Zipkin's mark on the server's side of a call, which has the id of the client's side. */
   readonly shared: boolean;
-  readonly place: Place;
+  readonly place: FileLocation;
 }
 
 export const none: readonly never[] = [];

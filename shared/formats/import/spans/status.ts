@@ -32,14 +32,16 @@ const silence =
 
 function codeOf({ attributes }: Span): string | undefined {
   const first = (names: readonly string[]) =>
-    names.map((name) => wordOf(attributes[name])).find((value) => value !== "");
+    names.map((name) => scalarText(attributes[name])).find((value) => value !== "");
   // gRPC runs over HTTP, whose status is 200 even when the call fails.
   const grpc = first(grpcNames)?.toLowerCase().replaceAll("_", "");
   if (grpc !== undefined) return Object.hasOwn(grpcCodes, grpc) ? grpcCodes[grpc] : grpc;
-  return first(httpNames) ?? first(otherNames) ?? /^[1-5]\d\d$/.exec(wordOf(attributes["error.type"]))?.[0];
+  return (
+    first(httpNames) ?? first(otherNames) ?? /^[1-5]\d\d$/.exec(scalarText(attributes["error.type"]))?.[0]
+  );
 }
 
-const wordOf = (value: Json | undefined) =>
+const scalarText = (value: Json | undefined) =>
   typeof value === "string" || typeof value === "number" ? String(value) : "";
 
 /** An exception without an error status was handled, for example by a retry. */
@@ -52,7 +54,7 @@ export function gaveUp(span: Span): boolean {
   if (code !== undefined || !hasFailed(span)) return givenUp.has(code ?? "");
   const complaints = [span, ...span.events].flatMap(({ attributes }) =>
     ["error.type", "error.kind", "error.message", "error.object", "exception.type", "exception.message"].map(
-      (name) => wordOf(attributes[name]),
+      (name) => scalarText(attributes[name]),
     ),
   );
   return silence.test([span.error, ...complaints].join(" "));
@@ -61,9 +63,9 @@ export function gaveUp(span: Span): boolean {
 export function verdictOn(call: Span, server: Span): Verdict {
   if (Number.isNaN(call.end)) return "no";
   if (gaveUp(call)) return hasFailed(server) ? "unlikely" : "no";
-  const [heard, said] = [codeOf(call), codeOf(server)];
-  if (heard === undefined) return hasFailed(call) ? "maybe" : "yes";
-  if (heard === said) return "yes";
-  if (unreached.has(heard)) return said === undefined ? "maybe" : "unlikely";
+  const [received, said] = [codeOf(call), codeOf(server)];
+  if (received === undefined) return hasFailed(call) ? "maybe" : "yes";
+  if (received === said) return "yes";
+  if (unreached.has(received)) return said === undefined ? "maybe" : "unlikely";
   return said === undefined ? "yes" : "maybe";
 }

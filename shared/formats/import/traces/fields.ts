@@ -1,12 +1,12 @@
 /** What the readers of traces have in common. A field of the wrong type counts as missing. */
 import { isRecord, number, text } from "../../../trace/detail.ts";
 import type { Detail, Json } from "../../../trace/event.ts";
-import type { Place } from "../problems.ts";
+import type { FileLocation } from "../problems.ts";
 import { noAttributes, none, type Span, type SpanKind } from "../spans/span.ts";
 import { shifted, timeOf } from "../time.ts";
 
 /** Finds a span in its file by its id, as that is written there. */
-export type PlaceOf = (id: Json | undefined) => Place;
+export type PlaceOf = (id: Json | undefined) => FileLocation;
 
 /** Returns the spans in a JSON object, or null if the object does not have the shape of its format. */
 export type SpanReader = (value: Detail, placeOf: PlaceOf) => Span[] | null;

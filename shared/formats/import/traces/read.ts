@@ -6,8 +6,8 @@ import type { Detail, Json } from "../../../trace/event.ts";
 import { ownDrafts } from "../events.ts";
 import { parseJson } from "../json.ts";
 import { valuesIn } from "../json-values.ts";
-import type { InputFile, Place, Problems } from "../problems.ts";
-import { bytesOf, eventBytes, type Room } from "../room.ts";
+import type { InputFile, FileLocation, Problems } from "../problems.ts";
+import { bytesOf, eventBytes, type MemoryBudget } from "../room.ts";
 import type { Draft } from "../settle.ts";
 import { draftsOfSpans } from "../spans/drafts.ts";
 import type { Span, SpanId } from "../spans/span.ts";
@@ -39,7 +39,7 @@ export function spansIn(value: Json | undefined, placeOf: PlaceOf): Span[] | nul
 /** Whether it has spans in a notation other than JSON. */
 export const hasPrintedSpans = ({ text }: Stream): boolean => hasDebugSpans(text) || hasInspectedSpans(text);
 
-export function traceDrafts(streams: readonly Stream[], room: Room, problems: Problems): Draft[] {
+export function traceDrafts(streams: readonly Stream[], room: MemoryBudget, problems: Problems): Draft[] {
   const repeated = new Repeated();
   const sources = streams.map((stream) =>
     spansOf(stream, room.valueCharsMax, problems).map((span) => repeated.shareIn(span)),
@@ -115,7 +115,7 @@ class Repeated {
 }
 
 /** JSON.parse keeps no positions, so a span is searched by its id when it has a problem. */
-class SpanPlace implements Place {
+class SpanPlace implements FileLocation {
   readonly #stream: Stream;
   /** Where the value with the span begins. */
   readonly #from: number;

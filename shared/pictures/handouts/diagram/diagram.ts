@@ -25,7 +25,7 @@ import { drawLegend } from "./legend.ts";
 import { em, fonts, pixelsPerCm, pointsPerPixel } from "./sizes.ts";
 import { placedCaptions } from "./steps.ts";
 import { beginningAt } from "./strip.ts";
-import { reword, withNamedArrows } from "./extra-labels.ts";
+import { relabel, withNamedArrows } from "./extra-labels.ts";
 
 export interface DiagramSource extends StorySource {
   readonly title: string;
@@ -59,23 +59,23 @@ const eventsMax = 3_000;
 
 interface Book extends Job {
   readonly history: History;
-  readonly told: PartStory;
+  readonly partStory: PartStory;
   readonly isOnePage: boolean;
 }
 
 export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
   const { history, followed = null, notes = [] } = source;
-  const told = storyOfPart(source, { eventsMax, followed, coloursAll: true, reword });
-  const story = withNamedArrows(beginningAt(told.story, told.from));
+  const partStory = storyOfPart(source, { eventsMax, followed, coloursAll: true, relabel });
+  const story = withNamedArrows(beginningAt(partStory.story, partStory.from));
   const lanes =
     source.lanesOf?.(story) ?? story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
   const book: Book = {
     history,
-    told,
+    partStory,
     story,
     paper: paperOf(story, lanes, Math.floor((wish.widthCm ?? diagramWidthsCm.usual) * pixelsPerCm), measure),
-    notes: notes.filter(({ at }) => told.from <= at && at <= told.to),
-    captions: placedCaptions(captionsIn(source, told), story.columns),
+    notes: notes.filter(({ at }) => partStory.from <= at && at <= partStory.to),
+    captions: placedCaptions(captionsIn(source, partStory), story.columns),
     timeText: timeTextOf(history, story),
     isOnePage: wish.isOnePage === true,
   };
@@ -125,27 +125,27 @@ function pagesOf(book: Book): Page[] {
 }
 
 /** Says that the diagram ends with this page although its part goes on; null if it does not. */
-function cutOf(page: Page, { story, told, timeText, isOnePage }: Book): string | null {
+function cutOf(page: Page, { story, partStory, timeText, isOnePage }: Book): string | null {
   const next = story.columns[page.at(-1)!.end];
-  if (next === undefined) return told.cut;
+  if (next === undefined) return partStory.cut;
   if (!isOnePage) return null;
   const count = story.columns.length - page.at(-1)!.end;
-  const steps = `${told.cut === null ? "" : "over "}${count} more ${count === 1 ? "step" : "steps"}`;
+  const steps = `${partStory.cut === null ? "" : "over "}${count} more ${count === 1 ? "step" : "steps"}`;
   return `The diagram is cut here: ${steps}${timeText === null ? "" : ` from ${timeText(next.at)} on`} ${count === 1 ? "does" : "do"} not fit.`;
 }
 
 function sentencesOf(page: Page, book: Book): string[] {
-  const { history, story, told, paper, timeText } = book;
+  const { history, story, partStory, paper, timeText } = book;
   const span = {
-    from: page[0]!.columns[0]?.at ?? told.from,
-    to: page.at(-1)!.columns.at(-1)?.at ?? told.to,
+    from: page[0]!.columns[0]?.at ?? partStory.from,
+    to: page.at(-1)!.columns.at(-1)?.at ?? partStory.to,
   };
   const hidden = story.nodes.filter((node) => !paper.lanes.some(({ nodes }) => nodes.includes(node)));
   return [
     ...readingSentences(page),
     ...(timeText === null ? [] : faultSentences(history, span, timeText)),
     ...guessSentences(page),
-    ...told.leftOut.filter((sentence) => sentence !== told.cut),
+    ...partStory.leftOut.filter((sentence) => sentence !== partStory.cut),
     ...(hidden.length === 0 ? [] : [`Hidden lanes: ${listed(hidden.map(story.nameOf))}.`]),
     ...missingSentences(page),
   ];

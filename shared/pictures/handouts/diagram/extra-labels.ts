@@ -8,14 +8,14 @@ import { eventWords, messageWords, requestWords } from "../../story/labels.ts";
 const lettersMax = 40;
 
 /** The label of a mark is less shortened, and an election has one. */
-export function reword(meaning: Meaning, { chosen }: Step): Meaning {
+export function relabel(meaning: Meaning, { chosen }: Step): Meaning {
   const asksForVotes = chosen.some(({ type, name }) => type === "send" && name === "VOTE");
   if (asksForVotes && meaning.label === null) return { ...meaning, label: "asks for votes" };
   const { lead, label } = meaning;
-  const wordsOf = isRequest(lead)
+  const describers = isRequest(lead)
     ? [true, false].map((hasKey) => (most?: number) => requestWords(lead, hasKey, most))
     : [(most?: number) => eventWords(lead, most) ?? ""];
-  const own = wordsOf.find((words) => words().includes("…") && label?.startsWith(words()) === true);
+  const own = describers.find((words) => words().includes("…") && label?.startsWith(words()) === true);
   return own === undefined ? meaning : { ...meaning, label: own(lettersMax) + label!.slice(own().length) };
 }
 

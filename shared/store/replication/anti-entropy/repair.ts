@@ -50,8 +50,8 @@ export function newerStates(store: KeyStore, items: readonly KeyItem[]): { items
     const state = store.get(key);
     if (state !== absentKey && state !== theirs && !isSame(key, state, theirs)) more.push(key);
   }
-  const fitting = more.length === 0 ? [] : takeBatch(more, store, batchKeysMax);
-  return { items: fitting, rest: more.slice(fitting.length) };
+  const sent = more.length === 0 ? [] : takeBatch(more, store, batchKeysMax);
+  return { items: sent, rest: more.slice(sent.length) };
 }
 
 function isSame(key: Key, a: KeyState, b: KeyState): boolean {

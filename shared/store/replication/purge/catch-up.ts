@@ -3,12 +3,10 @@
  * owners. So such a copy would stay old, and the members could never agree to purge the key.
  */
 import type { Key, NodeId } from "../../../ids.ts";
+import { internal } from "../../../node/outbox.ts";
 import { type KeyItem, takeBatch } from "../batch.ts";
 import type { KeyStore } from "../key-store.ts";
 import type { ClusterView, ReplicationConfig, ReplicationEffects } from "../types.ts";
-import type { About } from "../../../node/types.ts";
-
-const internal: About = { op: "internal" };
 
 /** Sends this node's states of `keys`, as many as fit into one message. The rest follows in the next round. */
 export function sendCatchUp(fx: ReplicationEffects, store: KeyStore, to: NodeId, keys: readonly Key[]): void {

@@ -7,13 +7,11 @@
  */
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
+import { internal } from "../../../node/outbox.ts";
 import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "../types.ts";
-import type { About } from "../../../node/types.ts";
 
 /** How often entries are checked in a lifetime, because other nodes may bring old entries again. */
 const checksPerLifetime = 4;
-
-const internal: About = { op: "internal" };
 
 interface StampEntries {
   readonly stamp: VectorClock;

@@ -21,6 +21,7 @@
 import type { IdempotencyRecord, Version } from "../../../clock/dotted.ts";
 import { merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { TimeMs } from "../../../ids.ts";
+import { compareText } from "../../../text/canonical.ts";
 import type { Refusal } from "./behaviour.ts";
 import { type DuplicateWrites, merged } from "./merged.ts";
 
@@ -158,7 +159,7 @@ function joined(all: readonly Facts[]): Facts {
 const newest = ([, , totals]: Totals): Total => totals.at(-1)!;
 const newestTotals = ({ totals }: Facts) => totals.map((each) => [each[0], newest(each)] as const);
 const byNode = (a: readonly [string, ...unknown[]], b: readonly [string, ...unknown[]]) =>
-  a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0;
+  compareText(a[0], b[0]);
 const sorted = <Value>(record: Readonly<Record<string, Value>>): Readonly<Record<string, Value>> =>
   Object.fromEntries(Object.entries(record).sort(byNode));
 

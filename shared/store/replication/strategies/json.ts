@@ -1,4 +1,5 @@
 /** Parses the JSON that clients write, and gives equal values equal texts. */
+import { parseJson } from "../../../text/json.ts";
 
 /**
  * Deepest nesting of lists and objects. A text of one MiB could have half a million levels, which would overflow the
@@ -7,13 +8,9 @@
 const levelsMax = 100;
 
 /** Returns undefined when the text is not JSON or is nested deeper than `levelsMax`. */
-export function parseJson(text: string): unknown {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isWithin(value, levelsMax) ? value : undefined;
-  } catch {
-    return undefined;
-  }
+export function parseValue(text: string): unknown {
+  const value = parseJson(text);
+  return isWithin(value, levelsMax) ? value : undefined;
 }
 
 function isWithin(value: unknown, levels: number): boolean {

@@ -4,8 +4,8 @@
  */
 import { compareTimes } from "../../../clock/hybrid.ts";
 import { ofItems } from "./items.ts";
-import { canonicalText } from "../../../text/canonical.ts";
-import { parseJson } from "./json.ts";
+import { canonicalText, compareText } from "../../../text/canonical.ts";
+import { parseValue } from "./json.ts";
 import { compareTags, type Item } from "./observed.ts";
 
 /** The value as canonical JSON, and the stamp of the write. */
@@ -17,7 +17,7 @@ export const map = ofItems<Field>({
   isPayload: (payload) => Array.isArray(payload) && payload.length === 4,
 
   change(shown, value, { at, tick = 0 }) {
-    const object = parseJson(value);
+    const object = parseValue(value);
     if (typeof object !== "object" || object === null || Array.isArray(object)) {
       return `A map takes a JSON object like {"milk": 2}.`;
     }
@@ -51,7 +51,7 @@ function shownFields(items: readonly Item<Field>[]): Item<Field>[] {
     const other = winners.get(item[3][0]);
     if (other === undefined || compareItems(item, other) > 0) winners.set(item[3][0], item);
   }
-  return [...winners.values()].sort(([, , , [a]], [, , , [b]]) => (a < b ? -1 : a > b ? 1 : 0));
+  return [...winners.values()].sort(([, , , [a]], [, , , [b]]) => compareText(a, b));
 }
 
 function compareItems(a: Item<Field>, b: Item<Field>): number {

@@ -1,7 +1,7 @@
 /** A maximum: clients write numbers, and readers see the largest one that no delete has seen. */
 import type { Version } from "../../../clock/dotted.ts";
 import { canonicalText } from "../../../text/canonical.ts";
-import { parseJson } from "./json.ts";
+import { parseValue } from "./json.ts";
 import { merged } from "./merged.ts";
 
 export const max = merged<number | "deleted">({
@@ -18,7 +18,7 @@ export const max = merged<number | "deleted">({
 });
 
 function numberOf(text: string): number | null {
-  const number = parseJson(text);
+  const number = parseValue(text);
   return typeof number === "number" && Number.isFinite(number) ? number : null;
 }
 

@@ -19,6 +19,7 @@
 import { type Dot, isSeen, type Version } from "../../../clock/dotted.ts";
 import { merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { TimeMs } from "../../../ids.ts";
+import { compareText } from "../../../text/canonical.ts";
 
 /** An item with its tag: it was the index-th item that the event with this counter of this node added. */
 export type Item<Payload> = readonly [node: string, counter: number, index: number, payload: Payload];
@@ -45,7 +46,7 @@ const tagOf = ([node, counter, index]: Item<unknown>) => `${node}:${counter}#${i
 export const dotOf = ([node, counter]: Item<unknown>) => ({ node, counter }) as Dot;
 
 export const compareTags = (a: Item<unknown>, b: Item<unknown>) =>
-  (a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0) || a[1] - b[1] || a[2] - b[2];
+  compareText(a[0], b[0]) || a[1] - b[1] || a[2] - b[2];
 
 /** Merges the items of all these versions by their tags. */
 export function joined<Payload>(all: readonly Facts<Payload>[]): Item<Payload>[] {
@@ -121,8 +122,7 @@ function bounded<Payload>(removed: readonly Removed<Payload>[], horizon: VectorC
   };
 }
 
-const compareRemovers = (a: Removed<unknown>, b: Removed<unknown>) =>
-  (a[1] < b[1] ? -1 : a[1] > b[1] ? 1 : 0) || a[2] - b[2];
+const compareRemovers = (a: Removed<unknown>, b: Removed<unknown>) => compareText(a[1], b[1]) || a[2] - b[2];
 
 /**
  * `context` with all entries of nodes that `known` does not contain. The entries of nodes that left for good are

@@ -1,7 +1,7 @@
 /** A set: clients read and write a JSON array. An element is any JSON value, and duplicates count once. */
 import { ofItems } from "./items.ts";
 import { canonicalText } from "../../../text/canonical.ts";
-import { parseJson } from "./json.ts";
+import { parseValue } from "./json.ts";
 
 export const set = ofItems<string>({
   name: "A set",
@@ -9,7 +9,7 @@ export const set = ofItems<string>({
   isPayload: (payload) => typeof payload === "string",
 
   change(shown, value) {
-    const elements = parseJson(value);
+    const elements = parseValue(value);
     if (!Array.isArray(elements)) return `A set takes a JSON array like ["milk", "eggs"].`;
     const wanted = new Set(elements.map(canonicalText));
     const kept = shown.filter(([, , , element]) => wanted.has(element));

@@ -6,7 +6,7 @@
  * event. What a node does in one step is one point, as in the window.
  */
 import { storyOfPart } from "../../../../shared/formats/export/story.ts";
-import { storyWords } from "../../../../shared/formats/export/labels.ts";
+import { describeInStory } from "../../../../shared/formats/export/labels.ts";
 import type { NodeId } from "../../../../shared/ids.ts";
 import { isRequest } from "../../../../shared/pictures/story/marks.ts";
 import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";
@@ -84,7 +84,7 @@ function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: st
     isForeign(history) || /^e\d+$/.test(event.name)
       ? event.name
       : isRequest(event) || isReply(event)
-        ? storyWords(history, event)!
+        ? describeInStory(history, event)!
         : "";
   const shown = notes.map((note) => ({
     ...note,

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { type Execution, readExecutions } from "../../../../shared/formats/import/read.ts";
-import { Room } from "../../../../shared/formats/import/room.ts";
+import { MemoryBudget } from "../../../../shared/formats/import/room.ts";
 
 const sample = (name: string) => readFileSync(join(import.meta.dirname, "../../../samples", name), "utf8");
 
@@ -12,12 +12,12 @@ function inTime(work: () => void): boolean {
   return true;
 }
 
-const readFiles = (files: Readonly<Record<string, string>>, room = new Room()) =>
+const readFiles = (files: Readonly<Record<string, string>>, room = new MemoryBudget()) =>
   readExecutions(
     Object.entries(files).map(([name, text]) => ({ name, text })),
     { inTime, room },
   )[0]!;
-const read = (text: string, room?: Room) => readFiles({ in: text }, room);
+const read = (text: string, room?: MemoryBudget) => readFiles({ in: text }, room);
 
 const storyOf = ({ events }: Execution) =>
   events.map(({ node, type, name, at }) => `${at - 1735732800000} ${node} ${type} ${name}`);
@@ -277,7 +277,7 @@ describe("an input that is cut", () => {
   ])("keeps the beginning of each of several %s when the memory is full", (_, line) => {
     const fileOf = (node: string) =>
       Array.from({ length: 1_000 }, (_, index) => line(node, index + 1)).join("");
-    const { events, notes } = readFiles({ a: fileOf("a"), b: fileOf("b") }, new Room(500_000));
+    const { events, notes } = readFiles({ a: fileOf("a"), b: fileOf("b") }, new MemoryBudget(500_000));
     const [a = 0, b = 0] = ["a", "b"].map((name) => events.filter(({ node }) => node === name).length);
     expect(a).toBeGreaterThan(50);
     expect(Math.abs(a - b)).toBeLessThan(2);

@@ -1,0 +1,40 @@
+/** What `lightcone run` and `lightcone simulate` have in common: their first options, and the folder of the run. */
+import { basename, extname } from "node:path";
+import { Command } from "commander";
+import { openRunFolder, type RunFolder } from "../scenario/run-folder.ts";
+import { tell } from "../terminal/print.ts";
+import { builtRenderer } from "../transfer/viewer.ts";
+import { scenarioArgument } from "./scenario-path.ts";
+import { parseSeed } from "./typed-values.ts";
+
+export interface RunFlags {
+  readonly seed: number;
+  readonly out?: string;
+  readonly force?: boolean;
+  readonly json?: boolean;
+}
+
+export const runCommandFor = (name: string, aboutSeed: string): Command =>
+  new Command(name)
+    .argument("<file>", scenarioArgument)
+    .option("--seed <number>", aboutSeed, parseSeed, 1)
+    .option("--out <folder>", "where the run is left (default: run-<scenario>-<seed>)")
+    .option("--force", "use the folder even if it holds something else, which is set aside")
+    .option("--json", "print the outcome as one JSON object");
+
+/** Takes the folder before `play` begins, and writes the run into it. `page` is the page of a violation. */
+export async function withRunFolder<Result>(
+  file: string,
+  text: string,
+  { seed, out: folder = `run-${basename(file, extname(file))}-${seed}`, force = false }: RunFlags,
+  play: () => Promise<{ result: Result; run: Parameters<RunFolder["write"]>[0] }>,
+): Promise<{ result: Result; folder: string; page: string | null }> {
+  const opened = openRunFolder(folder, { text, file, force, rendererDir: builtRenderer });
+  try {
+    if (opened.notice !== null) tell(opened.notice);
+    const { result, run } = await play();
+    return { result, folder, page: opened.write(run) };
+  } finally {
+    opened.close();
+  }
+}
