@@ -31,6 +31,7 @@ const allowed: Record<string, readonly string[]> = {
   "shared/store/tables": ["shared/node"],
   "shared/store/membership": ["shared/node", "shared/trace"],
   "shared/store/replication": [
+    "shared/trace/traced-value.ts",
     "shared/node",
     "shared/store/ring",
     "shared/store/merkle",

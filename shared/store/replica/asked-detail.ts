@@ -4,7 +4,7 @@
  */
 import { withoutAbsent } from "../../fields.ts";
 import type { RequestId, TimeMs } from "../../ids.ts";
-import { tracedValue } from "../replication/traced-value.ts";
+import { tracedValue } from "../../trace/traced-value.ts";
 import type { TransactionStep } from "../strong/operations.ts";
 import type { Detail } from "../../trace/event.ts";
 import type { Emitted } from "../../node/types.ts";

@@ -3,7 +3,7 @@
  * promises.
  */
 import type { Claim } from "../membership/types.ts";
-import { isTracedWhole, tracedValue } from "../replication/traced-value.ts";
+import { isTracedWhole, tracedValue } from "../../trace/traced-value.ts";
 import type { OperationOutcome } from "../replication/types.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { Detail } from "../../trace/event.ts";

@@ -19,7 +19,7 @@ import type { ConflictStrategy } from "./settings.ts";
 import type { Behaviour } from "./strategies/behaviour.ts";
 import { behaviourOf, keepsSiblings, Strategies } from "./strategies/behaviours.ts";
 import { Losses } from "./strategies/losses.ts";
-import { isTracedWhole } from "./traced-value.ts";
+import { isTracedWhole } from "../../trace/traced-value.ts";
 import type { LogEntry, ReplicationEffects } from "./types.ts";
 
 /** Where a new state comes from. */

@@ -2,7 +2,7 @@
  * Values in events. A short value is included completely. A long one is replaced by its beginning and a digest, which
  * still show whether two values are equal. So a recorded session can be checked.
  */
-import { sha256Hex } from "../../text/sha256.ts";
+import { sha256Hex } from "../text/sha256.ts";
 
 /** Longest value that is included completely in the events of its request and reply. */
 const tracedValueMax = 200;
