@@ -1,8 +1,9 @@
 /** The kinds of node that Lightcone can run. */
+import { register } from "./node/register/register.ts";
 import type { NodeKind } from "./node/types.ts";
 import { store } from "./store/replica/kind.ts";
 
-export const kinds: readonly NodeKind[] = [store];
+export const kinds: readonly NodeKind[] = [store, register];
 
 /** Throws a RangeError with one sentence when there is no such kind. */
 export function kindNamed(name: string = store.name): NodeKind {

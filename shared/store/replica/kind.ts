@@ -21,6 +21,9 @@ export const store = {
       now,
     ),
   describe: aboutMessage,
-  agreement: ({ virtualNodes, replication }) => agreementOf({ virtualNodes, n: replication.n, replication }),
+  agreement: ({ virtualNodes, replication }) => ({
+    "--kind": "store",
+    ...agreementOf({ virtualNodes, n: replication.n, replication }),
+  }),
   differences,
 } as const satisfies NodeKind<StoreSettings, MessageBody, StoreRequest, StoreCommand>;
