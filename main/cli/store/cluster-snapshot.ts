@@ -7,15 +7,15 @@ import {
   type RestoreProgress,
   snapshotIdPattern,
   type SnapshotSummary,
-} from "../../shared/contract/snapshots.ts";
-import { listed } from "../../shared/text/listed.ts";
-import { bytesText } from "../../shared/text/size.ts";
-import { SnapshotClient } from "../lab/store/snapshots/client.ts";
-import { SnapshotFolder } from "../storage/store/cluster-snapshots/folder.ts";
-import { summaryOf } from "../storage/store/cluster-snapshots/manifest.ts";
-import { isDirectory } from "../storage/directory-contents.ts";
-import { print, printJson, StatusLine } from "../terminal/print.ts";
-import { refuse } from "./refuse.ts";
+} from "../../../shared/contract/snapshots.ts";
+import { listed } from "../../../shared/text/listed.ts";
+import { bytesText } from "../../../shared/text/size.ts";
+import { SnapshotClient } from "../../lab/store/snapshots/client.ts";
+import { SnapshotFolder } from "../../storage/store/cluster-snapshots/folder.ts";
+import { summaryOf } from "../../storage/store/cluster-snapshots/manifest.ts";
+import { isDirectory } from "../../storage/directory-contents.ts";
+import { print, printJson, StatusLine } from "../../terminal/print.ts";
+import { refuse } from "../refuse.ts";
 
 const actions = ["take", "list", "verify", "collect", "restore", "delete"] as const;
 type Action = (typeof actions)[number];

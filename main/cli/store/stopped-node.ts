@@ -11,9 +11,9 @@ import { foundKinds, readKinds, type Stores, storesOf } from "../../storage/node
 import { NodeMeta } from "../../storage/node-meta.ts";
 import { NodeSql } from "../../storage/node-sql.ts";
 import { readQuietly } from "../../storage/quiet-database.ts";
-import { ownerIn } from "./check-database.ts";
-import { isSegmentName } from "./log-files.ts";
-import { openSnapshotFile, ownerIn as ownerInSnapshot } from "./snapshot-file.ts";
+import { ownerIn } from "../storage/check-database.ts";
+import { isSegmentName } from "../storage/log-files.ts";
+import { openSnapshotFile, ownerIn as ownerInSnapshot } from "../storage/snapshot-file.ts";
 
 const isThere = (dir: string, isOurs: (name: string) => boolean) =>
   existsSync(dir) && readdirSync(dir).some(isOurs);

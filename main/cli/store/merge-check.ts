@@ -1,9 +1,9 @@
 /** `lightcone merge-check`: tests whether a merge function may be used, with the same trials as a starting node. */
 import { Command } from "commander";
-import { checkLaws } from "../worker/store/merges/laws.ts";
-import { MergeFunction } from "../worker/store/merges/merge-function.ts";
-import { print } from "../terminal/print.ts";
-import { refusing } from "./refuse.ts";
+import { checkLaws } from "../../worker/store/merges/laws.ts";
+import { MergeFunction } from "../../worker/store/merges/merge-function.ts";
+import { print } from "../../terminal/print.ts";
+import { refusing } from "../refuse.ts";
 
 const exitCodes = { lawful: 0, broken: 1, unknown: 2 } as const;
 

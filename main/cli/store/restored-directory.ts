@@ -31,7 +31,7 @@ import { restoringFolder } from "../../storage/unfinished-restore.ts";
 import { writeKinds } from "../../storage/node-kinds.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
 import type { SnapshotHead, SnapshotInfo } from "../../storage/snapshots/snapshot-store.ts";
-import { openSnapshotFile, ownerIn, writeRows } from "./snapshot-file.ts";
+import { openSnapshotFile, ownerIn, writeRows } from "../storage/snapshot-file.ts";
 import { openStores } from "./stopped-node.ts";
 
 /** How far each of the node's own numbers is raised. */

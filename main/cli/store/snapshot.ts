@@ -1,17 +1,17 @@
 /** `lightcone snapshot`: takes a snapshot of a node's tables, in its data directory or as a separate file. */
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
-import { plural } from "../../shared/checks/describe.ts";
-import { builtInModules } from "../../shared/store/tables/modules.ts";
-import { Schema } from "../../shared/node/tables/schema.ts";
-import { isDirectoryInUse } from "../storage/directory-lock.ts";
-import { recover } from "../storage/recovery/recover.ts";
-import type { SnapshotInfo } from "../storage/snapshots/snapshot-store.ts";
-import { print } from "../terminal/print.ts";
-import { snapshotFileWriter, writeRows } from "./storage/snapshot-file.ts";
-import { sizeText } from "./storage/report-lines.ts";
-import { openStopped, type StoppedNode } from "./storage/stopped-node.ts";
-import { targetAt, TargetError } from "./storage/target.ts";
+import { plural } from "../../../shared/checks/describe.ts";
+import { builtInModules } from "../../../shared/store/tables/modules.ts";
+import { Schema } from "../../../shared/node/tables/schema.ts";
+import { isDirectoryInUse } from "../../storage/directory-lock.ts";
+import { recover } from "../../storage/recovery/recover.ts";
+import type { SnapshotInfo } from "../../storage/snapshots/snapshot-store.ts";
+import { print } from "../../terminal/print.ts";
+import { snapshotFileWriter, writeRows } from "../storage/snapshot-file.ts";
+import { sizeText } from "../storage/report-lines.ts";
+import { openStopped, type StoppedNode } from "./stopped-node.ts";
+import { targetAt, TargetError } from "../storage/target.ts";
 
 interface SnapshotFlags {
   readonly out?: string;

@@ -1,11 +1,11 @@
 /** `lightcone restore`: makes a data directory from a snapshot. */
 import { Command, InvalidArgumentError } from "commander";
-import { isNodeId, type NodeId } from "../../shared/ids.ts";
-import { print } from "../terminal/print.ts";
-import { check } from "./storage/check.ts";
-import { restore, type Restored } from "./storage/restore.ts";
-import { targetAt, TargetError } from "./storage/target.ts";
-import { ownerOfDirectory } from "./storage/stopped-node.ts";
+import { isNodeId, type NodeId } from "../../../shared/ids.ts";
+import { print } from "../../terminal/print.ts";
+import { check } from "../storage/check.ts";
+import { restore, type Restored } from "./restored-directory.ts";
+import { targetAt, TargetError } from "../storage/target.ts";
+import { ownerOfDirectory } from "./stopped-node.ts";
 
 interface RestoreFlags {
   readonly nodeId?: NodeId;
