@@ -300,6 +300,7 @@ const storeImporters = [
   "main/storage/store",
   "main/worker/store",
   "main/lab/store",
+  "main/cli/store",
   // Still to be freed from the store.
   "shared/simulation",
 
@@ -317,7 +318,7 @@ const storeImporters = [
 
   "main/speed",
 
-  "main/cli",
+  "main/cli/lab.ts",
 
   "main/electron",
 

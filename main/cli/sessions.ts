@@ -146,7 +146,7 @@ function isWanted(history: History, event: RecordedEvent, flags: EventFlags): bo
   return flags.key === undefined || event.key === flags.key;
 }
 
-/** The words of another program may name the peer themselves, so it stands apart from them. */
+/** The text of an imported event may name the peer too, so the peer is put in parentheses there. */
 function describePeer(event: RecordedEvent, peer: string): string {
   const words = `${event.type === "receive" ? "from" : "to"} ${peer}`;
   return isWritten(event) ? ` (${words})` : ` ${words}`;

@@ -1,10 +1,10 @@
 /**
  * The concurrent versions (siblings) of one key, kept with dotted version vectors.
  *
- * With one version vector per value, "the second write of a client that had read nothing" cannot be told from "a write
- * that had read the first one". So plain vectors either lose concurrent writes, or keep overwritten ones (sibling
- * explosion). A dot names the single event that wrote a value. It is separate from the context, which names all writes
- * seen so far. Then exactly the concurrent writes are kept, whatever contexts clients send.
+ * With one version vector per value, "the second write of a client that had read nothing" cannot be distinguished from
+ * "a write that had read the first one". So plain vectors either lose concurrent writes, or keep overwritten ones
+ * (sibling explosion). A dot names the single event that wrote a value. It is separate from the context, which names
+ * all writes seen so far. Then exactly the concurrent writes are kept, whatever contexts clients send.
  *
  * Condition: the coordinator of a write holds the key itself, and its dots only grow (a durable counter). Then every
  * dot below `context` that is not among `versions` has been overwritten, and contexts need no holes.

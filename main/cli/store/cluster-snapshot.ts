@@ -27,7 +27,7 @@ interface Flags {
   readonly json?: boolean;
 }
 
-/** The result as JSON, and in words. */
+/** The result as JSON, and as lines of text. */
 type Report = readonly [result: unknown, ...lines: string[]];
 
 const pollMs = 100;

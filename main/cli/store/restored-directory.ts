@@ -123,7 +123,8 @@ function hasForeignFolder(dataDir: string): boolean {
 }
 
 /**
- * This also applies to what an interrupted restore of version 0.1.0 left: it cannot be told from a user's own files.
+ * This also applies to what an interrupted restore of version 0.1.0 left: it cannot be distinguished from a user's own
+ * files.
  */
 function quarantineForeignFolder(dataDir: string): string | null {
   if (!hasForeignFolder(dataDir)) return null;

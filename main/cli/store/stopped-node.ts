@@ -60,12 +60,17 @@ function ownerBySnapshots(dataDir: string): LogOwner | null {
   }
 }
 
-/** Throws Error for older formats, which have no log: a log made here would hide the old data. */
-function assertFormat(dataDir: string): void {
+/** Throws Error for another kind of node, and for older formats: a log made here would hide their data. */
+function assertStoreFormat(dataDir: string): void {
   if (!existsSync(databasePath(dataDir))) return;
-  const format = readQuietly(databasePath(dataDir), false, ({ database }) =>
-    database.pragma("user_version", { simple: true }),
-  );
+  const { format, kind = "store" } = readQuietly(databasePath(dataDir), false, ({ database }) => ({
+    format: database.pragma("user_version", { simple: true }),
+    kind: new NodeMeta(database).get("node-kind"),
+  }));
+  if (kind !== "store")
+    throw new Error(
+      `${dataDir} belongs to a node of kind ${kind}, which can take a snapshot only while it runs: name its address with --url.`,
+    );
   if (format === nodeFormatVersion) return;
   throw new Error(
     `${databasePath(dataDir)} has format ${String(format)}, an old one: start its node once with this Lightcone.`,
@@ -86,7 +91,7 @@ export function openStopped(dataDir: string): StoppedNode {
   const owner = ownerOfDirectory(dataDir);
   if (owner === null)
     throw new Error(`${dataDir} is not a data directory of a node, or nothing in it can be read.`);
-  assertFormat(dataDir);
+  assertStoreFormat(dataDir);
   return openStores(dataDir, owner);
 }
 

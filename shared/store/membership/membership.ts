@@ -1,9 +1,9 @@
 /**
  * Membership: which nodes are in the cluster, and which of them are alive, as far as this node can tell.
  *
- * A dead node cannot be told from a slow one, so this is belief and not truth. It is eventually right about nodes that
- * stay dead, and a wrongly suspected node can refute. Each node has a constant load whatever the size of the cluster,
- * while all-to-all heartbeats cost n².
+ * A dead node cannot be distinguished from a slow one, so this is belief and not truth. It is eventually right about
+ * nodes that stay dead, and a wrongly suspected node can refute. Each node has a constant load whatever the size of the
+ * cluster, while all-to-all heartbeats cost n².
  *
  * The parts: probes find failures (probe); suspicion delays the verdict (suspicion); incarnations refute it (beliefs,
  * claims); rumours spread it (rumours); full exchanges repair what rumours missed, and let newcomers join (push-pull);

@@ -1,11 +1,11 @@
 /**
  * Suspicion: the time that a member has to answer before it is declared dead.
  *
- * A single failed probe proves little. A suspected member is told so, and may refute with a higher incarnation. A short
- * wait leads to false verdicts, a long one to slow detection. Lifeguard decides by evidence: the wait begins at the
- * maximum and shrinks with each independent member that has the same suspicion, down to the minimum when k members have
- * it. The member that raised the suspicion does not count as its own witness, and a suspicion of a later incarnation is
- * a new one.
+ * A single failed probe proves little. A suspected member gets the suspicion, and may refute it with a higher
+ * incarnation. A short wait leads to false verdicts, a long one to slow detection. Lifeguard decides by evidence: the
+ * wait begins at the maximum and shrinks with each independent member that has the same suspicion, down to the minimum
+ * when k members have it. The member that raised the suspicion does not count as its own witness, and a suspicion of a
+ * later incarnation is a new one.
  *
  * A verdict takes two steps. When the time is up, one more short turn is waited, so that a refutation that is already
  * in this node's socket buffer is read first. After a late wake-up there is no verdict for a whole probe interval.

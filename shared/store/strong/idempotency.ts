@@ -5,7 +5,7 @@
  * Members of version 0.1.0 apply the same log, and must change the same keys and tables. They remember a name for each
  * kind of write, without a digest. So there are two cases:
  *
- * - The same kind: no member carries the write out. The digest only decides what the client is told.
+ * - The same kind: no member carries the write out. The digest only decides the client's answer.
  * - Another kind: an old member would carry it out. So the leader decides, and logs a write that fails everywhere.
  */
 import { tokenTaken } from "../replication/writing.ts";

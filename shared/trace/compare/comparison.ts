@@ -68,7 +68,7 @@ export function* compareRuns(runs: Both<History>, isWhole = false): Generator<nu
 }
 
 function* entriesOf(history: History, isWhole: boolean, done: number): Generator<number, Entry[]> {
-  // In a log from another system, the background cannot be told from the rest.
+  // In a log from another system, the background cannot be distinguished from the rest.
   const isForeign = !history.lab.some(({ name }) => name === "cluster");
   const events = history.all.filter((event) =>
     isWhole || isForeign ? event.name !== "cluster" : !isBackground(event),

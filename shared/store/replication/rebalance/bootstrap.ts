@@ -5,7 +5,7 @@
  * seeds serves at once. A node that finds no others serves alone after a while, and says so: it cannot distinguish a
  * wrong address from a network that is cut, and eventual keys are meant to stay available.
  *
- * An empty node that was told that its cluster exists begins no new one while a seed is silent, because that seed may
+ * An empty node with --existing-cluster does not bootstrap while a seed is silent, because that seed may
  * have the data. After the same while, it is what it knows itself to be: a node without its data (`rebuilding`). It
  * takes writes, and answers no reads until it is refilled.
  *

@@ -6,7 +6,7 @@
  * that member has made it durable. A record that was heard from another node is passed on only to a member that turns
  * out not to know it: one that answers with an older epoch, sends a request with an older one, or comes back after an
  * absence. While a move is unfinished, each node also sends its records to one member per second, in turn, in case the
- * moving node died before it had told all.
+ * moving node died before all had its record.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { ReplicationEffects } from "../types.ts";

@@ -20,6 +20,7 @@ import { openStopped } from "../../../../main/cli/store/stopped-node.ts";
 import { restore, type RestoreOptions } from "../../../../main/cli/store/restored-directory.ts";
 import { lockDirectory } from "../../../../main/storage/directory-lock.ts";
 import { SqliteLogSource } from "../../../../main/storage/log/sqlite-log-source.ts";
+import { openNodeDatabase } from "../../../../main/storage/node-database.ts";
 import { NodeStore } from "../../../../main/storage/node-store.ts";
 import { recover } from "../../../../main/storage/recovery/recover.ts";
 import { restoringFolder } from "../../../../main/storage/unfinished-restore.ts";
@@ -90,6 +91,17 @@ const restoring = (file: string, dataDir: string, more: Partial<RestoreOptions> 
 });
 
 describe("lightcone snapshot", () => {
+  it("refuses the directory of another kind of node, and leaves it as it is", async () => {
+    const dataDir = fresh();
+    mkdirSync(dataDir);
+    openNodeDatabase({ dataDir, ...owner, kind: "register" }).database.close();
+    const before = hashOf(dataDir);
+    const { status, stderr } = await lightcone("snapshot", dataDir);
+    expect(stderr).toContain("belongs to a node of kind register");
+    expect(status).toBe(1);
+    expect(hashOf(dataDir)).toBe(before);
+  });
+
   it("goes into a file and back into a directory that holds the same rows", async () => {
     const [path, out, back] = [copy(), `${fresh()}.snapshot`, fresh()];
     const before = started(path);
