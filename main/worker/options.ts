@@ -22,7 +22,7 @@ import {
   settingsSchema,
 } from "../../shared/store/replication/settings.ts";
 import { sentence } from "../../shared/text/settings/problem.ts";
-import { shaped, shown } from "../../shared/text/settings/shape.ts";
+import { parseBySchema, shown } from "../../shared/text/settings/shape.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { matchName, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";
@@ -102,7 +102,7 @@ function settingsTyped<Schema extends z.ZodType>(
   if (typeof source !== "object" || source === null || Array.isArray(source)) {
     throw new OptionsError(`${flag} must be JSON like ${example}, not ${shown(source)}.`);
   }
-  const shape = shaped(z.object({ [flag]: schema }), { source: { [flag]: source } }, "the command");
+  const shape = parseBySchema(z.object({ [flag]: schema }), { source: { [flag]: source } }, "the command");
   if ("value" in shape) return shape.value[flag] as z.infer<Schema>;
   throw new OptionsError(shape.problems.map(({ message }) => sentence(message)).join(" "));
 }

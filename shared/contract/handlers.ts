@@ -1,7 +1,7 @@
 /** The handlers of commands, and the check of their parameters. The installed lab and the site both use them. */
 import type { z } from "zod";
 import { sentence } from "../text/settings/problem.ts";
-import { shaped } from "../text/settings/shape.ts";
+import { parseBySchema } from "../text/settings/shape.ts";
 import { type CommandName, type CommandParams, type CommandResults, commandSchemas } from "./contract.ts";
 import { LabError } from "./errors.ts";
 
@@ -16,7 +16,7 @@ export function paramsOf(command: CommandName, raw: unknown): unknown {
   const schema: z.ZodType = commandSchemas[command];
   const parsed = schema.safeParse(raw);
   if (parsed.success) return parsed.data;
-  const shape = shaped(schema, { source: raw }, `the parameters of ${command}`);
+  const shape = parseBySchema(schema, { source: raw }, `the parameters of ${command}`);
   if ("value" in shape) return shape.value;
   const sentences = shape.problems.map(({ message }) => sentence(message.replace(/^the /, "The ")));
   throw new LabError("bad_input", sentences.join(" "));

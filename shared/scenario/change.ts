@@ -2,7 +2,7 @@
 import type { ParsedText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
 import { runProblems } from "./parse/problems.ts";
-import { shaped } from "../text/settings/shape.ts";
+import { parseBySchema } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 
 type Container = Record<string, unknown>;
@@ -27,7 +27,7 @@ export function changed(parsed: ParsedText, file: string, index: number): Scenar
     proof,
     label: { ...(source["label"] as Container), ...(label as Container) },
   });
-  const shape = shaped(scenarioSchema, { ...parsed, source, writtenAt: () => null }, "the scenario");
+  const shape = parseBySchema(scenarioSchema, { ...parsed, source, writtenAt: () => null }, "the scenario");
   const problems: readonly Problem[] = "problems" in shape ? shape.problems : runProblems(shape.value);
   if ("problems" in shape || problems.length > 0) throw refusal(`with this change, ${problems[0]!.message}`);
   return shape.value;

@@ -3,7 +3,7 @@ import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
 import { semanticProblems } from "./parse/problems.ts";
-import { shaped } from "../text/settings/shape.ts";
+import { parseBySchema } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 
 export { ScenarioError } from "../text/settings/problem.ts";
@@ -31,7 +31,7 @@ export function parseLesson(text: string, fileName: string): ParsedLesson {
       .sort((a, b) => a.line - b.line);
     if (first !== undefined) throw new ScenarioError(fileName, first.line, first.message);
   };
-  const shape = shaped(scenarioSchema, parsed, "the scenario");
+  const shape = parseBySchema(scenarioSchema, parsed, "the scenario");
   if ("problems" in shape) {
     refuse(shape.problems);
     throw new Error("A scenario was refused without a reason.");

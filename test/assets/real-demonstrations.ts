@@ -10,8 +10,8 @@ import { complaints, demonstrations, sourceOf, textOf } from "./scenarios.ts";
 import { workerEntry } from "../entries.ts";
 
 /**
- * The slow ones (25 nodes, 1,000 synced writes, hints that are given time to arrive), and those whose processes do
- * nothing that others do not do as well.
+ * The slow ones (25 nodes, 1,000 synced writes, hints that are given time to arrive), and lessons whose code paths the
+ * quick ones already cover.
  */
 const slow: readonly string[] = [
   "01-happens-before.yaml",

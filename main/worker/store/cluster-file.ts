@@ -30,7 +30,7 @@ import {
 import { consistencyByPrefix } from "../../../shared/store/replication/strong-settings.ts";
 import { parseText } from "../../../shared/text/settings/document.ts";
 import { ScenarioError } from "../../../shared/text/settings/problem.ts";
-import { shaped } from "../../../shared/text/settings/shape.ts";
+import { parseBySchema } from "../../../shared/text/settings/shape.ts";
 import { OptionsError, readOptionText, replicationTyped } from "../options.ts";
 
 /** The file's words for the levels of acknowledgement. */
@@ -110,7 +110,7 @@ function read(path: string): z.infer<typeof clusterFileSchema> {
   }
   // A heading whose lines are all commented out counts as absent.
   const fields = Object.fromEntries(Object.entries(source).filter(([, value]) => value !== null));
-  const shape = shaped(clusterFileSchema, { ...parsed, source: fields }, "the cluster file");
+  const shape = parseBySchema(clusterFileSchema, { ...parsed, source: fields }, "the cluster file");
   if ("value" in shape) return shape.value;
   const sentences = shape.problems
     .map((problem) => ({ line: parsed.lineOf(problem.path), message: problem.message }))

@@ -18,7 +18,7 @@ import {
   type SubscriberMessage,
   subscriberMessageSchema,
 } from "../../../shared/store/tables/subscription-messages.ts";
-import { subscribe, Subscription, wayOn } from "../../../shared/store/tables/subscriptions.ts";
+import { subscribe, Subscription, resubscribeAdvice } from "../../../shared/store/tables/subscriptions.ts";
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import { LogError } from "../../storage/log/transaction-log.ts";
 import { asked } from "./subscription-query.ts";
@@ -172,7 +172,7 @@ class Reader {
     this.#watched.delete(id);
     if (error.kind === "closed") return;
     const code = error.kind === "compacted" ? "compacted" : "damaged";
-    this.#send({ kind: "error", id, code, message: `${error.message} ${wayOn}` });
+    this.#send({ kind: "error", id, code, message: `${error.message} ${resubscribeAdvice}` });
   }
 
   #subscribe({ id, module, table, keys, after, log }: SubscriberMessage & { kind: "subscribe" }): void {

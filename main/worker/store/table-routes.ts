@@ -9,7 +9,7 @@ import { isInRange } from "../../../shared/store/tables/key-range.ts";
 import type { Module } from "../../../shared/node/tables/module.ts";
 import { replicatedName } from "../../../shared/store/tables/modules/strong.ts";
 import { pageOf } from "../../../shared/store/tables/page.ts";
-import { ask } from "../../../shared/store/tables/query.ts";
+import { runQuery } from "../../../shared/store/tables/query.ts";
 import type { Tables } from "../../../shared/node/tables/tables.ts";
 import type { Mutation, Position, Row } from "../../../shared/node/tables/types.ts";
 import { callError } from "./call-errors.ts";
@@ -86,7 +86,7 @@ export function tableRows(
 /** Throws HttpError. */
 export function answerQuery({ tables, position, modules }: TableService, path: string, args: unknown) {
   const [module = "", query = ""] = namesIn(path, queryPath);
-  const outcome = ask(tables, modules, { module, query, args });
+  const outcome = runQuery(tables, modules, { module, query, args });
   if (!outcome.ok) throw callError(outcome.error);
   return { module, query, position, result: outcome.result };
 }

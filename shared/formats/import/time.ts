@@ -47,19 +47,19 @@ export function dateOf(text: string): number {
 }
 
 /**
- * The milliseconds of each stamp, or NaN. Each lane holds the stamps of one process in program order. `advice` tells
- * the user how to say whether the day or the month comes first.
+ * The milliseconds of each stamp, or NaN. Each lane holds the stamps of one process in program order. `orderAdvice`
+ * tells the user how to say whether the day or the month comes first.
  */
 export function timesOf(
   lanes: readonly (readonly Stamp[])[],
-  advice: string,
+  orderAdvice: string,
   problems: Problems,
 ): number[][] {
   const readings = lanes.map((lane) => lane.map((stamp): Reading => ({ ...stamp, at: Number.NaN })));
   const all = readings.flat().filter(({ text }) => text !== "");
   readNumbers(all, problems);
   const dates = readings.map((lane) => lane.filter(({ text, at }) => text !== "" && Number.isNaN(at)));
-  readDates(dates, advice, problems);
+  readDates(dates, orderAdvice, problems);
   const strange = all.filter(({ at }) => !(at >= 0 && at <= latestMs));
   const example = JSON.stringify(strange[0]?.text.slice(0, 50).toWellFormed());
   for (const reading of strange) {
@@ -102,13 +102,13 @@ function readNumbers(readings: readonly Reading[], problems: Problems): void {
       );
 }
 
-function readDates(lanes: readonly (readonly Reading[])[], advice: string, problems: Problems): void {
+function readDates(lanes: readonly (readonly Reading[])[], orderAdvice: string, problems: Problems): void {
   const times = new Map<Reading, WrittenTime>();
   for (const reading of lanes.flat()) {
     const time = writtenTime(reading.text);
     if (time !== null) times.set(reading, time);
   }
-  const days = daysOf(times, advice, problems);
+  const days = daysOf(times, orderAdvice, problems);
   // Times that lack different parts cannot be compared, so the most complete form counts.
   const hasYears = days.values().some(({ year }) => year !== null);
   const year = days.values().some(({ month, day }) => month === 2 && day === 29) ? leapYear : leapYear - 1;
@@ -131,7 +131,7 @@ function readDates(lanes: readonly (readonly Reading[])[], advice: string, probl
 /** The day of each date, in the order that explains most of them. Among several such orders, the shortest log wins. */
 function daysOf(
   times: ReadonlyMap<Reading, WrittenTime>,
-  advice: string,
+  orderAdvice: string,
   problems: Problems,
 ): Map<string, Day> {
   const dates = new Set(times.values().map(({ date }) => date));
@@ -161,7 +161,7 @@ function daysOf(
     );
     problems.add(
       place,
-      `the date ${doubtful.trim()} was read with the ${order} first, but may begin with ${possible}: ${advice}`,
+      `the date ${doubtful.trim()} was read with the ${order} first, but may begin with ${possible}: ${orderAdvice}`,
     );
   }
   return days;

@@ -1,6 +1,6 @@
 /** Checks whether single actions are possible. */
 import type { Action } from "../schema.ts";
-import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
+import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
 import type { Names } from "./names.ts";
 
 /** The problems of one action, independent of its position. `path` is the path of the action. */
@@ -120,14 +120,14 @@ function flapProblems(action: Action, path: Path): Problem[] {
 
 function nothingToDo(changes: object, path: Path): Problem[] {
   if (Object.values(changes).some((change) => change !== undefined)) return [];
-  return [{ path, message: `${subjectOf(path)} changes nothing: say what is to be different` }];
+  return [{ path, message: `${describeValue(path)} changes nothing: say what is to be different` }];
 }
 
 type Latency = Extract<Action, { name: "link" }>["value"]["latency"];
 
 export function latencyProblems(latency: Latency, path: Path): Problem[] {
   if (latency?.kind !== "uniform" || latency.minMs <= latency.maxMs) return [];
-  return [{ path, message: `${subjectOf(path)} has a "min" above its "max"` }];
+  return [{ path, message: `${describeValue(path)} has a "min" above its "max"` }];
 }
 
 function partitionProblems(groups: readonly (readonly string[])[], path: Path, names: Names): Problem[] {

@@ -3,7 +3,7 @@ import { strongSettingsOf } from "../../store/replication/strong-settings.ts";
 import { labLane } from "../../trace/event.ts";
 import type { Action, EventMatch, Scenario } from "../schema.ts";
 import { suggestion } from "../../text/names.ts";
-import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
+import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
 
 /** Every action of the steps, with its path. */
 export function* actionsOf(scenario: Scenario): Generator<{ action: Action; path: Path; step: number }> {
@@ -52,7 +52,7 @@ export class Names {
       .map((node) => {
         const known = [...this.nodes];
         const choice = suggestion(node, known) || `: the nodes are ${shortList(known)}`;
-        return { path, message: `${subjectOf(path)} is "${node}", and there is no such node${choice}` };
+        return { path, message: `${describeValue(path)} is "${node}", and there is no such node${choice}` };
       });
   }
 
@@ -93,7 +93,7 @@ export function undefinedName(
   if (name === undefined || defined.has(name)) return [];
   const choice = suggestion(name, [...defined]);
   return [
-    { path, message: `${subjectOf(path)} is "${name}", and no ${kind}${where} has this name${choice}` },
+    { path, message: `${describeValue(path)} is "${name}", and no ${kind}${where} has this name${choice}` },
   ];
 }
 

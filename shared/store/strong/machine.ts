@@ -14,7 +14,7 @@ import { idempotencyWindow } from "../../clock/dotted.ts";
 import type { TimeMs } from "../../ids.ts";
 import { createRandom } from "../../random.ts";
 import { type Module, ReducerError } from "../../node/tables/module.ts";
-import { ask } from "../tables/query.ts";
+import { runQuery } from "../tables/query.ts";
 import { errorOf, moduleNamed, Runtime } from "../tables/runtime.ts";
 import type { Tables } from "../../node/tables/tables.ts";
 import type { Mutation, Row } from "../../node/tables/types.ts";
@@ -109,7 +109,7 @@ export class Machine {
   /** `index`: the last entry that is applied. */
   read(read: Read, index: number): Outcome {
     if (read.kind === "get") return { ok: true, result: readKey(this.tables, read.key), changed: 0, index };
-    const outcome = ask(this.tables, this.#modules, read);
+    const outcome = runQuery(this.tables, this.#modules, read);
     return outcome.ok ? { ...outcome, changed: 0, index } : outcome;
   }
 

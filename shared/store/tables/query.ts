@@ -29,7 +29,11 @@ const rowsMax = 1_000;
  * next } in the order of keys: at most 1,000 rows, and fewer when they are long. `next` is the key of the next row, or
  * null when there is none.
  */
-export function ask(tables: Tables, modules: ReadonlyMap<string, Module>, call: QueryCall): QueryOutcome {
+export function runQuery(
+  tables: Tables,
+  modules: ReadonlyMap<string, Module>,
+  call: QueryCall,
+): QueryOutcome {
   try {
     const module = moduleNamed(modules, call.module);
     const view = new TableView(tables, module);

@@ -4,8 +4,8 @@
  *
  * A subscription holds only a position, and the log is the queue. So a slow client falls behind without anybody storing
  * its backlog, and a client that lost its connection names the last position it has seen and misses nothing. No client
- * is told about a change that a crash could still undo, because the host only passes on durable transactions. The host
- * pulls: it reads the log from `after` on, as fast as the client takes it, and passes each transaction to `next`.
+ * gets a change that a crash could still undo, because the host only passes on durable transactions. The host pulls: it
+ * reads the log from `after` on, as fast as the client takes it, and passes each transaction to `next`.
  *
  * If a position cannot be followed any more, the client gets an error instead of fewer changes:
  *
@@ -35,7 +35,7 @@ export interface SubscriptionRequest {
   readonly keys?: KeyRange | undefined;
   /** The last position that the client has seen. 0 means everything from the beginning. */
   readonly after: Position | "now";
-  /** The name of the log that the position is from, as the client was told when it subscribed. */
+  /** The name of the log that the position is from, from the answer to the client's earlier subscription. */
   readonly log?: string | undefined;
 }
 
@@ -155,26 +155,26 @@ export function subscribe(
   if (request.after !== "now" && request.log !== undefined && request.log !== id) {
     return {
       code: "another_log",
-      message: `Position ${request.after} is from log ${request.log}, and this one is ${id}. ${wayOn}`,
+      message: `Position ${request.after} is from log ${request.log}, and this one is ${id}. ${resubscribeAdvice}`,
     };
   }
   const after = request.after === "now" ? last : request.after;
   if (after > last) {
     return {
       code: "ahead",
-      message: `Position ${after} lies beyond the log, which ends at ${last}: it is not the log that position is from. ${wayOn}`,
+      message: `Position ${after} lies beyond the log, which ends at ${last}: it is not the log that position is from. ${resubscribeAdvice}`,
     };
   }
   return after + 1 < first ? compacted(after, first) : new Subscription(request, after);
 }
 
 /** Advice for clients that cannot continue from their position. */
-export const wayOn = 'Subscribe from "now", then read the rows.';
+export const resubscribeAdvice = 'Subscribe from "now", then read the rows.';
 
 function compacted(after: Position, next: Position): SubscriptionError {
   const missing =
     next === after + 2 ? `Transaction ${after + 1}` : `Transactions ${after + 1} to ${next - 1}`;
-  return { code: "compacted", message: `${missing} cannot be read any more. ${wayOn}` };
+  return { code: "compacted", message: `${missing} cannot be read any more. ${resubscribeAdvice}` };
 }
 
 function changeOf({ module, table, key, row, from }: Mutation): Change {

@@ -51,9 +51,9 @@ export function parseText(text: string, file: string): ParsedText {
   const source: unknown = guarded(file, () => document.toJS({ maxAliasCount: aliasesMax }) as unknown);
   return {
     source,
-    lineOf: (path) => lineAt(placeOf(document, path).offset),
+    lineOf: (path) => lineAt(locate(document, path).offset),
     writtenAt: (path) => {
-      const { node, isWhole } = placeOf(document, path);
+      const { node, isWhole } = locate(document, path);
       return isWhole && isScalar(node) ? (node.source ?? null) : null;
     },
   };
@@ -95,7 +95,7 @@ function yamlProblem({ code, message }: YAMLError): string {
       return "a second document begins here: a file holds one document";
     default:
       if (message.startsWith("Maximum call stack")) return "it is nested too deeply";
-      return `this is not well-formed YAML: ${plainly(message.split("\n")[0]!)}`;
+      return `this is not well-formed YAML: ${withAdvice(message.split("\n")[0]!)}`;
   }
 }
 
@@ -113,7 +113,7 @@ const advice: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-function plainly(message: string): string {
+function withAdvice(message: string): string {
   const found = advice.find(([said]) => said.test(message));
   return found === undefined ? message.replace(/[.:]$/, "") : message.replace(...found);
 }
@@ -179,7 +179,7 @@ function checkNodes(
  * The deepest part of the path that exists in the file, and its position: for a field the position of its key, for an
  * item its own.
  */
-function placeOf(
+function locate(
   document: Document.Parsed,
   path: Path,
 ): { readonly node: unknown; readonly offset: number; readonly isWhole: boolean } {

@@ -61,16 +61,16 @@ function inside(container: string, rest: Path): { readonly container: string; re
 }
 
 /** Describes the value at a path: `"value" of "put" in step 2`, `"name"`. `whole` describes the file. */
-export function subjectOf(path: Path, whole = "the scenario"): string {
+export function describeValue(path: Path, whole = "the scenario"): string {
   const last = path.at(-1);
-  if (last === undefined || split(path).rest.length === 0) return placeOf(path, whole);
+  if (last === undefined || split(path).rest.length === 0) return describeContainer(path, whole);
   const name = typeof last === "number" ? `item ${last + 1}` : `"${last}"`;
-  const place = placeOf(path.slice(0, -1), whole);
+  const place = describeContainer(path.slice(0, -1), whole);
   return place === whole ? name : `${name} of ${place}`;
 }
 
 /** Describes an object at a path: `"put" in step 2`, "the storm". */
-export function placeOf(path: Path, whole = "the scenario"): string {
+export function describeContainer(path: Path, whole = "the scenario"): string {
   const { container, rest } = split(path);
   const inner = rest.findLast((part) => typeof part === "string");
   if (inner === undefined || inner === "do") return container || whole;

@@ -6,7 +6,7 @@ import type { z } from "zod";
 import { normaliseSpelling } from "../spelling.ts";
 import { suggestion } from "../names.ts";
 import { listed } from "../listed.ts";
-import { type Path, placeOf, type Problem, subjectOf } from "./problem.ts";
+import { type Path, describeContainer, type Problem, describeValue } from "./problem.ts";
 
 type Issue = z.core.$ZodIssue;
 
@@ -19,7 +19,7 @@ export interface Written {
 /**
  * Returns the parsed value, or all problems with its shape. `whole` describes the value, for example "the scenario".
  */
-export function shaped<Schema extends z.ZodType>(
+export function parseBySchema<Schema extends z.ZodType>(
   schema: Schema,
   written: Written,
   whole: string,
@@ -27,15 +27,15 @@ export function shaped<Schema extends z.ZodType>(
   const { source, twice } = normaliseSpelling(schema, written.source);
   const spelledTwice = twice.map(({ path, names: [one, other] }) => ({
     path,
-    message: `"${one}" and "${other}" are the same field of ${placeOf(path.slice(0, -1), whole)}: keep one`,
+    message: `"${one}" and "${other}" are the same field of ${describeContainer(path.slice(0, -1), whole)}: keep one`,
   }));
   const result = schema.safeParse(source, {
     // Only the schema that found an unknown field knows which fields are allowed there.
     error: (issue) => (issue.code === "unrecognized_keys" ? knownFields(issue.inst) : undefined),
   });
   if (result.success) return twice.length === 0 ? { value: result.data } : { problems: spelledTwice };
-  const shape = new Shape({ ...written, source }, whole);
-  const problems = withoutSequels(result.error.issues.map((issue) => shape.told(issue, [])));
+  const shape = new Diagnoser({ ...written, source }, whole);
+  const problems = withoutFollowUps(result.error.issues.map((issue) => shape.diagnose(issue, [])));
   return { problems: [...spelledTwice, ...problems] };
 }
 
@@ -49,7 +49,7 @@ const knownFields = (schema: unknown): string => {
  * the right kind of value with a problem inside, 1 for other fields, 2 for another kind of value.
  */
 type Misfit = 0 | 1 | 2;
-interface Told {
+interface Diagnosis {
   readonly problem: Problem;
   /** A required field is missing, often because its name was misspelled. */
   readonly isMissing?: boolean;
@@ -64,13 +64,13 @@ interface Told {
  * Removes the problem of a missing field if there is a field with an unknown name beside it, because that one was
  * probably meant.
  */
-function withoutSequels(all: readonly Told[]): Problem[] {
-  const parent = ({ problem }: Told) => JSON.stringify(problem.path.slice(0, -1));
+function withoutFollowUps(all: readonly Diagnosis[]): Problem[] {
+  const parent = ({ problem }: Diagnosis) => JSON.stringify(problem.path.slice(0, -1));
   const explained = new Set(all.filter((one) => one.fields.length > 1).map(parent));
   return all.filter((one) => one.isMissing !== true || !explained.has(parent(one))).map((one) => one.problem);
 }
 
-class Shape {
+class Diagnoser {
   readonly #written: Written;
   readonly #whole: string;
 
@@ -79,19 +79,19 @@ class Shape {
     this.#whole = whole;
   }
 
-  told(issue: Issue, base: Path): Told {
+  diagnose(issue: Issue, base: Path): Diagnosis {
     const path = [...base, ...(issue.path as (string | number)[])];
     const isRoot = issue.path.length === 0;
-    const subject = subjectOf(path, this.#whole);
+    const subject = describeValue(path, this.#whole);
     const value = valueAt(this.#written.source, path);
-    const one = (message: string, kinds: readonly string[] = []): Told => ({
+    const one = (message: string, kinds: readonly string[] = []): Diagnosis => ({
       problem: { path, message: `${subject} ${message}` },
       misfit: isRoot && kinds.length > 0 ? 2 : 0,
       fields: [],
       kinds,
     });
     if (value === undefined && path.length > 0 && issue.code !== "unrecognized_keys") {
-      return this.#missing(path, wordsIn(issue));
+      return this.#missing(path, choicesIn(issue));
     }
     if (issue.code === "invalid_union" && issue.errors.length > 0 && !isOwn(issue)) {
       const alternative = this.#ofAlternatives(issue, path, value);
@@ -99,7 +99,7 @@ class Shape {
       return isRoot ? alternative : { ...alternative, misfit: 0, fields: [], kinds: [] };
     }
     if (isOwn(issue)) {
-      const hint = typeof value === "string" ? suggestion(value, wordsIn(issue)) : "";
+      const hint = typeof value === "string" ? suggestion(value, choicesIn(issue)) : "";
       const isKind = issue.code === "invalid_type" || issue.code === "invalid_union";
       const instead = issue.code === "invalid_type" ? this.#instead(issue.expected, value, path) : not(value);
       return one(`${issue.message}${instead}${hint}`, isKind ? [issue.message.replace(/^must be /, "")] : []);
@@ -108,30 +108,30 @@ class Shape {
       case "unrecognized_keys":
         return this.#unknown(issue.keys[0]!, issue.message.split(" "), path, isRoot);
       case "invalid_type": {
-        const kind = kindWords(issue.expected);
+        const kind = describeKind(issue.expected);
         return one(`must be ${kind}${this.#instead(issue.expected, value, path)}`, [kind]);
       }
       case "invalid_value":
         return one(...choice(issue.values.map(String), value));
       case "too_small":
-        return one(limitWords(issue.origin, "least", Number(issue.minimum), value));
+        return one(describeLimit(issue.origin, "least", Number(issue.minimum), value));
       case "too_big":
-        return one(limitWords(issue.origin, "most", Number(issue.maximum), value));
+        return one(describeLimit(issue.origin, "most", Number(issue.maximum), value));
       case "invalid_key": {
-        const place = placeOf(path.slice(0, -1), this.#whole);
+        const place = describeContainer(path.slice(0, -1), this.#whole);
         const message = `"${path.at(-1)}" cannot be a name in ${place}: it has 1 to 100 characters`;
         return { ...one(""), problem: { path, message } };
       }
       case "invalid_union":
-        return one(...choice(wordsIn(issue), value));
+        return one(...choice(choicesIn(issue), value));
       default:
         return one(issue.message);
     }
   }
 
-  #missing(path: Path, words: readonly string[]): Told {
-    const place = placeOf(path.slice(0, -1), this.#whole);
-    const known = words.length > 1 ? `: it is ${listed(words, "or")}` : "";
+  #missing(path: Path, choices: readonly string[]): Diagnosis {
+    const place = describeContainer(path.slice(0, -1), this.#whole);
+    const known = choices.length > 1 ? `: it is ${listed(choices, "or")}` : "";
     return {
       problem: { path, message: `"${path.at(-1)}" is missing in ${place}${known}` },
       isMissing: true,
@@ -141,16 +141,16 @@ class Shape {
     };
   }
 
-  #unknown(name: string, known: readonly string[], path: Path, isRoot: boolean): Told {
+  #unknown(name: string, known: readonly string[], path: Path, isRoot: boolean): Diagnosis {
     const hint = suggestion(name, known) || `: it has ${listed(known)}`;
-    const message = `"${name}" is not a field of ${placeOf(path, this.#whole)}${hint}`;
+    const message = `"${name}" is not a field of ${describeContainer(path, this.#whole)}${hint}`;
     return { problem: { path: [...path, name], message }, misfit: isRoot ? 1 : 0, fields: known, kinds: [] };
   }
 
   /** Says what to write if the intention is clear, and otherwise what the present value is. */
   #instead(expected: string, value: unknown, path: Path): string {
-    const isWord = typeof value === "number" || typeof value === "boolean";
-    if (expected === "string" && isWord) {
+    const isScalar = typeof value === "number" || typeof value === "boolean";
+    if (expected === "string" && isScalar) {
       return `: write "${this.#written.writtenAt?.(path) ?? String(value)}"`;
     }
     const isNumber = expected === "number" || expected === "int";
@@ -160,15 +160,15 @@ class Shape {
     return not(value);
   }
 
-  #ofAlternatives(issue: Issue & { code: "invalid_union" }, path: Path, value: unknown): Told {
+  #ofAlternatives(issue: Issue & { code: "invalid_union" }, path: Path, value: unknown): Diagnosis {
     const alternatives = issue.errors
       .filter((issues) => issues.length > 0)
-      .map((issues) => issues.map((inner) => this.told(inner, path)).reduce(worse));
+      .map((issues) => issues.map((inner) => this.diagnose(inner, path)).reduce(worse));
     const misfit = Math.min(2, ...alternatives.map((alternative) => alternative.misfit)) as Misfit;
     const closest = alternatives.filter((alternative) => alternative.misfit === misfit);
     const fields = [...new Set(closest.flatMap((alternative) => alternative.fields))];
     const kinds = [...new Set(closest.flatMap((alternative) => alternative.kinds))];
-    const is = (message: string, at = path): Told => ({
+    const is = (message: string, at = path): Diagnosis => ({
       problem: { path: at, message },
       misfit,
       fields,
@@ -176,7 +176,7 @@ class Shape {
     });
     if (misfit === 2) {
       const instead = kinds.includes("a number") ? this.#instead("number", value, path) : not(value);
-      return is(`${subjectOf(path, this.#whole)} must be ${listed(kinds, "or")}${instead}`);
+      return is(`${describeValue(path, this.#whole)} must be ${listed(kinds, "or")}${instead}`);
     }
     const isMap = typeof value === "object" && value !== null && !Array.isArray(value);
     const written = isMap ? Object.keys(value) : [];
@@ -198,35 +198,37 @@ class Shape {
   /** The kind of name at this path (expectation, condition, action or field), and its place. */
   #nounOf(path: Path): { readonly noun: string; readonly place: string } {
     if (path[0] === "expect") return { noun: "expectation", place: this.#whole };
-    const place = placeOf(path.slice(0, path[0] === "planned" ? 3 : 2), this.#whole);
+    const place = describeContainer(path.slice(0, path[0] === "planned" ? 3 : 2), this.#whole);
     const last = path.findLast((part) => typeof part === "string");
     if (last === "when") return { noun: "condition", place };
-    return last === "do" ? { noun: "action", place } : { noun: "field", place: placeOf(path, this.#whole) };
+    return last === "do"
+      ? { noun: "action", place }
+      : { noun: "field", place: describeContainer(path, this.#whole) };
   }
 }
 
-/** The words that would be valid. If one field distinguishes the alternatives, the words of that field. */
-function wordsIn(issue: Issue): string[] {
+/** The valid choices. If one field distinguishes the alternatives, the choices of that field. */
+function choicesIn(issue: Issue): string[] {
   if (issue.code === "invalid_value") return issue.values.map(String);
   if (issue.code !== "invalid_union") return [];
-  const told = "options" in issue ? (issue.options as readonly unknown[]) : [];
-  return [...told.map(String), ...issue.errors.flat().flatMap(wordsIn)];
+  const own = "options" in issue ? (issue.options as readonly unknown[]) : [];
+  return [...own.map(String), ...issue.errors.flat().flatMap(choicesIn)];
 }
 
 /** Whether the schema has its own sentence: "must be …". */
 const isOwn = ({ message }: Issue) => message.startsWith("must ") && !message.includes(", not ");
 
 /** Of two problems of one alternative, the one that says more about whether the alternative was meant. */
-const worse = (a: Told, b: Told): Told => {
-  const isTelling = b.misfit > a.misfit || (b.misfit === a.misfit && a.isMissing === true);
-  const chosen = isTelling ? b : a;
+const worse = (a: Diagnosis, b: Diagnosis): Diagnosis => {
+  const isMoreRelevant = b.misfit > a.misfit || (b.misfit === a.misfit && a.isMissing === true);
+  const chosen = isMoreRelevant ? b : a;
   return { ...chosen, fields: [...a.fields, ...b.fields] };
 };
 
-/** The sentence for a choice of words, and the words as a kind of value. */
-function choice(words: readonly string[], value: unknown): [string, string[]] {
-  const wanted = words.length === 1 ? words[0]! : `one of ${listed(words, "or")}`;
-  const hint = typeof value === "string" ? suggestion(value, words) : "";
+/** The sentence for a wrong choice, and the choices as a kind of value. */
+function choice(choices: readonly string[], value: unknown): [string, string[]] {
+  const wanted = choices.length === 1 ? choices[0]! : `one of ${listed(choices, "or")}`;
+  const hint = typeof value === "string" ? suggestion(value, choices) : "";
   return [`must be ${wanted}${not(value)}${hint}`, [wanted]];
 }
 
@@ -240,7 +242,7 @@ const kinds: Readonly<Record<string, string>> = {
   object: "a map of fields",
   record: "a map of names",
 };
-const kindWords = (expected: string) => kinds[expected] ?? expected;
+const describeKind = (expected: string) => kinds[expected] ?? expected;
 
 const not = (value: unknown) => `, not ${shown(value)}`;
 
@@ -253,7 +255,7 @@ export function shown(value: unknown): string {
   return `"${value.length > 40 ? `${value.slice(0, 39)}…` : value}"`;
 }
 
-function limitWords(origin: string, side: "least" | "most", limit: number, value: unknown): string {
+function describeLimit(origin: string, side: "least" | "most", limit: number, value: unknown): string {
   if (origin === "string") {
     return side === "least" ? "cannot be empty" : `cannot be longer than ${limit} characters`;
   }

@@ -10,7 +10,7 @@ import {
   type TableWriter,
 } from "../../../../shared/node/tables/module.ts";
 import { builtInModules } from "../../../../shared/store/tables/modules.ts";
-import { ask } from "../../../../shared/store/tables/query.ts";
+import { runQuery } from "../../../../shared/store/tables/query.ts";
 import { Replay } from "../../../../shared/node/tables/replay.ts";
 import { Runtime } from "../../../../shared/store/tables/runtime.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
@@ -265,7 +265,7 @@ describe("the bank", () => {
   it("does as an account book does; its sum changes by open and close only; its log says the same", () => {
     const schema = new Schema(builtInModules);
     const sumOf = (runtime: Runtime) => {
-      const outcome = ask(runtime.tables, schema.modules, { module: "bank", query: "sum" });
+      const outcome = runQuery(runtime.tables, schema.modules, { module: "bank", query: "sum" });
       return outcome.ok ? (outcome.result as { readonly sum: number }).sum : NaN;
     };
     fc.assert(
@@ -335,7 +335,7 @@ it("`rows` gives no more than an answer may hold, one row at least, and says whe
   const modules = new Map([["test", doing(() => null)]]);
   const pages: string[][] = [];
   for (let from: string | null = "a"; from !== null;) {
-    const outcome = ask(tables, modules, {
+    const outcome = runQuery(tables, modules, {
       module: "test",
       query: "rows",
       args: { table: "rows", keys: { from } },

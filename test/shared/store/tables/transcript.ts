@@ -10,7 +10,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { expect } from "vitest";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { builtInModules } from "../../../../shared/store/tables/modules.ts";
-import { ask } from "../../../../shared/store/tables/query.ts";
+import { runQuery } from "../../../../shared/store/tables/query.ts";
 import { Replay } from "../../../../shared/node/tables/replay.ts";
 import { Runtime } from "../../../../shared/store/tables/runtime.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
@@ -37,7 +37,7 @@ class Session {
       case "call":
         return this.#call({ module, reducer: name, args });
       case "ask": {
-        const outcome = ask(this.#runtime.tables, this.#schema.modules, { module, query: name, args });
+        const outcome = runQuery(this.#runtime.tables, this.#schema.modules, { module, query: name, args });
         return [
           outcome.ok ? JSON.stringify(outcome.result) : `${outcome.error.code}: ${outcome.error.message}`,
         ];
