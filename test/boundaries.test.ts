@@ -71,13 +71,13 @@ const allowed: Record<string, readonly string[]> = {
   "shared/simulation": [
     "shared/node",
     "shared/kinds.ts",
-    "shared/store",
     "shared/trace",
     "shared/checks",
     "shared/scenario",
     "shared/contract",
     "shared/lab/network",
   ],
+  "shared/simulation/store": ["shared/store", "shared/trace", "shared/scenario", "shared/simulation"],
   "shared/contract": ["shared/node", "shared/store", "shared/trace", "shared/scenario"],
   "shared/lab": [
     "shared/node",
@@ -297,13 +297,12 @@ const storeImporters = [
   "shared/trace/store",
   "shared/scenario/store",
   "shared/lab/store",
+  "shared/simulation/store",
   "main/storage/store",
   "main/worker/store",
   "main/lab/store",
   "main/cli/store",
   // Still to be freed from the store.
-  "shared/simulation",
-
   "shared/scenario",
 
   "shared/lab",

@@ -150,7 +150,7 @@ export interface NodeCore<Body = Tagged, Request = Tagged, Command = Tagged> {
   /** What the operator must do, when the node has ended without finishing its leave. Otherwise null. */
   readonly failure: string | null;
   /** Its state, for judges and people. */
-  view(): unknown;
+  view(): object;
 }
 
 /** What a host tells a node at its start. */

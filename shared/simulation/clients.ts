@@ -2,17 +2,10 @@
  * Clients of a simulated cluster. They are near their node and never cut off from it, and they report correctly what a
  * failure means.
  */
-import { formatDot } from "../clock/dotted.ts";
 import type { NodeId, RequestId } from "../ids.ts";
-import type { OperationOutcome } from "../store/replication/types.ts";
-import { valuesShown } from "../store/replication/shown.ts";
-import { writtenDot } from "../store/replication/written.ts";
-import { actAnswered, dataAnswered, failed, harmless, strongAnswered } from "../scenario/client-answers.ts";
+import { failed, harmless } from "../scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
-import { transactionOf } from "../scenario/store/transactions.ts";
-import type { CallOutcome } from "../store/tables/runtime.ts";
-import type { TransactionResult } from "../store/strong/operations.ts";
-import type { StoreOutcomes } from "../store/replica/types.ts";
+import type { Outcome, Tagged } from "../node/types.ts";
 import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -22,6 +15,14 @@ export interface ClientsOptions {
   readonly random: () => number;
   /** The process that runs on the node now. */
   readonly running: (node: NodeId) => SimulatedHost | undefined;
+  translate(request: ClientCall["request"]): Translated;
+}
+
+/** A scenario's request in the terms of a kind of node. */
+export interface Translated<Request = Tagged> {
+  readonly request: Request;
+  /** Turns the result of the request into the scenario's answer. */
+  answer(result: unknown, id: RequestId): CallAnswer;
 }
 
 /** One request to a node. Either `answered` or `failed` is called, once. */
@@ -29,13 +30,13 @@ export interface Visit<Answer> {
   /** Called when the request has reached a process. */
   send(host: SimulatedHost, caller: Caller<Answer>): void;
   readonly timeoutUs: number;
-  answered(answer: Answer): void;
+  answered(answer: Answer, request: RequestId): void;
   /** `definite`: the request certainly had no effect. */
   failed(code: "unreachable" | "timed_out", message: string, definite: boolean): void;
 }
 
 /** Time for a message between a client and its node. Up to the same time is added at random. */
-const wayUs = 100;
+const latencyUsMin = 100;
 /** Time-out of a scenario's client. It is longer than the coordinator's, so that the coordinator's own error arrives. */
 const answerUs = 8_000_000;
 
@@ -49,10 +50,14 @@ export class Clients {
   /** A call of a scenario. The answer comes once, at the latest after 8 s of virtual time. */
   call(call: ClientCall, returned: (answer: CallAnswer) => void): void {
     const answered = (answer: CallAnswer) => returned(harmless(call, answer));
-    this.visit<CallAnswer>(call.node, {
-      send: (host, caller) => send(host, call, caller),
+    const translated = this.#options.translate(call.request);
+    this.visit<Outcome>(call.node, {
+      send: (host, caller) => host.request(translated.request, caller),
       timeoutUs: answerUs,
-      answered,
+      answered: (outcome, id) => {
+        if (outcome.ok) return answered(translated.answer(outcome.result, id));
+        answered(failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true));
+      },
       failed: (code, message, definite) => answered(failed(code, message, definite)),
     });
   }
@@ -60,19 +65,19 @@ export class Clients {
   visit<Answer>(node: NodeId, visit: Visit<Answer>): void {
     const { time, running } = this.#options;
     let isOpen = true;
-    const end = (tell: () => void) => {
+    const end = (report: () => void) => {
       if (!isOpen) return;
       isOpen = false;
-      tell();
+      report();
     };
-    const back = (tell: () => void) => time.after(this.#way(), () => end(tell));
+    const back = (report: () => void) => time.after(this.#latencyUs(), () => end(report));
     const unreachable = (message: string, definite: boolean) =>
       back(() => visit.failed("unreachable", message, definite));
-    time.after(this.#way(), () => {
+    time.after(this.#latencyUs(), () => {
       const host = running(node);
       if (host === undefined) return unreachable(`${node} cannot be reached: choose another node.`, true);
       visit.send(host, {
-        answered: (answer) => back(() => visit.answered(answer)),
+        answered: (answer, id) => back(() => visit.answered(answer, id)),
         broken: () => unreachable(`The connection to ${node} broke before it answered.`, false),
       });
     });
@@ -83,58 +88,7 @@ export class Clients {
     );
   }
 
-  #way(): number {
-    return wayUs + Math.floor(this.#options.random() * wayUs);
+  #latencyUs(): number {
+    return latencyUsMin + Math.floor(this.#options.random() * latencyUsMin);
   }
-}
-
-function send(host: SimulatedHost, { request }: ClientCall, caller: Caller<CallAnswer>): void {
-  const reading = <Outcome>(read: (outcome: Outcome, id: RequestId) => CallAnswer): Caller<Outcome> => ({
-    answered: (outcome, id) => caller.answered(read(outcome, id), id),
-    broken: () => caller.broken(),
-  });
-  if (request.kind === "call") throw new RangeError("The store has no request of its own for call.");
-  if (request.kind === "act") return host.request(request, reading(answerToAct));
-  if (request.kind !== "data") {
-    const [asked, token] =
-      request.kind === "steer" ? [request.order] : [transactionOf(request.body), request.token];
-    return host.request(
-      { kind: "strong", asked, token },
-      reading((outcome: CallOutcome) => answerToStrong(outcome, request.kind === "transaction")),
-    );
-  }
-  const { session, ...asked } = request;
-  const isCausal = asked.consistency === "causal";
-  host.request(
-    { quorum: {}, ...asked, ...(isCausal && { session: typeof session === "object" ? session : {} }) },
-    reading((outcome: OperationOutcome, id) => answerToData(asked.token, outcome, id)),
-  );
-}
-
-function answerToAct(outcome: StoreOutcomes["act"], request: RequestId): CallAnswer {
-  return outcome.ok
-    ? actAnswered(outcome.result.id, request)
-    : failed(outcome.error.code, outcome.error.message, true);
-}
-
-function answerToStrong(outcome: CallOutcome, isTransaction: boolean): CallAnswer {
-  if (outcome.ok) return strongAnswered(isTransaction ? (outcome.result as TransactionResult) : undefined);
-  return failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true);
-}
-
-function answerToData(token: string | undefined, outcome: OperationOutcome, request: RequestId): CallAnswer {
-  if (!outcome.ok) {
-    const { code, message, definite } = outcome.error;
-    return failed(code, message, definite);
-  }
-  const { op, state, session, repeated } = outcome.result;
-  const dots = op === "get" ? state.versions.map(({ dot }) => dot) : [writtenDot(outcome.result, token)];
-  return dataAnswered({
-    values: [...valuesShown(outcome.result)],
-    dots: dots.map(formatDot),
-    context: state.context,
-    session,
-    repeated,
-    request,
-  });
 }

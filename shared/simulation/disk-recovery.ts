@@ -6,8 +6,19 @@
  * the same result.
  */
 import type { Key } from "../ids.ts";
-import { keptOnRebuild } from "../store/replica/durable.ts";
 import { Tables } from "../node/tables/tables.ts";
+import type { Mutation } from "../node/tables/types.ts";
+
+/** Where a kind of node keeps its data. */
+export interface DiskLayout {
+  /** The table of the values that can rot. */
+  readonly module: string;
+  readonly table: string;
+  /** The deletions of rows that are lost together with the clock. */
+  readonly lostWithClock: readonly Mutation[];
+  /** The rows with which a node goes on when others can refill it. Absent when they cannot. */
+  readonly keptOnRebuild?: (tables: Tables) => Mutation[];
+}
 
 export interface Recovery {
   readonly mode: "rebuild" | "strict" | "truncate" | "salvage";
@@ -29,14 +40,16 @@ export function recovered(
   tables: Tables,
   damaged: ReadonlySet<Key>,
   { mode, hasPeers }: Recovery,
+  { module, table, keptOnRebuild }: DiskLayout,
 ): Recovered | string {
   const [first] = damaged;
   if (first === undefined) return { tables, lines: [] };
   const others = damaged.size === 1 ? "" : ` and ${damaged.size - 1} more`;
   const what = `the value of key ${JSON.stringify(first)}${others}`;
+  const drop = (key: string) => tables.apply({ module, table, key, row: undefined });
   switch (mode) {
     case "rebuild": {
-      if (!hasPeers) return refusal(what);
+      if (!hasPeers || keptOnRebuild === undefined) return refusal(what);
       const kept = new Tables();
       kept.applyAll({ mutations: keptOnRebuild(tables) });
       return {
@@ -47,20 +60,17 @@ export function recovered(
     case "strict":
       return refusal(what);
     case "salvage": {
-      for (const key of damaged) drop(tables, key);
+      for (const key of damaged) drop(key);
       return { tables, lines: [`found damage (${what}), left that out and goes on`] };
     }
     case "truncate": {
-      const indexOf = (key: Key) => tables.mutation("kv", "keys", key)?.from?.index ?? 0;
+      const indexOf = (key: Key) => tables.mutation(module, table, key)?.from?.index ?? 0;
       const end = Math.min(...Array.from(damaged, indexOf));
-      for (const { key } of tables.rows("kv", "keys")) if (indexOf(key as Key) >= end) drop(tables, key);
+      for (const { key } of tables.rows(module, table)) if (indexOf(key as Key) >= end) drop(key);
       return { tables, lines: [`found damage (${what}) and goes on with what was written before it`] };
     }
   }
 }
-
-const drop = (tables: Tables, key: string) =>
-  tables.apply({ module: "kv", table: "keys", key, row: undefined });
 
 const refusal = (what: string) =>
   `node.db is damaged (${what}); restore a copy, or wipe the node and let it start empty.`;

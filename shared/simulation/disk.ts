@@ -1,7 +1,7 @@
 /**
  * The disk of a simulated node: the data of its log and its clock store, and what a crash leaves of it.
  *
- * It keeps the promises of the real stores, and loses data where they would. A commit with records is flushed. A commit
+ * It keeps the promises of the real stores, and loses data where they would. A commit with mutations is flushed. A commit
  * with only the clock and operations is only passed to the operating system. So when the process is killed, every
  * finished commit survives, and the one under way survives completely or not at all. When the power fails (`tear`),
  * data that was not flushed is lost too, and the commit under way is torn: its checksum is wrong, so the next start
@@ -16,13 +16,11 @@
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, TimeMs } from "../ids.ts";
-import { restoredFrom } from "../store/replica/durable.ts";
-import type { Restored } from "../store/replica/types.ts";
 import { Tables } from "../node/tables/tables.ts";
 import type { Mutation } from "../node/tables/types.ts";
-import type { NodeOutput } from "../node/types.ts";
+import type { Disk, NodeOutput } from "../node/types.ts";
 import { type DiskFailure, Failures } from "./disk-failures.ts";
-import { type Recovery, recovered } from "./disk-recovery.ts";
+import { type DiskLayout, recovered, type Recovery } from "./disk-recovery.ts";
 
 interface Content {
   life: number;
@@ -64,12 +62,12 @@ const unflushedMax = 256;
 /** What a crash did to the commit under way; null when there was none. */
 type CrashOutcome = "kept" | "lost" | "torn" | null;
 
-/** The result of a start: the state with which the core begins, and a sentence for each repair. */
+/** The result of a start: what the node finds, and a sentence for each repair. */
 interface Start {
-  readonly restored: Restored;
+  readonly disk: Disk;
   readonly lines: readonly string[];
   /** True when the data is not what the previous process left there. */
-  readonly isOther: boolean;
+  readonly isChanged: boolean;
 }
 
 export class SimulatedDisk {
@@ -84,8 +82,9 @@ export class SimulatedDisk {
   /** True when the last crash tore a commit. The next start finds it and drops it. */
   #isTorn = false;
   /** True when the rows are not those of the last commit. */
-  #isOther = false;
+  #isChanged = false;
   readonly #random: () => number;
+  readonly #layout: DiskLayout;
   readonly #failures = new Failures();
   #content = empty();
   /**
@@ -96,7 +95,8 @@ export class SimulatedDisk {
   #flushedTables: Tables | null = null;
   #unflushedCommits = 0;
 
-  constructor(random: () => number) {
+  constructor(random: () => number, layout: DiskLayout) {
+    this.#layout = layout;
     this.#random = random;
   }
 
@@ -132,7 +132,7 @@ export class SimulatedDisk {
     return this.isFull ? "the disk is full" : this.#failures.next(operation);
   }
 
-  /** Writes the records of a turn, and flushes them if `flush` is true. */
+  /** Writes the mutations of a turn, and flushes them if `flush` is true. */
   commit(outputs: readonly NodeOutput[], clock: VectorClock, flush: boolean): void {
     this.#content.clock = clock;
     for (const { mutations, operations, events } of outputs) {
@@ -155,7 +155,7 @@ export class SimulatedDisk {
     }
     this.willTear = false;
     this.#content.clock = this.#flushedClock;
-    this.#isOther ||= this.#flushedTables !== null;
+    this.#isChanged ||= this.#flushedTables !== null;
     this.#content.tables = this.#flushedTables ?? this.#content.tables;
     this.#flushedTables = null;
     this.#unflushed = [];
@@ -180,28 +180,28 @@ export class SimulatedDisk {
     // A start flushes the rows that it finds, also with sync "off".
     if (this.#flushedTables !== null) this.#flush();
     const content = this.#content;
-    const found = recovered(content.tables, content.damaged, recovery);
+    const found = recovered(content.tables, content.damaged, recovery, this.#layout);
     if (typeof found === "string") return found;
     const lines = this.#isTorn
       ? ["found its last commit torn in two and dropped it", ...found.lines]
       : found.lines;
-    const isOther = this.#isOther || found.lines.length > 0;
+    const isChanged = this.#isChanged || found.lines.length > 0;
     this.#isTorn = false;
-    this.#isOther = false;
+    this.#isChanged = false;
     content.tables = found.tables;
     content.damaged = new Set();
-    const restored = restoredFrom({
+    const disk = {
       tables: content.tables,
       clock: keepsClock ? content.clock : null,
       ...(content.at === null ? {} : { at: content.at }),
       operations: [...content.operations, ...this.#unflushed].slice(-operationsMax),
-    });
-    return { restored, lines, isOther };
+    };
+    return { disk, lines, isChanged };
   }
 
   loseClock(): void {
     this.#content.clock = null;
-    this.#keep([{ module: "node", table: "self", key: "broadcast", row: undefined }], true);
+    this.#keep(this.#layout.lostWithClock, true);
     this.#flushedClock = null;
   }
 
@@ -212,11 +212,11 @@ export class SimulatedDisk {
   /** Flips a bit in up to `count` stored values. Returns how many were changed. */
   rot(count: number): number {
     const { tables, damaged } = this.#content;
-    const keys = Array.from(tables.rows("kv", "keys"), ({ key }) => key as Key);
-    const sound = keys.filter((key) => !damaged.has(key));
+    const keys = Array.from(tables.rows(this.#layout.module, this.#layout.table), ({ key }) => key as Key);
+    const intact = keys.filter((key) => !damaged.has(key));
     let rotten = 0;
-    for (; rotten < count && sound.length > 0; rotten += 1) {
-      const [key] = sound.splice(Math.floor(this.#random() * sound.length), 1);
+    for (; rotten < count && intact.length > 0; rotten += 1) {
+      const [key] = intact.splice(Math.floor(this.#random() * intact.length), 1);
       damaged.add(key!);
     }
     return rotten;
@@ -230,7 +230,7 @@ export class SimulatedDisk {
   load(image: DiskImage): void {
     const { life } = this.#content;
     this.#content = { ...copyOf(image), life };
-    this.#isOther = true;
+    this.#isChanged = true;
     this.#flushedClock = image.clock;
     this.#flushedTables = null;
     this.#unflushedCommits = 0;
@@ -259,7 +259,7 @@ export class SimulatedDisk {
       if (from !== undefined && from.index !== tables.index + 1)
         throw new Error(`log entry ${from.index} after ${tables.index}: entries are numbered without gaps`);
       tables.apply(mutation);
-      if (damaged.size > 0 && mutation.table === "keys") damaged.delete(key as Key);
+      if (damaged.size > 0 && mutation.table === this.#layout.table) damaged.delete(key as Key);
     }
   }
 }

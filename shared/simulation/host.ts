@@ -13,10 +13,11 @@
 import type { NodeId, RequestId } from "../ids.ts";
 import { asRequestId } from "../ids.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
-import type { Replica } from "../store/replica/replica.ts";
 import type { Agreement } from "../node/agreement.ts";
 import type {
+  Disk,
   Emitted,
+  NodeContext,
   NodeCore,
   NodeInput,
   NodeKind,
@@ -26,7 +27,6 @@ import type {
   Reply,
   Tagged,
 } from "../node/types.ts";
-import { kindNamed } from "../kinds.ts";
 import type { SimulatedDisk } from "./disk.ts";
 import { Timed, usOf, type VirtualTime } from "./virtual-time.ts";
 
@@ -73,8 +73,8 @@ class Tick extends Timed {
 export class SimulatedHost {
   readonly node: NodeId;
   readonly life: number;
-  readonly kind: NodeKind = kindNamed();
-  readonly replica: Replica;
+  readonly kind: NodeKind;
+  readonly core: NodeCore;
   /** The settings that the process compares with others before they exchange messages. */
   readonly agreement: Agreement;
   /** Number of events so far, which is the last seq. */
@@ -95,18 +95,12 @@ export class SimulatedHost {
   #timer: Tick | null = null;
   #requests = 0;
 
-  constructor(
-    life: number,
-    replica: Replica,
-    node: NodeId,
-    disk: SimulatedDisk,
-    owner: HostOwner,
-    agreement: Agreement,
-  ) {
-    this.agreement = agreement;
-    this.node = node;
-    this.life = life;
-    this.replica = replica;
+  constructor(kind: NodeKind, context: NodeContext, found: Disk, disk: SimulatedDisk, owner: HostOwner) {
+    this.node = context.node;
+    this.life = context.life;
+    this.kind = kind;
+    this.core = kind.create(context, found, owner.time.now);
+    this.agreement = kind.agreement(context.settings);
     this.#disk = disk;
     this.#owner = owner;
     this.#time = owner.time;
@@ -196,11 +190,11 @@ export class SimulatedHost {
   }
 
   #step(input: NodeInput): NodeOutput {
-    return (this.replica as NodeCore).step(input, this.#time.now);
+    return this.core.step(input, this.#time.now);
   }
 
   #tickIfDue(): NodeOutput[] {
-    const { deadline } = this.replica;
+    const { deadline } = this.core;
     return deadline !== null && deadline <= this.#time.now ? [this.#step({ kind: "tick" })] : [];
   }
 
@@ -216,7 +210,7 @@ export class SimulatedHost {
     if (mutations === 0 && isEmpty) return this.#release(outputs);
     const problem = this.#disk.problemOf("write");
     if (problem !== null) return this.#owner.commitFailed(this, problem);
-    const { clock } = this.replica;
+    const { clock } = this.core;
     if (mutations === 0 || !this.#disk.isSynced) {
       this.#disk.commit(outputs, clock, false);
       return this.#release(outputs);
@@ -288,7 +282,7 @@ export class SimulatedHost {
 
   /** Sets the timer to the core's deadline. It may already be set to an earlier time. */
   #arm(): void {
-    const { deadline } = this.replica;
+    const { deadline } = this.core;
     if (deadline === null) return;
     const at = Math.max(this.#time.us, usOf(deadline));
     if (this.#timer !== null && this.#timer.at <= at) return;

@@ -4,25 +4,17 @@
  * those of the real lab.
  */
 import type { RarePaths } from "../buggify.ts";
-import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { membershipWith } from "../store/membership/settings.ts";
-import { recoveredEvent } from "../store/replica/recovered-event.ts";
-import { Replica } from "../store/replica/replica.ts";
-import { agreementOf } from "../store/replication/agreement.ts";
-import type { ReplicaConfig } from "../store/replica/types.ts";
-import { quorumOf } from "../scenario/store/quorum.ts";
-import type { Scenario } from "../scenario/schema.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";
 import type { Detail } from "../trace/event.ts";
-import type { Emitted, OutgoingMessage } from "../node/types.ts";
+import type { Emitted, NodeContext, OutgoingMessage } from "../node/types.ts";
+import type { Cluster, KindAdapter } from "./adapter.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { type HostOwner, SimulatedHost } from "./host.ts";
 import { simulatedAddress } from "./network.ts";
 import type { Streams } from "./streams.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-type Cluster = Scenario["cluster"];
 type Status = "starting" | "running" | "paused" | "stopping" | "stopped" | "killed" | "failed";
 
 export interface Machine {
@@ -55,12 +47,13 @@ interface MachinesOwner {
 
 export interface MachinesOptions {
   readonly cluster: Cluster;
+  readonly adapter: KindAdapter;
   readonly time: VirtualTime;
   readonly streams: Streams;
   readonly rare: RarePaths;
   readonly owner: MachinesOwner;
   /** True when the first event of a request says how the client asked. */
-  readonly notesAsked: boolean;
+  readonly tracesOptions: boolean;
   /** True when processes reply like nodes without a lab; see ./host. */
   readonly repliesEarly: boolean;
 }
@@ -80,9 +73,9 @@ export class Machines implements HostOwner {
   /** Settings that replace the cluster's own when a node starts: by node, or null for all nodes. */
   readonly #settings = new Map<NodeId | null, Partial<Cluster>>();
   /**
-   * Nodes that were taken out and have not come back. Nodes that were down at that time are told at their next start.
+   * Evicted nodes that have not come back. Nodes that were down at that time learn of it at their next start.
    */
-  readonly #gone = new Set<NodeId>();
+  readonly #evicted = new Set<NodeId>();
   #pids = lastPid;
 
   constructor(options: MachinesOptions) {
@@ -116,7 +109,7 @@ export class Machines implements HostOwner {
   add(node: NodeId): Machine {
     const machine: Machine = {
       node,
-      disk: new SimulatedDisk(this.#options.streams.open(`disk ${node}`)),
+      disk: new SimulatedDisk(this.#options.streams.open(`disk ${node}`), this.#options.adapter.layout),
       wall: null,
       status: "stopped",
       process: null,
@@ -126,14 +119,14 @@ export class Machines implements HostOwner {
       ended: null,
     };
     this.#machines.set(node, machine);
-    this.#gone.delete(node);
+    this.#evicted.delete(node);
     this.#options.owner.addressed(node, simulatedAddress(node));
     return machine;
   }
 
   forget(node: NodeId): void {
     this.#machines.delete(node);
-    this.#gone.add(node);
+    this.#evicted.add(node);
   }
 
   /**
@@ -193,10 +186,6 @@ export class Machines implements HostOwner {
       for (const other of this.#settings.keys()) if (other !== null) this.#settings.delete(other);
   }
 
-  #clusterOf(node: NodeId): Cluster {
-    return { ...this.#options.cluster, ...this.#settings.get(null), ...this.#settings.get(node) };
-  }
-
   setWall(machine: Machine, offset: number, driftPpm: number): void {
     machine.wall = { offset, driftPpm, us: this.time.us };
     machine.process?.input({ kind: "wall", offset, driftPpm });
@@ -217,12 +206,11 @@ export class Machines implements HostOwner {
   }
 
   turned(host: SimulatedHost): void {
-    if (!host.replica.hasLeft || !host.isIdle) return;
+    if (host.core.phase !== "ended" || !host.isIdle) return;
     const machine = this.#machines.get(host.node);
     if (machine?.process !== host) return;
-    const { outcome, advice } = host.replica.leave!.end!;
-    const hasFailed = outcome === "failed";
-    if (hasFailed) machine.leaveFailure = advice;
+    machine.leaveFailure = host.core.failure;
+    const hasFailed = machine.leaveFailure !== null;
     this.#end(machine, hasFailed ? "failed" : "stopped", {
       code: Number(hasFailed),
       signal: null,
@@ -231,7 +219,7 @@ export class Machines implements HostOwner {
   }
 
   #serve(machine: Machine): void {
-    const { owner } = this.#options;
+    const { owner, adapter } = this.#options;
     const { node, disk } = machine;
     const { clocks, gossip, storage } = this.#options.cluster;
     const { recovery = storageDefaults.recovery, sync = storageDefaults.sync } = storage ?? {};
@@ -249,10 +237,7 @@ export class Machines implements HostOwner {
     }
     for (const line of found.lines) owner.lab("note", { text: `${node} ${line}.` });
     const life = disk.beginLife(Math.floor(this.time.now));
-    const cluster = this.#clusterOf(node);
-    const replica = new Replica(this.#config(machine, life, cluster), found.restored, this.time.now);
-    const agreement = agreementOf({ ...cluster, ...quorumOf(cluster) });
-    const process = new SimulatedHost(life, replica, node, disk, this, agreement);
+    const process = new SimulatedHost(adapter.kind, this.#contextOf(machine, life), found.disk, disk, this);
     process.repliesEarly = this.#options.repliesEarly && clocks === "durable";
     machine.process = process;
     machine.status = "running";
@@ -264,12 +249,8 @@ export class Machines implements HostOwner {
       process.input({ kind: "wall", offset: wall.offset + drifted, driftPpm: wall.driftPpm });
     }
     process.input({ kind: "tick" });
-    for (const gone of this.#gone) process.input({ kind: "evict", node: gone });
-    if (found.isOther) {
-      const strategies = this.#options.cluster.replication?.conflicts ?? {};
-      const { lines } = found;
-      process.emit(recoveredEvent({ lines, ms: 0, keys: replica.keys, strategies }, this.time.now));
-    }
+    for (const evicted of this.#evicted) process.input({ kind: "evict", node: evicted });
+    if (found.isChanged) process.emit(adapter.recovered(process, found.lines, this.time.now));
     const { started } = machine;
     machine.started = null;
     started?.();
@@ -291,7 +272,7 @@ export class Machines implements HostOwner {
     if (process !== null) {
       const inFlight = process.end();
       const outputs = inFlight?.outputs ?? null;
-      const clock = inFlight?.clock ?? process.replica.clock;
+      const clock = inFlight?.clock ?? process.core.clock;
       const outcome = exit.signal === null ? disk.ended(outputs, clock) : disk.crash(outputs, clock);
       if (outcome === "kept") for (const { events } of inFlight!.outputs) owner.emitted(process, events);
       owner.processEnded(process, diskProblem);
@@ -301,24 +282,20 @@ export class Machines implements HostOwner {
     ended?.(error);
   }
 
-  #config({ node, pid }: Machine, life: number, cluster: Cluster): ReplicaConfig {
-    const { rare, streams } = this.#options;
-    const { gossip, virtualNodes, preset, membership, requestTimeout, replication, clocks } = cluster;
+  #contextOf({ node, pid }: Machine, life: number): NodeContext {
+    const { adapter, rare, streams } = this.#options;
+    const cluster = { ...this.#options.cluster, ...this.#settings.get(null), ...this.#settings.get(node) };
+    const others = [...this.#machines.keys()].filter((other) => other !== node);
     return {
       node,
       address: simulatedAddress(node),
       life,
-      seeds: [...this.#machines.keys()].filter((other) => other !== node).map(simulatedAddress),
-      // The first processes are those that found the cluster.
-      isClusterExisting: pid - lastPid > cluster.nodes.length,
-      gossip,
-      virtualNodes,
-      membership: membershipWith(preset, membership),
-      replication: { ...quorumOf(cluster), requestTimeout, ...withoutAbsent(replication ?? {}) },
-      clockStore: clockStoreOf(clocks),
+      peers: others.map((other) => ({ node: other, address: simulatedAddress(other) })),
+      settings: adapter.settings(cluster, pid - lastPid <= cluster.nodes.length),
+      clockStore: clockStoreOf(cluster.clocks),
       seed: streams.seedOf(`core ${node} ${life}`),
       rare,
-      tracesOptions: this.#options.notesAsked,
+      tracesOptions: this.#options.tracesOptions,
     };
   }
 }

@@ -41,9 +41,9 @@ export class Simulation {
   /** Events that were recorded but not yet passed to the interpreter. */
   #fresh: Batch[] = [];
   /** True when the interpreter needs at least one of them. */
-  #isHeeded = false;
+  #isNeeded = false;
   /** Events that were recorded but not yet passed to `onEvents`. */
-  #untold: RecordedEvent[] = [];
+  #unreported: RecordedEvent[] = [];
   readonly #inputs: RunInput[] = [];
   #run: ScenarioRun | null = null;
   #readyUs = 0;
@@ -102,7 +102,7 @@ export class Simulation {
     let left = happeningsMax;
     for (; !this.isOver && left > 0 && time.next(limit); left -= 1) this.#pass();
     if (!this.isOver && left > 0) time.rest(limit);
-    this.#tell();
+    this.#report();
     return !this.isOver;
   }
 
@@ -112,7 +112,7 @@ export class Simulation {
     if (!this.isOver)
       this.#broken = `The run was ended after ${(this.virtualMs / 1_000).toFixed(3)} s of virtual time.`;
     const { scenario, seed, version } = this.#options;
-    this.#tell();
+    this.#report();
     const record = (this.#run ?? new ScenarioRun(scenario, seed)).record(this.#events, this.#world.views());
     const verdict = judge(scenario, record, { states: judgeStatesMax, isTimeUp: () => false });
     const broken = this.#broken ?? this.#run?.broken ?? null;
@@ -152,10 +152,10 @@ export class Simulation {
   #pass(): void {
     while (this.#fresh.length > 0) {
       const batches = this.#fresh;
-      const isHeeded = this.#run !== null && (this.#isHeeded || this.#run.heedsAll(this.#now));
-      this.#isHeeded = false;
+      const isNeeded = this.#run !== null && (this.#isNeeded || this.#run.heedsAll(this.#now));
+      this.#isNeeded = false;
       this.#fresh = [];
-      if (isHeeded) this.#feed({ kind: "events", events: batches.flatMap(recordedOf) });
+      if (isNeeded) this.#feed({ kind: "events", events: batches.flatMap(recordedOf) });
     }
   }
 
@@ -224,7 +224,7 @@ export class Simulation {
     this.#fresh.push(batch);
     if (this.#run === null && events.some(isRaftEvent))
       for (const event of recordedOf(batch)) this.#groups.see(event);
-    this.#isHeeded ||= this.#run !== null && events.some((event) => this.#run!.heeds(event, node));
+    this.#isNeeded ||= this.#run !== null && events.some((event) => this.#run!.heeds(event, node));
     const { keepEvents = true } = this.#options;
     const isWatched = this.#options.onEvents !== undefined;
     for (let index = 0; index < events.length; index++) {
@@ -234,21 +234,21 @@ export class Simulation {
       if (!isKept && !isWatched) continue;
       const whole = recorded(batch.id + index, node, life, seq + index, event);
       if (isKept) this.#events.push(whole);
-      if (isWatched) this.#untold.push(whole);
+      if (isWatched) this.#unreported.push(whole);
     }
-    if (this.#untold.length >= tellMax) this.#tell();
+    if (this.#unreported.length >= reportMax) this.#report();
     if (keepEvents !== false && this.#count > keptEventsMax) {
       this.#broken ??= `The run has more than ${keptEventsMax} events and was ended: make it shorter.`;
     }
   }
 
-  #tell(): void {
-    if (this.#untold.length === 0) return;
-    const events = this.#untold;
-    this.#untold = [];
+  #report(): void {
+    if (this.#unreported.length === 0) return;
+    const events = this.#unreported;
+    this.#unreported = [];
     this.#options.onEvents?.(events);
   }
 }
 
 /** Most events in one call of `onEvents`. */
-const tellMax = 1_000;
+const reportMax = 1_000;

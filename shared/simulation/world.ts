@@ -8,14 +8,15 @@ import type { RarePaths } from "../buggify.ts";
 import { restingLink } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import type { FaultAction, StoreView } from "../scenario/run.types.ts";
-import { quorumOf } from "../scenario/store/quorum.ts";
+import type { FaultAction, NodeView } from "../scenario/run.types.ts";
 import { LinkTable } from "../lab/network/link-table.ts";
 import { Network } from "../lab/network/network.ts";
 import { RuleTable } from "../lab/network/rule-table.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
 import type { Emitted } from "../node/types.ts";
+import { adapterOf } from "./kinds.ts";
+import type { KindAdapter } from "./adapter.ts";
 import { Clients } from "./clients.ts";
 import type { DiskImage } from "./disk.ts";
 import { Faults } from "./faults.ts";
@@ -34,7 +35,7 @@ const togetherMax = 10;
 /**
  * Number of nodes of a large cluster that start together. A single node would first search for others for a long time.
  */
-const foundersOfLarge = 3;
+const initialMembersOfLarge = 3;
 const turnCheckUs = 1_000;
 
 export interface WorldOptions {
@@ -65,6 +66,7 @@ export class World {
   readonly networkFaults: Network;
   readonly clients: Clients;
   readonly #options: WorldOptions;
+  readonly #adapter: KindAdapter;
   readonly #faults: Faults;
   readonly #images = new Map<string, ReadonlyMap<NodeId, DiskImage>>();
   #labSeq = 0;
@@ -73,14 +75,16 @@ export class World {
     this.#options = options;
     const { time } = this;
     const { streams, cluster } = options;
+    const adapter = (this.#adapter = adapterOf(cluster));
     const running = (node: NodeId) => this.machines.running(node);
     this.machines = new Machines({
       cluster,
+      adapter,
       time,
       streams,
       rare: options.rare,
       repliesEarly: options.repliesEarly ?? false,
-      notesAsked: options.lab !== undefined,
+      tracesOptions: options.lab !== undefined,
       owner: {
         lab: (name, detail) => this.lab(name, detail),
         emitted: (host, events) => this.#emitted(host, events),
@@ -115,7 +119,12 @@ export class World {
         sendRules: () => this.network.setRules(rules.all),
       },
     });
-    this.clients = new Clients({ time, random: streams.open("clients"), running });
+    this.clients = new Clients({
+      time,
+      random: streams.open("clients"),
+      running,
+      translate: (request) => adapter.translate(request),
+    });
     this.#faults = new Faults(this);
   }
 
@@ -125,16 +134,10 @@ export class World {
    */
   start(failed: (why: string) => void): void {
     const { name, cluster, network } = this.#options;
-    const { nodes, preset, virtualNodes } = cluster;
-    const quorum = quorumOf(cluster);
-    const replication = cluster.replication as Detail | undefined;
+    const { nodes } = cluster;
     this.lab("cluster", {
       name,
-      preset,
-      ...quorum,
-      virtualNodes,
-      nodes,
-      ...(replication && { replication }),
+      ...this.#adapter.describe(cluster),
       ...(this.#options.lab && { clockStore: "sqlite", simulated: true }),
     });
     for (const node of nodes) {
@@ -142,8 +145,8 @@ export class World {
       this.lab("node-added", { node, address: simulatedAddress(node) });
     }
     if (network !== undefined) this.networkFaults.act({ name: "link", value: {} });
-    const isLarge = cluster.gossip && nodes.length > togetherMax;
-    const next = isLarge ? foundersOfLarge : nodes.length;
+    const isLarge = this.#adapter.isSettled !== undefined && nodes.length > togetherMax;
+    const next = isLarge ? initialMembersOfLarge : nodes.length;
     for (const node of nodes.slice(0, next)) this.#start(node, failed);
     if (isLarge) this.#startFrom(next, failed);
   }
@@ -153,7 +156,7 @@ export class World {
     const node = this.#options.cluster.nodes[next];
     if (node === undefined) return;
     this.time.after(turnCheckUs, () => {
-      if (!this.#isAtRest) return this.#startFrom(next, failed);
+      if (!this.#isSettled) return this.#startFrom(next, failed);
       this.#start(node, failed);
       this.#startFrom(next + 1, failed);
     });
@@ -165,23 +168,17 @@ export class World {
     });
   }
 
-  get #isAtRest(): boolean {
+  get #isSettled(): boolean {
     return this.machines.all().every(({ status, process }) => {
-      return process === null ? status !== "starting" : process.replica.isSettled;
+      return process === null ? status !== "starting" : this.#adapter.isSettled!(process);
     });
   }
 
-  /** True when every node serves and, with gossip, sees all others alive and no move of the ring is under way. */
+  /** True when every node runs and is ready by the rules of its kind. */
   get isReady(): boolean {
     const machines = this.machines.all();
     if (machines.some(({ status }) => status !== "running")) return false;
-    if (!this.#options.cluster.gossip) return true;
-    return machines.every(({ process }) => {
-      const members = process!.replica.members();
-      // Events that are not durable yet are not in the trace, so the run must not begin before that.
-      if (!process!.isIdle || !process!.replica.isSettled) return false;
-      return members.length >= machines.length && members.every(({ status }) => status === "alive");
-    });
+    return machines.every(({ process }) => this.#adapter.isReady(process!, machines.length));
   }
 
   /** Calls `done` once: when the action has taken effect, or with a sentence why it was not possible. */
@@ -190,25 +187,10 @@ export class World {
   }
 
   /** The present state of every node, in the order in which they were added. A paused node has only its name. */
-  views(): StoreView[] {
+  views(): NodeView[] {
     return this.machines.all().map(({ node, status, process }) => {
-      const { virtualNodes } = this.#options.cluster;
-      if (process === null || status === "paused") {
-        return { node, running: false, members: [], ring: [], virtualNodes, keys: [] };
-      }
-      const { replica } = process;
-      const members = replica.members().map((member) => {
-        const { node: about, status: belief, incarnation } = member;
-        return { node: about, status: belief, incarnation };
-      });
-      return {
-        node,
-        running: true,
-        members,
-        ring: replica.ring.nodes,
-        virtualNodes: replica.ring.virtualNodes,
-        keys: [...replica.keys],
-      };
+      if (process === null || status === "paused") return { node, running: false };
+      return { ...process.core.view(), node, running: true };
     });
   }
 

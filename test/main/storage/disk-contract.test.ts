@@ -9,6 +9,8 @@ import type { KeyState } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type Key } from "../../../shared/ids.ts";
 import type { DurableRecord, Restored } from "../../../shared/store/replica/types.ts";
 import { SimulatedDisk } from "../../../shared/simulation/disk.ts";
+import { storeLayout } from "../../../shared/simulation/store/adapter.ts";
+import { restoredFrom } from "../../../shared/store/replica/durable.ts";
 import { restoredOf, storeOptions, transaction } from "./store-options.ts";
 
 const node = asNodeId("node-1");
@@ -106,7 +108,7 @@ it.each(["sqlite", "file"] as const)(
     fc.assert(
       fc.property(fc.array(fc.array(record, { maxLength: 6 }), { maxLength: 6 }), (lives) => {
         const dataDir = join(dir, String((run += 1)));
-        const disk = new SimulatedDisk(() => 0.5);
+        const disk = new SimulatedDisk(() => 0.5, storeLayout);
         let index = 0;
         for (const [life, plans] of lives.entries()) {
           const store = new NodeStore(storeOptions(dataDir, { log: kind, snapshots: kind }));
@@ -144,7 +146,7 @@ it.each(["sqlite", "file"] as const)(
         const store = new NodeStore(storeOptions(dataDir, { log: kind, snapshots: kind }));
         const found = disk.restore(true, { mode: "strict", hasPeers: false });
         if (typeof found === "string") throw new Error(found);
-        expect(comparable(restoredOf(store))).toEqual(comparable(found.restored));
+        expect(comparable(restoredOf(store))).toEqual(comparable(restoredFrom(found.disk)));
         store.close();
       }),
       // Each life makes a segment of full size.

@@ -4,6 +4,8 @@ import type { Output, Restored } from "../../../shared/store/replica/types.ts";
 import { createRandom as seeded } from "../../../shared/random.ts";
 import type { ScenarioSource } from "../../../shared/scenario/schema.ts";
 import { SimulatedDisk } from "../../../shared/simulation/disk.ts";
+import { replicaOf, storeLayout } from "../../../shared/simulation/store/adapter.ts";
+import { restoredFrom } from "../../../shared/store/replica/durable.ts";
 import { node, SimulatedLab } from "./lab.ts";
 
 /** Ready, and done with meeting each other. */
@@ -89,12 +91,12 @@ const output = (index: number | null): Output => ({
 function restored(store: SimulatedDisk): Restored {
   const found = store.restore(true, { mode: "rebuild", hasPeers: true });
   if (typeof found === "string") throw new Error(found);
-  return found.restored;
+  return restoredFrom(found.disk);
 }
 
 describe("what was flushed", () => {
   it("survives a power cut; clock and operations since then do not", () => {
-    const store = new SimulatedDisk(() => 0.9);
+    const store = new SimulatedDisk(() => 0.9, storeLayout);
     store.commit([output(1)], { A: 5 }, true);
     store.commit([output(null)], { A: 9 }, false);
     store.willTear = true;
@@ -103,7 +105,7 @@ describe("what was flushed", () => {
   });
 
   it("is in the page cache when only the process dies", () => {
-    const store = new SimulatedDisk(() => 0.9);
+    const store = new SimulatedDisk(() => 0.9, storeLayout);
     store.commit([], { A: 9 }, false);
     store.crash(null, { A: 9 });
     expect(restored(store)).toMatchObject({ clock: { A: 9 } });
@@ -155,7 +157,7 @@ describe("bit rot", () => {
     expect(startOf(lab, "C")).toMatchObject({ clock: "restored", keys: 0 });
     expect(lab.get("C", "k")).toMatchObject({ ok: false });
     lab.act({ name: "heal", value: "all" });
-    const { replica } = lab.world.machines.get(node("C")).process!;
+    const replica = replicaOf(lab.world.machines.get(node("C")).process!);
     lab.until(() => replica.topology.nodes.every(({ phase }) => phase === "serving"));
     expect(heldBy(lab, "C").sort()).toEqual(["j", "k", "l"]);
     expect(lab.get("C", "k")).toMatchObject({ ok: true, values: ["v"] });
@@ -201,7 +203,7 @@ describe("bit rot", () => {
 
 /** Five tries to write, of which the third meets a fault. */
 function tries(lasts: "once" | "always"): (string | null)[] {
-  const store = new SimulatedDisk(() => 0.5);
+  const store = new SimulatedDisk(() => 0.5, storeLayout);
   store.fail({ operation: "write", nth: 3, lasts });
   store.fail({ operation: "rename", nth: 1, lasts });
   return Array.from({ length: 5 }, () => store.problemOf("write"));
@@ -241,7 +243,7 @@ describe("an operation that fails", () => {
   it("leaves a commit whole or not at all when it was the flush: nobody can say which", () => {
     const seen = new Set<boolean>();
     for (let seed = 1; seed <= 12; seed += 1) {
-      const store = new SimulatedDisk(seeded(seed));
+      const store = new SimulatedDisk(seeded(seed), storeLayout);
       store.fail({ operation: "sync", nth: 1, lasts: "always" });
       expect(store.problemOf("write")).toBeNull();
       expect(store.problemOf("sync")).toBe("a flush failed");

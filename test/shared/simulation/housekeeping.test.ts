@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { asKey } from "../../../shared/ids.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { recorded } from "../trace/events.ts";
+import { replicaOf } from "../../../shared/simulation/store/adapter.ts";
 import { node, SimulatedLab } from "./lab.ts";
 
 const names = ["A", "B", "C"];
@@ -158,8 +159,8 @@ describe("a node that left for good", () => {
     const lab = afterLeaving();
     for (const name of others) {
       expect(Object.keys(stampOf(lab, name)).sort()).toEqual(others);
-      expect(processOf(lab, name).replica.clock).toHaveProperty("C");
-      expect(processOf(lab, name).replica.keys.get(asKey("k"))!.context).not.toHaveProperty("C");
+      expect(replicaOf(processOf(lab, name)).clock).toHaveProperty("C");
+      expect(replicaOf(processOf(lab, name)).keys.get(asKey("k"))!.context).not.toHaveProperty("C");
     }
     expect(lab.get("B", "k")).toMatchObject({ ok: true, values: ["of A"] });
     const { causality, history } = recorded(lab.events);
@@ -178,8 +179,8 @@ describe("a node that left for good", () => {
     const { ok } = lab.put("C", "k", "again");
     expect(ok).toBe(true);
     lab.run(500);
-    const dots = processOf(lab, "A")
-      .replica.keys.get(asKey("k"))!
+    const dots = replicaOf(processOf(lab, "A"))
+      .keys.get(asKey("k"))!
       .versions.map(({ dot }) => dot);
     for (const dot of dots) if (dot.node === "C") expect(dot.counter).toBeGreaterThan(highest);
     expect(lab.get("B", "k")).toMatchObject({ ok: true, values: ["again"] });

@@ -13,6 +13,8 @@ import { TraceHash } from "../../../shared/simulation/canonical.ts";
 import { Streams } from "../../../shared/simulation/streams.ts";
 import { World } from "../../../shared/simulation/world.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
+import { replicaOf } from "../../../shared/simulation/store/adapter.ts";
+import type { SimulatedHost } from "../../../shared/simulation/host.ts";
 
 export interface LabOptions {
   readonly seed?: number;
@@ -131,7 +133,9 @@ export class SimulatedLab {
   /** What a running node believes of another. */
   belief(node: string, about: string): string | undefined {
     const process = this.world.machines.get(asNodeId(node)).process;
-    return process?.replica.members().find((member) => member.node === about)?.status;
+    return replicaAt(process)
+      ?.members()
+      .find((member) => member.node === about)?.status;
   }
 
   settled(alive: readonly string[]): boolean {
@@ -169,7 +173,7 @@ export class SimulatedLab {
     if (type === "send") this.#sent.add(message!);
     if (type === "receive")
       must(this.#sent.has(message!), () => `${message} arrives before its sending is kept`);
-    if (type === "local" && name === "stored") {
+    if (type === "local" && name === "stored" && this.scenario.cluster.kind === undefined) {
       const [writer, counter] = (detail!["dot"] as string).split(":");
       const state = this.world.machines.get(node).disk.tables.row("kv", "keys", key!) as KeyState | undefined;
       const durable = state?.context[writer!] ?? 0;
@@ -185,3 +189,7 @@ function must(holds: boolean, otherwise: () => string): void {
 }
 
 export const node = (name: string): NodeId => asNodeId(name);
+
+/** The store's node in a process, if there is one. */
+export const replicaAt = (process: SimulatedHost | null) =>
+  process === null ? undefined : replicaOf(process);

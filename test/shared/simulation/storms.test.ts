@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import type { ClientCall } from "../../../shared/scenario/run.types.ts";
-import type { SimulatedLab } from "./lab.ts";
+import { replicaAt, type SimulatedLab } from "./lab.ts";
 import { storm } from "./storm.ts";
 
 const seeds = Array.from({ length: 30 }, (_, i) => i + 1);
@@ -35,7 +35,7 @@ function survives(lab: SimulatedLab, { id, request }: ClientCall): boolean {
   const answer = lab.answers.get(id)!;
   if (!answer.ok || request.kind !== "data") return false;
   const [writer, counter] = answer.dots![0]!.split(":");
-  const states = lab.world.views().map(({ keys }) => new Map(keys).get(request.key));
+  const states = lab.world.machines.all().map(({ process }) => replicaAt(process)?.keys.get(request.key));
   if (request.key.startsWith("own-")) {
     return states.some((state) => state?.versions.some(({ value }) => value === request.value));
   }

@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { formatDot } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { copiesAt } from "../../../shared/trace/store/copies.ts";
+import { replicaAt } from "../simulation/lab.ts";
 import { recorded } from "./events.ts";
 import { Driver, nodes } from "./simulated.ts";
 
@@ -38,7 +39,7 @@ it("are what the replicas hold after a node joined while clients wrote", () => {
     for (const key of keys.map(asKey)) {
       const told = copiesAt(history, key, null).copies;
       for (const node of all) {
-        const state = driver.lab.world.machines.get(asNodeId(node)).process?.replica.keys.get(key);
+        const state = replicaAt(driver.lab.world.machines.get(asNodeId(node)).process)?.keys.get(key);
         const held = (state?.versions ?? []).map(({ dot }) => formatDot(dot));
         const versions = told.find((copy) => copy.node === node)?.versions ?? [];
         expect(versions.map(({ dot }) => dot).sort(), `${key} on ${node}`).toEqual(held.sort());

@@ -19,6 +19,7 @@ import { SessionIndex } from "../../../shared/trace/session-index.ts";
 import { isKeyTold, tellOfKey } from "../../../shared/trace/subjects.ts";
 import type { SimulatedLab } from "../simulation/lab.ts";
 import { storm, type StormOptions } from "../simulation/storm.ts";
+import { replicaOf } from "../../../shared/simulation/store/adapter.ts";
 
 /** Which links were cut, from a moment on. */
 interface Cuts {
@@ -206,7 +207,9 @@ class Picture {
   #beliefs(model: SessionModel, machines: readonly Machine[], at: string): void {
     for (const { node, process, status } of machines) {
       if (process === null || status === "paused" || !process.isIdle) continue;
-      const held = process.replica.members().filter((member) => member.node !== node);
+      const held = replicaOf(process)
+        .members()
+        .filter((member) => member.node !== node);
       const shown = [...(model.beliefs.get(node) ?? [])].filter(([about]) => about !== node);
       const known = new Set(held.map((member) => member.node));
       this.#same(

@@ -18,6 +18,7 @@ import { nodeOfMember } from "../../../store/strong/charter.ts";
 import { ClientSessions } from "./client-sessions.ts";
 import type { SimulatedParts } from "../../simulated/faults.ts";
 import type { SimulatedSettings } from "../../simulated/settings.ts";
+import { replicaOf } from "../../../simulation/store/adapter.ts";
 
 /** Longer than a strong request in slow motion may take, so that its own answer arrives. */
 const answerUs = 10_000_000;
@@ -61,7 +62,7 @@ export class SimulatedNodeClient implements NodeClient {
     const { status, machine } = supervisor.get(id);
     if (status !== "running") throw new LabError("wrong_state", `${id} is ${status}: choose another node.`);
     const host = machine.process!;
-    const others = host.replica.members().filter(({ node, status }) => node !== id && status !== "left");
+    const others = replicaOf(host).members().filter(({ node, status }) => node !== id && status !== "left");
     if (!others.some(({ node }) => node === other))
       throw new LabError("refused", `${id} does not know ${other} as a member of the cluster.`);
     if (!others.some(({ status }) => status === "alive"))
@@ -91,7 +92,8 @@ export class SimulatedNodeClient implements NodeClient {
   }
 
   #replicaOf(node: string): Replica | undefined {
-    return this.#parts.supervisor.get(node).machine.process?.replica;
+    const { process } = this.#parts.supervisor.get(node).machine;
+    return process === null ? undefined : replicaOf(process);
   }
 
   /** Throws LabError. */

@@ -6,6 +6,7 @@ import { text } from "../../../../shared/trace/detail.ts";
 import { copiesAt } from "../../../../shared/trace/store/copies.ts";
 import { recorded, TraceBuilder } from "../events.ts";
 import { Driver, nodes, play, story } from "../simulated.ts";
+import { replicaAt } from "../../simulation/lab.ts";
 
 const key = asKey("k");
 const stored = (dot: string, dots: readonly string[], extra = {}) => ({
@@ -26,7 +27,7 @@ describe("the copies of a key", () => {
       const { history } = recorded(lab.events);
       const { copies } = copiesAt(history, key, null, nodes.map(asNodeId));
       for (const { node, versions } of copies) {
-        const state = lab.world.machines.get(node).process?.replica.keys.get(key);
+        const state = replicaAt(lab.world.machines.get(node).process)?.keys.get(key);
         const held = (state?.versions ?? []).map(({ dot }) => formatDot(dot));
         expect(versions.map(({ dot }) => dot).sort(), `copy of ${node}`).toEqual(held.sort());
       }

@@ -5,6 +5,7 @@ import { asNodeId } from "../../../../../shared/ids.ts";
 import { History } from "../../../../../shared/trace/history.ts";
 import { Keyframes } from "../../../../../shared/trace/keyframes.ts";
 import { storm } from "../../../simulation/storm.ts";
+import { replicaOf } from "../../../../../shared/simulation/store/adapter.ts";
 import { onlyComparisons, pair, surveyOf, Watched } from "./watched.ts";
 
 /** The newest part of a history, as a page holds it of a long session. */
@@ -72,7 +73,7 @@ describe("the differences between replicas", () => {
         },
       });
       const { placement, differences } = surveyOf(watched!.history);
-      const real = lab.world.machines.all()[0]!.process!.replica.merkle!;
+      const real = replicaOf(lab.world.machines.all()[0]!.process!).merkle!;
       expect(placement.nodes.toSorted(), `the ring of seed ${seed}`).toEqual(real.nodes);
       for (const range of real.forest.ranges) {
         const [key] = real.forest.tree(range)!.keysUnder("")[0]!;

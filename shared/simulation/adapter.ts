@@ -1,0 +1,64 @@
+/** What the simulator must know of a kind of node beyond `NodeKind`, and the answers for an ordinary kind. */
+import type { TimeMs } from "../ids.ts";
+import { rowsTable } from "../node/define-node.ts";
+import type { Emitted, KeyRequest, KeyResult, NodeKind } from "../node/types.ts";
+import { callAnswered, dataAnswered } from "../scenario/client-answers.ts";
+import type { ClientCall } from "../scenario/run.types.ts";
+import type { Scenario } from "../scenario/schema.ts";
+import type { Detail } from "../trace/event.ts";
+import type { Translated } from "./clients.ts";
+import type { DiskLayout } from "./disk-recovery.ts";
+import type { SimulatedHost } from "./host.ts";
+
+export type Cluster = Scenario["cluster"];
+
+export interface KindAdapter {
+  readonly kind: NodeKind;
+  readonly layout: DiskLayout;
+  /** The detail of the lab's event "cluster". */
+  describe(cluster: Cluster): Detail;
+  /** The settings of a node. `isFirstStart`: its process is one of those with which the cluster begins. */
+  settings(cluster: Cluster, isFirstStart: boolean): unknown;
+  /** Present when nodes join through a protocol. True when no join or leave is under way, as this node sees it. */
+  isSettled?(host: SimulatedHost): boolean;
+  /** True when a run may begin, as far as this node is concerned. */
+  isReady(host: SimulatedHost, nodes: number): boolean;
+  /** The event of a start that has not found the data which the last life left. */
+  recovered(host: SimulatedHost, lines: readonly string[], at: TimeMs): Emitted;
+  translate(request: ClientCall["request"]): Translated;
+}
+
+export const plainAdapter = (kind: NodeKind): KindAdapter => ({
+  kind,
+  layout: { module: kind.name, table: rowsTable, lostWithClock: [] },
+  describe: ({ nodes, settings }) => ({
+    nodes,
+    kind: kind.name,
+    features: kind.features,
+    settings: kind.settings.parse(settings ?? {}) as Detail,
+  }),
+  settings: ({ settings }) => kind.settings.parse(settings ?? {}),
+  // Events that are not durable yet are not in the trace, so the run must not begin before that.
+  isReady: ({ core, isIdle }) => isIdle && core.phase === "ready",
+  recovered: (_host, lines, at) => ({
+    at,
+    type: "local",
+    op: "internal",
+    name: "recovered",
+    clock: null,
+    detail: { lines, ms: 0 },
+  }),
+  translate: (request) => {
+    if (request.kind === "data") {
+      const { op, key, value } = request;
+      const asked: KeyRequest = { kind: "data", op, key, ...(value !== undefined && { value }) };
+      return {
+        request: asked,
+        answer: ({ values }: KeyResult, id) => dataAnswered({ values, request: id }),
+      };
+    }
+    if (request.kind !== "call")
+      throw new RangeError(`A ${kind.name} does not answer a request "${request.kind}".`);
+    return { request: kind.requests.parse(request.request), answer: callAnswered };
+  },
+});

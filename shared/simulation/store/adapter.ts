@@ -1,0 +1,114 @@
+/** The store in the simulator: its settings from a scenario, its readiness, its disk and the answers of its clients. */
+import { formatDot } from "../../clock/dotted.ts";
+import { withoutAbsent } from "../../fields.ts";
+import type { RequestId } from "../../ids.ts";
+import { actAnswered, dataAnswered, strongAnswered } from "../../scenario/client-answers.ts";
+import type { CallAnswer, ClientCall } from "../../scenario/run.types.ts";
+import { quorumOf } from "../../scenario/store/quorum.ts";
+import { transactionOf } from "../../scenario/store/transactions.ts";
+import { membershipWith } from "../../store/membership/settings.ts";
+import { keptOnRebuild } from "../../store/replica/durable.ts";
+import { store } from "../../store/replica/kind.ts";
+import { recoveredEvent } from "../../store/replica/recovered-event.ts";
+import type { Replica } from "../../store/replica/replica.ts";
+import type { StoreRequest, StoreSettings } from "../../store/replica/types.ts";
+import { valuesShown } from "../../store/replication/shown.ts";
+import type { OperationResult } from "../../store/replication/types.ts";
+import { writtenDot } from "../../store/replication/written.ts";
+import type { TransactionResult } from "../../store/strong/operations.ts";
+import type { Detail } from "../../trace/event.ts";
+import type { Cluster, KindAdapter } from "../adapter.ts";
+import type { Translated } from "../clients.ts";
+import type { DiskLayout } from "../disk-recovery.ts";
+import type { SimulatedHost } from "../host.ts";
+
+/** The host must run a node of the store. */
+export const replicaOf = (host: SimulatedHost): Replica => host.core as Replica;
+
+export const storeLayout: DiskLayout = {
+  module: "kv",
+  table: "keys",
+  lostWithClock: [{ module: "node", table: "self", key: "broadcast", row: undefined }],
+  keptOnRebuild,
+};
+
+export const storeAdapter = ({ gossip, replication }: Cluster): KindAdapter => ({
+  kind: store,
+  layout: storeLayout,
+  describe,
+  settings,
+  ...(gossip && { isSettled: (host) => replicaOf(host).isSettled }),
+  isReady: (host, nodes) => !gossip || seesAllAlive(host, nodes),
+  recovered: (host, lines, at) =>
+    recoveredEvent(
+      { lines, ms: 0, keys: replicaOf(host).keys, strategies: replication?.conflicts ?? {} },
+      at,
+    ),
+  translate,
+});
+
+function describe(cluster: Cluster): Detail {
+  const { nodes, preset, virtualNodes } = cluster;
+  const replication = cluster.replication as Detail | undefined;
+  return { preset, ...quorumOf(cluster), virtualNodes, nodes, ...(replication && { replication }) };
+}
+
+function settings(cluster: Cluster, isFirstStart: boolean): StoreSettings {
+  const { gossip, virtualNodes, preset, membership, requestTimeout, replication } = cluster;
+  return {
+    isClusterExisting: !isFirstStart,
+    gossip,
+    virtualNodes,
+    membership: membershipWith(preset, membership),
+    replication: { ...quorumOf(cluster), requestTimeout, ...withoutAbsent(replication ?? {}) },
+  };
+}
+
+function seesAllAlive(host: SimulatedHost, nodes: number): boolean {
+  const replica = replicaOf(host);
+  // Events that are not durable yet are not in the trace, so the run must not begin before that.
+  if (!host.isIdle || !replica.isSettled) return false;
+  const members = replica.members();
+  return members.length >= nodes && members.every(({ status }) => status === "alive");
+}
+
+function translate(request: ClientCall["request"]): Translated<StoreRequest> {
+  switch (request.kind) {
+    case "data": {
+      const { session, ...asked } = request;
+      const isCausal = asked.consistency === "causal";
+      return {
+        request: {
+          quorum: {},
+          ...asked,
+          ...(isCausal && { session: typeof session === "object" ? session : {} }),
+        },
+        answer: (result: OperationResult, id) => dataAnswer(result, asked.token, id),
+      };
+    }
+    case "act":
+      return { request, answer: (result: { id?: string }, id) => actAnswered(result.id, id) };
+    case "steer":
+      return { request: { kind: "strong", asked: request.order }, answer: () => strongAnswered() };
+    case "transaction":
+      return {
+        request: { kind: "strong", asked: transactionOf(request.body), token: request.token },
+        answer: (result: TransactionResult) => strongAnswered(result),
+      };
+    case "call":
+      throw new RangeError("The store has no request of its own for call.");
+  }
+}
+
+function dataAnswer(result: OperationResult, token: string | undefined, request: RequestId): CallAnswer {
+  const { op, state, session, repeated } = result;
+  const dots = op === "get" ? state.versions.map(({ dot }) => dot) : [writtenDot(result, token)];
+  return dataAnswered({
+    values: [...valuesShown(result)],
+    dots: dots.map(formatDot),
+    context: state.context,
+    session,
+    repeated,
+    request,
+  });
+}
