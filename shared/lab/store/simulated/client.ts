@@ -62,7 +62,9 @@ export class SimulatedNodeClient implements NodeClient {
     const { status, machine } = supervisor.get(id);
     if (status !== "running") throw new LabError("wrong_state", `${id} is ${status}: choose another node.`);
     const host = machine.process!;
-    const others = replicaOf(host).members().filter(({ node, status }) => node !== id && status !== "left");
+    const others = replicaOf(host)
+      .members()
+      .filter(({ node, status }) => node !== id && status !== "left");
     if (!others.some(({ node }) => node === other))
       throw new LabError("refused", `${id} does not know ${other} as a member of the cluster.`);
     if (!others.some(({ status }) => status === "alive"))
