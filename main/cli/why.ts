@@ -12,7 +12,7 @@ import { models } from "../../shared/checks/check-model.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { isForeign } from "../../shared/pictures/story/steps.ts";
 import { Causality } from "../../shared/trace/causality.ts";
-import { carriesData } from "../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
 import type { History } from "../../shared/trace/history.ts";
@@ -83,7 +83,14 @@ function answer(inquiry: Inquiry, path: string, named: readonly string[], flags:
   } else if (event === undefined) list(inquiry, flags);
   else if (other === undefined) show(explainEvent(inquiry, event), faultsAt(history, event));
   else
-    show([explainPath(inquiry, event, other, flags.dataOnly ? new Causality(history, carriesData) : null)]);
+    show([
+      explainPath(
+        inquiry,
+        event,
+        other,
+        flags.dataOnly ? new Causality(history, carriesDataIn(history)) : null,
+      ),
+    ]);
 }
 
 function eventNamed({ history, causality }: Inquiry, words: string): RecordedEvent {

@@ -11,9 +11,9 @@ import Database from "better-sqlite3";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
 import type { Density } from "../../shared/trace/density.ts";
-import { stateVersion } from "../../shared/trace/fold.ts";
 import type { Opening } from "../../shared/trace/history.ts";
 import type { Keyframe, Keyframes } from "../../shared/trace/keyframes.ts";
+import { stateVersion } from "../../shared/trace/kinds/state.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/session-index.ts";
 import type { SessionFile } from "./file.ts";
 

@@ -1,4 +1,6 @@
 /** Performs actions and builds menus of them. */
+import { featureNeededBy } from "../../shared/contract/needs.ts";
+import type { Feature } from "../../shared/node/features.ts";
 import { standingFaults } from "../../shared/trace/faults.ts";
 import { confirm } from "../base/ask.ts";
 import { labStore, type LabStore } from "../base/store.ts";
@@ -14,6 +16,10 @@ export function labOf({ lab, history }: Pick<LabStore, "lab" | "history">): Lab 
   const disks = standingFaults(history, null).flatMap((fault) => (fault.kind === "disk" ? [fault.node] : []));
   return { ...lab, brokenDisks: [...new Set(disks)] };
 }
+
+/** The features that an action needs are those of its commands. */
+export const needsOf = ({ calls }: Pick<Action, "calls">): readonly Feature[] =>
+  calls.flatMap(({ command }) => featureNeededBy(command) ?? []);
 
 /** The action with this id as it is now. */
 export function actionOf(target: Target, id: string): Action {
@@ -53,7 +59,13 @@ export function actionEntries(target: Target, groups?: readonly Action["group"][
   return possible.flatMap((action, index): MenuEntry[] => {
     const before = possible[index - 1];
     const { label, keys, isDanger } = action;
-    const item = { label, keys, danger: isDanger === true, run: () => void perform(action) };
+    const item = {
+      label,
+      keys,
+      needs: needsOf(action),
+      danger: isDanger === true,
+      run: () => void perform(action),
+    };
     return before !== undefined && before.group !== action.group ? ["separator", item] : [item];
   });
 }

@@ -319,7 +319,7 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
   const isSlow = links.some(({ settings }) => isImpaired(settings));
   const network: Call[] =
     isCut || isSlow ? [{ command: "partition.heal", params: isSlow ? { all: true } : {} }] : [];
-  // A paused process cannot be told anything.
+  // A paused process cannot take a command.
   const paused = brokenDisks.filter((node) => nodes.find(({ id }) => id === node)?.status !== "running");
   const disks = brokenDisks
     .filter((node) => !paused.includes(node))

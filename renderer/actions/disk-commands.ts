@@ -133,6 +133,7 @@ export function storageOfNode(node: string): readonly WindowCommand[] {
     title,
     group: id === "show.storage" ? "View" : "Faults",
     words,
+    needs: ["storage"],
     ...(id === "show.storage" ? {} : { live: true }),
     ...(needsProcess ? { enabled: isRunning(node) } : {}),
     run,

@@ -4,7 +4,7 @@ import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { NodeState } from "../../shared/contract/state.ts";
-import { labOf, noLab, perform } from "./act.ts";
+import { labOf, needsOf, noLab, perform } from "./act.ts";
 import { type Action, actionsFor, type Lab, type Target } from "./actions.ts";
 
 /** The selected node, if it belongs to the cluster. */
@@ -42,7 +42,7 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
     kinds[0] === "link"
       ? { kind: "link", from: "the selected", to: "link" }
       : { kind: "node", node: "the selected node" };
-  const { keys, words, title } = find(example, noLab, id)!;
+  const { keys, words, title, calls } = find(example, noLab, id)!;
   return {
     id,
     title: (state) => actionNow(state)?.title ?? title,
@@ -50,6 +50,7 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
     ...(keys === undefined ? {} : { keys: [keys] }),
     ...(words === undefined ? {} : { words }),
     live: true,
+    needs: needsOf({ calls }),
     // A command without a key is only offered when it is possible, because nobody could ask why it does nothing.
     ...(keys === undefined ? { enabled: (state: LabStore) => actionNow(state)?.problem === null } : {}),
     ready: (state) => actionNow(state)?.problem === null,
@@ -66,7 +67,7 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
   };
 }
 
-function onNetwork({ id, title, group, keys, words }: Action): WindowCommand {
+function onNetwork({ id, title, group, keys, words, calls }: Action): WindowCommand {
   const actionNow = (state: LabStore) => find({ kind: "network" }, labOf(state), id)!;
   return {
     id,
@@ -75,6 +76,7 @@ function onNetwork({ id, title, group, keys, words }: Action): WindowCommand {
     ...(keys === undefined ? {} : { keys: [keys] }),
     ...(words === undefined ? {} : { words }),
     live: true,
+    needs: needsOf({ calls }),
     ...(keys === undefined ? { enabled: (state: LabStore) => actionNow(state).problem === null } : {}),
     ready: (state) => actionNow(state).problem === null,
     run: (state) => perform(actionNow(state)),

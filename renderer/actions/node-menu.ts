@@ -16,7 +16,7 @@ export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEnt
     ...actionEntries(target, ["run", "network"]),
     ...more,
     ...raftMenus(node),
-    { label: "Disk", entries: diskEntries(node, status) },
+    { label: "Disk", needs: ["storage"], entries: diskEntries(node, status) },
     "separator",
     ...actionEntries(target, ["end"]),
   ];

@@ -1,5 +1,6 @@
 import type { LucideIcon } from "lucide-react";
 import { createStore } from "zustand/vanilla";
+import { isSupported, type Needing } from "./features.ts";
 import { isMac, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts";
 import type { Place } from "./places.ts";
 import { type LabStore, labStore, lacksCluster } from "./store.ts";
@@ -25,7 +26,7 @@ type CommandGroup = (typeof commandGroups)[number];
  * A command of the window. The palette, the list of keys, the key handler, the menus and the native menu of the desktop
  * shell all use the same list of commands.
  */
-export interface WindowCommand {
+export interface WindowCommand extends Needing {
   /** Lower case with dots, e.g. "node.kill". */
   readonly id: string;
   /** The title. It may depend on the state ("Pause node-2" or "Resume node-2"). */
@@ -83,6 +84,7 @@ export function registerCommands(commands: readonly WindowCommand[]): () => void
 
 /** Whether the command is available now. In a recording, commands that would change the past are not. */
 export function isPresent(command: WindowCommand, state: LabStore): boolean {
+  if (!isSupported(command, state)) return false;
   if (state.isPage && command.needsLab === true) return false;
   if (state.slides === "shown" ? command.slides === undefined : command.slides === "only") return false;
   if (state.isSite && command.needsInstall === true) return false;
@@ -123,6 +125,7 @@ export function commandItem(id: string, state: LabStore, icon?: LucideIcon, labe
     label: label ?? (command === undefined ? id : titleOf(command, state)),
     icon,
     keys: command?.keys?.[0],
+    needs: command?.needs,
     disabled: command === undefined || !isEnabled(command, state),
     ...(command?.checked !== undefined && { checked: command.checked(state) }),
     run: () => void runCommand(id),

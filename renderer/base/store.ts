@@ -10,7 +10,7 @@ import type {
 import type { LabState, SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import { Causality } from "../../shared/trace/causality.ts";
-import { carriesData } from "../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
 import { isSimulatedLab } from "../../shared/trace/simulated.ts";
 import type { Files } from "./host/files.ts";
@@ -168,7 +168,7 @@ export const emptyHistory = (opening: Opening | null = null) => {
   return {
     history,
     causality: new Causality(history),
-    dataCausality: new Causality(history, carriesData),
+    dataCausality: new Causality(history, carriesDataIn(history)),
     historyVersion: 0,
     clocksFrom: null as TimeMs | null,
   };

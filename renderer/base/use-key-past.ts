@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { isKeyTold, tellOfKey } from "../../shared/trace/subjects.ts";
+import { isKeyComplete, addEarlierEvents } from "../../shared/trace/subjects.ts";
 import { labStore, sentenceOf, useLab } from "./store.ts";
 
 interface KeyPast {
@@ -22,7 +22,7 @@ export function useKeyPast(keys: readonly string[]): KeyPast {
   useEffect(() => {
     if (!isOpen) return;
     let isOver = false;
-    const unknown = names.split("\n").filter((key) => key !== "" && !isKeyTold(history, asKey(key)));
+    const unknown = names.split("\n").filter((key) => key !== "" && !isKeyComplete(history, asKey(key)));
     const read = async () => {
       const problem = await Promise.all(unknown.map((key) => readPast(history, key))).then(
         () => null,
@@ -39,7 +39,7 @@ export function useKeyPast(keys: readonly string[]): KeyPast {
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [history, isOpen, names, attempt]);
   return {
-    isKnown: keys.every((key) => isKeyTold(history, asKey(key))),
+    isKnown: keys.every((key) => isKeyComplete(history, asKey(key))),
     problem: isOpen ? (outcome?.problem ?? null) : "There is no connection to the lab.",
     retry: () => setAttempt(attempt + 1),
   };
@@ -50,5 +50,5 @@ async function readPast(history: History, key: string): Promise<void> {
   const [oldest] = history.all;
   if (session === null || oldest === undefined) return;
   const answer = await connection?.call("events.ofKey", { session, key, before: oldest.id });
-  if (answer !== undefined) tellOfKey(history, asKey(key), answer.events);
+  if (answer !== undefined) addEarlierEvents(history, asKey(key), answer.events);
 }

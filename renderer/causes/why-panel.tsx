@@ -2,7 +2,8 @@
 import { CircleHelp, Copy, List, LocateFixed, RefreshCw } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { eventsIn, type Explanation, type Sentence } from "../../shared/trace/causes/explanation.ts";
-import { findingsOf, type Question } from "../../shared/trace/causes/questions.ts";
+import type { Question } from "../../shared/trace/causes/question.ts";
+import { findingsOf } from "../../shared/trace/causes/questions.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { timeWords } from "../../shared/trace/times.ts";

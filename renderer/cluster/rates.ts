@@ -1,6 +1,6 @@
 /** Calculates throughput, latency and numbers of messages from the events of a range of time. */
-import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
+import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
 
 export const dataOperations = ["put", "get", "delete"] as const satisfies readonly DataOperation[];
 

@@ -2,6 +2,8 @@ import { ChartNoAxesColumn } from "lucide-react";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { labLane } from "../../shared/trace/event.ts";
+import { useFeature } from "../base/features.ts";
+import { plural } from "../base/format.ts";
 import { labStore } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { cx } from "../base/ui/cx.ts";
@@ -18,6 +20,7 @@ const windowMs = 30_000;
 
 export function Statistics() {
   const model = useSteadyModel(500);
+  const [hasKeys, hasSiblings] = [useFeature("keys"), useFeature("dots")];
   const { history } = labStore.getState();
   if (history.size === 0)
     return (
@@ -32,12 +35,13 @@ export function Statistics() {
     <ScrollPart className={styles["panel"]} label="Statistics">
       <p className={styles["span"]}>
         The last {Math.max(1, Math.round((to - from) / 1000))} whole seconds: {shortCount(rates.events)}{" "}
-        events, {rates.conflicts} {rates.conflicts === 1 ? "conflict" : "conflicts"} noticed,{" "}
-        {model.conflicts.size} {model.conflicts.size === 1 ? "key" : "keys"} with siblings now
+        events
+        {hasSiblings &&
+          `, ${plural(rates.conflicts, "conflict")} noticed, ${plural(model.conflicts.size, "key")} with siblings now`}
       </p>
       <div className={styles["cards"]}>
-        <Throughput rates={rates} />
-        <Latency rates={rates} />
+        {hasKeys && <Throughput rates={rates} />}
+        {hasKeys && <Latency rates={rates} />}
         <Messages rates={rates} />
         <Nodes rates={rates} />
       </div>

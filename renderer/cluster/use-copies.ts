@@ -1,11 +1,12 @@
 /** The keys that cluster and ring show, and their versions on each node. */
 import { useEffect, useMemo, useReducer } from "react";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
-import { copiesAt, type KeyCopies } from "../../shared/trace/store/copies.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { copiesAt } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { type StrongVersion, strongVersions } from "../../shared/trace/store/raft/versions.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
+import type { KeyCopies } from "../../shared/trace/versions.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";

@@ -1,9 +1,9 @@
 /** Describes what a node holds of a key, in so few words that they fit beside the node on the map. */
 import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
-import type { KeyCopies } from "../../shared/trace/store/copies.ts";
 import type { RaftMember } from "../../shared/trace/store/raft/state.ts";
 import { type StrongVersion, versionAt } from "../../shared/trace/store/raft/versions.ts";
+import type { KeyCopies } from "../../shared/trace/versions.ts";
 
 /** One version, or the fact that there is none. */
 export interface Held {

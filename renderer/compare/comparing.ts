@@ -13,7 +13,7 @@ import { History } from "../../shared/trace/history.ts";
 import { inSlices } from "../base/slices.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { groupedCount } from "../base/format.ts";
-import { carriesData } from "../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 
 interface Recording {
   readonly title: string;
@@ -126,7 +126,7 @@ async function runOf(source: Source, tell: (progress: Comparing["progress"]) => 
     session,
     history,
     causality: new Causality(history),
-    dataOrder: new Causality(history, carriesData),
+    dataOrder: new Causality(history, carriesDataIn(history)),
   };
 }
 

@@ -4,16 +4,16 @@ import { useState } from "react";
 import { modelAt } from "../../shared/trace/model.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { actionOf, perform } from "../actions/act.ts";
-import { raftCommands, raftMenus } from "../actions/store/raft-actions.ts";
+import { raftMenu } from "../actions/store/raft-actions.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { LinkDialog } from "../cluster/link-form.tsx";
 import { settingsOf } from "../cluster/network.ts";
-import { useClusterWords } from "./describe-cluster.ts";
+import { useClusterText } from "./describe-cluster.ts";
 import styles from "./lab-bar.module.css";
-import { actionOnEachNode, forEachNode } from "./node-entries.ts";
+import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
 import { loadRates } from "./speeds.ts";
 
 interface Link {
@@ -22,7 +22,7 @@ interface Link {
 }
 
 export function ClusterMenu() {
-  const words = useClusterWords();
+  const text = useClusterText();
   const load = useLab((state) => state.lab)?.load;
   useAnnotations((annotations) => annotations.done);
   const [link, setLink] = useState<Link | null>(null);
@@ -31,7 +31,7 @@ export function ClusterMenu() {
     <>
       <Menu entries={() => clusterEntries(setLink)}>
         <button type="button" className={styles["cluster"]}>
-          {words ?? "Cluster"}
+          {text ?? "Cluster"}
           {load?.running === true && (
             <span className={styles["load"]}>{` · ${load.opsPerSecond} ops/s`}</span>
           )}
@@ -59,14 +59,15 @@ function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
     "separator",
     item("node.add"),
     { label: "Stop a node gracefully", entries: actionOnEachNode("node.stop") },
-    { label: "Remove a node", entries: actionOnEachNode("node.remove") },
+    { label: "Remove a node", needs: item("node.remove").needs, entries: actionOnEachNode("node.remove") },
     "separator",
     item("load.toggle"),
-    { label: "Rate of the load", entries: rateEntries() },
+    { label: "Rate of the load", needs: item("load.toggle").needs, entries: rateEntries() },
     "separator",
     ...linkMenu(openLink),
     {
       label: "Break a disk",
+      needs: ["storage"],
       entries: forEachNode(({ id, status }) => ({ entries: [...diskEntries(id, status), wipeItem(id)] })),
     },
     ...raftMenu(),
@@ -96,15 +97,4 @@ function linkMenu(openLink: (link: Link) => void): MenuEntry[] {
 function wipeItem(node: string): MenuEntry {
   const wipe = actionOf({ kind: "node", node }, "node.wipe");
   return { label: wipe.label, danger: true, run: () => void perform(wipe) };
-}
-
-/** A cluster without strong keys has no Raft group, and no such menu. */
-function raftMenu(): MenuEntry[] {
-  const first = labStore.getState().lab?.nodes[0];
-  if (first === undefined || raftMenus(first.id).length === 0) return [];
-  const members = forEachNode(({ id }) => {
-    const groups = raftMenus(id);
-    return { entries: groups.length === 1 ? groups[0]!.entries : groups };
-  });
-  return [{ label: "Raft", entries: [...raftCommands.map(({ id }) => item(id)), "separator", ...members] }];
 }

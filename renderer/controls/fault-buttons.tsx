@@ -9,7 +9,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
-import { actionOnEachNode, forEachNode } from "./node-entries.ts";
+import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
 
 function ActOrChoose(props: {
   readonly label: string;
@@ -49,6 +49,7 @@ const otherRestarts = (): MenuEntry[] => [
     : [
         {
           label: "In a recovery mode",
+          needs: ["storage"] as const,
           entries: forEachNode(({ id }) => ({ run: () => openForm(id, "restart") })),
         },
       ]),

@@ -2,6 +2,7 @@
 import { useEffect } from "react";
 import { useFaults } from "../actions/use-faults.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
+import { useFeature } from "../base/features.ts";
 import { isSimulated, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
@@ -12,7 +13,7 @@ import { useData } from "../data/operations.ts";
 import { closeRequest, type FormName, openRequest, requestCommands } from "../data/requests.ts";
 import { ChipRow } from "./chip-row.tsx";
 import { ClusterMenu } from "./cluster-menu.tsx";
-import { useClusterWords } from "./describe-cluster.ts";
+import { useClusterText } from "./describe-cluster.ts";
 import { HealButton, NodeButton } from "./fault-buttons.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";
@@ -25,16 +26,19 @@ export function LabBar() {
 
 function LiveBar() {
   const faults = useFaults();
+  const hasKeys = useFeature("keys");
   useEffect(() => registerCommands(requestCommands), []);
   useEffect(() => closeRequest, []);
   return (
     <section className={styles["bar"]} aria-label="Lab controls">
       <SimulatedSign />
       <ClusterMenu />
-      <div className={styles["buttons"]}>
-        <RequestButton form="put" label="Write" />
-        <RequestButton form="get" label="Read" />
-      </div>
+      {hasKeys && (
+        <div className={styles["buttons"]}>
+          <RequestButton form="put" label="Write" />
+          <RequestButton form="get" label="Read" />
+        </div>
+      )}
       <div className={styles["buttons"]}>
         <NodeButton id="node.kill" />
         <NodeButton id="node.pause" />
@@ -61,12 +65,12 @@ function SimulatedSign() {
 
 /** It stands inside the bar of the recording. An imported log has neither a cluster nor faults. */
 function RecordedBar() {
-  const words = useClusterWords();
+  const text = useClusterText();
   const faults = useFaults();
-  if (words === null && faults.length === 0) return null;
+  if (text === null && faults.length === 0) return null;
   return (
     <section className={styles["recorded"]} aria-label="Cluster and faults">
-      {words !== null && <p className={styles["cluster"]}>{words}</p>}
+      {text !== null && <p className={styles["cluster"]}>{text}</p>}
       <ChipRow faults={faults} />
     </section>
   );

@@ -3,9 +3,10 @@ import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
-import { act, actionOf, perform } from "../actions/act.ts";
+import { act, actionOf, needsOf, perform } from "../actions/act.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { useNodeColours } from "../base/colours.ts";
+import { isSupported, useFeature } from "../base/features.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { shortName } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -16,7 +17,7 @@ import { Popover } from "../base/ui/popover.tsx";
 import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./lab-bar.module.css";
-import { forEachNode } from "./node-entries.ts";
+import { forEachNode } from "../actions/node-entries.ts";
 import { sideBetween, usualSide } from "./sides.ts";
 
 export function PartitionButton() {
@@ -42,13 +43,16 @@ function PartitionForm({ close }: { readonly close: () => void }) {
     const selected = selectedNode(labStore.getState());
     return selected === null ? usualSide(nodes) : [selected.id];
   });
+  const add = actionOf({ kind: "network" }, "node.add");
   if (nodes.length < 2)
     return (
       <div className={styles["partition"]}>
         <p>A partition needs two nodes or more.</p>
-        <Button variant="primary" onClick={() => void perform(actionOf({ kind: "network" }, "node.add"))}>
-          Add a node
-        </Button>
+        {isSupported({ needs: needsOf(add) }) && (
+          <Button variant="primary" onClick={() => void perform(add)}>
+            Add a node
+          </Button>
+        )}
       </div>
     );
   const side = nodes.filter((node) => picked.includes(node));
@@ -99,6 +103,7 @@ const ofOneNode = {
 function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; readonly close: () => void }) {
   const key = useFollowedKey();
   const side = sideBetween(nodes, useOwners(useSteadyModel(500), key));
+  const hasRing = useFeature("ring");
   const closing = (cut: () => Promise<void>) => () => {
     close();
     void cut();
@@ -108,7 +113,7 @@ function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; reado
   );
   return (
     <div className={styles["kinds"]}>
-      {side !== null && (
+      {side !== null && hasRing && (
         <Button variant="quiet" onClick={closing(() => cutOff(side, nodes))}>
           <span>Cut between the owners of {key}</span>
         </Button>

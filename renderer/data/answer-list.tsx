@@ -3,7 +3,7 @@ import type { DataAnswer } from "../../shared/contract/contract.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
-import { consequence, contextText, type Exchange, headline, isMerged, replicaMarks } from "./answers.ts";
+import { consequence, contextText, type Operation, headline, isMerged, replicaMarks } from "./answers.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./data.module.css";
 import { requestEventOf, sentBack, useData } from "./operations.ts";
@@ -12,18 +12,18 @@ import { Fact } from "../base/ui/event-parts.tsx";
 
 /** All requests with their full answers, the newest first. */
 export function AnswerList({ node }: { readonly node: string }) {
-  const exchanges = useData((state) => state.exchanges);
+  const operations = useData((state) => state.operations);
   return (
     <section className={styles["answers"]} aria-label="Answers" aria-live="polite">
-      {exchanges.length === 0 && (
+      {operations.length === 0 && (
         <p className={styles["hint"]}>
           Answers appear here, with the replicas that took part. Write a value, then follow it on the
           timeline.
         </p>
       )}
       <ol>
-        {exchanges.map((exchange, index) => (
-          <Answer key={exchange.number} exchange={exchange} node={node} isNewest={index === 0} />
+        {operations.map((operation, index) => (
+          <Answer key={operation.number} operation={operation} node={node} isNewest={index === 0} />
         ))}
       </ol>
     </section>
@@ -31,12 +31,12 @@ export function AnswerList({ node }: { readonly node: string }) {
 }
 
 export function Answer(props: {
-  readonly exchange: Exchange;
+  readonly operation: Operation;
   readonly node: string;
   readonly isNewest: boolean;
 }) {
-  const { exchange, isNewest } = props;
-  const { op, key, value, answer, failure } = exchange;
+  const { operation, isNewest } = props;
+  const { op, key, value, answer, failure } = operation;
   const Icon =
     failure !== null ? CircleX : answer === null ? Hourglass : isShort(answer) ? TriangleAlert : CircleCheck;
   const tone = failure !== null ? "failed" : answer !== null && isShort(answer) ? "short" : "ok";
@@ -46,19 +46,19 @@ export function Answer(props: {
         <Sign op={op} />
         <b>{opWords[op]}</b> <code>{key}</code>
         {value !== null && <span className={styles["value"]}>{value === "" ? "(empty)" : value}</span>}
-        <span className={styles["through"]}>through {exchange.node}</span>
+        <span className={styles["through"]}>through {operation.node}</span>
         <IconButton
           icon={LocateFixed}
           label="Show the request on the timeline"
-          onClick={() => showRequest(exchange)}
+          onClick={() => showRequest(operation)}
         />
       </div>
       <p className={cx(styles["headline"], styles[tone])}>
-        <Icon aria-hidden className={styles["icon"]} /> {headline(exchange)}
+        <Icon aria-hidden className={styles["icon"]} /> {headline(operation)}
       </p>
-      {failure !== null && <p className={styles["consequence"]}>{consequence(exchange, failure)}</p>}
-      {answer !== null && <Found exchange={exchange} answer={answer} node={props.node} />}
-      {answer !== null && isNewest && <Replicas answer={answer} />}
+      {failure !== null && <p className={styles["consequence"]}>{consequence(operation, failure)}</p>}
+      {answer !== null && <Found operation={operation} answer={answer} node={props.node} />}
+      {answer !== null && answer.replicas.length > 0 && isNewest && <Replicas answer={answer} />}
     </li>
   );
 }
@@ -68,10 +68,10 @@ const opWords = { put: "Write", get: "Read", delete: "Delete" } as const;
 const isShort = (answer: DataAnswer) => answer.failed.length > 0;
 
 /** The values that a read found. Each sibling has a button that ends the conflict with this value. */
-function Found(props: { readonly exchange: Exchange; readonly answer: DataAnswer; readonly node: string }) {
-  const { exchange, answer } = props;
+function Found(props: { readonly operation: Operation; readonly answer: DataAnswer; readonly node: string }) {
+  const { operation, answer } = props;
   const isLive = useLab((state) => state.mode.kind === "live");
-  if (answer.values.length === 0 || (exchange.op === "put" && answer.values.length === 1)) return null;
+  if (answer.values.length === 0 || (operation.op === "put" && answer.values.length === 1)) return null;
   const isOther =
     answer.shown !== undefined && answer.shown.join() !== answer.values.map((each) => each.value).join();
   if (answer.shown !== undefined && (isOther || isMerged(answer)))
@@ -82,7 +82,7 @@ function Found(props: { readonly exchange: Exchange; readonly answer: DataAnswer
       {answer.values.map(({ value, dot }) => (
         <li key={dot}>
           <span className={styles["value"]}>{value === "" ? "(empty)" : value}</span>
-          <span className={styles["dot"]}>written at {dot}</span>
+          {dot !== "" && <span className={styles["dot"]}>written at {dot}</span>}
           {isConflict && isLive && (
             <Button
               onClick={() =>
@@ -152,8 +152,8 @@ function Replicas({ answer }: { readonly answer: DataAnswer }) {
   );
 }
 
-function showRequest(exchange: Exchange): void {
+function showRequest(operation: Operation): void {
   const { history, select } = labStore.getState();
-  const event = requestEventOf(history, exchange);
-  select(event === undefined ? { kind: "key", key: exchange.key } : { kind: "event", id: event });
+  const event = requestEventOf(history, operation);
+  select(event === undefined ? { kind: "key", key: operation.key } : { kind: "event", id: event });
 }

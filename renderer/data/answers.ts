@@ -1,14 +1,14 @@
 /** Texts for the results of data operations. */
 import type { DataAnswer } from "../../shared/contract/contract.ts";
+import type { DataOperation } from "../../shared/node/types.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { linksOf, nodesLabel } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
-import type { DataOperation } from "../../shared/node/types.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
 export type WriteMode = "coordinator" | "read" | "blind";
 
-export interface Operation {
+export interface Request {
   readonly op: DataOperation;
   readonly node: string;
   readonly key: string;
@@ -22,7 +22,7 @@ export interface Failure {
 }
 
 /** One line of the panel's history: a request that is waiting, answered or failed. */
-export interface Exchange extends Operation {
+export interface Operation extends Request {
   readonly number: number;
   /** The highest known event id when the request was sent. Its "request" event has a higher one. */
   readonly after: number;
@@ -31,7 +31,7 @@ export interface Exchange extends Operation {
 }
 
 /** Explains what a failure means for the data, and what to do about it. */
-export function consequence({ op }: Operation, failure: Failure): string {
+export function consequence({ op }: Request, failure: Failure): string {
   if (failure.code === "compare_failed") return "Read shows the version that the key has now.";
   if (failure.code === "not_leader") return "It had no effect. Choose the leader under “Through”.";
   if (op === "get") return "A read changes nothing; it can be tried again.";
@@ -40,14 +40,14 @@ export function consequence({ op }: Operation, failure: Failure): string {
 }
 
 /** The lab's error codes do not tell a missing quorum from other refusals and time limits, so the sentence decides. */
-const tooFew = /cannot be reached|can be reached|had \d+ of \d+|did not answer/;
+const tooFew = /cannot be reached|can be reached|had \d+ of \d+|did not answer|answered in time/;
 
 /** What helps when too few replicas were reached; null for other failures. `faults` are those in force now. */
 export function remedy(
-  { op }: Operation,
+  { op }: Request,
   { message }: Failure,
   faults: readonly Fault[],
-  isStrong: boolean,
+  needsMajority: boolean,
 ): string | null {
   if (!tooFew.test(message)) return null;
   const nodesThat = (arePaused: boolean) =>
@@ -56,13 +56,13 @@ export function remedy(
     );
   const [down, paused] = [nodesThat(false), nodesThat(true)];
   const ways = [
-    !isStrong && `lower ${op === "get" ? "R" : "W"}`,
+    !needsMajority && `lower ${op === "get" ? "R" : "W"}`,
     faults.some((fault) => linksOf(fault).length > 0) && "heal the network",
     down.length > 0 && `restart ${nodesLabel(down)}`,
     paused.length > 0 && `resume ${nodesLabel(paused)}`,
   ].filter((way) => way !== false);
   const advice = ways.length === 0 ? "try again" : listed(ways, "or");
-  return `${isStrong ? "No majority answered" : "Too few replicas answered"}: ${advice}.`;
+  return `${needsMajority ? "No majority answered" : "Too few replicas answered"}: ${advice}.`;
 }
 
 const valueLengthMax = 40;
@@ -70,16 +70,18 @@ const quoted = (value: string): string =>
   `“${value.length > valueLengthMax ? `${value.slice(0, valueLengthMax)}…` : value}”`;
 
 /** A request and its answer in one line, for a message that stands alone. */
-export function summary(exchange: Exchange): string {
-  const { op, key, value, answer } = exchange;
+export function summary(operation: Operation): string {
+  const { op, key, value, answer } = operation;
   const found = answer?.shown ?? answer?.values.map((each) => each.value) ?? [];
   const values = op === "get" ? found : value === null ? [] : [value];
   const subject = values.length === 0 ? key : `${key} = ${listed(values.map(quoted))}`;
-  return `${subject}: ${headline(exchange).replace(/^./, (first) => first.toLowerCase())}.`;
+  return `${subject}: ${headline(operation).replace(/^./, (first) => first.toLowerCase())}.`;
 }
 
-export function headline(exchange: Exchange): string {
-  const { answer, failure, op } = exchange;
+const done = { put: "Written", get: "Read", delete: "Deleted" } as const;
+
+export function headline(operation: Operation): string {
+  const { answer, failure, op } = operation;
   if (failure !== null) return failure.message;
   if (answer === null) return "Waiting for the answer…";
   const ms = `${answer.latencyMs < 10 ? answer.latencyMs.toFixed(1) : Math.round(answer.latencyMs)} ms`;
@@ -89,7 +91,10 @@ export function headline(exchange: Exchange): string {
       op !== "get" ? "Committed as" : answer.values.length === 0 ? "No strong value at" : "Read at";
     return `${what} entry ${answer.raft.index} of the Raft log in ${ms}`;
   }
-  if (op !== "get") return `${op === "put" ? "Written" : "Deleted"} on ${countOf(answer)} in ${ms}`;
+  // Other kinds of node than the store do not name the replicas that took part.
+  if (answer.replicas.length === 0)
+    return `${op === "get" && answer.values.length === 0 ? "No value, read" : done[op]} in ${ms}`;
+  if (op !== "get") return `${done[op]} on ${countOf(answer)} in ${ms}`;
   if (answer.values.length === 0) return `No value, says ${countOf(answer)}, in ${ms}`;
   if (isMerged(answer))
     return `${answer.values.length} versions merged into one, read from ${countOf(answer)} in ${ms}`;

@@ -1,6 +1,7 @@
 import { GitFork } from "lucide-react";
-import type { Loss } from "../../shared/trace/store/copies.ts";
-import type { ModelConflict, SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import type { ModelConflict } from "../../shared/trace/store/siblings.ts";
+import type { Loss } from "../../shared/trace/versions.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { agoText } from "../base/format.ts";

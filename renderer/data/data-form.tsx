@@ -2,6 +2,7 @@
 import { standingFaults } from "../../shared/trace/faults.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import { useNodeColours } from "../base/colours.ts";
+import { useFeature } from "../base/features.ts";
 import { type ShownNode, shortName, shownNodes } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -22,16 +23,22 @@ export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
   // A request goes to the cluster as it is now, wherever the cursor is.
   const model = modelAt(labStore.getState().history, null);
-  const { node: chosen, key, value, mode, asked, quorum, exchanges } = useData();
+  const { node: chosen, key, value, mode, asked, quorum, operations } = useData();
   const nodes = shownNodes(model);
-  const strong = isStrong(asked, model.cluster, key);
-  const cluster = withReplicas(model.cluster, quorum.n);
-  const owners = useOwners({ ...model, cluster }, key === "" || strong ? null : key);
+  const strong = isStrong(asked, model, key);
+  const [hasRing, hasDots] = [useFeature("ring"), useFeature("dots")];
+  const replication = withReplicas(model.replication, quorum.n);
+  const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);
   const node = nodeFor(chosen, nodes, owners);
   const isWrite = form === "put";
-  const context = strong ? {} : contextFor(mode, exchanges, key);
+  const context = strong || !hasDots ? {} : contextFor(mode, operations, key);
   const changed = useData(changedCount);
   const isReady = key !== "" && node !== null;
+  const deleting = isWrite && (
+    <Button disabled={!isReady} onClick={() => void sendRequest("delete", node!, key, context)}>
+      Delete the key
+    </Button>
+  );
   return (
     <form
       className={styles["form"]}
@@ -42,27 +49,27 @@ export function DataForm({ form }: { readonly form: FormName }) {
     >
       <KeyAndValue isWrite={isWrite} />
       <Through nodes={nodes} node={node} owners={owners} />
-      {!strong && cluster !== null && <QuorumPicker name={isWrite ? "w" : "r"} cluster={cluster} />}
-      <LastFailure form={form} isStrong={strong} />
+      {!strong && replication !== null && <QuorumPicker name={isWrite ? "w" : "r"} of={replication} />}
+      <LastFailure form={form} hasQuorum={hasRing && !strong} />
       <Button type="submit" variant="primary" disabled={!isReady}>
         {isWrite ? "Write" : "Read"}
         {node !== null && ` through ${node}`}
       </Button>
       {!isWrite && node !== null && <LastRead node={node} />}
-      <Fold title={changed === 0 ? "More" : `More (${changed} changed)`}>
-        {isWrite && (strong ? <StrongFields /> : <Replaces />)}
-        {isWrite && !strong && asked.token !== "" && cluster !== null && (
-          <QuorumPicker name="r" cluster={cluster} />
-        )}
-        <MoreFields isStrong={strong} nodes={nodes.length} />
-        {isWrite && (
-          <Button disabled={!isReady} onClick={() => void sendRequest("delete", node!, key, context)}>
-            Delete the key
-          </Button>
-        )}
-      </Fold>
-      {exchanges.length > 0 && node !== null && (
-        <Fold title={`Answers (${exchanges.length})`}>
+      {hasRing ? (
+        <Fold title={changed === 0 ? "More" : `More (${changed} changed)`}>
+          {isWrite && (strong ? <StrongFields /> : hasDots && <Replaces />)}
+          {isWrite && !strong && asked.token !== "" && replication !== null && (
+            <QuorumPicker name="r" of={replication} />
+          )}
+          <MoreFields isStrong={strong} nodes={nodes.length} />
+          {deleting}
+        </Fold>
+      ) : (
+        deleting
+      )}
+      {operations.length > 0 && node !== null && (
+        <Fold title={`Answers (${operations.length})`}>
           <AnswerList node={node} />
         </Fold>
       )}
@@ -70,10 +77,10 @@ export function DataForm({ form }: { readonly form: FormName }) {
   );
 }
 
-type Cluster = NonNullable<SessionModel["cluster"]>;
+type Replication = NonNullable<SessionModel["replication"]>;
 
-const withReplicas = (cluster: Cluster | null, n: string): Cluster | null =>
-  cluster === null || n === "" ? cluster : { ...cluster, n: Number(n) };
+const withReplicas = (replication: Replication | null, n: string): Replication | null =>
+  replication === null || n === "" ? replication : { ...replication, n: Number(n) };
 
 const hasProcess = ({ status }: ShownNode): boolean => status === "running" || status === "paused";
 
@@ -153,14 +160,14 @@ function Through(props: {
 
 const quorumLabels = { r: "R: replies to wait for", w: "W: copies to wait for" } as const;
 
-function QuorumPicker({ name, cluster }: { readonly name: "r" | "w"; readonly cluster: Cluster }) {
+function QuorumPicker({ name, of }: { readonly name: "r" | "w"; readonly of: Replication }) {
   const quorum = useData((state) => state.quorum);
-  const chosen = quorum[name] === "" ? cluster[name] : Number(quorum[name]);
+  const chosen = quorum[name] === "" ? of[name] : Number(quorum[name]);
   return (
     <Picker
       label={quorumLabels[name]}
       type="radio"
-      options={Array.from({ length: Math.max(cluster.n, chosen) }, (_, index) => ({
+      options={Array.from({ length: Math.max(of.n, chosen) }, (_, index) => ({
         value: String(index + 1),
         face: String(index + 1),
         label: `${name.toUpperCase()} ${index + 1}`,
@@ -171,13 +178,13 @@ function QuorumPicker({ name, cluster }: { readonly name: "r" | "w"; readonly cl
   );
 }
 
-function LastFailure(props: { readonly form: FormName; readonly isStrong: boolean }) {
-  const last = useData(({ exchanges }) => exchanges.find(({ op }) => formOf(op) === props.form));
+function LastFailure(props: { readonly form: FormName; readonly hasQuorum: boolean }) {
+  const last = useData(({ operations }) => operations.find(({ op }) => formOf(op) === props.form));
   const key = useData((state) => state.key);
   const faults = useLab(({ history }) => standingFaults(history, null));
   if (last?.failure == null || last.key !== key) return null;
   const { failure } = last;
-  const help = remedy(last, failure, faults, props.isStrong);
+  const help = remedy(last, failure, faults, !props.hasQuorum);
   return (
     <div className={styles["failure"]} role="alert">
       {help !== null && <b>{help}</b>}
@@ -189,11 +196,11 @@ function LastFailure(props: { readonly form: FormName; readonly isStrong: boolea
 
 /** The answer stays in sight, because its siblings can be resolved there. */
 function LastRead({ node }: { readonly node: string }) {
-  const last = useData(({ exchanges, key }) => exchanges.find((each) => each.key === key));
+  const last = useData(({ operations, key }) => operations.find((each) => each.key === key));
   if (last?.op !== "get" || last.answer === null) return null;
   return (
     <ol aria-label="Last answer">
-      <Answer exchange={last} node={node} isNewest />
+      <Answer operation={last} node={node} isNewest />
     </ol>
   );
 }
@@ -205,9 +212,12 @@ const modes: Readonly<Record<WriteMode, string>> = {
 };
 
 function Replaces() {
-  const { key, mode, exchanges } = useData();
+  const { key, mode, operations } = useData();
   return (
-    <Field label="This write replaces" hint={modeHint(mode, key, contextOf(exchanges, key)?.context ?? null)}>
+    <Field
+      label="This write replaces"
+      hint={modeHint(mode, key, contextOf(operations, key)?.context ?? null)}
+    >
       {(control) => (
         <Select
           {...control}

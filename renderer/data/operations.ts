@@ -1,18 +1,18 @@
 import { create } from "zustand";
 import type { CommandParams, DataAnswer } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { Consistency } from "../../shared/store/replication/types.ts";
-import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
-import type { Exchange, Failure, WriteMode } from "./answers.ts";
-import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
-import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
+import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { isStrongIn } from "../../shared/trace/store/owners.ts";
+import { isSupported } from "../base/features.ts";
+import { labStore, sentenceOf } from "../base/store.ts";
+import type { Operation, Failure, WriteMode } from "./answers.ts";
+import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {
   readonly sloppy: "" | "sloppy" | "strict";
-  readonly consistency: "" | Consistency;
+  readonly consistency: "" | NonNullable<CommandParams<"data.get">["consistency"]>;
   /** For strong requests: whether a node that does not lead passes them on. */
   readonly forward: boolean;
   readonly token: string;
@@ -34,10 +34,10 @@ interface DataStore {
   readonly quorum: { readonly n: string; readonly r: string; readonly w: string };
   readonly asked: Asked;
   /** Requests with their answers, newest first. */
-  readonly exchanges: readonly Exchange[];
+  readonly operations: readonly Operation[];
 }
 
-const exchangesMax = 50;
+const operationsMax = 50;
 const usualQuorum = { n: "", r: "", w: "" };
 let lastNumber = 0;
 
@@ -50,7 +50,7 @@ export const useData = create<DataStore>()(() => ({
   condition: "always",
   quorum: usualQuorum,
   asked: { sloppy: "", consistency: "", forward: true, token: "" },
-  exchanges: [],
+  operations: [],
 }));
 
 /**
@@ -59,7 +59,7 @@ export const useData = create<DataStore>()(() => ({
  */
 labStore.subscribe(({ lab }, before) => {
   if (before.lab !== null && lab !== null && lab.cluster.name !== before.lab.cluster.name)
-    useData.setState({ exchanges: [], quorum: usualQuorum });
+    useData.setState({ operations: [], quorum: usualQuorum });
 });
 
 /** How many of the folded settings differ from the usual ones. They apply although they are out of sight. */
@@ -71,23 +71,24 @@ export function changedCount({ mode, condition, quorum, asked }: DataStore): num
 }
 
 /** The newest answer with a context for a key. A client would send this context back. */
-export function contextOf(exchanges: readonly Exchange[], key: string): Exchange["answer"] {
-  return exchanges.find(({ answer }) => answer?.key === key && answer.raft === undefined)?.answer ?? null;
+export function contextOf(operations: readonly Operation[], key: string): Operation["answer"] {
+  return operations.find(({ answer }) => answer?.key === key && answer.raft === undefined)?.answer ?? null;
 }
 
 /** The version that a compare-and-set expects; undefined for a write without a condition. */
 export function expectedVersion(
   condition: Condition,
-  exchanges: readonly Exchange[],
+  operations: readonly Operation[],
   key: string,
 ): number | undefined {
   if (condition === "always") return undefined;
-  const seen = exchanges.find(({ answer }) => answer?.key === key && answer.raft !== undefined)?.answer?.raft;
+  const seen = operations.find(({ answer }) => answer?.key === key && answer.raft !== undefined)?.answer
+    ?.raft;
   return condition === "absent" ? 0 : (seen?.version ?? 0);
 }
 
-export const isStrong = ({ consistency }: Asked, cluster: SessionModel["cluster"], key: string): boolean =>
-  isStrongKey(consistency || (cluster?.consistency ?? {}), key);
+export const isStrong = ({ consistency }: Asked, { replication }: SessionModel, key: string): boolean =>
+  replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong");
 
 type Context = NonNullable<CommandParams<"data.put">["context"]>;
 
@@ -97,12 +98,12 @@ export const sentBack = ({ context, sealed }: DataAnswer): Context => sealed ?? 
 /** The context for a write. It decides which versions the write replaces. */
 export function contextFor(
   mode: WriteMode,
-  exchanges: readonly Exchange[],
+  operations: readonly Operation[],
   key: string,
 ): { context?: Context } {
   if (mode === "coordinator") return {};
   if (mode === "blind") return { context: {} };
-  const read = contextOf(exchanges, key);
+  const read = contextOf(operations, key);
   return read === null ? {} : { context: sentBack(read) };
 }
 
@@ -113,8 +114,12 @@ function quorumFor(fields: DataStore["quorum"]): { n?: number; r?: number; w?: n
 }
 
 /** Only the settings that were chosen. A causal request sends the session of the newest causal answer. */
-function askedFor({ sloppy, consistency, token }: Asked, op: DataOperation, exchanges: readonly Exchange[]) {
-  const session = exchanges.find(({ answer }) => answer?.session !== undefined)?.answer?.session;
+function askedFor(
+  { sloppy, consistency, token }: Asked,
+  op: DataOperation,
+  operations: readonly Operation[],
+) {
+  const session = operations.find(({ answer }) => answer?.session !== undefined)?.answer?.session;
   return {
     ...(sloppy !== "" && { sloppy: sloppy === "sloppy" }),
     ...(consistency !== "" && { consistency }),
@@ -125,13 +130,14 @@ function askedFor({ sloppy, consistency, token }: Asked, op: DataOperation, exch
 
 /** The settings of the form that apply. A write with a context replaces siblings, which only eventual keys have. */
 function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
-  const { quorum, asked, condition, exchanges } = useData.getState();
-  if (!isStrong(asked, modelAt(labStore.getState().history, null).cluster, key))
-    return { ...quorumFor(quorum), ...askedFor(asked, op, exchanges) };
+  const { quorum, asked, condition, operations } = useData.getState();
+  if (!isSupported({ needs: ["ring"] })) return {};
+  if (!isStrong(asked, modelAt(labStore.getState().history, null), key))
+    return { ...quorumFor(quorum), ...askedFor(asked, op, operations) };
   if (hasContext) return { consistency: "eventual" as const };
-  const version = op === "get" ? undefined : expectedVersion(condition, exchanges, key);
+  const version = op === "get" ? undefined : expectedVersion(condition, operations, key);
   return {
-    ...askedFor({ ...asked, sloppy: "" }, op, exchanges),
+    ...askedFor({ ...asked, sloppy: "" }, op, operations),
     ...(!asked.forward && { forward: false }),
     ...(version !== undefined && { if: { version } }),
   };
@@ -143,11 +149,11 @@ export async function ask(
   node: string,
   key: string,
   write: { readonly value?: string; readonly context?: Context } = {},
-): Promise<Exchange | null> {
+): Promise<Operation | null> {
   const { connection, history } = labStore.getState();
   if (connection === null) return null;
   const number = ++lastNumber;
-  const first: Exchange = {
+  const first: Operation = {
     number,
     op,
     node,
@@ -157,14 +163,14 @@ export async function ask(
     answer: null,
     failure: null,
   };
-  useData.setState(({ exchanges }) => ({ exchanges: [first, ...exchanges].slice(0, exchangesMax) }));
+  useData.setState(({ operations }) => ({ operations: [first, ...operations].slice(0, operationsMax) }));
   const params = { node, key, ...settingsFor(op, key, write.context !== undefined), ...write };
   const settled = await connection.call(`data.${op}`, params).then(
-    (answer): Exchange => ({ ...first, answer }),
-    (error: unknown): Exchange => ({ ...first, failure: failureOf(error) }),
+    (answer): Operation => ({ ...first, answer }),
+    (error: unknown): Operation => ({ ...first, failure: failureOf(error) }),
   );
-  useData.setState(({ exchanges }) => ({
-    exchanges: exchanges.map((exchange) => (exchange.number === number ? settled : exchange)),
+  useData.setState(({ operations }) => ({
+    operations: operations.map((operation) => (operation.number === number ? settled : operation)),
   }));
   return settled;
 }
@@ -187,11 +193,12 @@ export function readKey(node: string, key: string): void {
 }
 
 /** The "request" event of a request: the first matching one after it was sent. Undefined until it has arrived. */
-export function requestEventOf(history: History, exchange: Exchange): number | undefined {
+export function requestEventOf(history: History, operation: Operation): number | undefined {
   const { all } = history;
-  for (let index = lowerBound(all, (event) => event.id <= exchange.after); index < all.length; index++) {
+  for (let index = lowerBound(all, (event) => event.id <= operation.after); index < all.length; index++) {
     const { id, name, op, key, node } = all[index]!;
-    if (name === "request" && op === exchange.op && key === exchange.key && node === exchange.node) return id;
+    if (name === "request" && op === operation.op && key === operation.key && node === operation.node)
+      return id;
   }
   return undefined;
 }

@@ -1,11 +1,11 @@
 /** Opens the forms Write and Read, and sends their requests. */
+import type { DataOperation } from "../../shared/node/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { followKey } from "../base/followed-key.ts";
 import { strokeOwner } from "../base/keys.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import type { DataOperation } from "../../shared/node/types.ts";
-import { type Exchange, summary } from "./answers.ts";
+import { type Operation, summary } from "./answers.ts";
 import { ask, useData } from "./operations.ts";
 
 export type FormName = "put" | "get";
@@ -27,8 +27,8 @@ export async function sendRequest(...request: Parameters<typeof ask>): Promise<v
   closeRequest();
   labStore.getState().select(null);
   followKey(key);
-  const exchange = await ask(...request);
-  if (exchange !== null) report(exchange);
+  const operation = await ask(...request);
+  if (operation !== null) report(operation);
 }
 
 /** Whether the form can come back without interrupting: its button is in sight, and nothing is being typed or chosen. */
@@ -39,13 +39,13 @@ function mayReturn(): boolean {
 }
 
 /** A failure brings the form back, because there W can be lowered. */
-function report(exchange: Exchange): void {
-  const { op, key, answer, failure } = exchange;
+function report(operation: Operation): void {
+  const { op, key, answer, failure } = operation;
   const open = () => openRequest(formOf(op), key);
   if (failure === null) {
     const hasSiblings = op === "get" && (answer?.shown ?? answer?.values ?? []).length > 1;
     const action = { label: "Choose one…", run: open };
-    showToast({ level: "info", text: summary(exchange), ...(hasSiblings && { action }) });
+    showToast({ level: "info", text: summary(operation), ...(hasSiblings && { action }) });
   } else if (mayReturn()) open();
   else
     showToast({
@@ -61,6 +61,7 @@ const command = (form: FormName, id: string, title: string, words: string): Wind
   group: "Data",
   words,
   live: true,
+  needs: ["keys"],
   run: () => openRequest(form),
 });
 

@@ -10,8 +10,8 @@ const conditions: readonly { readonly name: Condition; readonly label: string }[
 
 /** The condition of a strong write: compare-and-set. */
 export function StrongFields() {
-  const { key, condition, exchanges } = useData();
-  const version = expectedVersion(condition, exchanges, key);
+  const { key, condition, operations } = useData();
+  const version = expectedVersion(condition, operations, key);
   return (
     <div className={styles["seen"]}>
       <span className={styles["label"]}>Write</span>

@@ -3,11 +3,12 @@ import { whyApart } from "../../shared/trace/causes/apart.ts";
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
-import { copiesAt, type KeyCopies, type Write } from "../../shared/trace/store/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { copiesAt } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { groupOfKey } from "../../shared/trace/store/raft/groups.ts";
 import { type StrongVersion, strongVersions, versionAt } from "../../shared/trace/store/raft/versions.ts";
+import type { KeyCopies, Write } from "../../shared/trace/versions.ts";
 
 interface Holding {
   readonly node: string;

@@ -2,12 +2,14 @@
 import { ChevronDown } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
 import { concerns } from "../../shared/trace/fault-labels.ts";
-import type { Belief, ModelNode, SessionModel } from "../../shared/trace/model.ts";
+import type { ModelNode, SessionModel } from "../../shared/trace/model.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
+import type { Belief } from "../../shared/trace/store/fold.ts";
 import { actionOf, perform } from "../actions/act.ts";
 import { showStorage } from "../actions/disk-commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import { useFaults } from "../actions/use-faults.ts";
+import { isSupported } from "../base/features.ts";
 import { isSimulated, labStore, showsMembership, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
@@ -30,7 +32,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
     mode.kind === "live" ? lab?.nodes.find(({ id }) => id === node) : undefined,
   );
   const hasGossip = useLab(showsMembership);
-  const hasFiles = !useLab(isSimulated);
+  const hasFiles = useLab((state) => !isSimulated(state) && isSupported({ needs: ["storage"] }, state));
   const name = useLab(({ history }) => laneName(history, node));
   const known = model.nodes.get(node);
   const failure = known?.failure ?? live?.error;
@@ -61,7 +63,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       {known !== undefined && model.cluster !== null && hasFiles && (
         <Fold title="Storage">
           <dl className={styles["facts"]}>
-            <Fact name="Clock store">{known.clockStore ?? "not told yet"}</Fact>
+            <Fact name="Clock store">{known.clockStore ?? "not known yet"}</Fact>
             {live !== undefined && <Fact name="Log">{live.storage.log}</Fact>}
             {live !== undefined && <Fact name="Folder">{live.dataDir}</Fact>}
           </dl>
@@ -158,7 +160,7 @@ function Details({ node, address, pid }: ModelNode) {
   const isProcess = !useLab(isSimulated);
   return (
     <dl className={styles["facts"]}>
-      {isProcess && <Fact name="Address">{address === "" ? "not told yet" : address}</Fact>}
+      {isProcess && <Fact name="Address">{address === "" ? "not known yet" : address}</Fact>}
       {isProcess && <Fact name="Process">{pid ?? "none"}</Fact>}
       <Fact name="Events">{groupedCount(labStore.getState().history.lane(node).length)}</Fact>
     </dl>

@@ -2,6 +2,7 @@
 import { useEffect, useReducer } from "react";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
+import { requestOf } from "../../shared/trace/requests.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { conesOf, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -15,7 +16,6 @@ import { ClockTable } from "./clock-table.tsx";
 import { EventList } from "./event-list.tsx";
 import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
-import { requestOf } from "../../shared/trace/store/raft/flow.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
 import { ImportNotes } from "./import-notes.tsx";
 

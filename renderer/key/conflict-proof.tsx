@@ -5,7 +5,7 @@ import { eventsIn, Inquiry, type Sentence } from "../../shared/trace/causes/expl
 import { momentOf } from "../../shared/trace/causes/moment.ts";
 import { asKey } from "../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../shared/trace/store/conflict.ts";
-import { copiesAt } from "../../shared/trace/store/copies.ts";
+import { dottedCopiesAt } from "../../shared/trace/store/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { versionWords } from "../../shared/trace/describe-version.ts";
 import { useAskedWhy } from "../base/chosen-key.ts";
@@ -55,7 +55,10 @@ function PairChoice(props: {
   readonly onChoose: (index: number) => void;
 }) {
   const history = useLab((state) => state.history);
-  const { writes } = useMemo(() => copiesAt(history, asKey(props.keyName), null), [history, props.keyName]);
+  const { writes } = useMemo(
+    () => dottedCopiesAt(history, asKey(props.keyName), null),
+    [history, props.keyName],
+  );
   const named = (dot: string) => (writes.has(dot) ? versionWords(writes.get(dot)!) : "an earlier value");
   return (
     <Select
@@ -113,7 +116,7 @@ function NoProof(props: {
 }) {
   const { history, keyName, dots } = props;
   const setCursor = useLab((state) => state.setCursor);
-  const { writes } = copiesAt(history, asKey(keyName), null);
+  const { writes } = dottedCopiesAt(history, asKey(keyName), null);
   const earlier = dots.map((dot) => writes.get(dot)).find((write) => write && !history.holds(write.at));
   if (earlier === undefined)
     return (

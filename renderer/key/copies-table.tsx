@@ -1,7 +1,8 @@
 import { CircleCheck, GitFork, TriangleAlert } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
-import type { Copy, KeyCopies, Write } from "../../shared/trace/store/copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Copy, KeyCopies, Write } from "../../shared/trace/versions.ts";
+import { useFeature } from "../base/features.ts";
 import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { agoText } from "../base/format.ts";
@@ -48,6 +49,7 @@ function Row(props: {
   const { node, versions } = copy;
   const select = useLab((state) => state.select);
   const status = model.nodes.get(node)?.status ?? "starting";
+  const hasRing = useFeature("ring");
   const owner = owners.indexOf(node);
   return (
     <tr className={cx(owner === -1 && styles["outsider"])}>
@@ -55,7 +57,9 @@ function Row(props: {
         <button type="button" className={styles["link"]} onClick={() => select({ kind: "node", node })}>
           {node}
         </button>
-        <span className={styles["role"]}>{owner === -1 ? "no owner" : `owner ${owner + 1}`}</span>
+        {hasRing && (
+          <span className={styles["role"]}>{owner === -1 ? "no owner" : `owner ${owner + 1}`}</span>
+        )}
         {status !== "running" && <span className={styles["down"]}>✕ {status}</span>}
       </th>
       <td>

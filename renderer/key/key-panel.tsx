@@ -1,8 +1,12 @@
 import { KeyRound } from "lucide-react";
 import { useMemo, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
-import { copiesAt, type KeyCopies } from "../../shared/trace/store/copies.ts";
+import { copiesAt } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import { isStrongIn } from "../../shared/trace/store/owners.ts";
+import type { KeyCopies } from "../../shared/trace/versions.ts";
+import { useFeature } from "../base/features.ts";
+import { useFollowedKey } from "../base/followed-key.ts";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { agoText } from "../base/format.ts";
@@ -14,7 +18,6 @@ import { WhyConflict } from "./conflict-proof.tsx";
 import { CopiesTable } from "./copies-table.tsx";
 import styles from "./key.module.css";
 import { useOwners } from "../base/use-owners.ts";
-import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
 import { strongVersions } from "../../shared/trace/store/raft/versions.ts";
 import { StrongCopies } from "./strong-copies.tsx";
 
@@ -23,11 +26,13 @@ export function KeyPanel() {
   const model = useSteadyModel(250);
   const chosen = useChosenKey();
   const newest = useNewestKey(model);
-  const key = chosen ?? newest;
+  // Without conflicts to look for, it shows the same key as the timeline.
+  const [followed, hasDots] = [useFollowedKey(), useFeature("dots")];
+  const key = (hasDots ? chosen : followed) ?? newest;
   if (key === null)
     return (
       <EmptyState icon={KeyRound} title="One key on all its replicas appears here">
-        Once a key is written, its versions, hints and conflicts are shown replica by replica.
+        Once a key is written, its versions are shown replica by replica.
       </EmptyState>
     );
   return (
@@ -88,12 +93,12 @@ function Replicas({ model, keyName }: { readonly model: SessionModel; readonly k
     // oxlint-disable-next-line react/exhaustive-deps
     [model, history, keyName, cursor, owners],
   );
-  const strategy = strategyOf(model.cluster?.conflicts ?? {}, keyName);
+  const strategy = strategyOf(model.replication?.conflicts ?? {}, keyName);
   // Only siblings are a conflict, because every other strategy combines all versions into one value.
   const concurrent = strategy === "siblings" ? siblingsOf(copies) : [];
   // The two stores are separate, so a key can be in both.
   const versions = strongVersions(history, asKey(keyName), cursor);
-  const isStrong = versions.length > 0 || isStrongKey(model.cluster?.consistency ?? {}, keyName);
+  const isStrong = versions.length > 0 || isStrongIn(model.replication, keyName);
   const strong = isStrong && <StrongCopies model={model} keyName={keyName} versions={versions} />;
   if (isStrong && copies.writes.size === 0) return <div className={styles["columns"]}>{strong}</div>;
   return (

@@ -1,5 +1,6 @@
 /** All keys, those in conflict first, and the chosen one on its replicas. */
 import { KeyRound } from "lucide-react";
+import { useFeature } from "../base/features.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -15,11 +16,12 @@ export function KeysView() {
   const model = useSteadyModel(250);
   const isLive = useLab((state) => state.mode.kind === "live");
   const hasChosen = useLab((state) => state.selection?.kind === "key");
+  const hasDots = useFeature("dots");
   if (model.keys.size === 0 && !hasChosen)
     return (
       <EmptyState
         icon={KeyRound}
-        title="Keys and their conflicts appear here"
+        title={hasDots ? "Keys and their conflicts appear here" : "Keys appear here"}
         action={
           isLive && (
             <Button variant="primary" onClick={() => openRequest("put")}>
@@ -29,7 +31,8 @@ export function KeysView() {
         }
       >
         {isLive
-          ? "For a conflict, cut the network, write one key on both sides, and heal: both values stay."
+          ? hasDots &&
+            "For a conflict, cut the network, write one key on both sides, and heal: both values stay."
           : "No key was written or read by this moment of the recording."}
       </EmptyState>
     );

@@ -8,7 +8,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import parts from "../base/ui/inspector.module.css";
 import { plural } from "../base/format.ts";
 import styles from "./cards.module.css";
-import { type Lesson, lessons } from "./lessons.ts";
+import { type Lesson, lessonAfter, supportedLessons } from "./lessons.ts";
 import { begin, choose, goOn, perform, useProgress } from "./progress.ts";
 
 const howToSelect =
@@ -21,7 +21,7 @@ function Invitation() {
     ? ["simulated", "Its nodes run inside this page, with a simulated network and simulated disks."]
     : ["real", "Each node is a process on this machine."];
   const withoutNodes = useLab(lacksCluster) ? "No cluster is running" : "The lab is starting";
-  const [first] = lessons as [Lesson];
+  const first = useLab(() => supportedLessons()[0]);
   return (
     <section className={parts["inspector"]}>
       <header>
@@ -30,16 +30,19 @@ function Invitation() {
           {nodes} {hasMarks ? howToSelect : "Write to the cluster, break it, and see what caused what."}
         </p>
       </header>
-      <div className={parts["actions"]}>
-        <Button variant="primary" icon={ArrowRight} disabled={count === 0} onClick={() => begin(first)}>
-          {first.title}
-        </Button>
-      </div>
+      {first !== undefined && (
+        <div className={parts["actions"]}>
+          <Button variant="primary" icon={ArrowRight} disabled={count === 0} onClick={() => begin(first)}>
+            {first.title}
+          </Button>
+        </div>
+      )}
     </section>
   );
 }
 
 function Choosing() {
+  const lessons = supportedLessons();
   return (
     <section className={parts["inspector"]}>
       <header>
@@ -47,7 +50,7 @@ function Choosing() {
         <p>{howToSelect}</p>
       </header>
       <div>
-        <h3>Three things to try</h3>
+        {lessons.length > 0 && <h3>{lessons.length === 3 ? "Three things" : "Things"} to try</h3>}
         <ul className={styles["cards"]}>
           {lessons.map((lesson) => (
             <li key={lesson.id}>
@@ -67,7 +70,7 @@ function Choosing() {
 function Running({ lesson }: { readonly lesson: Lesson }) {
   const { steps, seen, busy, error } = useProgress();
   const [last, step] = [seen.at(-1), steps[seen.length]];
-  const next = lessons[lessons.indexOf(lesson) + 1];
+  const next = lessonAfter(lesson);
   return (
     <section className={styles["running"]} aria-label={lesson.title} data-done={seen.length}>
       <header>

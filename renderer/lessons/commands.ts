@@ -9,6 +9,7 @@ export const lessonCommands: readonly WindowCommand[] = [
     title: lesson.title,
     group: "Help",
     words: "card",
+    needs: lesson.needs,
     live: true,
     run(state) {
       state.openPlace("lab");

@@ -1,10 +1,12 @@
 import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
 import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
-import { Ring } from "../../shared/store/ring/ring.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { flowOf } from "../../shared/trace/store/flow.ts";
+import { ownersOf } from "../../shared/trace/kinds/readers.ts";
+import { modelAt } from "../../shared/trace/model.ts";
+import { isReply } from "../../shared/trace/requests.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { isSupported } from "../base/features.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 
 /** The functions that a step of a lesson uses: for the lab, and for pointing at parts of the window. */
@@ -33,7 +35,8 @@ export const guide: Guide = {
     const { connection } = labStore.getState();
     if (connection === null) return Promise.reject(new Error("There is no connection to the lab yet."));
     // The cards teach quorums and siblings, also in a cluster whose keys are strong by default.
-    return connection.call(name, name.startsWith("data.") ? { ...params, consistency: "eventual" } : params);
+    const mayBeStrong = name.startsWith("data.") && isSupported({ needs: ["raft"] });
+    return connection.call(name, mayBeStrong ? { ...params, consistency: "eventual" } : params);
   },
   lab() {
     const { lab } = labStore.getState();
@@ -47,20 +50,18 @@ export const guide: Guide = {
   async outcomeOf({ request }) {
     if (request === undefined) return [];
     const isOver = ({ history }: LabStore) => {
-      const flow = flowOf(history, request);
-      const isUnderWay = flow?.legs.some(({ answered, lost }) => answered === null && lost === null);
-      return flow?.reply != null && isUnderWay === false ? true : null;
+      const events = eventsOfRequest(history, request);
+      const hasEnded = ({ type, message }: RecordedEvent) =>
+        type !== "send" || history.receives(message!).length > 0 || history.lost(message!) !== undefined;
+      return (events.some(isReply) && events.every(hasEnded)) || null;
     };
     await untilFound(isOver, underWayMs).catch(() => {});
     return eventsOfRequest(labStore.getState().history, request);
   },
   ownersOf(key) {
-    const { nodes, cluster } = guide.lab();
-    const ring = Ring.of(
-      nodes.map(({ id }) => asNodeId(id)),
-      cluster.virtualNodes,
-    );
-    return ring.owners(asKey(key), cluster.n).filter((node) => runningNodes(guide.lab()).includes(node));
+    const nodes = guide.lab().nodes.map(({ id }) => asNodeId(id));
+    const owners = ownersOf(modelAt(labStore.getState().history, null), nodes, asKey(key));
+    return owners.filter((node) => runningNodes(guide.lab()).includes(node));
   },
   show(...selected) {
     const { setSearch, showPresent } = labStore.getState();

@@ -4,6 +4,7 @@ import { asNodeId, type NodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { naturalOrder } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
+import { isSupported, type Needing } from "../base/features.ts";
 import { duration } from "../base/format.ts";
 import { type Guide, newestEvent, runningNodes, statusOf } from "./guide.ts";
 
@@ -12,7 +13,7 @@ export interface Seen {
   readonly text: string;
 }
 
-export interface Step {
+export interface LessonStep {
   /** The label of the button that does the step. */
   readonly action: string;
   /** Explains the step before it is done. */
@@ -21,14 +22,14 @@ export interface Step {
   perform(guide: Guide): Promise<Seen>;
 }
 
-export interface Lesson {
+export interface Lesson extends Needing {
   readonly id: "follow" | "cut" | "clock";
   readonly title: string;
   readonly text: string;
   /** The key that the lesson writes. If it is played again on the same cluster, it takes a new key. */
   readonly key: string;
   /** Returns the steps for one run with this key. They share the state of that run. */
-  start(key: string): readonly Step[];
+  start(key: string): readonly LessonStep[];
 }
 
 const quoted = (answer: DataAnswer) => listed(answer.values.map(({ value }) => `“${value}”`));
@@ -69,6 +70,7 @@ const follow: Lesson = {
   title: "Write a value and follow it",
   text: "One write becomes messages, copies and a reply. See how a reader elsewhere learns of it.",
   key: "drink",
+  needs: ["keys"],
   start(key) {
     let write: RecordedEvent;
     return [
@@ -86,8 +88,9 @@ const follow: Lesson = {
           const { request, reply } = await followed(guide, node, key, since);
           write = request;
           guide.show();
+          const holders = answer.replicas.length > 0 ? answer.replicas : guide.ownersOf(key);
           return {
-            text: `${listed(answer.replicas)} each hold a copy: their lanes show it. The client had its answer after ${duration(reply.at - request.at)}, when ${answer.successful.length} of them had stored it.`,
+            text: `${listed(holders)} each hold a copy: their lanes show it. The client had its answer after ${duration(reply.at - request.at)}, when ${answer.successful.length || "enough"} of them had stored it.`,
           };
         },
       },
@@ -127,6 +130,7 @@ const cut: Lesson = {
   title: "Cut the network and write on both sides",
   text: "Two clients write the same key, neither side hears of the other. Which value is right?",
   key: "meeting",
+  needs: ["dots", "ring", "membership"],
   start(key) {
     let sides: readonly [string[], string[]] = [[], []];
     let writes: readonly RecordedEvent[] = [];
@@ -192,6 +196,7 @@ const clock: Lesson = {
   title: "Kill a node and lose its clock",
   text: "A node that forgets its clock gives new events old numbers. See what that does.",
   key: "greeting",
+  needs: ["keys"],
   start(key) {
     let node = "";
     let write: RecordedEvent;
@@ -247,3 +252,9 @@ const clock: Lesson = {
 const countAt = (event: RecordedEvent) => event.clock?.[event.node] ?? 0;
 
 export const lessons: readonly Lesson[] = [follow, cut, clock];
+
+/** The cards that can run on the present cluster. */
+export const supportedLessons = (): readonly Lesson[] => lessons.filter((lesson) => isSupported(lesson));
+
+export const lessonAfter = (lesson: Lesson): Lesson | undefined =>
+  supportedLessons()[supportedLessons().indexOf(lesson) + 1];

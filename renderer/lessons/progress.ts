@@ -5,12 +5,12 @@ import { modelAt } from "../../shared/trace/model.ts";
 import { pointTo } from "../base/pointed.ts";
 import { labStore, sentenceOf } from "../base/store.ts";
 import { guide } from "./guide.ts";
-import { type Lesson, lessons, type Seen, type Step } from "./lessons.ts";
+import { type Lesson, lessonAfter, type Seen, type LessonStep } from "./lessons.ts";
 
 interface Progress {
   readonly lesson: Lesson | null;
   readonly key: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly LessonStep[];
   /** The results of the steps so far. */
   readonly seen: readonly Seen[];
   readonly busy: boolean;
@@ -30,6 +30,11 @@ const nothing: Progress = {
 };
 
 export const useProgress = create<Progress>()(() => nothing);
+
+// A card that has begun cannot go on in a cluster of another kind.
+labStore.subscribe(({ lab }, before) => {
+  if (before.lab !== null && lab?.cluster.kind !== before.lab.cluster.kind) useProgress.setState(nothing);
+});
 
 /** Shows only the events of the card's key, whatever else clients write meanwhile. */
 const aloneOf = (key: string) => ({ keys: [key], only: key });
@@ -60,12 +65,12 @@ export function begin(lesson: Lesson): void {
 /** Opens the next card, or the scenarios after the last one. */
 export function goOn(): void {
   const { lesson } = useProgress.getState();
-  const next = lesson === null ? undefined : lessons[lessons.indexOf(lesson) + 1];
+  const next = lesson === null ? undefined : lessonAfter(lesson);
   choose(next ?? null);
   if (next === undefined) labStore.getState().openPlace("lessons");
 }
 
-export async function perform(step: Step): Promise<void> {
+export async function perform(step: LessonStep): Promise<void> {
   const { key, steps } = useProgress.getState();
   const isOpen = () => useProgress.getState().steps === steps;
   useProgress.setState({ busy: true, error: null });

@@ -5,9 +5,10 @@ import type { Focus } from "../../shared/trace/store/divergence/focus.ts";
 import { dotsOf, ledgerOf } from "../../shared/trace/store/divergence/ledger.ts";
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
-import { copiesAt, type KeyCopies } from "../../shared/trace/store/copies.ts";
+import { dottedCopiesAt } from "../../shared/trace/store/copies.ts";
 import { lowerBound } from "../../shared/trace/history.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
+import type { KeyCopies } from "../../shared/trace/versions.ts";
 import { colourOf } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";
@@ -92,7 +93,7 @@ function useCopies(key: Key, at: TimeMs, known?: KeyCopies): KeyCopies {
   const events = eventsOfKey(history, key);
   const count = lowerBound(events, (event) => event.at <= at);
   // oxlint-disable-next-line react/exhaustive-deps
-  return useMemo(() => known ?? copiesAt(history, key, at), [history, key, count, known]);
+  return useMemo(() => known ?? dottedCopiesAt(history, key, at), [history, key, count, known]);
 }
 
 const plain = (text: string): Value[] => [{ id: "", text, tone: "value-old" }];

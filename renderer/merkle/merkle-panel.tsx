@@ -87,8 +87,8 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   );
 }
 
-function NoPair({ model: { cluster, nodes } }: { readonly model: SessionModel }) {
-  const isSingle = cluster !== null && (cluster.n === 1 || nodes.size === 1);
+function NoPair({ model: { replication, nodes } }: { readonly model: SessionModel }) {
+  const isSingle = replication !== null && (replication.n === 1 || nodes.size === 1);
   return (
     <EmptyState icon={GitCompareArrows} title="No two replicas to compare">
       <p>

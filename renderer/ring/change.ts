@@ -3,7 +3,8 @@ import { asNodeId, type NodeId } from "../../shared/ids.ts";
 import { text, texts } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { lowerBound } from "../../shared/trace/history.ts";
-import type { ModelMove, SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import type { ModelMove } from "../../shared/trace/store/fold.ts";
 
 export interface RingChange {
   readonly kind: "join" | "leave";

@@ -4,6 +4,7 @@ import { useMemo, useState } from "react";
 import type { Key } from "../../shared/ids.ts";
 import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Replication } from "../../shared/trace/store/fold.ts";
 import { Button } from "../base/ui/button.tsx";
 import { shownNodes } from "../base/nodes.ts";
 import { openKey } from "../base/chosen-key.ts";
@@ -14,7 +15,7 @@ import styles from "./ring.module.css";
 
 export function HealthPanel(props: {
   readonly model: SessionModel;
-  readonly cluster: NonNullable<SessionModel["cluster"]>;
+  readonly cluster: Replication;
   readonly ring: Ring;
   readonly keys: readonly Key[];
 }) {

@@ -4,6 +4,7 @@ import { Fragment } from "react";
 import { asKey } from "../../shared/ids.ts";
 import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Replication } from "../../shared/trace/store/fold.ts";
 import { cx } from "../base/ui/cx.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
@@ -14,7 +15,7 @@ import styles from "./ring.module.css";
 
 export function KeyWalk(props: {
   readonly model: SessionModel;
-  readonly cluster: NonNullable<SessionModel["cluster"]>;
+  readonly cluster: Replication;
   readonly keyName: string;
   readonly ring: Ring;
   readonly steps: readonly WalkStep[];

@@ -1,15 +1,21 @@
 /** How many keys a join or leave moves: on the ring only the share of one node, with a modulus nearly all. */
 import { useMemo } from "react";
 import { Ring } from "../../shared/store/ring/ring.ts";
+import type { Replication } from "../../shared/trace/store/fold.ts";
 import { groupedCount, plural } from "../base/format.ts";
 import { previewOf } from "./preview.ts";
 import { useRingColours } from "./ring-drawing.tsx";
 import styles from "./ring.module.css";
 import type { ChangeTopic } from "./subject.ts";
-import type { Cluster } from "./use-subject.ts";
 import { percent } from "./captions.ts";
 
-export function MovedBars({ topic, cluster }: { readonly topic: ChangeTopic; readonly cluster: Cluster }) {
+export function MovedBars({
+  topic,
+  cluster,
+}: {
+  readonly topic: ChangeTopic;
+  readonly cluster: Replication;
+}) {
   const { change, preview, keys } = topic;
   const { virtualNodes } = cluster;
   const colour = useRingColours()(change.node);

@@ -4,6 +4,7 @@ import { useId, useMemo } from "react";
 import { asNodeId, type Key } from "../../shared/ids.ts";
 import { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Replication } from "../../shared/trace/store/fold.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -18,12 +19,11 @@ import { MovesPanel } from "./moves-panel.tsx";
 import { LeaderList } from "./raft-leaders.tsx";
 import styles from "./ring.module.css";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
-import type { Cluster } from "./use-subject.ts";
 import { percent } from "./captions.ts";
 
 interface FoldsProps {
   readonly model: SessionModel;
-  readonly cluster: Cluster;
+  readonly cluster: Replication;
   readonly subject: RingSubject;
   readonly followed: KeyTopic | null;
   readonly seen: readonly Key[];

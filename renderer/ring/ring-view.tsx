@@ -2,6 +2,7 @@
 import { CircleDashed } from "lucide-react";
 import { useState } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Replication } from "../../shared/trace/store/fold.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
@@ -19,12 +20,12 @@ import { RingFolds } from "./ring-folds.tsx";
 import styles from "./ring.module.css";
 import { sceneOf } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
-import { type Cluster, useSubject } from "./use-subject.ts";
+import { useSubject } from "./use-subject.ts";
 import { captionOf, headlineOf, middleOf } from "./captions.ts";
 
 export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel(250);
-  const { cluster } = model;
+  const cluster = model.replication;
   if (shownNodes(model).length === 0 || cluster === null || cluster.virtualNodes < 1 || cluster.n < 1)
     return (
       <EmptyState icon={CircleDashed} title="The hash ring appears here">
@@ -43,7 +44,7 @@ export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
 
 interface RingProps {
   readonly model: SessionModel;
-  readonly cluster: Cluster;
+  readonly cluster: Replication;
 }
 
 function SmallRing({ model, cluster }: RingProps) {

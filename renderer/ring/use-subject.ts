@@ -5,6 +5,7 @@ import { isStrongKey } from "../../shared/store/replication/strong-settings.ts";
 import { Ring } from "../../shared/store/ring/ring.ts";
 import { ringKeyOf } from "../../shared/store/strong/charter.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Replication } from "../../shared/trace/store/fold.ts";
 import { groupsOf } from "../../shared/trace/store/raft/groups.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { shownNodes } from "../base/nodes.ts";
@@ -15,8 +16,6 @@ import { changeAt, type RingChange } from "./change.ts";
 import { arcsOf, movesBetween, sharesOf, walk } from "../../shared/store/ring/arcs.ts";
 import { keysToCount, positionsOf, previewOf } from "./preview.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
-
-export type Cluster = NonNullable<SessionModel["cluster"]>;
 
 /** What somebody has asked for with the controls of the large view. */
 export interface Asked {
@@ -37,7 +36,7 @@ interface Shown {
 }
 
 /** `asked` is null in the small view. */
-export function useSubject(model: SessionModel, cluster: Cluster, asked: Asked | null): Shown {
+export function useSubject(model: SessionModel, cluster: Replication, asked: Asked | null): Shown {
   const nodes = shownNodes(model);
   const present = Ring.of(
     nodes.map(({ node }) => node),
@@ -73,7 +72,7 @@ export function useSubject(model: SessionModel, cluster: Cluster, asked: Asked |
   return { subject, followed, seen };
 }
 
-function useWalk(model: SessionModel, cluster: Cluster, ring: Ring, typed: string | null) {
+function useWalk(model: SessionModel, cluster: Replication, ring: Ring, typed: string | null) {
   const followedKey = useFollowedKey();
   const key = typed ?? followedKey;
   const [versions] = useCopies(model, followedKey !== null && key === followedKey ? [followedKey] : []);

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../shared/ids.ts";
 import { type Show, showSchema } from "../../shared/scenario/schema/show.ts";
 import { number } from "../../shared/trace/detail.ts";
-import { carriesData } from "../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
@@ -80,7 +80,7 @@ export function stretchOf(history: History, steps: readonly ShownStep[], index: 
   const heard = events.findLast(({ name }) => name === "member" || name === "refute");
   const last =
     (shownBeside(steps, index)?.panel === "members" ? heard : undefined) ??
-    events.findLast(carriesData) ??
+    events.findLast(carriesDataIn(history)) ??
     events.findLast(({ op }) => op === "internal") ??
     heard;
   const end = last?.at ?? from;

@@ -1,20 +1,24 @@
 /** What a session contains, which decides the views that it has. */
 import { useEffect, useState } from "react";
 import { shallow } from "zustand/shallow";
+import type { Feature } from "../../shared/node/features.ts";
+import { defaultCluster } from "../../shared/trace/cluster.ts";
 import { modelAt } from "../../shared/trace/model.ts";
+import { featuresOf } from "../base/features.ts";
 import { isSimulated, labStore, type LabStore } from "../base/store.ts";
 
-export interface Contents {
+/** The features of its kind of node, and further facts. An imported log may have keys, but no other feature. */
+export interface Contents extends Readonly<Record<Feature, boolean>> {
   /** An installed lab answers questions about the session. An exported page and the site have none. */
   readonly lab: boolean;
-  /** Nodes of the store, with their links and disks. Logs of other programs have none. */
+  /** Nodes with their links. Logs of other programs have none. */
   readonly cluster: boolean;
   /** Its nodes have files. */
   readonly files: boolean;
   /** Keys are placed on a ring and repaired by Merkle trees, unless all of them are strong. */
-  readonly ring: boolean;
-  readonly raft: boolean;
-  readonly keys: boolean;
+  readonly usesRing: boolean;
+  readonly usesRaft: boolean;
+  readonly lacksRing: boolean;
 }
 
 /** Of the whole session, so that views do not come and go with the cursor. */
@@ -22,26 +26,31 @@ export function contentsOf(state: LabStore): Contents {
   const { history, mode, isPage, isSite } = state;
   const model = modelAt(history, null);
   const cluster = mode.kind === "live" || model.cluster !== null;
-  const rules = model.cluster?.consistency ?? {};
+  const has = Object.fromEntries(
+    defaultCluster.features.map((feature) => [feature, cluster && featuresOf(state).includes(feature)]),
+  ) as Record<Feature, boolean>;
+  const rules = model.replication?.consistency ?? {};
   const isAllStrong = rules[""] === "strong" && !Object.values(rules).includes("eventual");
   return {
+    ...has,
+    keys: has.keys || model.keys.size > 0,
     lab: !isPage && !isSite,
     cluster,
     files: cluster && !isSimulated(state),
-    ring: cluster && !isAllStrong,
-    raft: model.raft.members.length > 0,
-    keys: cluster || model.keys.size > 0,
+    usesRing: has.ring && !isAllStrong,
+    usesRaft: model.raft.members.length > 0,
+    lacksRing: cluster && !has.ring,
   };
 }
 
-const lookEveryMs = 500;
+const updateEveryMs = 500;
 
 /** Draws again only when the contents change, not with each event that arrives. */
 export function useContents(): Contents {
   const [contents, setContents] = useState(() => contentsOf(labStore.getState()));
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const look = () => {
+    const update = () => {
       clearTimeout(timer);
       timer = undefined;
       const now = contentsOf(labStore.getState());
@@ -52,11 +61,11 @@ export function useContents(): Contents {
       // A session that is being opened is empty at first. The views of the one before stay until it has events.
       if (state.history.size === 0 && state.loading !== null) return;
       const isOtherPart = state.session === before.session && state.history.isPart && before.history.size > 0;
-      if ((state.history !== before.history || isRead) && !isOtherPart) look();
+      if ((state.history !== before.history || isRead) && !isOtherPart) update();
       else if (isRead || state.historyVersion !== before.historyVersion)
-        timer ??= setTimeout(look, lookEveryMs);
+        timer ??= setTimeout(update, updateEveryMs);
     });
-    look();
+    update();
     return () => {
       unsubscribe();
       clearTimeout(timer);

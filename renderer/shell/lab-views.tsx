@@ -11,7 +11,7 @@ import { Choice } from "../base/ui/toggle.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
-import type { OpenView, Part, View } from "./views.ts";
+import { type OpenView, type Part, shownAlone, type View } from "./views.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
 
@@ -37,7 +37,8 @@ export function UsualViews({ views }: { readonly views: readonly View[] }) {
     <div className={styles["row"]}>
       <Lagging>
         {views.map((view) => {
-          const { id, title, Subtitle, Content = view.parts![0]!.Content } = view;
+          const { id, title, Subtitle } = view;
+          const Content = shownAlone(id);
           return (
             <Panel
               key={id}

@@ -1,4 +1,5 @@
 import { FilterX } from "lucide-react";
+import { isSupported } from "../base/features.ts";
 import { isImported, useHasTimes, useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";
 import { type Detail, details } from "../base/prefs.ts";
@@ -49,8 +50,9 @@ function Tools() {
   const detail = useLab((state) => state.detail);
   const setDetail = useLab((state) => state.setDetail);
   const only = usePointed((state) => state.only);
-  // Another program has no gossip, so its two finer levels are the same.
-  const offered = useLab(isImported) && detail !== "everything" ? details.slice(0, -1) : details;
+  // Without gossip, the two finer levels are the same.
+  const hasGossip = useLab((state) => !isImported(state) && isSupported({ needs: ["membership"] }, state));
+  const offered = hasGossip || detail === "everything" ? details : details.slice(0, -1);
   return (
     <>
       {detail !== "story" && only !== null && (

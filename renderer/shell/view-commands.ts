@@ -1,4 +1,5 @@
 /** The commands that choose what the window shows, and how. */
+import { defaultCluster } from "../../shared/trace/cluster.ts";
 import { runCommand, type WindowCommand } from "../base/commands.ts";
 import { installedPlaces, type Place, places } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
@@ -6,7 +7,7 @@ import { type LabStore, showsMembership } from "../base/store.ts";
 import { choose } from "../lessons/progress.ts";
 import { contentsOf } from "./contents.ts";
 import { sizeCommands } from "./sizes.ts";
-import { isOffered, openViewOf, usualViews, views } from "./views.ts";
+import { isOffered, openViewOf, type Part, usualViews, type View, views } from "./views.ts";
 
 export const placeTitles: Readonly<Record<Place, string>> = {
   lab: "Lab",
@@ -60,16 +61,17 @@ function escapeOf(state: LabStore): (() => void) | null {
 }
 
 const showCommands: readonly WindowCommand[] = views
-  .flatMap((view) => [
-    { ...view, needs: [view.needs] },
-    ...(view.parts ?? []).map((part) => ({ ...part, needs: [view.needs, part.needs] })),
+  .flatMap((view): (View | Part)[] => [
+    view,
+    ...(view.parts ?? []).map((part) => ({ ...part, needs: [...(view.needs ?? []), ...(part.needs ?? [])] })),
   ])
-  .map(({ id, named, words, needs }) => ({
+  .map(({ id, named, words, needs = [] }) => ({
     id: `show.${id}`,
     title: `Show ${named}`,
     group: "View",
     words,
-    enabled: (state) => needs.every((need) => isOffered({ needs: need }, contentsOf(state))),
+    needs: defaultCluster.features.filter((feature) => needs.includes(feature)),
+    enabled: (state) => isOffered({ needs }, contentsOf(state)),
     run: (state) => state.openView(id),
   }));
 
@@ -164,6 +166,7 @@ export const viewCommands: readonly WindowCommand[] = [
     title: (state) => (showsMembership(state) ? "Hide membership chatter" : "Show membership chatter"),
     group: "Timeline",
     keys: ["G"],
+    needs: ["membership"],
     words: "gossip swim ping raft heartbeats",
     checked: showsMembership,
     run: (state) => state.setDetail(showsMembership(state) ? "story" : "everything"),

@@ -24,8 +24,8 @@ interface Declared {
   readonly named: string;
   /** More words by which the palette finds it. */
   readonly words: string;
-  /** It is absent from sessions without this. */
-  readonly needs?: keyof Contents | undefined;
+  /** It is absent from sessions that lack one of these. */
+  readonly needs?: readonly (keyof Contents)[] | undefined;
 }
 
 export interface Part extends Declared {
@@ -39,7 +39,7 @@ export interface View extends Declared {
   readonly Content?: Content;
   /** A few words behind the title. */
   readonly Subtitle?: ComponentType;
-  /** What a lecture shows instead of the content. */
+  /** What stands for the content in a lecture, and among the usual views. */
   readonly Presented?: Content;
   /** One at a time stands beside the content while the view is open. */
   readonly parts?: readonly Part[];
@@ -52,9 +52,17 @@ const events: View = {
   title: "Events",
   named: "the events",
   words: "list table",
+  usual: { when: "lacksRing", rank: 6 },
   parts: [
     { id: "log", title: "Log", named: "the log of events", words: "list table", Content: EventLog },
-    { id: "sql", title: "SQL", named: "SQL", words: "query select events", needs: "lab", Content: SqlPanel },
+    {
+      id: "sql",
+      title: "SQL",
+      named: "SQL",
+      words: "query select events",
+      needs: ["lab"],
+      Content: SqlPanel,
+    },
   ],
 };
 
@@ -64,7 +72,7 @@ export const views: readonly View[] = [
     title: "Cluster",
     named: "the cluster",
     words: "map nodes",
-    needs: "cluster",
+    needs: ["cluster"],
     usual: { when: "cluster", rank: 1 },
     Content: ClusterMap,
     parts: [
@@ -74,6 +82,7 @@ export const views: readonly View[] = [
         title: "Beliefs",
         named: "the members' beliefs",
         words: "gossip suspect alive dead",
+        needs: ["membership"],
         Content: Members,
       },
       {
@@ -90,8 +99,8 @@ export const views: readonly View[] = [
     title: "Ring",
     named: "the ring",
     words: "consistent hashing owners",
-    needs: "cluster",
-    usual: { when: "ring", rank: 4 },
+    needs: ["ring"],
+    usual: { when: "usesRing", rank: 4 },
     Content: RingView,
   },
   {
@@ -99,8 +108,8 @@ export const views: readonly View[] = [
     title: "Merkle diff",
     named: "the Merkle diff",
     words: "tree repair anti-entropy",
-    needs: "cluster",
-    usual: { when: "ring", rank: 3 },
+    needs: ["ring"],
+    usual: { when: "usesRing", rank: 3 },
     Subtitle: MerklePair,
     Content: MerklePanel,
   },
@@ -109,8 +118,8 @@ export const views: readonly View[] = [
     title: "Raft logs",
     named: "the Raft logs",
     words: "leader election strong consensus",
-    needs: "cluster",
-    usual: { when: "raft", rank: 2 },
+    needs: ["raft"],
+    usual: { when: "usesRaft", rank: 2 },
     Content: RaftPanel,
   },
   {
@@ -118,7 +127,8 @@ export const views: readonly View[] = [
     title: "Keys",
     named: "the keys and their conflicts",
     words: "data values replicas siblings versions",
-    needs: "keys",
+    needs: ["keys"],
+    usual: { when: "lacksRing", rank: 5 },
     Content: KeysView,
     Presented: KeyPanel,
   },
@@ -127,20 +137,22 @@ export const views: readonly View[] = [
     title: "Storage",
     named: "the storage",
     words: "disk log records snapshots",
-    needs: "files",
+    needs: ["storage", "files"],
     Content: StoragePanel,
   },
   events,
 ];
 
-export const isOffered = ({ needs }: Pick<Declared, "needs">, contents: Contents): boolean =>
-  needs === undefined || contents[needs];
+export const isOffered = ({ needs = [] }: Pick<Declared, "needs">, contents: Contents): boolean =>
+  needs.every((need) => contents[need]);
 
 const usualMax = 3;
 
 /** The views below the timeline while none is open. A session that fits none has its events there. */
 export function usualViews(contents: Contents): readonly View[] {
-  const fitting = views.filter(({ usual }) => usual !== undefined && contents[usual.when]);
+  const fitting = views.filter(
+    (view) => view.usual && contents[view.usual.when] && isOffered(view, contents),
+  );
   const chosen = fitting.toSorted((a, b) => a.usual!.rank - b.usual!.rank).slice(0, usualMax);
   return chosen.length === 0 ? [events] : fitting.filter((view) => chosen.includes(view));
 }

@@ -2,7 +2,7 @@
 import type { WindowCommand } from "../base/commands.ts";
 import { take } from "./snapshots.ts";
 
-const common = { group: "Cluster", live: true, needsLab: true, needsInstall: true } as const;
+const common = { group: "Cluster", live: true, needsLab: true, needsInstall: true, needs: ["ring"] } as const;
 
 export const snapshotCommands: readonly WindowCommand[] = [
   {

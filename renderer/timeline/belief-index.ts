@@ -42,11 +42,11 @@ export class BeliefIndex {
   #begin(): void {
     this.#changes.clear();
     this.#ends.clear();
-    for (const event of this.#history.told) this.#take(event);
+    for (const event of this.#history.lasting) this.#take(event);
   }
 
   #takeOnce(event: RecordedEvent): void {
-    if (!this.#history.isTold(event)) this.#take(event);
+    if (!this.#history.isLasting(event)) this.#take(event);
   }
 
   #take(event: RecordedEvent): void {

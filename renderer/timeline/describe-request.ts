@@ -1,10 +1,11 @@
 /** Describes how a request went. */
 import { listed } from "../../shared/text/listed.ts";
+import type { Flow, FlowStep } from "../../shared/trace/requests.ts";
 import type { Leg, RequestFlow } from "../../shared/trace/store/flow.ts";
 import { duration } from "../base/format.ts";
 import { text } from "../../shared/trace/detail.ts";
 import type { History } from "../../shared/trace/history.ts";
-import type { StrongFlow, StrongStep } from "../../shared/trace/store/raft/flow.ts";
+import type { StrongFlow } from "../../shared/trace/store/raft/flow.ts";
 import { formatIndex } from "../../shared/trace/store/raft/state.ts";
 
 /** One sentence with the result of the request and the nodes whose answers decided it. */
@@ -71,24 +72,24 @@ export function fateWords(leg: Leg): string {
   }
 }
 
-export function strongFlowWords({ began, reply, decided, index, steps }: StrongFlow): string {
+export function describeOutcome({ began, reply }: Flow): string {
+  if (reply === undefined) return "It has not been answered yet.";
+  const [after, error] = [duration(reply.at - began.at), text(reply.detail?.["error"])];
+  return error === null ? `Done after ${after}.` : `Failed after ${after}: ${error.replaceAll("_", " ")}.`;
+}
+
+export function strongFlowWords(flow: StrongFlow): string {
+  const { began, reply, decided, index, steps } = flow;
   const commit =
     decided === undefined || index === null
       ? ""
       : ` ${decided.node} committed it as entry ${formatIndex(index)}.`;
-  if (reply === undefined) return `It has not been answered yet.${commit}`;
-  const after = duration(reply.at - began.at);
-  const error = text(reply.detail?.["error"]);
-  if (error !== null) return `Failed after ${after}: ${error.replaceAll("_", " ")}.${commit}`;
-  if (began.op !== "get") return `Done after ${after}.${commit}`;
+  if (began.op !== "get" || reply?.detail?.["ok"] !== true) return describeOutcome(flow) + commit;
   const isConfirmed = steps.some(({ last }) => last?.name === "HEARTBEAT_ACK");
-  return `Done after ${after}, ${isConfirmed ? "when a majority had confirmed the leader" : "without a round of heartbeats"}.`;
+  return `Done after ${duration(reply.at - began.at)}, ${isConfirmed ? "when a majority had confirmed the leader" : "without a round of heartbeats"}.`;
 }
 
-export function stepFate(
-  history: History,
-  { first, last, isLate }: StrongStep,
-): { fate: Fate; said: string } {
+export function stepFate(history: History, { first, last, isLate }: FlowStep): { fate: Fate; said: string } {
   if (last !== undefined) {
     const said = last === first ? "✓" : `✓ ${duration(last.at - first.at)}`;
     return isLate === true ? { fate: "late", said: `${said}, not needed` } : { fate: "counted", said };

@@ -1,45 +1,54 @@
 import type { Operation } from "../../shared/trace/event.ts";
+import { featuresOf, isSupported, type Needing, useFeature } from "../base/features.ts";
 import { isImported } from "../base/session/imported.ts";
 import { useLab } from "../base/store.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./timeline.module.css";
 
-const signs: readonly (readonly [Operation, string])[] = [
-  ["put", "put"],
-  ["get", "get"],
-  ["delete", "delete"],
-  ["internal", "replicas among themselves"],
-  ["membership", "membership, idle heartbeats"],
-  ["consensus", "consensus"],
-  ["lab", "what you did"],
+const signs: readonly (Needing & { readonly op: Operation; readonly text: string })[] = [
+  { op: "put", text: "put", needs: ["keys"] },
+  { op: "get", text: "get", needs: ["keys"] },
+  { op: "delete", text: "delete", needs: ["keys"] },
+  { op: "internal", text: "replicas among themselves" },
+  { op: "membership", text: "membership, idle heartbeats", needs: ["membership"] },
+  { op: "consensus", text: "consensus", needs: ["raft"] },
+  { op: "lab", text: "what you did" },
 ];
 
 /** The meanings of the signs. */
 export function Signs() {
+  useLab(featuresOf);
   return (
     <ul className={styles["legend"]} aria-label="Signs">
-      {signs.map(([op, word]) => (
-        <li key={op}>
-          <Sign op={op} size="1em" /> {word}
-        </li>
-      ))}
+      {signs
+        .filter((sign) => isSupported(sign))
+        .map(({ op, text }) => (
+          <li key={op}>
+            <Sign op={op} size="1em" /> {text}
+          </li>
+        ))}
     </ul>
   );
 }
 
-const ofCluster = (
-  <>
-    <dt>✕ to node-4</dt>
-    <dd>a message for node-4 was lost</dd>
-    <dt>ribbon</dt>
-    <dd>along a lane: the node leads Raft (filled), or asks for votes (dashed)</dd>
-    <dt>thin lines</dt>
-    <dd>
-      under a lane, what other nodes think of it: suspected (broken), dead (thick), and at the finest detail
-      alive
-    </dd>
-  </>
-);
+function OfCluster() {
+  const [hasRaft, hasBeliefs] = [useFeature("raft"), useFeature("membership")];
+  return (
+    <>
+      <dt>✕ to node-4</dt>
+      <dd>a message for node-4 was lost</dd>
+      {hasRaft && <dt>ribbon</dt>}
+      {hasRaft && <dd>along a lane: the node leads Raft (filled), or asks for votes (dashed)</dd>}
+      {hasBeliefs && <dt>thin lines</dt>}
+      {hasBeliefs && (
+        <dd>
+          under a lane, what other nodes think of it: suspected (broken), dead (thick), and at the finest
+          detail alive
+        </dd>
+      )}
+    </>
+  );
+}
 
 const ofImport = (
   <>
@@ -68,7 +77,7 @@ export function Legend() {
           <dd>nothing happened for so long, and it is drawn shorter than it was</dd>
           <dt>×12</dt>
           <dd>so many events lie in this place: zoom in with Ctrl and the wheel</dd>
-          {isImport ? ofImport : ofCluster}
+          {isImport ? ofImport : <OfCluster />}
         </dl>
       </div>
     </details>

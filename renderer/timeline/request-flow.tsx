@@ -1,11 +1,21 @@
 import type { RequestId } from "../../shared/ids.ts";
+import { clusterIn, isStore } from "../../shared/trace/cluster.ts";
+import { type Flow, type FlowStep, messageFlowOf } from "../../shared/trace/requests.ts";
 import { flowOf, type Leg, type RequestFlow } from "../../shared/trace/store/flow.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Section } from "../base/ui/event-parts.tsx";
-import { fateOf, fateWords, flowWords, legWords, stepFate, strongFlowWords } from "./describe-request.ts";
+import {
+  describeOutcome,
+  fateOf,
+  fateWords,
+  flowWords,
+  legWords,
+  stepFate,
+  strongFlowWords,
+} from "./describe-request.ts";
 import styles from "./request-flow.module.css";
-import { type StrongFlow, strongFlowOf, type StrongStep } from "../../shared/trace/store/raft/flow.ts";
+import { strongFlowOf } from "../../shared/trace/store/raft/flow.ts";
 
 interface FlowProps {
   readonly history: History;
@@ -16,9 +26,22 @@ interface FlowProps {
 
 /** A request and its parts: one line for each node that was asked, on a common time scale up to the reply. */
 export function RequestFlowSection(props: FlowProps) {
-  const { history, request, selected, onSelectEvent } = props;
+  const { history, request } = props;
+  if (!isStore(clusterIn(history))) {
+    const flow = messageFlowOf(history, request);
+    return flow && <Steps {...props} flow={flow} label="Its messages" summary={describeOutcome(flow)} />;
+  }
   const flow = flowOf(history, request);
-  if (flow === null) return <StrongFlowSection {...props} />;
+  if (flow !== null) return <Legs {...props} flow={flow} />;
+  const strong = strongFlowOf(history, request);
+  return (
+    strong && (
+      <Steps {...props} flow={strong} label="The way through Raft" summary={strongFlowWords(strong)} />
+    )
+  );
+}
+
+function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly flow: RequestFlow }) {
   const scale = scaleOf(
     flow,
     flow.legs.map((leg) => leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt),
@@ -79,19 +102,18 @@ export function RequestFlowSection(props: FlowProps) {
   );
 }
 
-function StrongFlowSection({ history, request, selected, onSelectEvent }: FlowProps) {
-  const flow = strongFlowOf(history, request);
-  if (flow === null) return null;
+function Steps(props: FlowProps & { readonly flow: Flow; readonly label: string; readonly summary: string }) {
+  const { history, flow, selected, onSelectEvent } = props;
   const { began, reply, steps } = flow;
   const scale = scaleOf(
     flow,
     steps.map(({ first, last }) => (last ?? first).at),
   );
-  const client: StrongStep = { words: `client to ${began.node}`, first: began, last: reply };
+  const client: FlowStep = { words: `client to ${began.node}`, first: began, last: reply };
   return (
     <Section title="The whole request">
-      <p>{strongFlowWords(flow)}</p>
-      <ol className={styles["legs"]} aria-label="The way through Raft">
+      <p>{props.summary}</p>
+      <ol className={styles["legs"]} aria-label={props.label}>
         {[client, ...steps].map((step) => {
           const { words, first, last = first } = step;
           return (
@@ -122,10 +144,7 @@ const partsOf = ({ sent, arrived, stored, answered, lost, refused }: Leg) => [
 ];
 
 /** Converts times to shares of the request's length. Messages after the reply are included in the length. */
-function scaleOf(
-  { began, reply }: RequestFlow | StrongFlow,
-  ends: readonly number[],
-): (at: number) => number {
+function scaleOf({ began, reply }: RequestFlow | Flow, ends: readonly number[]): (at: number) => number {
   const end = Math.max(began.at, reply?.at ?? began.at, ...ends);
   const length = Math.max(end - began.at, 1e-3);
   return (at) => Math.min(1, Math.max(0, (at - began.at) / length));

@@ -98,12 +98,12 @@ class Turns {
   }
 
   #begin(): void {
-    this.#turns = this.#history.told.filter(isTurn).sort(timeOrder);
+    this.#turns = this.#history.lasting.filter(isTurn).sort(timeOrder);
     this.#bands = null;
   }
 
   #take(event: RecordedEvent): void {
-    if (!isTurn(event) || this.#history.isTold(event)) return;
+    if (!isTurn(event) || this.#history.isLasting(event)) return;
     insertSorted(this.#turns, event, timeOrder);
     this.#bands = null;
   }
@@ -175,8 +175,8 @@ class Fold {
     const before = this.#lives.get(node);
     this.#lives.set(node, life);
     if (before === undefined || before === life) return;
-    const told = detail?.["clock"];
-    const clock = told === "lost" || told === "new" ? told : "restored";
+    const reported = detail?.["clock"];
+    const clock = reported === "lost" || reported === "new" ? reported : "restored";
     this.#begin({
       kind: "restart",
       node,

@@ -199,7 +199,7 @@ export class CausalRows {
   #clear(): void {
     this.lanes = [];
     this.#byNode.clear();
-    for (const event of this.#history.told) if (isCut(event)) this.#laneOf(event.node).cuts.push(event);
+    for (const event of this.#history.lasting) if (isCut(event)) this.#laneOf(event.node).cuts.push(event);
   }
 
   #laneOf(node: NodeId): Lane {
@@ -221,7 +221,7 @@ export class CausalRows {
   #take(event: RecordedEvent): void {
     if (event.type === "lost") return;
     const lane = this.#laneOf(event.node);
-    if (isCut(event) && !this.#history.isTold(event)) lane.cuts.push(event);
+    if (isCut(event) && !this.#history.isLasting(event)) lane.cuts.push(event);
     const position = insertSorted(lane.chain, event, programOrder);
     this.#notePlace(lane, position);
     spoilFrom(lane, position);
@@ -308,7 +308,7 @@ export class CausalRows {
     for (const event of events) {
       if (event.type === "lost") continue;
       const lane = this.#laneOf(event.node);
-      if (isCut(event) && !this.#history.isTold(event)) lane.cuts.push(event);
+      if (isCut(event) && !this.#history.isLasting(event)) lane.cuts.push(event);
       const piece = pieces.get(lane);
       if (piece === undefined) pieces.set(lane, [event]);
       else insertSorted(piece, event, programOrder);

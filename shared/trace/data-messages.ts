@@ -3,9 +3,11 @@
  * If it counted as a cause, nearly every event would be before or after every other, and a lesson about data would show
  * nothing.
  */
+import { clusterIn, isStore } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
+import type { History } from "./history.ts";
 
-/** Messages that belong to no request, but carry data or messages of an application. */
+/** The store's messages that belong to no request, but carry data or messages of an application. */
 const carriers = new Set([
   "HANDOVER",
   "HINTS",
@@ -20,8 +22,10 @@ const carriers = new Set([
 /** Ids of the messages of other programs begin with this. All of them count as data. */
 export const importedMessage = "imported:";
 
-/** Takes the receive event of a message. */
-export const carriesData = ({ op, name, message }: RecordedEvent): boolean =>
-  op === "internal"
-    ? carriers.has(name) || message?.startsWith(importedMessage) === true
-    : op !== "membership";
+/** Takes an end of a message. Those of another kind of node are all data, unless it calls them membership. */
+export const carriesDataIn =
+  (history: History) =>
+  ({ op, name, message }: RecordedEvent): boolean =>
+    op === "internal" && isStore(clusterIn(history))
+      ? carriers.has(name) || message?.startsWith(importedMessage) === true
+      : op !== "membership";

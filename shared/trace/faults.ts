@@ -98,7 +98,7 @@ function periodsIn(history: History): readonly Period[] {
 }
 
 function follow(history: History): () => readonly Period[] {
-  const changes = new Map(history.told.filter(changesFaults).map((event) => [event.id, event]));
+  const changes = new Map(history.lasting.filter(changesFaults).map((event) => [event.id, event]));
   let folded: Periods | null = null;
   const later = (event: RecordedEvent) => {
     if (!changesFaults(event)) return;

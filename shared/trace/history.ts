@@ -25,7 +25,7 @@ export interface Opening {
   readonly first: TimeMs;
   /** Every node up to then, with the number of events of each operation in its lane. */
   readonly lanes: Readonly<Record<string, Readonly<Partial<Record<Operation, number>>>>>;
-  /** The events whose effect may still last (see lasting.ts), in the order of ids. */
+  /** The events whose effect may still last (see keyframes.ts), in the order of ids. */
   readonly lasting: readonly RecordedEvent[];
 }
 
@@ -105,7 +105,7 @@ export function naturalOrder(a: string, b: string): number {
 
 export class History {
   readonly #opening: Opening | null;
-  readonly #told: ReadonlySet<number>;
+  readonly #lasting: ReadonlySet<number>;
   #all: RecordedEvent[] = [];
   #lanes = new Map<NodeId, RecordedEvent[]>();
   #names: NodeId[] = [];
@@ -124,7 +124,7 @@ export class History {
   /** `opening` is given when the history does not begin with the first event of the session. */
   constructor(opening: Opening | null = null) {
     this.#opening = opening;
-    this.#told = new Set(opening?.lasting.map(({ id }) => id));
+    this.#lasting = new Set(opening?.lasting.map(({ id }) => id));
     this.#first = opening?.first ?? Number.POSITIVE_INFINITY;
     for (const node of Object.keys(opening?.lanes ?? {})) if (node !== labLane) this.#laneOf(node as NodeId);
   }
@@ -257,7 +257,7 @@ export class History {
   }
 
   /** Events from the missing part that were given in advance because their effect lasts. */
-  get told(): readonly RecordedEvent[] {
+  get lasting(): readonly RecordedEvent[] {
     return this.#opening?.lasting ?? none;
   }
 
@@ -265,8 +265,8 @@ export class History {
    * Whether the event was already given in advance. Readers that have processed it then must skip it when its piece
    * arrives.
    */
-  isTold({ id }: RecordedEvent): boolean {
-    return id < (this.#opening?.from ?? 0) && this.#told.has(id);
+  isLasting({ id }: RecordedEvent): boolean {
+    return id < (this.#opening?.from ?? 0) && this.#lasting.has(id);
   }
 
   get opening(): Opening | null {

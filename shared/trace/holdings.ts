@@ -16,7 +16,7 @@ export function isEmptying({ node, type, name, detail }: RecordedEvent): boolean
 }
 
 /** Whether the event lists everything that the node holds, whatever was known before. */
-export const isTelling = ({ name, detail }: RecordedEvent) =>
+export const listsAllKeys = ({ name, detail }: RecordedEvent) =>
   name === "recovered" && detail?.["held"] !== undefined;
 
 /** The node to which such an event applies. */

@@ -2,20 +2,18 @@
  * Keyframes: states of a session that are kept while it is recorded. A window that opens late begins with the newest
  * one, and then reads the past piece by piece.
  *
- * A keyframe is the state of the cluster (fold.ts) after every event up to a moment. Events arrive nearly in the order
+ * A keyframe is the state of the cluster (kinds/state.ts) after every event up to a moment. Events arrive nearly in the order
  * of time, so the newest ones are held back until their order is certain. To continue from a keyframe, a reader needs
  * all events from the keyframe's id on.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import { text } from "./detail.ts";
+import { startsCluster } from "./cluster.ts";
 import { labLane, type Operation, type RecordedEvent } from "./event.ts";
 import { changesFaults } from "./faults.ts";
-import { copyOf, emptyState, fold, type State } from "./fold.ts";
 import { insertSorted, lowerBound, type Opening, timeOrder } from "./history.ts";
+import { emptyState, fold, lastingSubjectOf, nestedMaps, type State } from "./kinds/state.ts";
 import { isCut } from "./mismatch.ts";
 import { isDown, turnOf } from "./processes.ts";
-import { changesRole } from "./store/raft/role-spans.ts";
-import { numberIn } from "./store/raft/state.ts";
 
 export interface Keyframe {
   /** A reader that has all events from this id on can continue from here. */
@@ -36,37 +34,30 @@ export interface PieceStart {
 type Packed<Value> =
   Value extends ReadonlyMap<infer Key, infer Inner> ? readonly (readonly [Key, Packed<Inner>])[] : Value;
 export type PackedState = { readonly [Name in keyof State]: Packed<State[Name]> };
+type Fields = Record<keyof State, unknown>;
+type Pairs = readonly (readonly [unknown, unknown])[];
 
-function pack(state: State): PackedState {
-  const { nodes, beliefs, links, siblings, keys, losses, moves, served } = state;
-  return {
-    ...state,
-    nodes: [...nodes],
-    beliefs: [...beliefs].map(([node, about]) => [node, [...about]] as const),
-    links: [...links],
-    siblings: [...siblings].map(([key, replicas]) => [key, [...replicas]] as const),
-    keys: [...keys],
-    losses: [...losses],
-    moves: [...moves],
-    served: [...served],
-  };
+function mapFields(state: Fields, change: (value: unknown, name: keyof State) => unknown): Fields {
+  const changed = { ...state };
+  for (const name of Object.keys(state) as (keyof State)[]) changed[name] = change(state[name], name);
+  return changed;
 }
 
-export function unpack(packed: PackedState): State {
-  const { nodes, beliefs, links, siblings, keys, losses, moves, served } = packed;
-  return {
-    ...packed,
-    nodes: new Map(nodes),
-    beliefs: new Map(beliefs.map(([node, about]) => [node, new Map(about)])),
-    links: new Map(links),
-    siblings: new Map(siblings.map(([key, replicas]) => [key, new Map(replicas)])),
-    keys: new Map(keys),
-    losses: new Map(losses),
-    moves: new Map(moves),
-    served: new Map(served),
-    counts: { ...packed.counts },
-    replies: [...packed.replies],
-  };
+const copied = (value: unknown): unknown =>
+  value instanceof Map ? new Map(value) : Array.isArray(value) ? value.slice() : value;
+const packed = (value: unknown): unknown =>
+  value instanceof Map ? Array.from(value, ([key, inner]) => [key, packed(inner)]) : copied(value);
+
+export const copyOf = (state: State): State => mapFields(state, copied) as State;
+const pack = (state: State): PackedState => mapFields(state, packed) as PackedState;
+
+export function unpack(state: PackedState): State {
+  const empty = emptyState();
+  return mapFields(state, (value, name) => {
+    if (!(empty[name] instanceof Map)) return copied(value);
+    const isNested = nestedMaps.includes(name);
+    return new Map((value as Pairs).map(([key, inner]) => [key, isNested ? new Map(inner as Pairs) : inner]));
+  }) as State;
 }
 
 /** An event may be recorded up to this long after a later one. */
@@ -94,7 +85,7 @@ export class Keyframes {
   #unsettled: RecordedEvent[] = [];
   /** Every event from the first unsettled one on, in the order of ids. */
   #recent: RecordedEvent[] = [];
-  readonly #told = new Told();
+  readonly #summary = new Summary();
   #newest: TimeMs = Number.NEGATIVE_INFINITY;
   #kept: Kept[] = [];
   #interval: number;
@@ -121,7 +112,7 @@ export class Keyframes {
     if (this.#recent.length > 0) this.#settle();
     const from = this.#recent[0]?.id ?? this.#after.id + 1;
     const keyframe = { from, after: this.#after, state: pack(this.#state) };
-    const opening = this.#told.opening(from, this.#recent[0]?.at ?? Number.POSITIVE_INFINITY);
+    const opening = this.#summary.opening(from, this.#recent[0]?.at ?? Number.POSITIVE_INFINITY);
     return { start: { keyframe, opening }, events: [...this.#recent] };
   }
 
@@ -169,12 +160,12 @@ export class Keyframes {
     }
     const from = this.#unsettled.reduce((least, { id }) => Math.min(least, id), this.#recent.at(-1)!.id + 1);
     const count = lowerBound(this.#recent, ({ id }) => id < from);
-    for (const event of this.#recent.splice(0, count)) this.#told.take(event);
+    for (const event of this.#recent.splice(0, count)) this.#summary.take(event);
     if (from - (this.#kept.at(-1)?.from ?? 1) >= this.#interval) this.#keep(from);
   }
 
   #keep(from: number): void {
-    const opening = this.#told.mark(from, this.#recent[0]?.at ?? Number.POSITIVE_INFINITY);
+    const opening = this.#summary.mark(from, this.#recent[0]?.at ?? Number.POSITIVE_INFINITY);
     this.#kept.push({ from, after: this.#after, state: copyOf(this.#state), opening });
     if (this.#kept.reduce((sum, { state }) => sum + rowsOf(state), 0) <= rowsMax) return;
     this.#kept = this.#kept.filter((_kept, index) => index % 2 === 1);
@@ -183,7 +174,7 @@ export class Keyframes {
 }
 
 /** Collects the summary of earlier events for an opening. */
-class Told {
+class Summary {
   readonly #lanes = new Map<string, Partial<Record<Operation, number>>>();
   readonly #lasting: RecordedEvent[] = [];
   /** The last belief of each process about each other node, by both names, and its last role in each Raft group. */
@@ -191,14 +182,14 @@ class Told {
   #first: TimeMs = Number.POSITIVE_INFINITY;
 
   take(event: RecordedEvent): void {
-    const { node, op, type, name, at, detail } = event;
+    const { node, op, type, at } = event;
     this.#first = Math.min(this.#first, at);
     const counts = this.#lanes.get(node) ?? {};
     this.#lanes.set(node, counts);
     if (type !== "lost") counts[op] = (counts[op] ?? 0) + 1;
-    if (changesFaults(event) || isCut(event)) this.#lasting.push(event);
-    else if (name === "member") this.#beliefs.set(`${node} ${text(detail?.["about"]) ?? ""}`, event);
-    else if (changesRole(event)) this.#beliefs.set(`${node} group ${numberIn(event, "group")}`, event);
+    const subject = lastingSubjectOf(event);
+    if (startsCluster(event) || changesFaults(event) || isCut(event)) this.#lasting.push(event);
+    else if (subject !== null) this.#beliefs.set(`${node} ${subject}`, event);
     const turn = turnOf(event, () => undefined);
     // The beliefs of a process end with it, and the next process begins with none.
     if (turn !== null && (isDown(turn.status) || node !== labLane)) this.#forget(turn.node);

@@ -13,21 +13,22 @@
  * one with each piece of its past.
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
+import type { DataOperation } from "../node/types.ts";
+import type { Cluster } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, lowerBound, timeOrder } from "./history.ts";
-import type { Loss } from "./store/copies.ts";
-import { copyOf, emptyState, fold, rateWindowMs, type State } from "./fold.ts";
-import { unpack } from "./keyframes.ts";
-import type { MemberStatus } from "./names.ts";
+import { rateWindowMs } from "./fold.ts";
+import { copyOf, unpack } from "./keyframes.ts";
+import { emptyState, fold, modelOf, type SessionModel, type State } from "./kinds/state.ts";
 import type { DownStatus } from "./processes.ts";
-import { conflictsOf } from "./store/siblings.ts";
-import type { RaftState } from "./store/raft/state.ts";
+
+export type { SessionModel };
 
 export type ModelNodeStatus = "starting" | "running" | "paused" | DownStatus;
 
 export interface ModelNode {
   readonly node: NodeId;
-  /** host:port; empty until the node has told it. */
+  /** host:port; empty until the node has reported it. */
   readonly address: string;
   readonly status: ModelNodeStatus;
   readonly life: number | null;
@@ -39,12 +40,6 @@ export interface ModelNode {
   readonly failure: string | null;
 }
 
-export interface Belief {
-  readonly status: MemberStatus;
-  readonly incarnation: number;
-  readonly since: TimeMs;
-}
-
 export interface ModelPartition {
   readonly id: number;
   readonly kind: string;
@@ -53,39 +48,13 @@ export interface ModelPartition {
   readonly cut: readonly string[];
 }
 
-export interface ModelConflict {
-  /** The versions side by side, as "node:counter". */
-  readonly dots: readonly string[];
-  readonly at: TimeMs;
-  /** The replica that noticed it last. */
-  readonly node: NodeId;
-  readonly event: number;
-  /** Every replica that holds concurrent versions; the one that reported it last is at the end. */
-  readonly holders: readonly NodeId[];
-}
-
 export interface ModelKey {
-  readonly op: "put" | "get" | "delete";
+  readonly op: DataOperation;
   readonly at: TimeMs;
   readonly node: NodeId;
   readonly event: number;
   /** Number of concurrent versions at the replica that stored the key last; 0 when no replica has stored it. */
   readonly siblings: number;
-}
-
-/** What one node reports about a move of the ring for a node that joins or leaves. */
-export interface ModelMove {
-  readonly node: NodeId;
-  readonly about: NodeId;
-  /** "join", "leave", or another word that the node uses. */
-  readonly kind: string;
-  readonly phase: string;
-  readonly epoch: number;
-  /** Keys that have arrived so far. */
-  readonly keys: number;
-  readonly waitingFor: readonly string[];
-  readonly at: TimeMs;
-  readonly event: number;
 }
 
 interface OperationCounts {
@@ -95,25 +64,13 @@ interface OperationCounts {
   readonly perSecond: number;
 }
 
-export interface SessionModel {
+/** What sessions of every kind of node have. */
+export interface CommonModel {
   readonly at: TimeMs;
-  readonly cluster: {
-    readonly name: string;
-    readonly preset: string;
-    readonly n: number;
-    readonly r: number;
-    readonly w: number;
-    readonly virtualNodes: number;
-    /** Conflict strategies by key prefix, except for the default one. */
-    readonly conflicts: Readonly<Record<string, string>>;
-    /** "strong" or "eventual" by key prefix, for requests that do not say. */
-    readonly consistency: Readonly<Record<string, string>>;
-  } | null;
-  readonly raft: RaftState;
+  /** Null for an import or a sketch. */
+  readonly cluster: Cluster | null;
   /** In natural order. */
   readonly nodes: ReadonlyMap<NodeId, ModelNode>;
-  /** By observer, then by the node that the belief is about. */
-  readonly beliefs: ReadonlyMap<NodeId, ReadonlyMap<NodeId, Belief>>;
   readonly partition: ModelPartition | null;
   /** Links with a fault, by "a>b". */
   readonly links: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
@@ -124,16 +81,10 @@ export interface SessionModel {
     readonly delayed: Readonly<Record<string, number>>;
   };
   readonly load: { readonly running: boolean; readonly opsPerSecond: number } | null;
-  /** Keys of which at least one replica holds concurrent versions. */
-  readonly conflicts: ReadonlyMap<Key, ModelConflict>;
   readonly keys: ReadonlyMap<Key, ModelKey>;
-  /** Versions that last-write-wins threw away, each once, by key and dot. */
-  readonly losses: ReadonlyMap<string, Loss>;
-  /** The newest report of each node on each move, finished ones included, by both names. */
-  readonly moves: ReadonlyMap<string, ModelMove>;
   /** Requests that clients sent through each node. */
   readonly served: ReadonlyMap<NodeId, number>;
-  readonly operations: Readonly<Record<"put" | "get" | "delete", OperationCounts>>;
+  readonly operations: Readonly<Record<DataOperation, OperationCounts>>;
 }
 
 const checkpointsMax = 128;
@@ -261,13 +212,13 @@ function seal(state: State, at: TimeMs, lanes: readonly NodeId[]): SessionModel 
     const value = state.nodes.get(node);
     if (value !== undefined) nodes.set(node, value);
   }
-  const { replies: _replies, counts: _counts, siblings: _siblings, ...told } = state;
-  const rate = (op: "put" | "get" | "delete"): OperationCounts => {
+  const { cluster, partition, links, effect, load, keys, served } = state;
+  const rate = (op: DataOperation): OperationCounts => {
     const recent = state.replies.filter((reply) => reply.op === op && reply.at > at - rateWindowMs).length;
     return { ...state.counts[op], perSecond: (recent * 1000) / rateWindowMs };
   };
   const operations = { put: rate("put"), get: rate("get"), delete: rate("delete") };
-  return { ...told, at, nodes, operations, conflicts: conflictsOf(state, nodes) };
+  return modelOf(state, { at, cluster, nodes, partition, links, effect, load, keys, served, operations });
 }
 
 const foldings = new WeakMap<History, Folding>();

@@ -73,12 +73,11 @@ export interface NodeEventDetails {
     /** The same when a value is long: in its place is a text like `digest` of a request. */
     digests?: string[];
   };
-  /** op put or delete: a replica made a version durable. */
-  stored: {
-    dot: string;
-    siblings: number;
-    /** The dots of all versions that the node has of the key now. */ dots?: string[];
-  };
+  /**
+   * op put or delete: a replica made a version durable. `dots` are all versions that a node of the store has of the key
+   * now. Other kinds name a `version`, as "counter:writer", and so do their messages that carry one.
+   */
+  stored: { dot: string; siblings: number; dots?: string[] } | { version: string; value?: string };
   /**
    * op put: versions were dropped without a new one, because the replica had already seen and replaced what arrived.
    */

@@ -7,7 +7,7 @@ import type { Key, MessageId, NodeId } from "../ids.ts";
 import { type Density, DensityCount } from "./density.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
-import { isEmptying, isTelling } from "./holdings.ts";
+import { isEmptying, listsAllKeys } from "./holdings.ts";
 import { Keyframes } from "./keyframes.ts";
 
 /** Older events of a key tell nothing about its versions that newer ones do not tell. */
@@ -34,7 +34,7 @@ export class SessionIndex {
     this.keyframes.take(events);
     for (const event of events) {
       this.#count.take(event);
-      if (isEmptying(event) || isTelling(event)) this.#holdings.push(event.id);
+      if (isEmptying(event) || listsAllKeys(event)) this.#holdings.push(event.id);
       if (event.name === "HANDOVER") this.#carry(event);
       if (event.type !== "local") continue;
       const { key, detail } = event;

@@ -9,13 +9,13 @@
  * Guarantee: each list is in the order of time, and within a lane in program order, whatever the order of arrival.
  *
  * The page holds only a part of a long session. For a key that somebody looks at, the events before that part can be
- * given separately ({@link tellOfKey}).
+ * given separately ({@link addEarlierEvents}).
  */
 import type { Key, NodeId, RequestId } from "../ids.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, timeOrder } from "./history.ts";
-import { isEmptying, isTelling } from "./holdings.ts";
+import { isEmptying, listsAllKeys } from "./holdings.ts";
 
 const none: readonly RecordedEvent[] = Object.freeze([]);
 
@@ -30,7 +30,7 @@ class Subjects {
   #holdings: RecordedEvent[] = [];
   readonly #history: History;
   /** By key, what was given separately. */
-  readonly #told = new Map<Key, readonly RecordedEvent[]>();
+  readonly #earlier = new Map<Key, readonly RecordedEvent[]>();
 
   constructor(history: History) {
     this.#history = history;
@@ -44,19 +44,19 @@ class Subjects {
   ofKey(key: Key): readonly RecordedEvent[] {
     this.#following.catchUp();
     const here = this.#keys.get(key) ?? none;
-    const told = this.#told.get(key);
-    if (told === undefined) return here;
+    const given = this.#earlier.get(key);
+    if (given === undefined) return here;
     const from = this.#history.all[0]?.id ?? Number.POSITIVE_INFINITY;
-    const earlier = told.filter(({ id }) => id < from);
+    const earlier = given.filter(({ id }) => id < from);
     return earlier.length === 0 ? here : joined(earlier, here, timeOrder);
   }
 
-  tell(key: Key, events: readonly RecordedEvent[]): void {
-    this.#told.set(key, events.toSorted(timeOrder));
+  addEarlier(key: Key, events: readonly RecordedEvent[]): void {
+    this.#earlier.set(key, events.toSorted(timeOrder));
   }
 
-  isTold(key: Key): boolean {
-    return this.#history.wholeFrom === null || this.#told.has(key);
+  isComplete(key: Key): boolean {
+    return this.#history.wholeFrom === null || this.#earlier.has(key);
   }
 
   ofRequest(request: RequestId): readonly RecordedEvent[] {
@@ -110,7 +110,7 @@ class Subjects {
     if (typeof exchange === "string") add(this.#exchanges, exchange, event);
     const about = event.name === "member" ? event.detail?.["about"] : undefined;
     if (typeof about === "string") add(this.#members, about, event);
-    if (isEmptying(event) || isTelling(event)) insertSorted(this.#holdings, event, timeOrder);
+    if (isEmptying(event) || listsAllKeys(event)) insertSorted(this.#holdings, event, timeOrder);
     if (event.detail?.["keys"] === undefined) return;
     for (const key of new Set(texts(event.detail["keys"]))) {
       if (key !== event.key) add(this.#keys, key, event);
@@ -145,11 +145,11 @@ function subjectsOf(history: History): Subjects {
 export const eventsOfKey = (history: History, key: Key) => subjectsOf(history).ofKey(key);
 
 /** Adds what happened to the key before the events of the history. */
-export const tellOfKey = (history: History, key: Key, events: readonly RecordedEvent[]) =>
-  subjectsOf(history).tell(key, events);
+export const addEarlierEvents = (history: History, key: Key, events: readonly RecordedEvent[]) =>
+  subjectsOf(history).addEarlier(key, events);
 
 /** Whether everything that happened to the key is known. */
-export const isKeyTold = (history: History, key: Key) => subjectsOf(history).isTold(key);
+export const isKeyComplete = (history: History, key: Key) => subjectsOf(history).isComplete(key);
 
 /** Everything done for one client's request, on every node, in the order of time. */
 export const eventsOfRequest = (history: History, request: RequestId) =>

@@ -144,13 +144,13 @@ function betweenWork(history: History): Scale {
 
 /** Events that a viewer can see. For membership, each piece of news counts once, when the first node has it. */
 function happenings(history: History): readonly RecordedEvent[] {
-  const told = new Set<string>();
+  const seen = new Set<string>();
   return history.all.filter(({ node, name, op, type, detail }) => {
     if (node === labLane) return name !== "effect";
     if (op !== "membership") return true;
     if (type !== "local") return false;
     const news = JSON.stringify([name, detail?.["about"], detail?.["status"], detail?.["incarnation"]]);
-    return told.size < told.add(news).size;
+    return seen.size < seen.add(news).size;
   });
 }
 

@@ -5,7 +5,7 @@ import { Run } from "../../shared/pictures/slides/shot.ts";
 import { stepOf } from "../../shared/pictures/story/steps.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { History, timeOrder } from "../../shared/trace/history.ts";
-import { isReply, requestOf } from "../../shared/trace/store/raft/flow.ts";
+import { isReply, requestOf } from "../../shared/trace/requests.ts";
 
 const textsIn = (value: unknown): unknown[] =>
   typeof value === "object" && value !== null ? Object.values(value).flatMap(textsIn) : [value];

@@ -2,11 +2,12 @@
 import { modelAt } from "../../../shared/trace/model.ts";
 import { groupsOf, type RaftGroup } from "../../../shared/trace/store/raft/groups.ts";
 import { nodeOf } from "../../../shared/trace/store/raft/state.ts";
-import type { WindowCommand } from "../../base/commands.ts";
+import { commandItem, type WindowCommand } from "../../base/commands.ts";
 import { labStore } from "../../base/store.ts";
 import type { MenuEntry } from "../../base/ui/menu.tsx";
 import { perform } from "../act.ts";
 import type { Action } from "../actions.ts";
+import { forEachNode } from "../node-entries.ts";
 
 const common = { group: "run", words: "raft consensus strong" } as const;
 const nobody: RaftGroup = {
@@ -118,6 +119,7 @@ function commandsOf(actionsOf: (group: RaftGroup) => readonly Action[]): WindowC
       group: "Faults",
       words: common.words,
       live: true,
+      needs: ["raft"],
       enabled: () => now().problem === null,
       run: () => perform(now()),
     };
@@ -127,3 +129,14 @@ function commandsOf(actionsOf: (group: RaftGroup) => readonly Action[]): WindowC
 export const raftCommands: readonly WindowCommand[] = commandsOf(groupActions);
 export const raftCommandsOf = (node: string): WindowCommand[] =>
   commandsOf((group) => memberActions(group, node));
+
+/** The submenu of the cluster's menu. A cluster without strong keys has no Raft group, and no such menu. */
+export function raftMenu(): MenuEntry[] {
+  if (groupsNow().length === 0) return [];
+  const members = forEachNode(({ id }) => {
+    const groups = raftMenus(id);
+    return { entries: groups.length === 1 ? groups[0]!.entries : groups };
+  });
+  const items = raftCommands.map(({ id }) => commandItem(id, labStore.getState()));
+  return [{ label: "Raft", entries: [...items, "separator", ...members] }];
+}

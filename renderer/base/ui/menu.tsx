@@ -1,13 +1,14 @@
 import { Check, ChevronRight, type LucideIcon } from "lucide-react";
 import { ContextMenu as Context, DropdownMenu as Dropdown } from "radix-ui";
 import type { ReactElement } from "react";
+import { isSupported, type Needing } from "../features.ts";
 import type { KeyText } from "../keys.ts";
 import { usedPointer } from "../pointer-focus.ts";
 import { cx } from "./cx.ts";
 import { Kbd } from "./kbd.tsx";
 import styles from "./menu.module.css";
 
-export interface MenuItem {
+export interface MenuItem extends Needing {
   readonly label: string;
   readonly icon?: LucideIcon | undefined;
   /** A dot of this colour stands in place of the icon, for an item that is a node. */
@@ -25,12 +26,7 @@ export type MenuEntry =
   | MenuItem
   | "separator"
   | { readonly heading: string }
-  | {
-      readonly label: string;
-      readonly icon?: LucideIcon | undefined;
-      readonly colour?: string | undefined;
-      readonly entries: readonly MenuEntry[];
-    };
+  | (Pick<MenuItem, "label" | "icon" | "colour" | "needs"> & { readonly entries: readonly MenuEntry[] });
 
 /** A function is called only while the menu is open. */
 type LazyEntries = readonly MenuEntry[] | (() => readonly MenuEntry[]);
@@ -74,8 +70,14 @@ function Item({ parts: Parts, item }: { readonly parts: Parts; readonly item: Me
   );
 }
 
+/** Leaves out what the cluster's kind of node does not have, and the lines that then separate nothing. */
+const supported = (entries: readonly MenuEntry[]): readonly MenuEntry[] =>
+  entries
+    .filter((entry) => entry === "separator" || "heading" in entry || isSupported(entry))
+    .filter((entry, index, all) => entry !== "separator" || (all[index + 1] ?? entry) !== entry);
+
 function Entries({ parts: Parts, entries }: { readonly parts: Parts; readonly entries: LazyEntries }) {
-  return (typeof entries === "function" ? entries() : entries).map((entry, index) => {
+  return supported(typeof entries === "function" ? entries() : entries).map((entry, index) => {
     if (entry === "separator") return <Parts.Separator key={`line-${index}`} className={styles["line"]} />;
     if ("heading" in entry) {
       return (

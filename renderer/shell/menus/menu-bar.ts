@@ -15,11 +15,12 @@ import {
   titleOf,
   type WindowCommand,
 } from "../../base/commands.ts";
+import { isSupported } from "../../base/features.ts";
 import { type LabStore, labStore } from "../../base/store.ts";
 import { menuLayout, type Spot } from "./menu-layout.ts";
 
 /** Titles and conditions of commands read many stores, and no single one tells of every change. */
-const lookEveryMs = 250;
+const updateEveryMs = 250;
 
 /** A view registers its commands while it is shown. Afterwards they keep their place in the menu, greyed out. */
 const seen = new Map<string, WindowCommand>();
@@ -62,6 +63,9 @@ function commandsAt(id: string, { commands }: Moment): readonly WindowCommand[] 
   return commands.filter((each) => each.id.startsWith(start) && each.id.slice(start.length).endsWith(end));
 }
 
+const supportedAt = (id: string, moment: Moment): readonly WindowCommand[] =>
+  commandsAt(id, moment).filter((command) => isSupported(command, moment.state));
+
 /** One of several, such as "Theme: dark", stands in a submenu that names the topic. There it is "Dark". */
 function withoutTopic(title: string): string {
   const rest = title.replace(/^[\w ]+: /, "");
@@ -71,11 +75,11 @@ function withoutTopic(title: string): string {
 function entriesAt(spot: Spot, moment: Moment): readonly MenuBarEntry[] {
   if (spot === "-") return ["separator"];
   if (typeof spot === "string")
-    return commandsAt(spot, moment).map((each) => {
+    return supportedAt(spot, moment).map((each) => {
       const title = titleOf(each, moment.state);
       return itemOf(each, moment, spot.endsWith("*") ? withoutTopic(title) : title);
     });
-  if ("id" in spot) return commandsAt(spot.id, moment).map((each) => itemOf(each, moment, spot.label));
+  if ("id" in spot) return supportedAt(spot.id, moment).map((each) => itemOf(each, moment, spot.label));
   const entries = spot.spots.flatMap((inner) => entriesAt(inner, moment));
   return entries.every((entry) => entry === "separator") ? [] : [{ label: spot.label, entries }];
 }
@@ -94,16 +98,16 @@ const hasDialog = () => document.querySelector("dialog[open]") !== null;
 
 export function serveMenuBar(bridge: LightconeBridge): void {
   let sent = "";
-  const look = () => {
+  const update = () => {
     const bar = menuBarNow();
     const text = JSON.stringify(bar);
     if (text !== sent) void bridge.setMenuBar(bar);
     sent = text;
   };
-  look();
-  setInterval(look, lookEveryMs);
+  update();
+  setInterval(update, updateEveryMs);
   // On macOS, ⌘Z reaches a text field only through the menu.
-  document.addEventListener("focusin", look);
+  document.addEventListener("focusin", update);
   // Sketch brings its commands when it is loaded, and the menu lists them before the first visit.
   requestIdleCallback(() => void import("../../sketch/place.tsx"));
   // The menu that was open may be older than the state.

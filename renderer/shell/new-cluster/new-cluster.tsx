@@ -1,7 +1,6 @@
-import { useState } from "react";
-import { membershipPresets } from "../../../shared/store/membership/presets.ts";
-import { type Preset, presets } from "../../../shared/store/membership/types.ts";
-import type { LabState } from "../../../shared/contract/state.ts";
+import { useEffect, useState } from "react";
+import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
+import { defaultCluster } from "../../../shared/trace/cluster.ts";
 import { labStore, lacksCluster, useLab } from "../../base/store.ts";
 import { Button } from "../../base/ui/button.tsx";
 import { Dialog } from "../../base/ui/dialog.tsx";
@@ -11,18 +10,11 @@ import { type StorageForm, StorageFields } from "../../storage/storage-fields.ts
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
 import styles from "../dialogs.module.css";
-import { clusterProblem, quorumHint } from "./store/quorum.ts";
-import { ReplicationFields } from "./store/replication-fields.tsx";
-import { firstReplication, replicationProblem, settingsFrom } from "./store/replication.ts";
-import type { ClusterConsistency } from "../../../shared/store/replication/strong-settings.ts";
+import { countProblem } from "./count.ts";
+import { KindFields } from "./kind-fields.tsx";
+import { useStoreForm } from "./store/store-form.tsx";
 
 const close = () => labStore.getState().openOverlay(null);
-
-const presetWords: Record<Preset, string> = {
-  lab: "lab: fast, a killed node is dead for all in under 2 s",
-  lan: "lan: the timing of real clusters",
-  classroom: "classroom: slow enough to watch",
-};
 
 /** The storage settings of the present nodes, as a start for the form. */
 function storageOf(lab: LabState | null): StorageForm {
@@ -39,34 +31,43 @@ function progressText(lab: LabState | null, before: string | undefined, count: n
   return `${running} of ${plural(count, "node")} started`;
 }
 
+/** Empty until the lab has answered. */
+function useKinds(): readonly KindInfo[] {
+  const [kinds, setKinds] = useState<readonly KindInfo[]>([]);
+  useEffect(() => {
+    void labStore
+      .getState()
+      .run("kind.list", {})
+      .then((answer) => setKinds(answer?.kinds ?? []));
+  }, []);
+  return kinds;
+}
+
 /** The dialog that ends the present cluster and starts a new one. */
 export function NewCluster() {
   // The site has no cluster until its lab is opened.
   const lab = useLab(({ lab }) => (lab?.nodes.length === 0 ? null : lab));
   const isSite = useLab((state) => state.isSite);
   const [nodes, setNodes] = useState(String(lab?.nodes.length ?? 5));
-  const [preset, setPreset] = useState<Preset>(lab?.cluster.preset ?? "lab");
-  const [quorum, setQuorum] = useState({
-    n: String(lab?.cluster.n ?? 3),
-    r: String(lab?.cluster.r ?? 2),
-    w: String(lab?.cluster.w ?? 2),
-  });
-  const [replication, setReplication] = useState(firstReplication);
+  const kinds = useKinds();
+  const [chosen, setChosen] = useState(lab?.cluster.kind ?? defaultCluster.kind);
+  const [settings, setSettings] = useState(lab?.cluster.settings ?? {});
+  const kind = kinds.find(({ name }) => name === chosen);
+  const isStore = chosen === defaultCluster.kind;
+  const hasStorage = !isSite && (kind ?? defaultCluster).features.includes("storage");
   const [storage, setStorage] = useState<StorageForm>(() => storageOf(lab));
   const [busy, setBusy] = useState(false);
   const [before] = useState(lab?.cluster.name);
   const [isFirst] = useState(() => lacksCluster(labStore.getState()));
   const count = Number(nodes);
-  const numbers = { n: Number(quorum.n), r: Number(quorum.r), w: Number(quorum.w) };
-  const problem = clusterProblem(count, numbers) ?? replicationProblem(replication);
+  const store = useStoreForm(lab?.cluster.kind === undefined ? lab : null, count);
+  const problem = countProblem(count) ?? (isStore ? store.problem : null);
   const submit = async () => {
     setBusy(true);
     const answer = await labStore.getState().run("cluster.new", {
       nodes: count,
-      ...numbers,
-      preset,
-      replication: settingsFrom(replication),
-      ...(!isSite && storageParams(storage)),
+      ...(isStore ? store.params : { kind: chosen, settings }),
+      ...(hasStorage && storageParams(storage)),
     });
     if (answer === undefined) return setBusy(false);
     close();
@@ -90,6 +91,22 @@ export function NewCluster() {
               ? "Each node is a process on this machine. What you have opened stays under Recordings."
               : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Sessions."}
         </p>
+        <Field label="Kind of node">
+          {(control) => (
+            <Select
+              {...control}
+              value={chosen}
+              onChange={(e) => {
+                setChosen(e.target.value);
+                setSettings({});
+              }}
+            >
+              {(kinds.length > 0 ? kinds : [{ name: chosen }]).map(({ name }) => (
+                <option key={name}>{name}</option>
+              ))}
+            </Select>
+          )}
+        </Field>
         <div className={styles["row"]}>
           <Field label="Nodes">
             {(control) => (
@@ -102,52 +119,13 @@ export function NewCluster() {
               />
             )}
           </Field>
-          {(["n", "r", "w"] as const).map((name) => (
-            <Field key={name} label={{ n: "N, copies", r: "R, to read", w: "W, to write" }[name]}>
-              {(control) => (
-                <Input
-                  {...control}
-                  inputMode="numeric"
-                  value={quorum[name]}
-                  onChange={(e) => setQuorum({ ...quorum, [name]: e.target.value })}
-                />
-              )}
-            </Field>
-          ))}
+          {isStore && store.quorumFields}
         </div>
         <output className={problem === null ? styles["hint"] : styles["problem"]}>
-          {problem ??
-            (replication.consistency === "strong"
-              ? "Strong requests need a majority of up to 5 voters. N, R and W apply only to eventual requests."
-              : quorumHint(count, numbers))}
+          {problem ?? (isStore ? store.hint : kind?.about)}
         </output>
-        <Field label="Consistency">
-          {(control) => (
-            <Select
-              {...control}
-              value={replication.consistency}
-              onChange={(e) =>
-                setReplication({ ...replication, consistency: e.target.value as ClusterConsistency })
-              }
-            >
-              <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
-              <option value="strong">strong: Raft; one order, and a minority refuses</option>
-            </Select>
-          )}
-        </Field>
-        <Field label="Failure detection" hint={`Probes every ${membershipPresets[preset].probeInterval} ms.`}>
-          {(control) => (
-            <Select {...control} value={preset} onChange={(e) => setPreset(e.target.value as Preset)}>
-              {presets.map((each) => (
-                <option key={each} value={each}>
-                  {presetWords[each]}
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
-        <ReplicationFields fields={replication} onChange={setReplication} />
-        {!isSite && <StorageFields form={storage} onChange={setStorage} />}
+        {isStore ? store.fields : kind && <KindFields kind={kind} values={settings} onChange={setSettings} />}
+        {hasStorage && <StorageFields form={storage} onChange={setStorage} />}
         <div className={styles["actions"]}>
           <Button onClick={close}>Cancel</Button>
           <Button variant="primary" type="submit" disabled={busy || problem !== null}>

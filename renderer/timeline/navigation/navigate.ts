@@ -6,9 +6,9 @@ import type { NodeId } from "../../../shared/ids.ts";
 import type { Causality } from "../../../shared/trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
+import { requestOf } from "../../../shared/trace/requests.ts";
 import type { Track, Tracks } from "../lanes/tracks.ts";
 import type { View } from "../types.ts";
-import { requestOf } from "../../../shared/trace/store/raft/flow.ts";
 
 export type Direction = "previous" | "next" | "cause" | "effect";
 

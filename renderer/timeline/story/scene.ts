@@ -2,7 +2,6 @@
 import type { Annotations } from "../../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import { timeAt } from "../../../shared/pictures/story/axis.ts";
-import { isRequest } from "../../../shared/pictures/story/marks.ts";
 import { type Picture, pictureOf } from "../../../shared/pictures/story/picture/picture.ts";
 import type { Lane } from "../../../shared/pictures/story/picture/rows.ts";
 import type { Measure } from "../../../shared/pictures/story/picture/shapes.ts";
@@ -10,6 +9,7 @@ import { type Focus, plotOf } from "../../../shared/pictures/story/picture/sheet
 import { type Room, type Sight, sightOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { lettersWide } from "../../../shared/text/abbreviate.ts";
+import { isRequest } from "../../../shared/trace/requests.ts";
 import type { Size } from "../../base/ui/use-size.ts";
 import { arranged, groupOf } from "../lanes/lanes.ts";
 

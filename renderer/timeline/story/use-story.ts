@@ -2,12 +2,12 @@
 import { useEffect, useMemo, useReducer, useRef } from "react";
 import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
 import { choose, type Chosen } from "../../../shared/pictures/story/choose.ts";
-import { isRequest } from "../../../shared/pictures/story/marks.ts";
 import { recentKeys } from "../../../shared/pictures/story/requests.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
+import { isRequest } from "../../../shared/trace/requests.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";
 import { type Trace, traceAround } from "../../../shared/trace/traces.ts";
 import { useFollowedKey } from "../../base/followed-key.ts";

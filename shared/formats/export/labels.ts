@@ -1,4 +1,3 @@
-import { isRequest } from "../../pictures/story/marks.ts";
 import { isForeign } from "../../pictures/story/steps.ts";
 import { beliefWords, eventWords, outcomeWords, requestWords } from "../../pictures/story/labels.ts";
 import { lineOf } from "../../text/escape.ts";
@@ -7,7 +6,7 @@ import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { faultsAt } from "../../trace/faults.ts";
 import type { History } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
-import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { raftLabel } from "../../trace/store/raft/sentences.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
 import { laneName, writtenName } from "../../trace/sketched.ts";

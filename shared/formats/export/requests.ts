@@ -1,10 +1,9 @@
 /** The clients' requests as viewers of traces need them: no end without its beginning, and a reason for each failure. */
-import { isRequest } from "../../pictures/story/marks.ts";
 import { outcomeWords } from "../../pictures/story/labels.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { failureOf } from "../../trace/imported.ts";
-import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { reasonOf } from "../../trace/sentences.ts";
 import { withKey } from "./labels.ts";
 

@@ -12,7 +12,7 @@ import { storyOf } from "../../pictures/story/story.ts";
 import type { Story } from "../../pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
-import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isReply, requestOf } from "../../trace/requests.ts";
 import { cutSentence, leftOutSentences } from "./left-out.ts";
 import type { Source } from "./source.ts";
 

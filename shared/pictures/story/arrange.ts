@@ -4,11 +4,12 @@ import type { NodeId } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
 import { endsSpan } from "../../trace/imported.ts";
+import { isRequest } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./faults.ts";
-import { isRequest, type Step } from "./marks.ts";
+import type { Step } from "./marks.ts";
 import type { Meaning } from "./meaning.ts";
 import type { Column, Mark } from "./types.ts";
 

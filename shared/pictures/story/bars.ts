@@ -1,6 +1,5 @@
 /** The clients' requests as bars. A request that one step takes and answers has no length, and so no bar. */
-import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
-import { isRequest } from "./marks.ts";
+import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import type { Bar, Mark, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { outcomeWords, quorumWords, readValues } from "./labels.ts";

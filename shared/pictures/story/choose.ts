@@ -6,10 +6,11 @@
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { type Band, bands, bandsUntil } from "../../trace/bands.ts";
+import { clusterIn, isStore } from "../../trace/cluster.ts";
 import { text, texts } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
-import { beginsStrong, requestOf } from "../../trace/store/raft/flow.ts";
+import { beginsStrong, requestOf } from "../../trace/requests.ts";
 import { goneDuring } from "../../trace/sides.ts";
 import { isSketched, opensSketch, sketchedLanes } from "../../trace/sketched.ts";
 import { eventsOfKey, eventsOfRequest } from "../../trace/subjects.ts";
@@ -88,8 +89,14 @@ const isDoubt = ({ name, detail }: RecordedEvent): boolean =>
   (name === "member" &&
     [detail?.["status"], detail?.["previous"]].some((is) => is === "suspect" || is === "dead"));
 
+/** Nothing is known about the messages of other kinds of node, so those that belong to no key are all drawn. */
+const isPlot = (history: History, event: RecordedEvent): boolean =>
+  isStore(clusterIn(history))
+    ? isForeign(history) || ofApplication.has(event.name)
+    : event.key === undefined && event.message !== undefined;
+
 const listsOf = memoise((history: History) => ({
-  plot: listOf(history, (event) => isForeign(history) || ofApplication.has(event.name)),
+  plot: listOf(history, (event) => isPlot(history, event)),
   elections: listOf(history, isElection),
   doubts: listOf(history, isDoubt),
 }));
@@ -129,7 +136,7 @@ export function choose(history: History, subject: Subject): Chosen {
     take(trace.events).flatMap((event) => withOtherEnds(history, event)),
   );
   const ofPlot = traces.length === 0 ? take(plot()) : ofTraces;
-  const told = [...keys.flatMap((key) => take(eventsOfKey(history, key))), ...ofPlot].filter(
+  const main = [...keys.flatMap((key) => take(eventsOfKey(history, key))), ...ofPlot].filter(
     (event) =>
       event.id >= oldest && event.op !== "membership" && (isWritten(event) || !reports.has(event.name)),
   );
@@ -139,7 +146,7 @@ export function choose(history: History, subject: Subject): Chosen {
     : (bands(history)[0]?.from ?? Infinity);
   const hasBeliefs = subject.beliefs === true || (keys.length === 0 && plot().length === 0);
   const isAboutRaft =
-    keys.length === 0 || told.some(({ op }) => op === "consensus") || told.some(beginsStrong);
+    keys.length === 0 || main.some(({ op }) => op === "consensus") || main.some(beginsStrong);
   const context = [
     ...(isAboutRaft ? take(elections()) : []),
     ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),
@@ -149,14 +156,14 @@ export function choose(history: History, subject: Subject): Chosen {
   if (!isWhole) bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);
 
   const asked = also.slice(0, askedMax).flatMap((id) => withOtherEnds(history, history.event(id)));
-  const from = Math.max(bounds.from, beginningOf(history, [...told, ...asked]));
+  const from = Math.max(bounds.from, beginningOf(history, [...main, ...asked]));
   const shown = all.filter((band) => band.from <= bounds.to && (band.to ?? Number.POSITIVE_INFINITY) >= from);
   // A sketch records no first starts, so its restarts have no bands.
   const starts = isSketched(history)
     ? history.all.filter(({ name }) => name === "start")
     : shown.flatMap((band) => (band.kind === "restart" ? (history.event(band.event) ?? []) : []));
-  const ofRaft = told.filter(beginsStrong).flatMap((event) => eventsOfRequest(history, requestOf(event)!));
-  const events = [...new Set([...told, ...ofRaft, ...context, ...starts, ...joinsOf(history), ...asked])]
+  const ofRaft = main.filter(beginsStrong).flatMap((event) => eventsOfRequest(history, requestOf(event)!));
+  const events = [...new Set([...main, ...ofRaft, ...context, ...starts, ...joinsOf(history), ...asked])]
     .filter(({ at, node, type }) => at >= from && at <= bounds.to && node !== labLane && type !== "lost")
     .sort(timeOrder);
   const { to, hasEarlier, hasLater } = bounds;

@@ -5,7 +5,7 @@
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
-import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isReply, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { stepOf } from "./steps.ts";
 

@@ -1,11 +1,8 @@
-/** What the lanes of a story show besides its marks: the values that each node held, and its role in Raft. */
-import type { Key, NodeId, TimeMs } from "../../ids.ts";
+/** What the lanes of a story show besides its marks: the values that each node held. */
+import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, naturalOrder } from "../../trace/history.ts";
-import { modelAt } from "../../trace/model.ts";
-import { groupOfKey } from "../../trace/store/raft/groups.ts";
-import { roleSpans } from "../../trace/store/raft/role-spans.ts";
-import type { Fault, RoleBand, Stretch, Value, ValueBand } from "./types.ts";
+import { naturalOrder } from "../../trace/history.ts";
+import type { Fault, Stretch, Value, ValueBand } from "./types.ts";
 import type { Values } from "./values.ts";
 
 const nameOf = (values: readonly Value[]): string => values.map(({ id }) => id).join(" ");
@@ -50,28 +47,4 @@ export function outside({ from, to }: Stretch, gaps: readonly Stretch[]): Stretc
     start = Math.max(start, gap.to ?? Infinity);
   }
   return start < (to ?? Infinity) ? [...parts, { from: start, to }] : parts;
-}
-
-/** The leaders and candidates of the key's Raft group, or of the first group. */
-export function roleBands(
-  history: History,
-  key: Key | null,
-  nodes: readonly NodeId[],
-  span: { readonly from: TimeMs; readonly to: TimeMs },
-  placeOf: (at: TimeMs, node: NodeId) => number,
-): RoleBand[] {
-  return nodes.flatMap((node) => {
-    const { spans, hasGroups } = roleSpans(history, node);
-    const group = key !== null && hasGroups ? groupOfKey(modelAt(history, null).raft, key) : 0;
-    return spans
-      .filter(({ group: its, role }) => its === group && role !== "pre-candidate")
-      .filter(({ from, to }) => from <= span.to && (to ?? Infinity) > span.from)
-      .map(({ role, term, from, to }) => ({
-        node,
-        text: `${role}, term ${term}`,
-        isLeader: role === "leader",
-        from: placeOf(from, node),
-        to: to === null || to > span.to ? null : placeOf(to, node),
-      }));
-  });
 }

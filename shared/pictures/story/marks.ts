@@ -15,9 +15,6 @@ export interface Step {
   sender?: Step;
 }
 
-export const isRequest = ({ name, type }: RecordedEvent): boolean =>
-  type === "local" && (name === "request" || name === "raft-request");
-
 export function stepsOf(history: History, { events, asked, from, hides }: Chosen): readonly Step[] {
   const byEvent = new Map<number, Step>();
   const add = (event: RecordedEvent): Step => {
@@ -29,8 +26,8 @@ export function stepsOf(history: History, { events, asked, from, hides }: Chosen
     if (!step.chosen.includes(event)) step.chosen.push(event);
     return step;
   };
-  const told = new Set(withoutDetours(history, events));
-  for (const event of events) if (told.has(event) || asked.has(event.id)) add(event);
+  const direct = new Set(withoutDetours(history, events));
+  for (const event of events) if (direct.has(event) || asked.has(event.id)) add(event);
   // A step that a message began is drawn with that message, unless it is gossip.
   for (const {
     events: [first],

@@ -1,10 +1,10 @@
 /** What a step means to a reader: its sign, its words, and the event that stands for it. */
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, programOrder } from "../../trace/history.ts";
-import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import type { Chosen } from "./choose.ts";
-import { isRequest, type Step } from "./marks.ts";
+import type { Step } from "./marks.ts";
 import { isForeign } from "./steps.ts";
 import type { Mark, MarkKind } from "./types.ts";
 import type { Values } from "./values.ts";

@@ -1,24 +1,32 @@
 /** The arrows between the marks of a story, and the messages that did not arrive. */
 import type { NodeId } from "../../ids.ts";
+import { clusterIn, isStore } from "../../trace/cluster.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, naturalOrder } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
-import { isReply, requestOf } from "../../trace/store/raft/flow.ts";
+import { isReply, requestOf } from "../../trace/requests.ts";
 import type { Arrow, Mark, Stub, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { messageWords, readValues } from "./labels.ts";
+import { messageWords, nameWords, readValues } from "./labels.ts";
 import { writtenMessageWords } from "./written.ts";
 
 /** The messages that take a client's value to the replicas. */
 const ofWrite: ReadonlySet<string> = new Set(["FORWARD", "REPLICATE", "PROPOSE", "APPEND"]);
 
-export function carriedBy(send: RecordedEvent, values: Pick<Values, "written">): Value | null {
+export function carriedBy(send: RecordedEvent, values: Pick<Values, "written" | "carried">): Value | null {
   const request = requestOf(send);
-  return request !== undefined && ofWrite.has(send.name) ? (values.written.get(request) ?? null) : null;
+  if (request !== undefined && ofWrite.has(send.name)) return values.written.get(request) ?? null;
+  return values.carried?.(send) ?? null;
 }
 
-/** `key`: the key that `values` are of. */
+/** A message of a kind that the story has no words for goes by its own name. */
+export function namedArrow(send: RecordedEvent, from: Mark, to: Mark, values: Values): Arrow {
+  const value = carriedBy(send, values);
+  return { from, to, value, label: `${nameWords(send)} ${value?.text ?? ""}`.trim() };
+}
+
+/** A message of the store. `key`: the key that `values` are of. */
 export function arrowOf(
   send: RecordedEvent,
   from: Mark,
@@ -69,6 +77,7 @@ export function stubsOf(
 }
 
 function stubWords(history: History, send: RecordedEvent): string | null {
+  if (!isStore(clusterIn(history))) return nameWords(send);
   if (!isWritten(send)) return send.name === "TELL" ? messageWords(send) : null;
   return writtenMessageWords(history, send);
 }

@@ -5,7 +5,9 @@
  * another along lanes and arrows, its events happened before those of the other. The clocks count exactly these ways,
  * so no two marks have the same clock.
  */
-import type { NodeId } from "../../ids.ts";
+import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import { clusterIn, isStore } from "../../trace/cluster.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { orderLanes } from "../../trace/sides.ts";
@@ -15,15 +17,24 @@ import { placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
 import { type Chosen, nodesOf } from "./choose.ts";
 import { faultsOf, type TimedFault } from "./faults.ts";
-import { roleBands, valueBands } from "./lanes.ts";
+import { valueBands } from "./lanes.ts";
 import { sendOf, type Step, stepsOf } from "./marks.ts";
 import { type Meaning, meaningOf } from "./meaning.ts";
-import { arrowOf, stubsOf } from "./messages.ts";
+import { arrowOf, namedArrow, stubsOf } from "./messages.ts";
 import { isForeign } from "./steps.ts";
+import { roleBands, strongValues } from "./store/raft.ts";
 import { nodeTone } from "./tones.ts";
 import type { Fault, Mark, Story, Stub } from "./types.ts";
-import { noValues, valuesOf } from "./values.ts";
+import { noValues, storedValues, type Values } from "./values.ts";
 import { spanBarsOf, writtenArrow } from "./written.ts";
+
+/** `newFrom`: see `Chosen`. */
+export const valuesOf = (
+  history: History,
+  key: Key,
+  until: TimeMs | null,
+  newFrom: RecordedEvent | null = null,
+): Values => strongValues(history, key, until, newFrom) ?? storedValues(history, key, until, newFrom);
 
 /** `reword` may change what a step means, before the step gets the room that its words need. */
 export function storyOf(
@@ -62,7 +73,8 @@ export function storyOf(
   const arrows = steps.flatMap((step) => {
     if (step.sender === undefined) return [];
     const [send, from, to] = [sendOf(history, step.events[0]!)!, byStep.get(step.sender)!, byStep.get(step)!];
-    return isWritten(send) ? writtenArrow(history, send, from, to) : arrowOf(send, from, to, values, key);
+    if (isWritten(send)) return writtenArrow(history, send, from, to);
+    return (isStore(clusterIn(history)) ? arrowOf : namedArrow)(send, from, to, values, key);
   });
   const stubs = steps.flatMap((step): Stub[] => {
     const sends = step.chosen.filter(({ type }) => type === "send");

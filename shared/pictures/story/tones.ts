@@ -2,7 +2,7 @@
  * The colours of nodes and values, as names of the window's tokens. All views use these rules, so that a node and a
  * value each have one colour everywhere.
  */
-import type { KeyCopies } from "../../trace/store/copies.ts";
+import type { KeyCopies } from "../../trace/versions.ts";
 
 export const nodeTones = [
   "node-1",

@@ -1,5 +1,5 @@
 /** Names the fault that kept two concurrent events from knowing of each other. */
-import { carriesData } from "../data-messages.ts";
+import { carriesDataIn } from "../data-messages.ts";
 import { text } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { type History, timeOrder } from "../history.ts";
@@ -28,7 +28,7 @@ export function faultBetween(
   const news = history
     .lane(first.node)
     .slice(start, start + searchedMax)
-    .find((each) => each.type === "send" && each.peer === second.node && carriesData(each));
+    .find((each) => each.type === "send" && each.peer === second.node && carriesDataIn(history)(each));
   const lost = news?.message === undefined ? undefined : history.lost(news.message);
   const isLost = lost !== undefined && lost.at <= second.at;
   const way = { sender: first.node, receiver: second.node, from: first.at, to: isLost ? lost.at : first.at };

@@ -17,7 +17,9 @@ const namedMax = 3;
  */
 export function causeOf(history: History, obstacles: readonly Sentence[], reply: RecordedEvent): string {
   const ids = obstacles.flatMap(({ events }) => events.at(-1) ?? []);
-  const events = ids.flatMap((id) => history.event(id) ?? history.told.find((told) => told.id === id) ?? []);
+  const events = ids.flatMap(
+    (id) => history.event(id) ?? history.lasting.find((each) => each.id === id) ?? [],
+  );
   const faults = bands(history).filter(({ event }) => ids.includes(event));
   const made = [
     ...processClauses(faults),

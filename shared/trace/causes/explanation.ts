@@ -2,12 +2,10 @@
  * An explanation: the answer to one question about a session, and the sentences that lead to it. The window shows each
  * sentence as a link to its events, and `lightcone why` prints their numbers.
  */
-import type { Key } from "../../ids.ts";
 import type { Causality } from "../causality.ts";
 import type { RecordedEvent } from "../event.ts";
 import { type History, lowerBound, programOrder, timeOrder } from "../history.ts";
 import { sentenceOf } from "../sentences.ts";
-import { KeyStory } from "../store/causes/key-story.ts";
 
 export interface Sentence {
   readonly words: string;
@@ -42,21 +40,14 @@ export const distinct = (sentences: readonly Sentence[]): Sentence[] => [
 export const placeOf = (history: History, event: RecordedEvent): number =>
   lowerBound(history.lane(event.node), (other) => programOrder(other, event) < 0);
 
-/** A session that is asked questions. It remembers what it found out, so a session that has grown needs a new one. */
+/** A session that is asked questions. What was found out is kept with it, so a session that has grown needs a new one. */
 export class Inquiry {
   readonly history: History;
   readonly causality: Causality;
-  readonly #stories = new Map<Key, KeyStory>();
 
   constructor(history: History, causality: Causality) {
     this.history = history;
     this.causality = causality;
-  }
-
-  storyOf(key: Key): KeyStory {
-    let story = this.#stories.get(key);
-    if (story === undefined) this.#stories.set(key, (story = new KeyStory(this.history, key)));
-    return story;
   }
 
   /** The usual sentence about an event. */

@@ -27,19 +27,19 @@ export function faultOn(history: History, { sender, receiver, from, to }: Way): 
 }
 
 /** The sentence about an event. The beginning of a fault may lie before the events that are held. */
-export function toldAt(inquiry: Inquiry, id: number): Sentence[] {
-  const event = inquiry.history.event(id) ?? inquiry.history.told.find((told) => told.id === id);
+export function sentenceAt(inquiry: Inquiry, id: number): Sentence[] {
+  const event = inquiry.history.event(id) ?? inquiry.history.lasting.find((each) => each.id === id);
   return event === undefined ? [] : [inquiry.tell(event)];
 }
 
 export const faultSentences = (inquiry: Inquiry, fault: Band | undefined): Sentence[] =>
-  fault === undefined ? [] : toldAt(inquiry, fault.event);
+  fault === undefined ? [] : sentenceAt(inquiry, fault.event);
 
 /** The sentence about the fault that the disk of a node had at an event. */
 export function diskSentences(inquiry: Inquiry, node: string, event: RecordedEvent): Sentence[] {
   const { history } = inquiry;
   if (!faultsOfNode(history, node, event).some(({ part }) => part === "disk")) return [];
-  const broken = [...history.told, ...history.lab].findLast(
+  const broken = [...history.lasting, ...history.lab].findLast(
     ({ name, at, detail }) =>
       name === "disk" && at <= event.at && detail?.["node"] === node && !detail["heal"],
   );

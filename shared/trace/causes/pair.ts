@@ -1,10 +1,10 @@
 /** Says in a title and a sentence how two events are related. */
 import type { TimeMs } from "../../ids.ts";
 import type { Causality, Relation } from "../causality.ts";
-import { copiesAt } from "../store/copies.ts";
 import type { RecordedEvent } from "../event.ts";
 import type { History } from "../history.ts";
 import { isWritten } from "../imported.ts";
+import { copiesAt } from "../kinds/readers.ts";
 import { modelAt } from "../model.ts";
 import { laneName } from "../sketched.ts";
 import { whyApart } from "./apart.ts";
@@ -90,9 +90,9 @@ function outcomeOf(history: History, a: RecordedEvent, b: RecordedEvent, at: Tim
   if (losses.some(({ dot, by }) => dots.includes(dot) && dots.includes(by)))
     return " Last write wins kept only one of them.";
   if (dots.length !== 2 || !dots.every((dot) => newest.includes(dot))) return "";
-  const { cluster, partition } = modelAt(history, at);
+  const { replication, partition } = modelAt(history, at);
   // Other strategies choose one of the versions, or merge them.
-  if (Object.keys(cluster?.conflicts ?? {}).some((prefix) => key.startsWith(prefix))) return "";
+  if (Object.keys(replication?.conflicts ?? {}).some((prefix) => key.startsWith(prefix))) return "";
   if (copies.some(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot))))
     return ` Now ${key} holds both values.`;
   return partition === null

@@ -10,7 +10,7 @@ import type { NodeId } from "../../ids.ts";
 import { plural } from "../../checks/describe.ts";
 import { duration } from "../../text/time.ts";
 import type { Causality } from "../causality.ts";
-import { carriesData } from "../data-messages.ts";
+import { carriesDataIn } from "../data-messages.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { type History, programOrder } from "../history.ts";
 import { guessedMessage, isWritten, traceOf } from "../imported.ts";
@@ -77,7 +77,12 @@ export function explainPath(
   if (one.id === other.id)
     return { question, answer: "They are the same event.", sentences: [inquiry.tell(one)] };
   const [from, to] = order.relation(one.id, other.id) === "after" ? [other, one] : [one, other];
-  const shortest = shortestPath(history, order, [from, to], dataOrder === null ? undefined : carriesData);
+  const shortest = shortestPath(
+    history,
+    order,
+    [from, to],
+    dataOrder === null ? undefined : carriesDataIn(history),
+  );
   if (shortest === null) return { question, ...noPath(inquiry, order, from, to) };
   const links = surestWay(history, order, from, to);
   const hops =

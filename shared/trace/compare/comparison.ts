@@ -71,7 +71,7 @@ function* entriesOf(history: History, isWhole: boolean, done: number): Generator
   // In a log from another system, the background cannot be distinguished from the rest.
   const isForeign = !history.lab.some(({ name }) => name === "cluster");
   const events = history.all.filter((event) =>
-    isWhole || isForeign ? event.name !== "cluster" : !isBackground(event),
+    isWhole || isForeign ? event.name !== "cluster" : !isBackground(history, event),
   );
   const entries: Entry[] = [];
   let step = 0;

@@ -3,8 +3,9 @@
  * gossip, so a comparison of whole events would find only noise.
  */
 import { canonicalText } from "../../text/canonical.ts";
-import { carriesData } from "../data-messages.ts";
+import { carriesDataIn } from "../data-messages.ts";
 import type { Detail, Json, RecordedEvent } from "../event.ts";
+import type { History } from "../history.ts";
 
 const routine = new Set([
   "cluster",
@@ -17,9 +18,9 @@ const routine = new Set([
 ]);
 
 /** What a cluster does whatever the scenario says: probes, rumours, routine comparisons, and getting to know each other. */
-export function isBackground(event: RecordedEvent): boolean {
+export function isBackground(history: History, event: RecordedEvent): boolean {
   const { type, name, op, detail } = event;
-  if (type !== "local") return op === "consensus" || !carriesData(event);
+  if (type !== "local") return op === "consensus" || !carriesDataIn(history)(event);
   if (name === "exited") return detail?.["expected"] === true;
   return name === "member" ? detail?.["previous"] === null : routine.has(name);
 }

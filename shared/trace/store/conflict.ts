@@ -23,7 +23,8 @@
 import type { Key, TimeMs } from "../../ids.ts";
 import { type Band, bands } from "../bands.ts";
 import type { Causality } from "../causality.ts";
-import { copiesAt, isSeen, partsOf, seenOf, type Write } from "./copies.ts";
+import type { Write } from "../versions.ts";
+import { dottedCopiesAt, isSeen, partsOf, seenOf } from "./copies.ts";
 import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { type History, programOrder } from "../history.ts";
@@ -130,7 +131,7 @@ function questionOf(
   key: Key,
   dots: readonly [string, string],
 ): Question | null {
-  const { writes: all } = copiesAt(history, key, null);
+  const { writes: all } = dottedCopiesAt(history, key, null);
   const [a, b] = [all.get(dots[0]), all.get(dots[1])];
   if (a === undefined || b === undefined || !isOrigin(a) || !isOrigin(b)) return null;
   // Only part of the session may be here. Versions from before it are known, but not what led to them.

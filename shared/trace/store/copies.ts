@@ -14,61 +14,19 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { number, text, texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { type History, lowerBound, naturalOrder, programOrder, timeOrder } from "../history.ts";
-import { heldOf, holderOf, isEmptying, isTelling } from "../holdings.ts";
+import { heldOf, holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
 import { holdingsOf, eventsOfKey, inTime } from "../subjects.ts";
-
-/** One write of the key: a version came into being. */
-export interface Write {
-  /** "node:counter" of the event that wrote it. */
-  readonly dot: string;
-  readonly op: "put" | "delete";
-  /** The value that the client wrote. Null for a deletion, and when the trace does not have it (a long value). */
-  readonly value: string | null;
-  /** The node that first made it durable, and the time: its coordinator, unless that event is missing. */
-  readonly node: NodeId;
-  readonly at: TimeMs;
-  /** Id of that "stored" event. */
-  readonly stored: number;
-  /** Id of the client's "request" event; null when the trace does not have it. */
-  readonly request: number | null;
-}
-
-export interface Copy {
-  readonly node: NodeId;
-  readonly versions: readonly { readonly dot: string; readonly at: TimeMs; readonly event: number }[];
-  /** The newest versions that this copy lacks. */
-  readonly missing: readonly string[];
-}
-
-interface KeptHint {
-  readonly holder: NodeId;
-  readonly target: NodeId;
-  readonly dots: readonly string[];
-  readonly since: TimeMs;
-  readonly event: number;
-}
-
-/** A version that lost to a concurrent one under last-write-wins. */
-export interface Loss {
-  readonly key: string;
-  readonly dot: string;
-  readonly by: string;
-  readonly value: string | null;
-  readonly node: NodeId;
-  readonly at: TimeMs;
-  readonly event: number;
-}
-
-export interface KeyCopies {
-  /** By dot, in the order of time. */
-  readonly writes: ReadonlyMap<string, Write>;
-  /** Every node that has, or should have, versions of the key, sorted by name. */
-  readonly copies: readonly Copy[];
-  /** Dots of the versions that no known write has replaced. */
-  readonly newest: readonly string[];
-  readonly hints: readonly KeptHint[];
-  readonly losses: readonly Loss[];
-}
+import {
+  copiesOf,
+  type Copy,
+  type KeptHint,
+  type KeyCopies,
+  type KeyVersions,
+  type Loss,
+  type Stored,
+  type Write,
+  writeOf,
+} from "../versions.ts";
 
 type Version = Copy["versions"][number];
 /** The writes that a reader or replica has seen, as a counter for each node. */
@@ -77,9 +35,7 @@ type Context = ReadonlyMap<string, number>;
 const none: Context = new Map();
 
 /** One replica's copy, from an event on. */
-interface Held {
-  readonly event: RecordedEvent;
-  readonly versions: readonly Version[];
+interface StoredWithContext extends Stored {
   readonly context: Context;
 }
 
@@ -102,7 +58,7 @@ class Folded {
   readonly #requests: ReadonlyMap<string, RecordedEvent>;
   readonly #replaced = new Set<string>();
   /** Oldest first. Needed because a node hands over what it held when it sent the message. */
-  readonly held = new Map<NodeId, Held[]>();
+  readonly held = new Map<NodeId, StoredWithContext[]>();
   /** For each version: the context of a replica that holds it. */
   readonly #contexts = new Map<string, Context>();
   /** Events at which a node began or ended to keep a hint, oldest first. */
@@ -123,7 +79,7 @@ class Folded {
   take(event: RecordedEvent): void {
     if (isEmptying(event)) this.#hold(event, holderOf(event), []);
     else if (event.node === labLane || event.type !== "local") return;
-    else if (isTelling(event)) this.#told(event);
+    else if (listsAllKeys(event)) this.#recovered(event);
     else if (event.name === "stored") this.#stored(event);
     else if (event.name === "overtaken" || event.name === "conflict")
       this.#left(event, this.copies.get(event.node) ?? []);
@@ -141,7 +97,7 @@ class Folded {
 
   /** What the node of this event had of the key at that moment, as its own copy or as a hint. */
   holdingAt(event: RecordedEvent): Holding {
-    const held = this.#heldAt(event);
+    const held = this.#storedAt(event);
     const hinted = this.#hintsAt(event).flatMap(({ detail }) => texts(detail?.["dots"]));
     return {
       dots: [...(held?.versions.map(({ dot }) => dot) ?? []), ...hinted],
@@ -151,12 +107,12 @@ class Folded {
 
   /** Where the node of this event had gained a version that it had at that moment. */
   gainOf(dot: string, event: RecordedEvent): RecordedEvent | undefined {
-    const version = this.#heldAt(event)?.versions.find((each) => each.dot === dot);
+    const version = this.#storedAt(event)?.versions.find((each) => each.dot === dot);
     if (version !== undefined) return this.#history.event(version.event);
     return this.#hintsAt(event).find(({ detail }) => texts(detail?.["dots"]).includes(dot));
   }
 
-  #heldAt(event: RecordedEvent): Held | undefined {
+  #storedAt(event: RecordedEvent): StoredWithContext | undefined {
     const held = this.held.get(event.node) ?? [];
     return held[lowerBound(held, (each) => timeOrder(each.event, event) <= 0) - 1];
   }
@@ -174,7 +130,7 @@ class Folded {
   }
 
   /** A start reports what is on the disk, which may be an old one. */
-  #told(event: RecordedEvent): void {
+  #recovered(event: RecordedEvent): void {
     const dots = heldOf(event, this.#key);
     if (dots === null) return;
     const { node, at, id } = event;
@@ -318,15 +274,6 @@ function keptOf(event: RecordedEvent, all: readonly Version[]): readonly Version
   );
 }
 
-function writeOf(event: RecordedEvent, dot: string, request: RecordedEvent | undefined): Write {
-  const { node, at, id } = event;
-  const op = event.op === "delete" ? "delete" : "put";
-  // A repair has the request id of a read, which did not write this version.
-  const own = request?.op === "put" || request?.op === "delete" ? request : undefined;
-  const value = op === "delete" ? null : text(own?.detail?.["value"]);
-  return { dot, op, value, node, at, stored: id, request: own?.id ?? null };
-}
-
 export function lossOf(event: RecordedEvent, dot: string): Loss {
   const { node, at, id, key = "" } = event;
   const by = text(event.detail?.["by"]) ?? "";
@@ -353,34 +300,34 @@ export function partsOf(dot: string): readonly [node: string, counter: number] {
  * The key at a moment; null means the end of the history. `owners` are the nodes that should hold it, according to the
  * ring at that time.
  */
-export function copiesAt(
+export function dottedCopiesAt(
   history: History,
   key: Key,
   at: TimeMs | null,
   owners: readonly NodeId[] = [],
 ): KeyCopies {
-  const folded = foldedUntil(history, key, at);
-  const newest = folded.newest();
-  const nodes = [...new Set([...owners, ...folded.copies.keys()])].sort(naturalOrder);
-  const copies = nodes.map((node): Copy => {
-    const versions = folded.copies.get(node) ?? [];
-    const missing = newest.filter((dot) => !versions.some((version) => version.dot === dot));
-    return { node, versions, missing };
-  });
-  const { writes, hints, losses } = folded;
-  return { writes, copies, newest, hints: [...hints.values()], losses: [...losses.values()] };
+  return copiesOf(dottedVersionsAt(history, key, at), owners);
 }
 
-export type KeyPast = Pick<Folded, "writes" | "held" | "holdingAt" | "gainOf">;
+export function dottedVersionsAt(history: History, key: Key, at: TimeMs | null): KeyVersions {
+  const folded = keyPast(history, key, at);
+  const { writes, held: stored, hints, losses } = folded;
+  return {
+    writes,
+    stored,
+    newest: folded.newest(),
+    hints: [...hints.values()],
+    losses: [...losses.values()],
+  };
+}
+
+export type KeyPast = Omit<Folded, "take" | "copies">;
 
 /** The key over the history, or over its part up to a moment, for questions about many moments. */
-export const keyPast = (history: History, key: Key, until: TimeMs | null = null): KeyPast =>
-  foldedUntil(history, key, until);
-
-function foldedUntil(history: History, key: Key, at: TimeMs | null): Folded {
-  const told = eventsOfKey(history, key);
-  const folded = new Folded(history, key, told);
-  for (const event of inTime(told, holdingsOf(history))) {
+export function keyPast(history: History, key: Key, at: TimeMs | null = null): KeyPast {
+  const events = eventsOfKey(history, key);
+  const folded = new Folded(history, key, events);
+  for (const event of inTime(events, holdingsOf(history))) {
     if (at !== null && event.at > at) break;
     folded.take(event);
   }

@@ -10,8 +10,8 @@ import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import { number, text, texts } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { type History, programOrder } from "../history.ts";
+import { beginsStrong } from "../requests.ts";
 import { eventsOfRequest } from "../subjects.ts";
-import { beginsStrong } from "./raft/flow.ts";
 
 /** The messages of a request, and the answer to each. */
 const answers = {

@@ -8,8 +8,19 @@
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { number, texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
-import type { ModelConflict, ModelNode } from "../model.ts";
-import { heldOf, holderOf, isEmptying, isTelling } from "../holdings.ts";
+import type { ModelNode } from "../model.ts";
+import { heldOf, holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
+
+export interface ModelConflict {
+  /** The versions side by side, as "node:counter". */
+  readonly dots: readonly string[];
+  readonly at: TimeMs;
+  /** The replica that noticed it last. */
+  readonly node: NodeId;
+  readonly event: number;
+  /** Every replica that holds concurrent versions; the one that reported it last is at the end. */
+  readonly holders: readonly NodeId[];
+}
 
 interface Siblings {
   readonly dots: readonly string[];
@@ -37,7 +48,7 @@ export function foldSiblings(state: SiblingsState, event: RecordedEvent): void {
   } else if (name === "reaped" || name === "handover") {
     // If keys that were handed over are in conflict, the node reports that in its next event.
     for (const each of texts(detail["keys"])) release(state, each as Key, node);
-  } else if (isTelling(event)) {
+  } else if (listsAllKeys(event)) {
     if (detail["more"] === undefined) empty(state, node);
     for (const each of texts(detail["conflicts"]) as Key[])
       hold(state, each, node, { dots: heldOf(event, each) ?? [], at, event: id });

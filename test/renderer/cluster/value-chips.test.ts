@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { heldBy } from "../../../renderer/cluster/value-chips.ts";
 import { asKey, asNodeId, asRequestId, type NodeId } from "../../../shared/ids.ts";
-import { copiesAt } from "../../../shared/trace/store/copies.ts";
+import { dottedCopiesAt } from "../../../shared/trace/store/copies.ts";
 import { recorded, TraceBuilder } from "../../shared/trace/events.ts";
 
 const [a, b, c, d] = ["A", "B", "C", "D"].map(asNodeId) as [NodeId, NodeId, NodeId, NodeId];
@@ -23,7 +23,7 @@ describe("what a node holds, in a few words", () => {
   trace.local("D", "hint-kept", { key: k, detail: { target: "B", dots: ["A:1"] } });
   const { history } = recorded(trace.events);
   const owners = [a, b, c];
-  const copies = copiesAt(history, k, null, owners);
+  const copies = dottedCopiesAt(history, k, null, owners);
 
   it("is each version, nothing where an owner lacks all, and what is kept for another", () => {
     expect(heldBy(a, copies, owners)).toEqual([{ kind: "value", text: "red", tone: "value-1" }]);
@@ -38,11 +38,11 @@ describe("what a node holds, in a few words", () => {
   it("names siblings side by side, a deletion as one, and counts more than three", () => {
     write("A", "green", ["A:1", "A:2"]);
     write("C", null, ["C:2"]);
-    const after = copiesAt(recorded(trace.events).history, k, null, owners);
+    const after = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
     expect(heldBy(a, after, owners).map(({ text }) => text)).toEqual(["red", "green"]);
     expect(heldBy(c, after, owners)).toMatchObject([{ kind: "deleted", text: "deleted" }]);
     for (const dot of ["A:3", "A:4"]) write("A", "x", ["A:1", "A:2", "A:3", "A:4"], dot);
-    const many = copiesAt(recorded(trace.events).history, k, null, owners);
+    const many = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
     expect(heldBy(a, many, owners)).toMatchObject([{ kind: "value", text: "4 values" }]);
   });
 });

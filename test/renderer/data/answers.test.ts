@@ -20,17 +20,17 @@ const answer: DataAnswer = {
   latencyMs: 3.42,
 };
 const put = { op: "put", node: "node-1", key: "a", value: "1" } as const;
-const exchange = { ...put, number: 1, after: 0, answer, failure: null };
+const operation = { ...put, number: 1, after: 0, answer, failure: null };
 const failure = { code: "timed_out", message: "No quorum within 2 s.", definite: false };
 
 describe("an answer in words", () => {
   it("says on how many replicas, in what time", () => {
-    expect(headline(exchange)).toBe("Written on 2 of 3 replicas in 3.4 ms");
-    expect(headline({ ...exchange, op: "get", answer: { ...answer, values: [] } })).toBe(
+    expect(headline(operation)).toBe("Written on 2 of 3 replicas in 3.4 ms");
+    expect(headline({ ...operation, op: "get", answer: { ...answer, values: [] } })).toBe(
       "No value, says 2 of 3 replicas, in 3.4 ms",
     );
-    expect(headline({ ...exchange, answer: null })).toMatch(/^Waiting/);
-    expect(headline({ ...exchange, answer: null, failure })).toBe(failure.message);
+    expect(headline({ ...operation, answer: null })).toMatch(/^Waiting/);
+    expect(headline({ ...operation, answer: null, failure })).toBe(failure.message);
   });
 
   it("marks every replica", () => {
@@ -49,9 +49,9 @@ describe("an answer in words", () => {
 });
 
 it("a request and its answer make one line", () => {
-  expect(summary(exchange)).toBe("a = “1”: written on 2 of 3 replicas in 3.4 ms.");
+  expect(summary(operation)).toBe("a = “1”: written on 2 of 3 replicas in 3.4 ms.");
   const values = [...answer.values, { value: "x".repeat(99), dot: "node-2:4" }];
-  expect(summary({ ...exchange, op: "get", value: null, answer: { ...answer, values } })).toBe(
+  expect(summary({ ...operation, op: "get", value: null, answer: { ...answer, values } })).toBe(
     `a = “1” and “${"x".repeat(40)}…”: 2 siblings, read from 2 of 3 replicas in 3.4 ms.`,
   );
 });

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from "vitest";
 import { labStore } from "../../../renderer/base/store.ts";
 import { contextFor, runningOf, useData } from "../../../renderer/data/operations.ts";
-import type { Exchange } from "../../../renderer/data/answers.ts";
+import type { Operation } from "../../../renderer/data/answers.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
 
 const answer = {
@@ -16,7 +16,7 @@ const answer = {
   session: "of this cluster",
   latencyMs: 1,
 };
-const read: Exchange = {
+const read: Operation = {
   number: 1,
   op: "get",
   node: "node-1",
@@ -43,11 +43,11 @@ it("what was read is sent back sealed, so that no other cluster takes it", () =>
 it("answers, contexts and the causal session end with their cluster", () => {
   const state = stateOf(3, sessionOf("live"));
   labStore.setState({ lab: state });
-  useData.setState({ exchanges: [read] });
+  useData.setState({ operations: [read] });
   labStore.setState({ lab: { ...state, undo: "something" } });
-  expect(useData.getState().exchanges).toHaveLength(1);
+  expect(useData.getState().operations).toHaveLength(1);
   labStore.setState({ lab: { ...state, cluster: { ...state.cluster, name: "the next" } } });
-  expect(useData.getState().exchanges).toEqual([]);
+  expect(useData.getState().operations).toEqual([]);
 });
 
 it("a node that does not run is not asked", () => {

@@ -3,7 +3,7 @@ import { countedClock } from "../../../renderer/timeline/counted-clock.ts";
 import { Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { carriesData } from "../../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../../shared/trace/data-messages.ts";
 import { History } from "../../../shared/trace/history.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 
@@ -32,7 +32,7 @@ it("counts steps that are drawn, over the messages that count, from a moment on"
   const clock = (cones: Causality, clocksFrom: number): VectorClock | null =>
     countedClock(last, { history, cones, tracks, clocksFrom });
   expect(clock(all, history.first)).toEqual({ A: 1, B: 2, C: 2 });
-  expect(clock(new Causality(history, carriesData), history.first)).toEqual({ B: 2, C: 2 });
+  expect(clock(new Causality(history, carriesDataIn(history)), history.first)).toEqual({ B: 2, C: 2 });
   expect(clock(all, first.at + 0.001)).toEqual({ B: 1, C: 2 });
 });
 
@@ -40,5 +40,5 @@ it("without gossip as a cause, what only gossip ties together is concurrent", ()
   const { history, last } = story();
   const a = history.all[0]!.id;
   expect(new Causality(history).relation(a, last.id)).toBe("before");
-  expect(new Causality(history, carriesData).relation(a, last.id)).toBe("concurrent");
+  expect(new Causality(history, carriesDataIn(history)).relation(a, last.id)).toBe("concurrent");
 });

@@ -3,8 +3,8 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatDot } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { copiesAt } from "../../../shared/trace/store/copies.ts";
 import { replicaAt } from "../simulation/lab.ts";
+import { dottedCopiesAt } from "../../../shared/trace/store/copies.ts";
 import { recorded } from "./events.ts";
 import { Driver, nodes } from "./simulated.ts";
 
@@ -37,7 +37,7 @@ it("are what the replicas hold after a node joined while clients wrote", () => {
     const { history } = recorded(driver.lab.events);
     handed += history.all.filter(({ name }) => name === "handover").length;
     for (const key of keys.map(asKey)) {
-      const told = copiesAt(history, key, null).copies;
+      const told = dottedCopiesAt(history, key, null).copies;
       for (const node of all) {
         const state = replicaAt(driver.lab.world.machines.get(asNodeId(node)).process)?.keys.get(key);
         const held = (state?.versions ?? []).map(({ dot }) => formatDot(dot));

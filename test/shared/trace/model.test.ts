@@ -81,9 +81,8 @@ describe("the model at a moment", () => {
 
   it("has the cluster, its nodes and what they believe", () => {
     const calm = modelAt(history, at["calm"]!);
-    expect(calm.cluster).toEqual({
-      name: "demo",
-      preset: "lab",
+    expect(calm.cluster).toMatchObject({ name: "demo", kind: "store" });
+    expect(calm.replication).toEqual({
       n: 3,
       r: 2,
       w: 2,
@@ -114,7 +113,7 @@ describe("the model at a moment", () => {
     trace.local("node-3", "move", { detail: { ...move, phase: "done", keys: 9 } });
     const history = historyOf(trace.events);
     const model = modelAt(history, null);
-    expect(model.cluster?.conflicts).toEqual({ "": "max" });
+    expect(model.replication?.conflicts).toEqual({ "": "max" });
     expect([...model.losses.values()]).toMatchObject([{ key: k, dot: "node-1:1", by: "node-2:4", node: n1 }]);
     expect([...model.served]).toEqual([
       [n1, 2],

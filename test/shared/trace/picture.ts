@@ -9,14 +9,14 @@ import type { Machine } from "../../../shared/simulation/machines.ts";
 import { bands, bandsUntil } from "../../../shared/trace/bands.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { pairsOf, proofOf } from "../../../shared/trace/store/conflict.ts";
-import { copiesAt } from "../../../shared/trace/store/copies.ts";
+import { dottedCopiesAt } from "../../../shared/trace/store/copies.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { countedIn, flowOf } from "../../../shared/trace/store/flow.ts";
 import { History } from "../../../shared/trace/history.ts";
 import { Keyframes } from "../../../shared/trace/keyframes.ts";
 import { modelAt, type SessionModel } from "../../../shared/trace/model.ts";
 import { SessionIndex } from "../../../shared/trace/session-index.ts";
-import { isKeyTold, tellOfKey } from "../../../shared/trace/subjects.ts";
+import { isKeyComplete, addEarlierEvents } from "../../../shared/trace/subjects.ts";
 import type { SimulatedLab } from "../simulation/lab.ts";
 import { storm, type StormOptions } from "../simulation/storm.ts";
 import { replicaOf } from "../../../shared/simulation/store/adapter.ts";
@@ -146,13 +146,13 @@ class Picture {
     expect(modelAt(part, at), `the part around ${at}`).toEqual(modelAt(this.history, at));
     expect(bandsUntil(bands(part), at), `bands around ${at}`).toEqual(bandsUntil(bands(this.history), at));
     for (const key of modelAt(part, at).keys.keys()) {
-      if (!isKeyTold(part, key))
-        tellOfKey(
+      if (!isKeyComplete(part, key))
+        addEarlierEvents(
           part,
           key,
           this.#index.ofKey(key, from).map((id) => all[id - 1]!),
         );
-      const [held, whole] = [part, this.history].map((each) => copiesAt(each, key, at).copies);
+      const [held, whole] = [part, this.history].map((each) => dottedCopiesAt(each, key, at).copies);
       expect(held, `copies of ${key} at ${at}`).toEqual(whole);
       this.#count("copies in a part");
     }
@@ -163,7 +163,7 @@ class Picture {
     const machines = this.#lab.world.machines.all();
     const keys = new Set(machines.flatMap((machine) => [...statesOf(machine).keys()]));
     for (const key of keys) {
-      const { copies } = copiesAt(this.history, key, null);
+      const { copies } = dottedCopiesAt(this.history, key, null);
       for (const machine of machines) {
         const held = (statesOf(machine).get(key)?.versions ?? []).map(({ dot }) => formatDot(dot));
         const shown = copies.find(({ node }) => node === machine.node)?.versions.map(({ dot }) => dot) ?? [];

@@ -3,11 +3,8 @@ import { problemOf } from "../../../../shared/store/replication/quorum.ts";
 import type { Quorum } from "../../../../shared/store/replication/types.ts";
 import { plural } from "../../../base/format.ts";
 
-/** Why the lab would refuse these settings, or null. */
-export function clusterProblem(nodes: number, quorum: Quorum): string | null {
-  if (!Number.isInteger(nodes) || nodes < 1 || nodes > 32) return "A cluster here has 1 to 32 nodes.";
-  return problemOf(quorum, Number.POSITIVE_INFINITY);
-}
+/** Why the lab would refuse this quorum, or null. */
+export const quorumProblem = (quorum: Quorum): string | null => problemOf(quorum, Number.POSITIVE_INFINITY);
 
 /** The consequences of the quorum. N may be higher than the number of nodes, because nodes can be added. */
 export function quorumHint(nodes: number, { n, r, w }: Quorum): string {

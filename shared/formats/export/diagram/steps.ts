@@ -1,13 +1,12 @@
 /** Makes a row of each mark of a story. */
 import type { Key, NodeId } from "../../../ids.ts";
-import { isRequest } from "../../../pictures/story/marks.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
 import type { Arrow, Bar, Mark, Story } from "../../../pictures/story/types.ts";
 import { quorumWords } from "../../../pictures/story/labels.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
-import { isReply } from "../../../trace/store/raft/flow.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
 import type { PartStory } from "../story.ts";
 import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts";
 import { quotedLines, quotedMessage } from "./quoted.ts";

@@ -3,18 +3,18 @@
  * more room than the window, and nobody can click on it to learn more.
  */
 import type { Key, NodeId, RequestId } from "../../../ids.ts";
-import { isRequest } from "../../../pictures/story/marks.ts";
 import { carriedBy } from "../../../pictures/story/messages.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
+import { valuesOf } from "../../../pictures/story/story.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
-import { heldAt, type Values, valuesOf } from "../../../pictures/story/values.ts";
+import { heldAt, type Values } from "../../../pictures/story/values.ts";
 import { errandWords, messageWords, valueWords } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { requestOf } from "../../../trace/store/raft/flow.ts";
+import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { lettersMax } from "../labels.ts";
 import type { Message } from "./types.ts";

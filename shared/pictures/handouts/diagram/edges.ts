@@ -5,8 +5,8 @@
  * the sender's lane would seem to follow everything that the sender did in the strips before.
  */
 import type { TimeMs } from "../../../ids.ts";
+import { isRequest } from "../../../trace/requests.ts";
 import { heightOf, paragraph } from "../../slides/wrap.ts";
-import { isRequest } from "../../story/marks.ts";
 import { radiusOf } from "../../story/picture/draw-marks.ts";
 import { dashOf, drawHead, drawLine, labelFor } from "../../story/picture/draw-messages.ts";
 import { beside, either, level, type Places } from "../../story/picture/labels.ts";

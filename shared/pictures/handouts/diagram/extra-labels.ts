@@ -1,5 +1,6 @@
 /** Words that a diagram has beyond those of the window, because nobody can click on paper to learn more. */
-import { isRequest, type Step } from "../../story/marks.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import type { Step } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
 import type { Arrow, Story } from "../../story/types.ts";
 import { eventWords, messageWords, requestWords } from "../../story/labels.ts";

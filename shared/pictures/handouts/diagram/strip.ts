@@ -3,7 +3,7 @@
  * columns, and each strip goes on where the one above it ends.
  */
 import type { TimeMs } from "../../../ids.ts";
-import { isRequest } from "../../story/marks.ts";
+import { isRequest } from "../../../trace/requests.ts";
 import type { Arrow, Column, Mark, Story, Stretch } from "../../story/types.ts";
 
 export interface Strip {

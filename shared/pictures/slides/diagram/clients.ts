@@ -1,10 +1,9 @@
 /** The client of each request. Nodes do not know their clients' names, so the names are taken from the scenario. */
 import type { RequestId } from "../../../ids.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import { isRequest } from "../../story/marks.ts";
+import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { number } from "../../../trace/detail.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { requestOf } from "../../../trace/store/raft/flow.ts";
 
 /** An action gets the first request after the beginning of its step that fits it, and that no other action has. */
 export function clientsOf({ steps }: Scenario, history: History): ReadonlyMap<RequestId, string> {

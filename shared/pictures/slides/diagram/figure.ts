@@ -2,9 +2,9 @@
 import type { Key } from "../../../ids.ts";
 import { matches } from "../../../scenario/match.ts";
 import type { DiagramOptions } from "../../../scenario/schema/pictures/diagram.ts";
-import { isRequest } from "../../story/marks.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/history.ts";
+import { isRequest } from "../../../trace/requests.ts";
 import { clientsOf } from "./clients.ts";
 import { Diagram } from "./diagram.ts";
 import { filledIn } from "./fill-in.ts";

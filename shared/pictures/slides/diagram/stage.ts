@@ -1,6 +1,6 @@
 /** Turns what a script says about events into what the picture of a story needs: words, colours and clocks of its parts. */
+import { isRequest } from "../../../trace/requests.ts";
 import { lamportClocks } from "../../story/numbering.ts";
-import { isRequest } from "../../story/marks.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
 import type { Arrow, Bar, Mark, Story, Stub, Value } from "../../story/types.ts";

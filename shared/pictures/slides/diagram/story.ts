@@ -1,15 +1,15 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
+import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { choose, type Chosen } from "../../story/choose.ts";
-import { isRequest, type Step } from "../../story/marks.ts";
+import type { Step } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import type { Story } from "../../story/types.ts";
 import { outcomeWords } from "../../story/labels.ts";
-import { carriesData } from "../../../trace/data-messages.ts";
+import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { isReply, requestOf } from "../../../trace/store/raft/flow.ts";
 import type { Script } from "./script.ts";
 
 export function tell(history: History, script: Script): Story {
@@ -32,7 +32,7 @@ function chosenBy(history: History, script: Script): Chosen {
   // A step is kept with the message that began it.
   const causes = asked
     .flatMap((event) => stepOf(history, event).slice(0, 1))
-    .filter(carriesData)
+    .filter(carriesDataIn(history))
     .flatMap(ends);
   const kept = only && idsOf([...asked, ...causes].flatMap((event) => stepOf(history, event)));
   const [left, wanted] = [idsOf(hidden.flatMap(ends)), idsOf(past(named).flatMap(ends))];

@@ -1,5 +1,5 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
-import { isRequest } from "../marks.ts";
+import { isRequest } from "../../../trace/requests.ts";
 import type { Bar } from "../types.ts";
 import { drawClients } from "./draw-clients.ts";
 import type { Places } from "./labels.ts";

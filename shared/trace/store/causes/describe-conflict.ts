@@ -1,12 +1,12 @@
 /** Explains a conflict: first why neither write knew of the other, then the chain of events that proves it. */
 import { duration } from "../../../text/time.ts";
+import type { Write } from "../../versions.ts";
 import type { ConflictProof, Reason, Side } from "../conflict.ts";
-import type { Write } from "../copies.ts";
 import { eventsOfKey } from "../../subjects.ts";
 import { deedWords, versionWords } from "../../describe-version.ts";
 import { faultBetween } from "../../causes/apart.ts";
 import { type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
-import { toldAt } from "../../causes/hindrance.ts";
+import { sentenceAt } from "../../causes/hindrance.ts";
 
 export interface ConflictWords {
   /** One sentence. */
@@ -42,7 +42,7 @@ export function conflictWords(inquiry: Inquiry, proof: ConflictProof): ConflictW
         : `${fault.words}, so neither write knew of the other.`,
     bothStay: `Neither ${versionWords(first.write)} nor ${versionWords(second.write)} replaces the other. So both stay, until a client reads them and writes again.`,
     sentences: inquiry.inTime([
-      ...[...reasons, ...(fault === null ? [] : [fault.event])].flatMap((id) => toldAt(inquiry, id)),
+      ...[...reasons, ...(fault === null ? [] : [fault.event])].flatMap((id) => sentenceAt(inquiry, id)),
       writeSentence(inquiry, first.write, ""),
       writeSentence(inquiry, second.write, unseenClause(second, first.write)),
     ]),

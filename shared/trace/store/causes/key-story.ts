@@ -1,12 +1,15 @@
 /** The story of one key: its writes, when each was acknowledged, and what each replica contributed to a read. */
 import type { Key, NodeId } from "../../../ids.ts";
-import { type Holding, isSeen, keyPast, type KeyPast, partsOf, type Write } from "../copies.ts";
+import { memoise } from "../../../memoise.ts";
+import type { Inquiry } from "../../causes/explanation.ts";
+import type { Write } from "../../versions.ts";
+import { type Holding, isSeen, keyPast, type KeyPast, partsOf } from "../copies.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { flowOf, type RequestFlow } from "../flow.ts";
 import { type History, lowerBound, timeOrder } from "../../history.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../subjects.ts";
-import { holderOf, isEmptying, isTelling } from "../../holdings.ts";
+import { holderOf, isEmptying, listsAllKeys } from "../../holdings.ts";
 
 export interface Acknowledged {
   readonly write: Write;
@@ -28,7 +31,7 @@ export interface Read {
 
 const withState = new Set(["REPLICATE", "REPAIR", "REPAIRED", "CATCH_UP"]);
 
-export class KeyStory {
+class KeyStory {
   readonly past: KeyPast;
   readonly events: readonly RecordedEvent[];
   readonly #history: History;
@@ -112,13 +115,21 @@ export class KeyStory {
     const carriers = new Set<string | undefined>();
     for (const event of inTime(during(this.events), during(holdingsOf(this.#history)))) {
       const { node, type, name, message, detail } = event;
-      if (isEmptying(event) || isTelling(event)) informed.delete(holderOf(event));
+      if (isEmptying(event) || listsAllKeys(event)) informed.delete(holderOf(event));
       else if (type === "receive" && carriers.has(message)) informed.add(node);
       else if (informed.has(node) && type === "send" && withState.has(name)) carriers.add(message);
       else if (informed.has(node) && name === "hints-delivered") informed.add(text(detail?.["target"]));
     }
     return informed.has(answer.node);
   }
+}
+
+const stories = memoise((_inquiry: Inquiry) => new Map<Key, KeyStory>());
+
+export function keyStoryOf(inquiry: Inquiry, key: Key): KeyStory {
+  const known = stories(inquiry);
+  if (!known.has(key)) known.set(key, new KeyStory(inquiry.history, key));
+  return known.get(key)!;
 }
 
 /** A coordinator reads its own copy whenever it begins to ask the others. */

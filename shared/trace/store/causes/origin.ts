@@ -4,13 +4,14 @@
  */
 import type { Key } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
-import { isSeen, type Write } from "../copies.ts";
+import type { Write } from "../../versions.ts";
+import { isSeen } from "../copies.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { eventsOfRequest } from "../../subjects.ts";
 import { deedWords, versionWords } from "../../describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
-import type { Read } from "./key-story.ts";
+import { keyStoryOf, type Read } from "./key-story.ts";
 
 const means: ReadonlyMap<string, string> = new Map([
   ["REPLICATE", "replication"],
@@ -24,14 +25,14 @@ const unknown = "The write is not among these events.";
 
 /** `stored`: the event at which a node stored the version. */
 export function explainCopy(inquiry: Inquiry, key: Key, stored: RecordedEvent): Explanation {
-  const write = inquiry.storyOf(key).past.writes.get(text(stored.detail?.["dot"]) ?? "");
+  const write = keyStoryOf(inquiry, key).past.writes.get(text(stored.detail?.["dot"]) ?? "");
   const question = `Where did the copy of ${key} at ${stored.node} come from?`;
   if (write === undefined) return { question, answer: unknown, sentences: [inquiry.tell(stored)] };
   return { question, answer: writerWords(write), sentences: wayTo(inquiry, key, write, stored) };
 }
 
 export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): Explanation {
-  const { past } = inquiry.storyOf(flow.key);
+  const { past } = keyStoryOf(inquiry, flow.key);
   const held = new Set(answers.flatMap(({ dots }) => dots));
   // An answer that has seen a version and does not hold it has replaced it.
   const live = [...held]
@@ -104,7 +105,7 @@ function sourceOf(inquiry: Inquiry, key: Key, dot: string, gained: RecordedEvent
   );
   for (const receive of [inquiry.triggerOf(gained), ...replies]) {
     const send = inquiry.sendOf(receive);
-    const gain = send && inquiry.storyOf(key).past.gainOf(dot, send);
+    const gain = send && keyStoryOf(inquiry, key).past.gainOf(dot, send);
     if (receive === undefined || send === undefined || gain === undefined) continue;
     return {
       send,

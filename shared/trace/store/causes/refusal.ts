@@ -6,6 +6,7 @@ import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
 import { causeOf } from "../../causes/cause.ts";
 import { distinct, type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
 import { avoidanceOf, diskSentences, silenceOf } from "../../causes/hindrance.ts";
+import { keyStoryOf } from "./key-story.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],
@@ -75,9 +76,9 @@ function missing(
 /** A write that failed is not taken back, which surprises most people. */
 function remains(inquiry: Inquiry, { op, key, request }: RequestFlow): Sentence[] {
   if (op === "get") return [];
-  const stored = inquiry
-    .storyOf(key)
-    .events.find((event) => event.name === "stored" && event.request === request);
+  const stored = keyStoryOf(inquiry, key).events.find(
+    (event) => event.name === "stored" && event.request === request,
+  );
   return stored === undefined
     ? []
     : [say(`${stored.node} has stored the write all the same, so later reads may see it.`, stored)];

@@ -23,7 +23,7 @@ const concerns = ({ name, detail }: RecordedEvent) =>
 
 /** The node and the key for which these rules are in force at the end of the history; null when they are not. */
 export function keptApartIn(history: History): { readonly node: NodeId; readonly key: Key } | null {
-  const last = history.lab.findLast(concerns) ?? history.told.findLast(concerns);
+  const last = history.lab.findLast(concerns) ?? history.lasting.findLast(concerns);
   const [node, key] = [text(last?.detail?.["to"]), text(last?.detail?.["key"])];
   return node === null || key === null ? null : { node: node as NodeId, key: key as Key };
 }

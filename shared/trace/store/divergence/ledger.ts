@@ -9,11 +9,11 @@
  * a node that starts with many keys does not list them all.
  */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
-import { copiesAt } from "../copies.ts";
+import { dottedCopiesAt } from "../copies.ts";
 import { isRecord, number, text, texts } from "../../detail.ts";
 import { labLane, type RecordedEvent } from "../../event.ts";
 import { Following, type History, insertSorted, lowerBound, timeOrder } from "../../history.ts";
-import { holderOf, isEmptying, isTelling } from "../../holdings.ts";
+import { holderOf, isEmptying, listsAllKeys } from "../../holdings.ts";
 import type { Keyframe } from "../../keyframes.ts";
 
 /** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */
@@ -176,7 +176,7 @@ export class Ledger {
   #heldAfter(change: Change): Held {
     if (change.held !== undefined) return change.held;
     const { node, at } = change.event;
-    const copy = copiesAt(this.#history, change.key, at).copies.find((each) => each.node === node);
+    const copy = dottedCopiesAt(this.#history, change.key, at).copies.find((each) => each.node === node);
     return (change.held = copy === undefined ? null : joinedDots(copy.versions.map(({ dot }) => dot)));
   }
 
@@ -193,7 +193,7 @@ export class Ledger {
     if (keyframe === null || keyframe.state.keys.length > earlierKeysMax) return;
     for (const [key, { siblings }] of keyframe.state.keys) if (siblings > 0) this.#earlier.keys.add(key);
     for (const key of this.#earlier.keys) this.#entryOf(key);
-    const starts = this.#history.told.filter(({ name, node }) => name === "start" && node !== labLane);
+    const starts = this.#history.lasting.filter(({ name, node }) => name === "start" && node !== labLane);
     const firsts = [...Map.groupBy(starts, ({ node }) => node).values()].map(([first]) => first!);
     // A cluster that was resumed began with keys that no event of this session has stored.
     if (firsts.every(isEmptying)) for (const { node } of firsts) this.#earlier.nodes.add(node);
@@ -226,7 +226,7 @@ export class Ledger {
     } else if (name === "handover" || name === "reaped") {
       const held = name === "reaped" ? "" : undefined;
       for (const each of texts(detail["keys"])) this.#change({ event, key: each as Key, by: "other", held });
-    } else if (isTelling(event)) this.#told(event);
+    } else if (listsAllKeys(event)) this.#recovered(event);
     else if (name === "old-data" && detail["became"] === "taken back") this.#takenBack(event);
     else if (name === "exchange-ended" && detail["outcome"] !== "given up") {
       const ends = listIn(this.#agreements, pairName(node, text(detail["peer"]) ?? ""));
@@ -267,7 +267,7 @@ export class Ledger {
     this.#touch(event);
   }
 
-  #told(event: RecordedEvent): void {
+  #recovered(event: RecordedEvent): void {
     const { held, more } = event.detail!;
     const rows = Array.isArray(held) ? held.map(texts) : [];
     const copies = new Map(rows.map(([key = "", ...dots]) => [key as Key, joinedDots(dots)]));

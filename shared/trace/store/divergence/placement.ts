@@ -2,7 +2,8 @@
 import type { Key, NodeId } from "../../../ids.ts";
 import { Ring } from "../../../store/ring/ring.ts";
 import { naturalOrder } from "../../history.ts";
-import type { ModelMove, SessionModel } from "../../model.ts";
+import type { SessionModel } from "../../model.ts";
+import type { ModelMove } from "../fold.ts";
 
 /** Two replicas. */
 export type Pair = readonly [NodeId, NodeId];
@@ -80,8 +81,8 @@ const nameOf = (owners: readonly NodeId[]) => owners.toSorted().join(",");
 const placements = new WeakMap<Ring, Map<number, Placement>>();
 
 /** Null for a session without a ring, such as an imported log. The same object as long as the ring is the same. */
-export function placementIn({ cluster, nodes, moves }: SessionModel): Placement | null {
-  if (cluster === null || cluster.virtualNodes < 1) return null;
+export function placementIn({ replication, nodes, moves }: SessionModel): Placement | null {
+  if (replication === null || replication.virtualNodes < 1) return null;
   const inOrder = [...moves.values()].sort((a, b) => a.epoch - b.epoch || a.at - b.at);
   const newest = new Map(inOrder.map((move) => [move.about, move]));
   const counted = [...nodes.values()].filter(
@@ -89,11 +90,11 @@ export function placementIn({ cluster, nodes, moves }: SessionModel): Placement 
   );
   if (counted.length === 0) return null;
   const names = counted.map(({ node }) => node);
-  const ring = Ring.of(names, cluster.virtualNodes);
+  const ring = Ring.of(names, replication.virtualNodes);
   const known = placements.get(ring) ?? new Map<number, Placement>();
   placements.set(ring, known);
-  if (!known.has(cluster.n)) known.set(cluster.n, new Placement(ring, Math.max(1, cluster.n)));
-  return known.get(cluster.n)!;
+  if (!known.has(replication.n)) known.set(replication.n, new Placement(ring, Math.max(1, replication.n)));
+  return known.get(replication.n)!;
 }
 
 /** A node owns keys from the switch of its join to the switch of its leave. A dead node keeps its place. */

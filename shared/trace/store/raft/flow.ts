@@ -6,29 +6,17 @@
  * group, term, index and round.
  */
 import type { NodeId, RequestId } from "../../../ids.ts";
-import { number, text, texts } from "../../detail.ts";
+import { number, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { type History, lowerBound, programOrder } from "../../history.ts";
 import { modelAt } from "../../model.ts";
+import { beginsStrong, type Flow, type FlowStep, isReply } from "../../requests.ts";
 import { eventsOfRequest } from "../../subjects.ts";
 import { groupOfKey } from "./groups.ts";
 import { entriesIn, formatIndex, indexIn, numberIn } from "./state.ts";
 
-export interface StrongStep {
-  readonly words: string;
-  /** A send, or a local event. */
-  readonly first: RecordedEvent;
-  /** The event that completed the step; undefined when there is none yet. */
-  readonly last: RecordedEvent | undefined;
-  /** True for an answer that came when a majority was already complete. */
-  readonly isLate?: boolean;
-}
-
-export interface StrongFlow {
+export interface StrongFlow extends Flow {
   readonly group: number;
-  readonly began: RecordedEvent;
-  readonly reply: RecordedEvent | undefined;
-  readonly steps: readonly StrongStep[];
   /** The event at which a leader committed the write or confirmed the read. */
   readonly decided: RecordedEvent | undefined;
   /** The entry of a write, once a leader has appended it. */
@@ -39,17 +27,6 @@ type Way = Pick<StrongFlow, "steps" | "decided" | "index">;
 
 /** Answers are looked for this long, so that an old request does not cost a search through the whole session. */
 const patienceMs = 10_000;
-
-/** The request of an event. An event of Raft may serve several: then it is the first. */
-export function requestOf({ request, op, detail }: RecordedEvent): RequestId | undefined {
-  if (request !== undefined || op !== "consensus") return request;
-  return (text(detail?.["request"]) ?? texts(detail?.["requests"])[0]) as RequestId | undefined;
-}
-
-export const beginsStrong = ({ name, detail }: RecordedEvent): boolean =>
-  name === "raft-request" || (name === "request" && detail?.["consistency"] === "strong");
-
-export const isReply = ({ name }: RecordedEvent): boolean => name === "reply" || name === "raft-reply";
 
 /** Null unless the history has the beginning of this request, and it is strong. */
 export function strongFlowOf(history: History, request: RequestId): StrongFlow | null {
@@ -108,7 +85,7 @@ class Lanes {
     words: string,
     reaches: (ack: RecordedEvent, send: RecordedEvent) => boolean,
     decided: RecordedEvent | undefined,
-  ): StrongStep[] {
+  ): FlowStep[] {
     return Array.from(
       Map.groupBy(sends, ({ peer }) => peer),
       ([peer, tries]) => {
@@ -124,7 +101,7 @@ class Lanes {
   }
 }
 
-const local = (words: string, event: RecordedEvent): StrongStep => ({ words, first: event, last: event });
+const local = (words: string, event: RecordedEvent): FlowStep => ({ words, first: event, last: event });
 
 const covers = (ack: RecordedEvent, send: RecordedEvent) =>
   numberIn(ack, "match") >= numberIn(send, "previousIndex") + numberIn(send, "entries");
@@ -134,7 +111,7 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
     events.filter((event) => event.name === name && (event.type === "send" || event.type === "local"));
   const commits = named("raft-commit");
   const [decided] = commits;
-  const steps: StrongStep[] = named("PROPOSE").map((first) => ({
+  const steps: FlowStep[] = named("PROPOSE").map((first) => ({
     words: `${origin} proposes to ${first.peer ?? "the leader"}`,
     first,
     last: lanes.arrival(first),
@@ -182,7 +159,7 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
   const answered = answer?.message === undefined ? undefined : lanes.history.send(answer.message);
   const question = answer === undefined ? questions[0] : questionOf(answer);
   const decided = answered ?? (reply?.detail?.["ok"] === true ? reply : undefined);
-  const steps: StrongStep[] = [];
+  const steps: FlowStep[] = [];
   if (question !== undefined)
     steps.push({
       words: `${began.node} asks ${question.peer ?? "the leader"} for a read index`,

@@ -45,10 +45,10 @@ class Roles {
     const again = () => {
       this.#events.clear();
       this.#spans.clear();
-      for (const event of history.told) this.#take(event);
+      for (const event of history.lasting) this.#take(event);
     };
     const later = (event: RecordedEvent) => {
-      if (!history.isTold(event)) this.#take(event);
+      if (!history.isLasting(event)) this.#take(event);
     };
     this.#following = new Following(history, { again, later, earlier: (events) => events.forEach(later) });
     again();

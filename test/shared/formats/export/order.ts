@@ -8,11 +8,10 @@
 import { storyOfPart } from "../../../../shared/formats/export/story.ts";
 import { describeInStory } from "../../../../shared/formats/export/labels.ts";
 import type { NodeId } from "../../../../shared/ids.ts";
-import { isRequest } from "../../../../shared/pictures/story/marks.ts";
 import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { programOrder } from "../../../../shared/trace/history.ts";
-import { isReply } from "../../../../shared/trace/store/raft/flow.ts";
+import { isReply, isRequest } from "../../../../shared/trace/requests.ts";
 import { read, type Reading, type Spot, unspaced } from "./reader.ts";
 import { type DiagramFormat, exported, type Session } from "./sessions.ts";
 

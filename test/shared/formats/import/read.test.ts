@@ -7,7 +7,7 @@ import type { LogSyntax } from "../../../../shared/contract/transfer.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { type Execution, readExecutions } from "../../../../shared/formats/import/read.ts";
 import { bands } from "../../../../shared/trace/bands.ts";
-import { carriesData } from "../../../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import { recorded } from "../../trace/events.ts";
 
 const sample = (name: string) => readFileSync(join(import.meta.dirname, "samples", name), "utf8");
@@ -28,7 +28,7 @@ const entryOf = ({ detail, name }: Execution["events"][number]) => (detail?.["fo
 
 function arrowsOf({ events }: Execution): string[] {
   const { history } = recorded(events);
-  const receives = history.all.filter((event) => event.type === "receive" && carriesData(event));
+  const receives = history.all.filter((event) => event.type === "receive" && carriesDataIn(history)(event));
   return receives.map((event) => `${entryOf(history.send(event.message!)!)} > ${entryOf(event)}`).sort();
 }
 

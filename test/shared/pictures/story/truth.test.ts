@@ -6,7 +6,7 @@ import { type Box, overlaps } from "../../../../shared/pictures/story/picture/sh
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
 import { valueWords } from "../../../../shared/pictures/story/labels.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import { carriesData } from "../../../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { strongVersions, versionAt } from "../../../../shared/trace/store/raft/versions.ts";
@@ -221,7 +221,7 @@ it.each([
   ["12-quorum-not-linearizable", ["k"]],
 ])("the marks of %s are ordered exactly as data messages order their events", (name, keys) => {
   const { history } = played(name);
-  const truth = new Causality(history, carriesData);
+  const truth = new Causality(history, carriesDataIn(history));
   const { marks } = told(history, keys);
   expect(marks.length).toBeGreaterThan(6);
   for (const a of marks)

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { Inquiry } from "../../../../shared/trace/causes/explanation.ts";
 import { explainPath, shortestPath } from "../../../../shared/trace/causes/path.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import { carriesData } from "../../../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import { recorded, TraceBuilder } from "../events.ts";
 
 const node = fc.constantFrom("A", "B", "C", "D", "E");
@@ -61,7 +61,7 @@ it("concurrent events are proved so by the latest news; gossip counts unless onl
   expect(explainPath(inquiry, later, a).answer).toBe(
     "Yes: the event at A happened before the arrival of PING at B. The shortest path takes 1 message: A → B.",
   );
-  expect(explainPath(inquiry, a, later, new Causality(history, carriesData)).answer).toMatch(
+  expect(explainPath(inquiry, a, later, new Causality(history, carriesDataIn(history))).answer).toMatch(
     /^Not by messages that carry data/,
   );
 });

@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { eventsIn, type Explanation, Inquiry } from "../../../../shared/trace/causes/explanation.ts";
-import { findingsOf, type Question, questionsAbout } from "../../../../shared/trace/causes/questions.ts";
+import type { Question } from "../../../../shared/trace/causes/question.ts";
+import { findingsOf, questionsAbout } from "../../../../shared/trace/causes/questions.ts";
 import { momentOf } from "../../../../shared/trace/causes/moment.ts";
 import { faultsAt } from "../../../../shared/trace/faults.ts";
 import { explainCheck, explainVerdict } from "../../../../shared/trace/causes/verdict.ts";
 import { finish } from "../../../../shared/trace/causes/work.ts";
 import { historyOf } from "../../../../shared/scenario/history.ts";
+import { keyStoryOf } from "../../../../shared/trace/store/causes/key-story.ts";
 import { partsOf } from "../../../../shared/trace/store/copies.ts";
 import { recorded } from "../events.ts";
 import { played } from "./played.ts";
@@ -55,7 +57,7 @@ describe("a stale read", () => {
       .sort((a, b) => a.invoked - b.invoked);
     const replies = historyOf({ ...run.record, calls }).map(({ events }) => events?.[1]);
     const seen = found(run, "stale read").flatMap(({ event }) => {
-      const story = run.inquiry.storyOf(event.key!);
+      const story = keyStoryOf(run.inquiry, event.key!);
       const [writer, counter] = partsOf(story.missedBy(story.readOf(event)!)!.write.dot);
       const index = replies.findIndex(
         (reply) => reply?.node === event.node && reply.life === event.life && reply.seq === event.seq,

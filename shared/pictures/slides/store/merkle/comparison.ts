@@ -2,7 +2,7 @@
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../../../store/ring/ring.ts";
 import { valueWords } from "../../../story/labels.ts";
-import { copiesAt } from "../../../../trace/store/copies.ts";
+import { dottedCopiesAt } from "../../../../trace/store/copies.ts";
 import { isRecord, text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import {
@@ -108,7 +108,7 @@ function differenceOf(
   { asker, peer, began }: Exchange,
   ended: Exchange["ended"],
 ): Difference[] {
-  const { copies, writes, newest } = copiesAt(history, key, began.at, [asker, peer]);
+  const { copies, writes, newest } = dottedCopiesAt(history, key, began.at, [asker, peer]);
   const sides = [asker, peer].map((node) => copies.find((copy) => copy.node === node)!);
   const dots = sides.map(({ versions }) => versions.map(({ dot }) => dot));
   if (dots[0]!.join() === dots[1]!.join()) return [];

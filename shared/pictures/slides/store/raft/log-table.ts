@@ -1,6 +1,6 @@
 /** The logs of a shot as a table: a column for each index that matters, and in it a cell for each node that has it. */
 import type { LogsOptions } from "../../../../scenario/store/schema/pictures/logs.ts";
-import { isRequest } from "../../../story/marks.ts";
+import { isRequest } from "../../../../trace/requests.ts";
 import { tonesInTurn, type ValueTone } from "../../../story/tones.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import type { Shot } from "../../shot.ts";

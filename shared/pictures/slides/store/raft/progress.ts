@@ -1,10 +1,9 @@
 /** How a Raft group got on since a lesson began: its leaders one after the other, and what its clients were told. */
-import { isRequest } from "../../../story/marks.ts";
+import { isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
 import { nodeTone } from "../../../story/tones.ts";
 import { nodeWords, outcomeWords } from "../../../story/labels.ts";
 import { duration } from "../../../../text/time.ts";
 import { timeOrder } from "../../../../trace/history.ts";
-import { isReply, requestOf } from "../../../../trace/store/raft/flow.ts";
 import { roleSpans } from "../../../../trace/store/raft/role-spans.ts";
 import type { Shot } from "../../shot.ts";
 import { middleOf, type Pen, targetOf } from "./pen.ts";

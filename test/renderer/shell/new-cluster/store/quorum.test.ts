@@ -1,14 +1,15 @@
 import { expect, it } from "vitest";
-import { clusterProblem, quorumHint } from "../../../../../renderer/shell/new-cluster/store/quorum.ts";
+import { countProblem } from "../../../../../renderer/shell/new-cluster/count.ts";
+import { quorumProblem, quorumHint } from "../../../../../renderer/shell/new-cluster/store/quorum.ts";
 
 const quorum = (n: number, r: number, w: number) => ({ n, r, w });
 
 it("refuses of a new cluster what the lab refuses, and nothing else", () => {
-  expect(clusterProblem(5, quorum(3, 2, 2))).toBeNull();
-  expect(clusterProblem(2, quorum(3, 2, 2))).toBeNull();
-  expect(clusterProblem(5, quorum(3, 4, 2))).toMatch(/from 1 to n = 3/);
-  expect(clusterProblem(0, quorum(1, 1, 1))).toMatch(/1 to 32/);
-  expect(clusterProblem(5, quorum(Number.NaN, 1, 1))).toMatch(/whole number/);
+  expect(quorumProblem(quorum(3, 2, 2))).toBeNull();
+  expect(countProblem(2)).toBeNull();
+  expect(quorumProblem(quorum(3, 4, 2))).toMatch(/from 1 to n = 3/);
+  expect(countProblem(0)).toMatch(/1 to 32/);
+  expect(quorumProblem(quorum(Number.NaN, 1, 1))).toMatch(/whole number/);
 });
 
 it("says what follows from a quorum", () => {

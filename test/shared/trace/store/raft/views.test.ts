@@ -1,7 +1,7 @@
 /** What the views derive from a trace of Raft, checked against what the nodes say in other events. */
 import { describe, expect, it } from "vitest";
 import { questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
-import { carriesData } from "../../../../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../../../../shared/trace/data-messages.ts";
 import { texts } from "../../../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
 import { History } from "../../../../../shared/trace/history.ts";
@@ -128,10 +128,10 @@ describe("the events of Raft", () => {
 
   it("count a heartbeat as a cause only when it brings a commit or confirms a read", () => {
     const heartbeats = history.all.filter(({ name, type }) => name === "HEARTBEAT" && type === "receive");
-    expect(new Set(heartbeats.filter(carriesData).map(({ detail }) => detail?.["purpose"]))).toEqual(
-      new Set(["read", "commit"]),
-    );
-    expect(heartbeats.slice(-20).filter(carriesData)).toEqual([]);
+    expect(
+      new Set(heartbeats.filter(carriesDataIn(history)).map(({ detail }) => detail?.["purpose"])),
+    ).toEqual(new Set(["read", "commit"]));
+    expect(heartbeats.slice(-20).filter(carriesDataIn(history))).toEqual([]);
   });
 
   it("lead from each request to the follower whose answer completed the majority", () => {
@@ -140,7 +140,9 @@ describe("the events of Raft", () => {
       expect(decided!.at).toBeLessThanOrEqual(reply.at);
       expect(index).toBe(reply.op === "get" ? null : numberIn(reply, "index"));
       const answers = steps.flatMap(({ last, isLate }) => (isLate === false ? (last ?? []) : []));
-      expect(answers.filter(carriesData).length, JSON.stringify([reply, steps])).toBeGreaterThan(0);
+      expect(answers.filter(carriesDataIn(history)).length, JSON.stringify([reply, steps])).toBeGreaterThan(
+        0,
+      );
     }
   });
 });

@@ -1,7 +1,7 @@
 /** The nodes of the running cluster as entries of a menu, each with its colour. */
 import type { NodeState } from "../../shared/contract/state.ts";
 import { nodeTone } from "../../shared/pictures/story/tones.ts";
-import { actionOf, perform } from "../actions/act.ts";
+import { actionOf, perform } from "./act.ts";
 import { colourOf } from "../base/colours.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";

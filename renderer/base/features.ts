@@ -1,0 +1,20 @@
+/** The features of the kind of node that is shown. A part of the window that needs another one is absent. */
+import { type Feature, missingFeature } from "../../shared/node/features.ts";
+import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
+import { type LabStore, labStore, useLab } from "./store.ts";
+
+export interface Needing {
+  readonly needs?: readonly Feature[] | undefined;
+}
+
+/** Of a live cluster, the lab's state is known before its first event. */
+export const featuresOf = ({ mode, lab, history }: LabStore): readonly Feature[] =>
+  mode.kind === "live" && lab !== null
+    ? (lab.cluster.features ?? defaultCluster.features)
+    : clusterIn(history).features;
+
+export const isSupported = ({ needs = [] }: Needing, state = labStore.getState()): boolean =>
+  missingFeature(featuresOf(state), needs) === undefined;
+
+export const useFeature = (feature: Feature): boolean =>
+  useLab((state) => featuresOf(state).includes(feature));

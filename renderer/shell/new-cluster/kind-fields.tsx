@@ -1,0 +1,36 @@
+/** The settings of a kind of node, as it describes them itself: a switch for a boolean, and a field for any other. */
+import type { KindInfo } from "../../../shared/contract/state.ts";
+import { Field, Input } from "../../base/ui/field.tsx";
+import { Toggle } from "../../base/ui/toggle.tsx";
+
+type Values = Readonly<Record<string, unknown>>;
+
+export function KindFields(props: {
+  readonly kind: KindInfo;
+  readonly values: Values;
+  readonly onChange: (values: Values) => void;
+}) {
+  return props.kind.settings.map(({ name, about, default: usual }) => {
+    const value = props.values[name] ?? usual;
+    const set = (next: unknown) => props.onChange({ ...props.values, [name]: next });
+    return typeof usual === "boolean" ? (
+      <Toggle key={name} label={`${name}: ${about}`} checked={value === true} onChange={set} />
+    ) : (
+      <Field key={name} label={name} hint={about}>
+        {(control) => (
+          <Input
+            {...control}
+            defaultValue={typeof value === "string" ? value : JSON.stringify(value)}
+            onChange={({ target }) => set(parsed(target.value, usual))}
+          />
+        )}
+      </Field>
+    );
+  });
+}
+
+/** An empty field means the default. The lab refuses a text where a number belongs, and says so. */
+function parsed(typed: string, usual: unknown): unknown {
+  if (typed.trim() === "") return usual;
+  return typeof usual === "string" || Number.isNaN(Number(typed)) ? typed : Number(typed);
+}

@@ -1,0 +1,89 @@
+/** The store's part of the dialog New cluster: quorum, consistency, failure detection and replication. */
+import { type ReactNode, useState } from "react";
+import type { CommandParams } from "../../../../shared/contract/contract.ts";
+import { type LabState, presets } from "../../../../shared/contract/state.ts";
+import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
+import type { ClusterConsistency } from "../../../../shared/store/replication/strong-settings.ts";
+import { Field, Input, Select } from "../../../base/ui/field.tsx";
+import { quorumHint, quorumProblem } from "./quorum.ts";
+import { ReplicationFields } from "./replication-fields.tsx";
+import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
+
+type Preset = (typeof presets)[number];
+
+const presetLabels: Record<Preset, string> = {
+  lab: "lab: fast, a killed node is dead for all in under 2 s",
+  lan: "lan: the timing of real clusters",
+  classroom: "classroom: slow enough to watch",
+};
+
+interface StoreForm {
+  readonly params: Omit<CommandParams<"cluster.new">, "nodes">;
+  readonly problem: string | null;
+  /** What follows from the quorum. It stands between `quorumFields` and the other `fields`. */
+  readonly hint: string;
+  readonly quorumFields: ReactNode;
+  readonly fields: ReactNode;
+}
+
+/** `lab` has the settings to begin with. */
+export function useStoreForm(lab: LabState | null, nodes: number): StoreForm {
+  const [preset, setPreset] = useState<Preset>(lab?.cluster.preset ?? "lab");
+  const [quorum, setQuorum] = useState({
+    n: String(lab?.cluster.n ?? 3),
+    r: String(lab?.cluster.r ?? 2),
+    w: String(lab?.cluster.w ?? 2),
+  });
+  const [replication, setReplication] = useState(firstReplication);
+  const numbers = { n: Number(quorum.n), r: Number(quorum.r), w: Number(quorum.w) };
+  return {
+    params: { ...numbers, preset, replication: settingsFrom(replication) },
+    problem: quorumProblem(numbers) ?? replicationProblem(replication),
+    hint:
+      replication.consistency === "strong"
+        ? "Strong requests need a majority of up to 5 voters. N, R and W apply only to eventual requests."
+        : quorumHint(nodes, numbers),
+    quorumFields: (["n", "r", "w"] as const).map((name) => (
+      <Field key={name} label={{ n: "N, copies", r: "R, to read", w: "W, to write" }[name]}>
+        {(control) => (
+          <Input
+            {...control}
+            inputMode="numeric"
+            value={quorum[name]}
+            onChange={(e) => setQuorum({ ...quorum, [name]: e.target.value })}
+          />
+        )}
+      </Field>
+    )),
+    fields: (
+      <>
+        <Field label="Consistency">
+          {(control) => (
+            <Select
+              {...control}
+              value={replication.consistency}
+              onChange={(e) =>
+                setReplication({ ...replication, consistency: e.target.value as ClusterConsistency })
+              }
+            >
+              <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
+              <option value="strong">strong: Raft; one order, and a minority refuses</option>
+            </Select>
+          )}
+        </Field>
+        <Field label="Failure detection" hint={`Probes every ${membershipPresets[preset].probeInterval} ms.`}>
+          {(control) => (
+            <Select {...control} value={preset} onChange={(e) => setPreset(e.target.value as Preset)}>
+              {presets.map((each) => (
+                <option key={each} value={each}>
+                  {presetLabels[each]}
+                </option>
+              ))}
+            </Select>
+          )}
+        </Field>
+        <ReplicationFields fields={replication} onChange={setReplication} />
+      </>
+    ),
+  };
+}

@@ -1,0 +1,19 @@
+/** A question about an event. Its answer is worked out only when somebody asks for it. */
+import type { RecordedEvent } from "../event.ts";
+import type { Explanation } from "./explanation.ts";
+
+export const questionTitles = {
+  conflict: "Why is there a conflict?",
+  "discarded write": "Why was this write discarded?",
+  "stale read": "Why is this read stale?",
+  "failed request": "Why did this request fail?",
+  suspicion: "Why does it believe that?",
+  "lost message": "Why was it lost?",
+  origin: "Where did the value come from?",
+} as const;
+
+export interface Question {
+  readonly kind: keyof typeof questionTitles;
+  readonly event: RecordedEvent;
+  readonly explain: () => Explanation;
+}

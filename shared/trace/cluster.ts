@@ -1,0 +1,45 @@
+/** The kind of node that a session has, and its features, as the session's first event names them. */
+import { memoise } from "../memoise.ts";
+import { type Feature, featureNames } from "../node/features.ts";
+import { isRecord, text, texts } from "./detail.ts";
+import { type Detail, labLane, type RecordedEvent } from "./event.ts";
+import type { History } from "./history.ts";
+
+export interface Cluster {
+  readonly name: string;
+  readonly kind: string;
+  readonly features: readonly Feature[];
+  /** Empty for the store, whose settings are in its own part of the model. */
+  readonly settings: Detail;
+}
+
+/** A session that names no kind is one of the store. Imports and sketches may use all of its events too. */
+export const defaultCluster: Cluster = {
+  name: "",
+  kind: "store",
+  features: Object.keys(featureNames) as Feature[],
+  settings: {},
+};
+
+export const startsCluster = ({ node, name }: RecordedEvent): boolean =>
+  node === labLane && name === "cluster";
+
+/** Features of a later version are left out. */
+export const clusterOf = memoise(({ detail = {} }: RecordedEvent): Cluster => {
+  const kind = text(detail["kind"]) ?? defaultCluster.kind;
+  const named = texts(detail["features"]);
+  return {
+    name: text(detail["name"]) ?? "",
+    kind,
+    features: defaultCluster.features.filter((each) => kind === defaultCluster.kind || named.includes(each)),
+    settings: isRecord(detail["settings"]) ? detail["settings"] : {},
+  };
+});
+
+/** It needs no fold, and is also known of a history that lacks the beginning of its session. */
+export function clusterIn({ lab, lasting }: History): Cluster {
+  const first = lasting[0] ?? lab[0];
+  return first !== undefined && startsCluster(first) ? clusterOf(first) : defaultCluster;
+}
+
+export const isStore = ({ kind }: Cluster): boolean => kind === defaultCluster.kind;

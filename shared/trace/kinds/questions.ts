@@ -1,0 +1,13 @@
+/** The questions about requests and values, which depend on the session's kind of node. */
+import type { Inquiry } from "../causes/explanation.ts";
+import type { Question } from "../causes/question.ts";
+import { valueQuestions } from "../causes/values.ts";
+import { clusterIn, isStore } from "../cluster.ts";
+import type { RecordedEvent } from "../event.ts";
+import { findingOf, storeQuestions } from "../store/causes/questions.ts";
+
+export const ownQuestions = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
+  (isStore(clusterIn(inquiry.history)) ? storeQuestions : valueQuestions)(inquiry, event);
+
+export const ownFinding = (inquiry: Inquiry, event: RecordedEvent): string | null =>
+  isStore(clusterIn(inquiry.history)) ? findingOf(inquiry, event) : null;

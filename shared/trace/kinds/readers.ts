@@ -1,0 +1,52 @@
+/** Questions about a session that the store answers in its own way. All other kinds of node share one answer. */
+import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import { clusterIn, isStore } from "../cluster.ts";
+import type { RecordedEvent } from "../event.ts";
+import type { History } from "../history.ts";
+import { dottedVersionsAt } from "../store/copies.ts";
+import { ledgerOf } from "../store/divergence/ledger.ts";
+import { isStrongIn, ringOwners } from "../store/owners.ts";
+import { storeSentence } from "../store/sentences.ts";
+import { copiesOf, type KeyCopies, type KeyVersions, orderedVersionsAt } from "../versions.ts";
+import type { SessionModel } from "./state.ts";
+
+/** Null means the end of the history. */
+export const versionsAt = (history: History, key: Key, at: TimeMs | null): KeyVersions =>
+  (isStore(clusterIn(history)) ? dottedVersionsAt : orderedVersionsAt)(history, key, at);
+
+/** `owners` are the nodes that should have the key at that moment. */
+export const copiesAt = (
+  history: History,
+  key: Key,
+  at: TimeMs | null,
+  owners: readonly NodeId[] = [],
+): KeyCopies => copiesOf(versionsAt(history, key, at), owners);
+
+/** The nodes that should have a key. Without a ring, all of them should. */
+export function ownersOf(
+  { cluster, replication }: Pick<SessionModel, "cluster" | "replication">,
+  nodes: readonly NodeId[],
+  key: Key,
+): readonly NodeId[] {
+  if (replication !== null) return ringOwners(nodes, replication, key);
+  return cluster === null ? [] : nodes;
+}
+
+/** The settings that a person needs to know first. Of other kinds, these are the ones that are switched off. */
+export function describeSettings({ cluster, replication }: SessionModel): string[] {
+  if (replication === null)
+    return Object.entries(cluster?.settings ?? {}).flatMap(([name, is]) =>
+      is === false ? `${name} off` : [],
+    );
+  const { n, r, w } = replication;
+  return [isStrongIn(replication, "") ? "Raft" : `N ${n}, R ${r}, W ${w}`];
+}
+
+/** The sentence that the session's kind has for an event; null when the general one is enough. */
+export const ownSentence = (event: RecordedEvent, history: History): string | null =>
+  isStore(clusterIn(history)) ? storeSentence(event, history) : null;
+
+/** Brings the indexes up to date that only the session's kind has. */
+export function updateOwnIndexes(history: History): void {
+  if (isStore(clusterIn(history))) ledgerOf(history);
+}

@@ -1,0 +1,128 @@
+/**
+ * The versions of one key on the nodes, as the events up to a moment show them. A node reports each version that it
+ * adopts with the event "stored". The store, whose nodes may hold several at once, has its own fold (store/copies.ts).
+ */
+import type { Key, NodeId, TimeMs } from "../ids.ts";
+import { text } from "./detail.ts";
+import type { RecordedEvent } from "./event.ts";
+import { type History, naturalOrder } from "./history.ts";
+import { holderOf, isEmptying } from "./holdings.ts";
+import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "./subjects.ts";
+
+/** One write of the key: a version came into being. */
+export interface Write {
+  /** The name of the version. In the store, it is "node:counter" of the event that wrote it. */
+  readonly dot: string;
+  readonly op: "put" | "delete";
+  /** The value that the client wrote. Null for a deletion, and when the trace does not have it (a long value). */
+  readonly value: string | null;
+  /** The node that first made it durable, and the time: its coordinator, unless that event is missing. */
+  readonly node: NodeId;
+  readonly at: TimeMs;
+  /** Id of that "stored" event. */
+  readonly stored: number;
+  /** Id of the client's "request" event; null when the trace does not have it. */
+  readonly request: number | null;
+}
+
+export interface Copy {
+  readonly node: NodeId;
+  readonly versions: readonly { readonly dot: string; readonly at: TimeMs; readonly event: number }[];
+  /** The newest versions that this copy lacks. */
+  readonly missing: readonly string[];
+}
+
+export interface KeptHint {
+  readonly holder: NodeId;
+  readonly target: NodeId;
+  readonly dots: readonly string[];
+  readonly since: TimeMs;
+  readonly event: number;
+}
+
+/** A version that lost to a concurrent one under last-write-wins. */
+export interface Loss {
+  readonly key: string;
+  readonly dot: string;
+  readonly by: string;
+  readonly value: string | null;
+  readonly node: NodeId;
+  readonly at: TimeMs;
+  readonly event: number;
+}
+
+export interface KeyCopies {
+  /** By dot, in the order of time. */
+  readonly writes: ReadonlyMap<string, Write>;
+  /** Every node that has, or should have, versions of the key, sorted by name. */
+  readonly copies: readonly Copy[];
+  /** Dots of the versions that no known write has replaced. */
+  readonly newest: readonly string[];
+  readonly hints: readonly KeptHint[];
+  readonly losses: readonly Loss[];
+}
+
+/** What a node has of the key, from an event on. */
+export interface Stored extends Pick<Copy, "versions"> {
+  readonly event: RecordedEvent;
+}
+
+export interface KeyVersions extends Omit<KeyCopies, "copies"> {
+  /** By node, oldest first. */
+  readonly stored: ReadonlyMap<NodeId, readonly Stored[]>;
+}
+
+/** `owners` are the nodes that should have the key. */
+export function copiesOf({ stored, ...rest }: KeyVersions, owners: readonly NodeId[]): KeyCopies {
+  const copies = [...new Set([...owners, ...stored.keys()])].sort(naturalOrder).flatMap((node): Copy[] => {
+    const versions = stored.get(node)?.at(-1)?.versions ?? [];
+    const missing = rest.newest.filter((dot) => !versions.some((version) => version.dot === dot));
+    return versions.length > 0 || owners.includes(node) ? [{ node, versions, missing }] : [];
+  });
+  return { ...rest, copies };
+}
+
+/** The version that an event stores, or that a message carries. */
+export const versionOf = ({ detail }: RecordedEvent): string | null => text(detail?.["version"]);
+
+/** Orders names like "3:node-1": by the counter, and then by the text. Negative when `a` is older. */
+export const versionOrder = (a: string, b: string): number =>
+  Number.parseInt(a, 10) - Number.parseInt(b, 10) || (a < b ? -1 : Number(a > b));
+
+/** For kinds whose versions have one order, so that a node holds one at a time. */
+export function orderedVersionsAt(history: History, key: Key, until: TimeMs | null): KeyVersions {
+  const writes = new Map<string, Write>();
+  const stored = new Map<NodeId, Stored[]>();
+  for (const event of inTime(eventsOfKey(history, key), holdingsOf(history))) {
+    const { at, id, name } = event;
+    if (until !== null && at > until) break;
+    const dot = name === "stored" ? versionOf(event) : null;
+    if (dot === null && !isEmptying(event)) continue;
+    if (dot !== null && !writes.has(dot)) {
+      const events = event.request === undefined ? [] : eventsOfRequest(history, event.request);
+      writes.set(
+        dot,
+        writeOf(
+          event,
+          dot,
+          events.find((each) => each.name === "request"),
+        ),
+      );
+    }
+    const node = holderOf(event);
+    if (!stored.has(node)) stored.set(node, []);
+    stored.get(node)!.push({ event, versions: dot === null ? [] : [{ dot, at, event: id }] });
+  }
+  const present = [...stored.values()].flatMap((all) => all.at(-1)!.versions.map(({ dot }) => dot));
+  return { writes, stored, newest: present.sort(versionOrder).slice(-1), hints: [], losses: [] };
+}
+
+/** `event`: the first one that stores the version. */
+export function writeOf(event: RecordedEvent, dot: string, request: RecordedEvent | undefined): Write {
+  const { node, at, id } = event;
+  const op = event.op === "delete" ? "delete" : "put";
+  // A repair has the request id of a read, which did not write this version.
+  const own = request?.op === "put" || request?.op === "delete" ? request : undefined;
+  const value = op === "delete" ? null : text(own?.detail?.["value"] ?? event.detail?.["value"]);
+  return { dot, op, value, node, at, stored: id, request: own?.id ?? null };
+}
