@@ -55,7 +55,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/store/replica": ["shared/node", "shared/trace", "shared/store"],
   // The lab.
-  "shared/trace": [],
+  "shared/trace": ["shared/node/features.ts", "shared/node/types.ts"],
   "shared/trace/causes": ["shared/trace", "shared/checks"],
   "shared/trace/store": ["shared/trace", "shared/store"],
   "shared/checks": ["shared/trace"],
@@ -302,6 +302,8 @@ const storeImporters = [
   "main/worker/store",
   "main/lab/store",
   "main/cli/store",
+  "renderer/ring",
+  "renderer/shell/new-cluster/store",
   // Still to be freed from the store.
   "shared/scenario",
 
@@ -320,8 +322,36 @@ const storeImporters = [
   "main/cli/lab.ts",
 
   "main/electron",
+];
 
-  "renderer",
+/**
+ * The only places in the session model, the story and the window that may import what a `store` folder knows about the
+ * store's events. All other code asks `shared/trace/kinds`, and gets an answer for every kind of node.
+ */
+const storeEventReaders = [
+  "shared/trace/kinds",
+  "shared/pictures/story/story.ts",
+  // The store's views.
+  "renderer/key",
+  "renderer/merkle",
+  "renderer/raft",
+  "renderer/ring",
+  "renderer/snapshots",
+  // Parts of general views that show beliefs, conflicts, cuts or Raft where a session has them.
+  "renderer/actions/node-menu.ts",
+  "renderer/cluster/members.tsx",
+  "renderer/cluster/use-news.ts",
+  "renderer/controls/cluster-menu.tsx",
+  "renderer/data/conflicts.tsx",
+  "renderer/data/operations.ts",
+  "renderer/inspector/node-inspector.tsx",
+  "renderer/shell/new-cluster/new-cluster.tsx",
+  "renderer/shell/shell.tsx",
+  "renderer/timeline/describe-request.ts",
+  "renderer/timeline/paint/paint-labels.ts",
+  "renderer/timeline/paint/paint-roles.ts",
+  "renderer/timeline/request-flow.tsx",
+  "renderer/timeline/scene.ts",
 ];
 
 const isIn = (path: string, place: string) => path === place || path.startsWith(`${place}/`);
@@ -367,6 +397,17 @@ describe("imports", () => {
       ({ file, target }) =>
         (file.startsWith("shared/") && target.startsWith("node:")) ||
         Object.entries(onlyIn).some(([name, where]) => isIn(target, name) && !where.test(file)),
+    );
+    expect(listed(wrong)).toEqual([]);
+  });
+
+  it("only a few places of the window read the store's events", () => {
+    const wrong = imports.filter(
+      ({ file, target }) =>
+        ["shared/trace", "shared/pictures/story", "renderer"].some((area) => isIn(file, area)) &&
+        target.includes("/store/") &&
+        !file.includes("/store/") &&
+        !storeEventReaders.some((place) => isIn(file, place)),
     );
     expect(listed(wrong)).toEqual([]);
   });

@@ -2,7 +2,7 @@
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
-import type { Held } from "./value-chips.ts";
+import type { ValueChip } from "./value-chips.ts";
 import { clipped, type Extent, textWidth } from "./labels.ts";
 import type { NodeFacts } from "./node-facts.ts";
 
@@ -13,7 +13,7 @@ interface Piece extends Extent {
   readonly x: number;
   readonly y: number;
   readonly text: string;
-  readonly look: NoteTone | Held;
+  readonly look: NoteTone | ValueChip;
 }
 
 export interface Label extends Extent {
@@ -35,9 +35,9 @@ export interface LabelOptions {
 /** The whole label, then ever shorter ones. Empty when there is nothing to say. */
 export function labelForms(facts: NodeFacts, { em, namesKeys, showsDoubt }: LabelOptions): Label[] {
   const chips = (lengthMax: number): Row[] =>
-    facts.holds.map(({ key, held }) => [
+    facts.holds.map(({ key, values }) => [
       ...(namesKeys ? [{ text: clipped(key, Math.max(4, lengthMax)), look: "plain" as const }] : []),
-      ...held.map((look) => ({ text: lengthMax === 0 ? "" : clipped(look.text, lengthMax), look })),
+      ...values.map((look) => ({ text: lengthMax === 0 ? "" : clipped(look.text, lengthMax), look })),
     ]);
   const stacked = (rows: readonly Row[]) => (namesKeys ? rows : rows.flat().map((piece) => [piece]));
   const notes = notesOn(facts, showsDoubt);
@@ -66,7 +66,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   else if (status !== "running") note(status, status === "starting" ? "plain" : "down");
   if (status === "leave failed") note("keep its folder", "down");
   if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(clipped(node, 16), "plain");
-  const keptFor = [...new Set(facts.holds.flatMap(({ held }) => held[0]?.keptFor ?? []))];
+  const keptFor = [...new Set(facts.holds.flatMap(({ values }) => values[0]?.keptFor ?? []))];
   if (keptFor.length > 0) note(`kept for ${nodesLabel(keptFor)}`, "plain");
   note(leads, "plain");
   if (status === "running" && facts.clockLost) note("clock lost", "warning");

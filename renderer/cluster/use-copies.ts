@@ -2,9 +2,8 @@
 import { useEffect, useMemo, useReducer } from "react";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { copiesAt } from "../../shared/trace/kinds/readers.ts";
+import { copiesAt, strongCopiesAt } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { type StrongVersion, strongVersions } from "../../shared/trace/store/raft/versions.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
@@ -23,19 +22,16 @@ export function useShownKeys(): readonly string[] {
   );
 }
 
-interface Versions {
-  readonly copies: KeyCopies;
-  /** Empty unless the key was written through Raft. */
-  readonly strong: readonly StrongVersion[];
-}
-
-export interface KeyVersions extends Versions {
+export interface ShownKey {
   readonly key: string;
+  readonly copies: KeyCopies;
   readonly owners: readonly NodeId[];
+  /** True when the key was written through Raft. Its owners are then the members of its group. */
+  readonly isStrong: boolean;
 }
 
 /** The versions of those keys that were written before the cursor. */
-export function useCopies(model: SessionModel, keys: readonly string[]): readonly KeyVersions[] {
+export function useCopies(model: SessionModel, keys: readonly string[]): readonly ShownKey[] {
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
   const ownersOf = useOwnersOf(model);
@@ -44,26 +40,31 @@ export function useCopies(model: SessionModel, keys: readonly string[]): readonl
   const isPlain =
     useLab(({ detail, view }) => detail === "story" && view === null) && model.partition !== null;
   useKeyPast(keys);
-  const found = keys.map((key) => ({ key, ...versionsAt(history, key, cursor) }));
+  const found = keys.map((key) => ({ key, ...cachedCopies(history, key, cursor) }));
   const waitMs = Math.max(0, ...found.map((each) => each.waitMs));
   useEffect(() => {
     const timer = waitMs > 0 ? setTimeout(redraw, waitMs) : undefined;
     return () => clearTimeout(timer);
   }, [waitMs]);
   return found
-    .map(({ key, versions: { copies, strong } }) => ({
-      key,
-      owners: ownersOf(key),
-      strong,
-      copies: isPlain ? { ...copies, hints: [] } : copies,
-    }))
-    .filter(({ copies, strong }) => copies.writes.size + strong.length > 0);
+    .map(({ key, copies }): ShownKey => {
+      const strong = copies.writes.size > 0 ? null : strongCopiesAt(history, model, asKey(key), cursor);
+      if (strong !== null)
+        return { key, copies: strong, owners: strong.copies.map(({ node }) => node), isStrong: true };
+      return {
+        key,
+        copies: isPlain ? { ...copies, hints: [] } : copies,
+        owners: ownersOf(key),
+        isStrong: false,
+      };
+    })
+    .filter(({ copies }) => copies.writes.size > 0);
 }
 
 interface Kept {
   /** The numbers of events that were folded. */
   readonly stamp: string;
-  readonly versions: Versions;
+  readonly copies: KeyCopies;
   readonly restsUntil: number;
 }
 
@@ -77,11 +78,11 @@ const restFactor = 20;
  * Folding a key with thousands of writes takes long. So it is done again only when other events of it lie before the
  * cursor, and never takes more than a twentieth of the time. `waitMs` is how long an outdated answer has to do.
  */
-function versionsAt(
+function cachedCopies(
   history: History,
   name: string,
   cursor: TimeMs | null,
-): { versions: Versions; waitMs: number } {
+): { copies: KeyCopies; waitMs: number } {
   const key = asKey(name);
   const stamp = [eventsOfKey(history, key), holdingsOf(history)]
     .map((events) => lowerBound(events, ({ at }) => cursor === null || at <= cursor))
@@ -90,14 +91,13 @@ function versionsAt(
   kept.set(history, known);
   const before = known.get(name);
   const start = performance.now();
-  if (before?.stamp === stamp) return { versions: before.versions, waitMs: 0 };
+  if (before?.stamp === stamp) return { copies: before.copies, waitMs: 0 };
   if (before !== undefined && start < before.restsUntil)
-    return { versions: before.versions, waitMs: before.restsUntil - start };
+    return { copies: before.copies, waitMs: before.restsUntil - start };
   const copies = copiesAt(history, key, cursor);
-  const versions = { copies, strong: copies.writes.size > 0 ? [] : strongVersions(history, key, cursor) };
   const tookMs = performance.now() - start;
   const isLong = eventsOfKey(history, key).length > manyEvents;
   if (known.size >= keptMax) known.clear();
-  known.set(name, { stamp, versions, restsUntil: isLong ? start + tookMs * restFactor : 0 });
-  return { versions, waitMs: 0 };
+  known.set(name, { stamp, copies, restsUntil: isLong ? start + tookMs * restFactor : 0 });
+  return { copies, waitMs: 0 };
 }

@@ -1,12 +1,10 @@
 /** Describes what a node holds of a key, in so few words that they fit beside the node on the map. */
 import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
-import type { RaftMember } from "../../shared/trace/store/raft/state.ts";
-import { type StrongVersion, versionAt } from "../../shared/trace/store/raft/versions.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
 
 /** One version, or the fact that there is none. */
-export interface Held {
+export interface ValueChip {
   readonly kind: "value" | "deleted" | "nothing";
   readonly text: string;
   readonly tone: ValueTone;
@@ -17,10 +15,10 @@ export interface Held {
 /** If there are more concurrent versions than this, only their number is shown. */
 const listedMax = 3;
 
-const nothing: Held = { kind: "nothing", text: "nothing", tone: "value-old" };
+const nothing: ValueChip = { kind: "nothing", text: "nothing", tone: "value-old" };
 
 /** Empty when the node neither owns nor holds the key. */
-export function heldBy(node: NodeId, copies: KeyCopies, owners: readonly NodeId[]): readonly Held[] {
+export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId[]): readonly ValueChip[] {
   const { writes } = copies;
   const own = copies.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot) ?? [];
   // Versions that a node keeps for others are shown only when it has none of its own.
@@ -33,22 +31,10 @@ export function heldBy(node: NodeId, copies: KeyCopies, owners: readonly NodeId[
   const kept = hints.length > 0 && { keptFor: hints.map(({ target }) => target) };
   if (dots.length > listedMax)
     return [{ kind: "value", text: `${dots.length} values`, tone: toneOf(dots.at(-1)!), ...kept }];
-  return dots.map((dot): Held => {
+  return dots.map((dot): ValueChip => {
     const write = writes.get(dot);
     return write?.op === "delete"
       ? { kind: "deleted", text: "deleted", tone: toneOf(dot), ...kept }
       : { kind: "value", text: write?.value ?? "a value", tone: toneOf(dot), ...kept };
   });
-}
-
-/** For a strong key: the version that the node has applied. */
-export function strongHeldBy(
-  member: RaftMember | undefined,
-  versions: readonly StrongVersion[],
-): readonly Held[] {
-  if (member === undefined) return [];
-  const version = versionAt(member, versions);
-  if (version === undefined) return [nothing];
-  const tone = version === versions.at(-1) ? "value-1" : "value-old";
-  return [{ kind: version.value === null ? "deleted" : "value", text: version.value ?? "deleted", tone }];
 }

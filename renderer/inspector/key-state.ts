@@ -4,10 +4,8 @@ import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { copiesAt } from "../../shared/trace/kinds/readers.ts";
+import { copiesAt, strongCopiesAt } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { groupOfKey } from "../../shared/trace/store/raft/groups.ts";
-import { type StrongVersion, strongVersions, versionAt } from "../../shared/trace/store/raft/versions.ts";
 import type { KeyCopies, Write } from "../../shared/trace/versions.ts";
 
 interface Holding {
@@ -29,16 +27,20 @@ export function keyState(
   at: TimeMs | null,
   owners: readonly NodeId[],
 ): KeyState {
-  const copies = copiesAt(history, key, at, owners);
-  const strong = copies.writes.size > 0 ? [] : strongVersions(history, key, at);
-  if (strong.length > 0) return strongState(model, key, strong);
+  const stored = copiesAt(history, key, at, owners);
+  const strong = stored.writes.size > 0 ? null : strongCopiesAt(history, model, key, at);
+  const copies = strong ?? stored;
   const toneOf = valueTones(copies);
   const holdings = copies.copies.map(({ node, versions }) => ({
     node,
     values: versions.map(({ dot }) => ({ id: dot, text: textOf(copies.writes.get(dot)), tone: toneOf(dot) })),
-    note: owners.length === 0 || owners.includes(node) ? null : "not an owner",
+    note: strong !== null || owners.length === 0 || owners.includes(node) ? null : "not an owner",
   }));
-  return { sentence: sentenceOf(history, copies, owners), holdings, isConflict: copies.newest.length > 1 };
+  const sentence =
+    strong === null
+      ? sentenceOf(history, copies, owners)
+      : `A strong key: Raft orders its writes. The newest is ${named(strong.writes.get(strong.newest[0]!))}.`;
+  return { sentence, holdings, isConflict: copies.newest.length > 1 };
 }
 
 const textOf = (write: Write | undefined): string =>
@@ -75,24 +77,4 @@ function sentenceOf(
   const discarded = lost.length === 0 ? "" : ` Last write wins discarded ${listed(lost)}.`;
   if (behind.length === 0) return `Its replicas agree on ${value}.${discarded}`;
   return `Its newest version is ${value}. ${listed(behind)} ${behind.length === 1 ? "does" : "do"} not have it.${discarded}`;
-}
-
-function strongState({ raft }: SessionModel, key: Key, versions: readonly StrongVersion[]): KeyState {
-  const newest = versions.at(-1)!;
-  const group = groupOfKey(raft, key);
-  const holdings = raft.members
-    .filter((member) => member.group === group)
-    .map((member): Holding => {
-      const version = versionAt(member, versions);
-      const tone = version === newest ? "value-1" : "value-old";
-      const values: Holding["values"] =
-        version === undefined ? [] : [{ id: "applied", text: version.value ?? "deleted", tone }];
-      return { node: member.node, values, note: null };
-    });
-  const what = newest.value === null ? "a deletion" : quoted(newest.value);
-  return {
-    sentence: `A strong key: Raft orders its writes. The newest is ${what}.`,
-    holdings,
-    isConflict: false,
-  };
 }

@@ -87,7 +87,7 @@ function useWalk(model: SessionModel, cluster: Replication, ring: Ring, typed: s
     position,
     steps: walk(ring.points, position, cluster.n, standIns),
   };
-  return { followed, isStrong: isStrongKey(cluster.consistency, key) || (versions?.strong.length ?? 0) > 0 };
+  return { followed, isStrong: isStrongKey(cluster.consistency, key) || versions?.isStrong === true };
 }
 
 /** A key that somebody has selected or typed goes before a join that merely happened. */

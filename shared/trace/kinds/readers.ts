@@ -6,6 +6,8 @@ import type { History } from "../history.ts";
 import { dottedVersionsAt } from "../store/copies.ts";
 import { ledgerOf } from "../store/divergence/ledger.ts";
 import { isStrongIn, ringOwners } from "../store/owners.ts";
+import { groupsOf, leadWords } from "../store/raft/groups.ts";
+import { strongCopies, strongVersions } from "../store/raft/versions.ts";
 import { storeSentence } from "../store/sentences.ts";
 import { copiesOf, type KeyCopies, type KeyVersions, orderedVersionsAt } from "../versions.ts";
 import type { SessionModel } from "./state.ts";
@@ -21,6 +23,18 @@ export const copiesAt = (
   at: TimeMs | null,
   owners: readonly NodeId[] = [],
 ): KeyCopies => copiesOf(versionsAt(history, key, at), owners);
+
+/** The copies of a key that a consensus protocol keeps; null for any other key. `model` is that of the moment `at`. */
+export const strongCopiesAt = (
+  history: History,
+  model: SessionModel,
+  key: Key,
+  at: TimeMs | null,
+): KeyCopies | null => strongCopies(model.raft, key, strongVersions(history, key, at));
+
+/** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
+export const describeLead = (model: SessionModel, node: NodeId): string | null =>
+  leadWords(groupsOf(model), node);
 
 /** The nodes that should have a key. Without a ring, all of them should. */
 export function ownersOf(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { heldBy } from "../../../renderer/cluster/value-chips.ts";
+import { chipsOf } from "../../../renderer/cluster/value-chips.ts";
 import { asKey, asNodeId, asRequestId, type NodeId } from "../../../shared/ids.ts";
 import { dottedCopiesAt } from "../../../shared/trace/store/copies.ts";
 import { recorded, TraceBuilder } from "../../shared/trace/events.ts";
@@ -26,23 +26,23 @@ describe("what a node holds, in a few words", () => {
   const copies = dottedCopiesAt(history, k, null, owners);
 
   it("is each version, nothing where an owner lacks all, and what is kept for another", () => {
-    expect(heldBy(a, copies, owners)).toEqual([{ kind: "value", text: "red", tone: "value-1" }]);
-    expect(heldBy(c, copies, owners)).toEqual([{ kind: "value", text: "blue", tone: "value-2" }]);
-    expect(heldBy(b, copies, owners)).toEqual([{ kind: "nothing", text: "nothing", tone: "value-old" }]);
-    expect(heldBy(d, copies, owners)).toEqual([
+    expect(chipsOf(a, copies, owners)).toEqual([{ kind: "value", text: "red", tone: "value-1" }]);
+    expect(chipsOf(c, copies, owners)).toEqual([{ kind: "value", text: "blue", tone: "value-2" }]);
+    expect(chipsOf(b, copies, owners)).toEqual([{ kind: "nothing", text: "nothing", tone: "value-old" }]);
+    expect(chipsOf(d, copies, owners)).toEqual([
       { kind: "value", text: "red", tone: "value-1", keptFor: ["B"] },
     ]);
-    expect(heldBy(d, { ...copies, hints: [] }, owners)).toEqual([]);
+    expect(chipsOf(d, { ...copies, hints: [] }, owners)).toEqual([]);
   });
 
   it("names siblings side by side, a deletion as one, and counts more than three", () => {
     write("A", "green", ["A:1", "A:2"]);
     write("C", null, ["C:2"]);
     const after = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
-    expect(heldBy(a, after, owners).map(({ text }) => text)).toEqual(["red", "green"]);
-    expect(heldBy(c, after, owners)).toMatchObject([{ kind: "deleted", text: "deleted" }]);
+    expect(chipsOf(a, after, owners).map(({ text }) => text)).toEqual(["red", "green"]);
+    expect(chipsOf(c, after, owners)).toMatchObject([{ kind: "deleted", text: "deleted" }]);
     for (const dot of ["A:3", "A:4"]) write("A", "x", ["A:1", "A:2", "A:3", "A:4"], dot);
     const many = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
-    expect(heldBy(a, many, owners)).toMatchObject([{ kind: "value", text: "4 values" }]);
+    expect(chipsOf(a, many, owners)).toMatchObject([{ kind: "value", text: "4 values" }]);
   });
 });

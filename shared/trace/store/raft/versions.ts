@@ -4,7 +4,9 @@ import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import type { History } from "../../history.ts";
 import { eventsOfKey } from "../../subjects.ts";
-import { numberIn, type RaftMember } from "./state.ts";
+import type { Copy, KeyCopies, Write } from "../../versions.ts";
+import { groupOfKey } from "./groups.ts";
+import { numberIn, type RaftMember, type RaftState } from "./state.ts";
 
 export interface StrongVersion {
   readonly index: number;
@@ -49,4 +51,27 @@ export function versionAt(member: RaftMember, versions: readonly StrongVersion[]
   );
   // Where a lesson breaks Raft, nodes apply different writes at one index.
   return versions.findLast(({ index, nodes }) => index === newest?.index && nodes.has(member.node)) ?? newest;
+}
+
+/** The version that each member of the key's group has applied. Null when the key has no strong version. */
+export function strongCopies(
+  raft: RaftState,
+  key: Key,
+  versions: readonly StrongVersion[],
+): KeyCopies | null {
+  if (versions.length === 0) return null;
+  const nameOf = ({ event }: StrongVersion) => String(event.id);
+  const writes = versions.map((version): [string, Write] => {
+    const [dot, { value, event }] = [nameOf(version), version];
+    const op = value === null ? "delete" : "put";
+    return [dot, { dot, op, value, node: event.node, at: event.at, stored: event.id, request: null }];
+  });
+  const newest = [nameOf(versions.at(-1)!)];
+  const members = raft.members.filter(({ group }) => group === groupOfKey(raft, key));
+  const copies = members.map((member): Copy => {
+    const applied = versionAt(member, versions);
+    const own = applied ? [{ dot: nameOf(applied), at: applied.event.at, event: applied.event.id }] : [];
+    return { node: member.node, versions: own, missing: applied === versions.at(-1) ? [] : newest };
+  });
+  return { writes: new Map(writes), copies, newest, hints: [], losses: [] };
 }
