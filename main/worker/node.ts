@@ -40,7 +40,7 @@ import { Notices } from "./store/notices/notices.ts";
 import { OneWay } from "./store/notices/one-way.ts";
 import { Peers } from "./peers/peers.ts";
 import { Replaying } from "./http/replaying.ts";
-import { Seeds } from "./store/seeds.ts";
+import { Seeds } from "./peers/seeds.ts";
 import { listen, serve } from "./http/server.ts";
 import { serviceOf } from "./store/service.ts";
 import { ClusterSnapshots } from "./store/snapshots/service.ts";

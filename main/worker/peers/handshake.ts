@@ -18,7 +18,7 @@ import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { z } from "zod";
 import { isNodeId, type NodeId } from "../../../shared/ids.ts";
 import { protocolVersion } from "../../../shared/store/replica/types.ts";
-import { forms } from "../store/compact/forms.ts";
+import { forms } from "../store/compact-forms.ts";
 import { type Agreement, agreement, disagreement } from "../../../shared/node/agreement.ts";
 import { differences } from "../../../shared/store/replication/agreement.ts";
 

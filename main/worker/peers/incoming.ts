@@ -8,8 +8,8 @@
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
-import { readEnvelopes } from "../store/compact/envelopes.ts";
-import { ItemReader } from "../store/compact/items.ts";
+import { readEnvelopes } from "./compact/envelopes.ts";
+import { ItemReader } from "./compact/items.ts";
 import type { Envelope } from "../../../shared/node/types.ts";
 import { encodeFrame, FrameDecoder } from "./frames.ts";
 import {

@@ -14,8 +14,8 @@
 import { connect, type Socket } from "node:net";
 import type { MessageId, NodeId } from "../../../shared/ids.ts";
 import { parseAddress } from "./address.ts";
-import { writeEnvelope } from "../store/compact/envelopes.ts";
-import { ItemWriter } from "../store/compact/items.ts";
+import { writeEnvelope } from "./compact/envelopes.ts";
+import { ItemWriter } from "./compact/items.ts";
 import type { OutgoingMessage } from "../../../shared/node/types.ts";
 import { encodeFrame, encodeJsonFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
 import {

@@ -9,9 +9,9 @@ import type { NodeStorage } from "../node-storage.ts";
 import type { Peers } from "../peers/peers.ts";
 import { raftMetrics } from "./raft-metrics.ts";
 import type { Service } from "./routes.ts";
-import type { Seeds } from "./seeds.ts";
+import type { Seeds } from "../peers/seeds.ts";
 import { storageMetrics } from "./storage-metrics.ts";
-import { storageService } from "../http/storage-view.ts";
+import { storageService } from "../http/storage-routes.ts";
 import { Tokens } from "./tokens.ts";
 import { statusesOf, type Subject } from "./views.ts";
 

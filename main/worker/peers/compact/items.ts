@@ -5,7 +5,7 @@
  * as its number. Writer and reader count alike, so every list that was written must be read, in order.
  */
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
-import { FrameError } from "../../peers/frames.ts";
+import { FrameError } from "../frames.ts";
 
 export type Item = string | number | null;
 

@@ -7,7 +7,7 @@
 import { asMessageId, asNodeId } from "../../../../shared/ids.ts";
 import type { Envelope } from "../../../../shared/node/types.ts";
 import type { MessageBody } from "../../../../shared/store/replica/types.ts";
-import { forms } from "./forms.ts";
+import { forms } from "../../store/compact-forms.ts";
 import type { ItemReader, ItemWriter } from "./items.ts";
 
 const numberOfKind = new Map(forms.map(({ kind }, number) => [kind, number]));

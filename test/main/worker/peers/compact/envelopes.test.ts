@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
-import { readEnvelopes, writeEnvelope } from "../../../../../main/worker/store/compact/envelopes.ts";
-import { forms } from "../../../../../main/worker/store/compact/forms.ts";
-import { ItemReader, ItemWriter } from "../../../../../main/worker/store/compact/items.ts";
+import { readEnvelopes, writeEnvelope } from "../../../../../main/worker/peers/compact/envelopes.ts";
+import { forms } from "../../../../../main/worker/store/compact-forms.ts";
+import { ItemReader, ItemWriter } from "../../../../../main/worker/peers/compact/items.ts";
 import { encodeJsonFrame, FrameDecoder, FrameError } from "../../../../../main/worker/peers/frames.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { Machines } from "../../../../../shared/simulation/machines.ts";

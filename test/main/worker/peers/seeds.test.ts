@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { Seeds } from "../../../../main/worker/store/seeds.ts";
+import { Seeds } from "../../../../main/worker/peers/seeds.ts";
 import { eventually, freePort, TestCluster } from "../cluster.ts";
 
 let cluster: TestCluster;

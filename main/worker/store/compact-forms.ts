@@ -5,14 +5,14 @@
  * cannot get lost here. The place of a form in `forms` is its number on the wire: add new ones at the end, and never
  * change one.
  */
-import type { Version } from "../../../../shared/clock/dotted.ts";
-import type { Entry } from "../../../../shared/store/raft/types.ts";
-import { asKey, asNodeId, asRequestId, type NodeId } from "../../../../shared/ids.ts";
-import type { MessageBody } from "../../../../shared/store/replica/types.ts";
-import type { Command, Proposal, Write } from "../../../../shared/store/strong/operations.ts";
-import { compressAboveBytes } from "../../../storage/compression.ts";
-import type { DataOperation } from "../../../../shared/node/types.ts";
-import type { ItemReader, ItemWriter } from "./items.ts";
+import type { Version } from "../../../shared/clock/dotted.ts";
+import type { Entry } from "../../../shared/store/raft/types.ts";
+import { asKey, asNodeId, asRequestId, type NodeId } from "../../../shared/ids.ts";
+import type { MessageBody } from "../../../shared/store/replica/types.ts";
+import type { Command, Proposal, Write } from "../../../shared/store/strong/operations.ts";
+import { compressAboveBytes } from "../../storage/compression.ts";
+import type { DataOperation } from "../../../shared/node/types.ts";
+import type { ItemReader, ItemWriter } from "../peers/compact/items.ts";
 
 type Body<Kind> = Extract<MessageBody, { readonly kind: Kind }>;
 
