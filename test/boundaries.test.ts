@@ -313,8 +313,6 @@ const storeImporters = [
 
   "shared/pictures/slides/store",
 
-  "main/worker",
-
   "main/lab",
 
   "main/speed",

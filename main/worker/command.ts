@@ -1,64 +1,29 @@
 /** `lightcone node`: runs a node by itself. A person and the lab use the same flags. */
-import { tell } from "../terminal/print.ts";
 import { Command, Option } from "commander";
 import { storageDefaults } from "../../shared/contract/storage.ts";
-import { normaliseBoolean } from "../../shared/text/spelling.ts";
-import { OptionsError, parseNodeOptions, readSecret } from "./options.ts";
+import { tell } from "../terminal/print.ts";
+import { addFlagsOfKinds, defaultKind, setupOf } from "./kinds.ts";
+import { append, OptionsError, readSecret, type TypedFlags } from "./options.ts";
 
-interface Flags {
-  readonly seedNode: string[];
-  readonly merge: string[];
-  readonly diskFault: string[];
-  readonly gossip: string | boolean;
+interface Flags extends TypedFlags {
+  readonly kind: string;
   readonly secretFile?: string;
-  readonly controlFd?: string;
-  readonly clusterFile?: string;
-  readonly [name: string]: unknown;
 }
 
-const append = (text: string, before: string[]) => [...before, text];
-const collect = (text: string, before: string[]) => [
-  ...before,
-  ...text.split(",").flatMap((address) => (address.trim() === "" ? [] : [address.trim()])),
-];
-
 export function nodeCommand(): Command {
-  return new Command("node")
+  const command = new Command("node")
     .description("Run one node by itself")
     .requiredOption("--node-id <id>", "who this node is, e.g. node-1")
     .requiredOption("--data-dir <dir>", "where it keeps its data; one directory per node")
+    .option("--kind <kind>", "what the node runs: store or register", defaultKind)
     .option("--port <port>", "port for clients and peers", "8081")
     .option("--host <host>", "address to listen on", "127.0.0.1")
     .option("--advertise <host:port>", "address at which other nodes reach this one (default: host and port)")
-    .option("--seed-node <host:port>", "a node to join through; repeat it or separate by commas", collect, [])
-    .option("--existing-cluster", "on an empty disk, begin no new cluster until all seeds have answered")
-    .option("--gossip [boolean]", "probe and gossip with other nodes; false runs alone", "true")
-    .option("--preset <preset>", "timing of membership: lab, lan or classroom", "lan")
-    .option("--membership <json>", 'single values of the preset, e.g. {"probeInterval": "100ms"}')
     .option(
       "--request-timeout <duration>",
       "how long a request may wait for its replicas, in milliseconds or like 5s",
       "2000",
     )
-    .option("--n <count>", "replicas of a key", "3")
-    .option("--r <count>", "replies a read waits for", "2")
-    .option("--w <count>", "durable copies a write waits for", "2")
-    .option(
-      "--replication <json>",
-      'settings of replication, e.g. {"sloppy": true, "conflicts": {"cart:": "set"}}',
-    )
-    .option(
-      "--cluster-file <yaml>",
-      "factor, consistency and conflict resolution in one file; flags win over it",
-    )
-    .option(
-      "--merge <name=file>",
-      "a merge function for the strategy custom:<name> (see lightcone merge-check); repeat it for more",
-      append,
-      [],
-    )
-    .option("--allow-stale-reads", "accept r + w of n or less: reads may then miss writes", false)
-    .option("--virtual-nodes <count>", "points on the ring for each node", "150")
     .option("--clock-store <kind>", "where the vector clock is kept: sqlite, file or memory", "sqlite")
     .option("--log <kind>", "where the transaction log is kept: sqlite, file or memory", storageDefaults.log)
     .option(
@@ -86,7 +51,9 @@ export function nodeCommand(): Command {
     .option("--secret-file <path>", "file with the cluster's secret (else LIGHTCONE_SECRET)")
     .option("--http-public", "answer HTTP requests from other machines too", false)
     .option("--no-trace", "keep and stream no events")
-    .addOption(new Option("--control-fd <fd>", "file descriptor of the lab's line").hideHelp())
+    .addOption(new Option("--control-fd <fd>", "file descriptor of the lab's line").hideHelp());
+  addFlagsOfKinds(command);
+  return command
     .addHelpText(
       "after",
       `
@@ -95,8 +62,9 @@ A node that listens elsewhere needs its own.
 
 What the node knows is its log: everything it acknowledged is there, whichever kind it is, and a start reads it again.
 A log in memory keeps nothing: after a restart the other nodes bring the data back. A data directory may change its
-kinds between two starts; what it holds moves over. Faults of the disk are: fail (the nth write, sync or rename, once or
-always from then on), full, slow, power-cut (all that was not flushed is lost, and the process ends).
+kinds of log and snapshots between two starts; what it holds moves over. Faults of the disk are: fail (the nth write,
+sync or rename, once or always from then on), full, slow, power-cut (all that was not flushed is lost, and the
+process ends).
 
 Examples:
   lightcone node --node-id=node-1 --port=8081 --data-dir=./data/node-1
@@ -104,48 +72,32 @@ Examples:
   curl -X PUT localhost:8082/api/v1/data/user:123 -d '{"value": "John Doe"}'
   curl localhost:8081/api/v1/data/user:123
   lightcone node --node-id=node-3 --port=8083 --data-dir=./data/node-3 --seed-node=localhost:8081 \\
-    --log=file --snapshots=file --disk-fault '{"kind": "fail", "operation": "sync", "nth": 100, "lasts": "always"}'`,
+    --log=file --snapshots=file --disk-fault '{"kind": "fail", "operation": "sync", "nth": 100, "lasts": "always"}'
+  lightcone node --kind=register --node-id=A --port=8091 --data-dir=./data/A --peer=B=localhost:8092,C=localhost:8093`,
     )
-    .action(async (flags: Flags, command: Command) => {
-      const given = Object.keys(flags).filter((name) => command.getOptionValueSource(name) !== "default");
+    .action(async (flags: Flags) => {
+      const given = Object.entries(flags).filter(
+        ([name]) => command.getOptionValueSource(name) !== "default",
+      );
       // The node has ended, so nothing that still holds the event loop may keep the process alive.
-      process.exit(await run(flags, given));
+      process.exit(await run(flags, Object.fromEntries(given)));
     });
 }
 
-/** `given` holds the names of the flags that were typed. */
-async function run(flags: Flags, given: readonly string[]): Promise<number> {
+/** `given` holds the flags that were typed, without the defaults. */
+async function run(flags: Flags, given: TypedFlags): Promise<number> {
   try {
-    const { seedNode, merge, diskFault, gossip, secretFile, controlFd, clusterFile, ...others } = flags;
-    const gossips = normaliseBoolean(gossip);
-    if (typeof gossips !== "boolean") {
-      throw new OptionsError(`--gossip must be true or false, not "${String(gossip)}".`);
-    }
-    const options = parseNodeOptions({
-      ...others,
-      ...(clusterFile !== undefined && (await readClusterFile(clusterFile, others, given))),
-      seeds: seedNode,
-      merges: merge,
-      diskFaults: diskFault,
-      gossip: gossips,
-      secret: readSecret(secretFile, process.env),
-      controlFd: controlFd ?? null,
-    });
+    const secret = readSecret(flags.secretFile, process.env);
+    const setup = await setupOf(
+      flags.kind.toLowerCase(),
+      { ...flags, diskFaults: flags["diskFault"], secret },
+      given,
+    );
     const { runNode } = await import("./run.ts");
-    return await runNode(options);
+    return await runNode(setup);
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
     tell(error.message);
     return 2;
   }
-}
-
-/** The YAML parser is loaded only when there is a file, because it takes time to start. */
-async function readClusterFile(
-  path: string,
-  flags: Readonly<Record<string, unknown>>,
-  given: readonly string[],
-) {
-  const { withClusterFile } = await import("./store/cluster-file.ts");
-  return withClusterFile(path, Object.fromEntries(given.map((name) => [name, flags[name]])));
 }

@@ -2,7 +2,7 @@
  * The loop around the core of a node: every input is one `step`, and one commit covers all steps of a turn.
  *
  * A turn of the event loop handles whatever sockets and timers have ready. Each input is stepped at once, and the
- * outputs are collected. At the end of the turn, in this order: the vector clock and the records are made durable and
+ * outputs are collected. At the end of the turn, in this order: the vector clock and the mutations are made durable and
  * the events kept, then messages leave, then replies, then the trace is streamed. While the disk is working, the next
  * turn fills up. So under load one flush serves many requests, and a single request never waits for others. A turn
  * without messages and replies (after a late acknowledgement, for example) may wait a little for the next one: nobody
@@ -14,7 +14,7 @@
  * The reply to a write that is durable already does not wait for the flush of its turn, which holds the writes of
  * other clients. That needs a clock that can be saved at any time, and no lab: a lab must find the reply's event.
  *
- * All records of one output form one transaction of the log, so after a crash a step is there completely or not at all.
+ * All mutations of one output form one transaction of the log, so after a crash a step is there completely or not at all.
  * Under the policy "group", a turn with transactions waits some milliseconds for more of them, and so do its messages
  * and replies: there are fewer flushes and later answers, with the same promise.
  *
@@ -22,31 +22,41 @@
  * is behind would use them twice. When the commit or the clock's store fails, the host stops for good, and nothing of
  * the turn leaves.
  */
-import type { Act, ActAnswer } from "../../shared/store/broadcast/types.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
-import type { Replica } from "../../shared/store/replica/replica.ts";
-import type {
-  DataRequest,
-  Input,
-  Output,
-  StoreOutcomes,
-  StoreRequest,
-  StrongAsk,
-  TableCall,
-} from "../../shared/store/replica/types.ts";
-import type { MemoryLevel } from "../../shared/store/replication/memory.ts";
-import type { OperationLogItem, OperationOutcome } from "../../shared/store/replication/types.ts";
-import type { CallOutcome } from "../../shared/store/tables/runtime.ts";
 import type { Transaction } from "../../shared/node/tables/types.ts";
+import type {
+  Emitted,
+  NodeCore,
+  NodeInput,
+  NodeOutput,
+  Outcome,
+  OutgoingMessage,
+  Reply,
+  Tagged,
+} from "../../shared/node/types.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
-import { notDurable } from "./store/call-errors.ts";
-import type { DataLimit } from "./store/data-limit.ts";
-import { NamesakeError } from "./peers/namesake.ts";
-import { type Answer, Pending } from "./pending.ts";
-import type { NodeStore } from "../storage/node-store.ts";
 import type { VectorClockStore } from "../storage/clocks/vector-clock-store.ts";
-import type { Emitted, Outcome, OutgoingMessage, Reply } from "../../shared/node/types.ts";
+import type { NodeStore } from "../storage/node-store.ts";
+
+export type Answer<Result> = (outcome: Result, request: RequestId) => void;
+
+/** The answer when a call cannot be made durable: after a restart its effect may be there or not. */
+export const notDurable = {
+  code: "not_durable",
+  message: "The node could not make the call durable and ends; ask again once it is back.",
+  definite: false,
+} as const;
+
+/** How a kind of node takes part in the steps of its core. */
+export interface HostHooks {
+  /** Called before each input. Returns a command that the core gets first, or null. */
+  beforeStep?(): Tagged | null;
+  /** Called after each step. An error stops the host, and nothing of the turn leaves. */
+  afterStep?(output: NodeOutput): Error | null;
+  /** Called for each event as it happens, whether it is kept or not. */
+  emitted?(event: Emitted): void;
+}
 
 interface Outbox {
   send(message: OutgoingMessage): void;
@@ -56,24 +66,20 @@ interface Outbox {
 export interface HostOptions {
   readonly node: NodeId;
   readonly life: number;
-  readonly replica: Replica;
+  readonly core: NodeCore;
   readonly store: NodeStore;
   /** Null when the clock lies in the node's own file and is committed with the data. */
   readonly clocks: VectorClockStore | null;
   readonly outbox: Outbox;
-  /** Counts the rows of the store from now on. When absent, there is no limit. */
-  readonly dataLimit?: DataLimit;
-  /** How long a turn with records waits for others to share its flush; 0 means that it does not wait. */
+  /** How long a turn with mutations waits for others to share its flush; 0 means that it does not wait. */
   readonly groupMs: number;
   /** Whether events are kept in the node's file, for a lab to read. */
   readonly isTraceKept: boolean;
-  /** Whether anybody listens to events just now. */
-  readonly isTraceHeard: () => boolean;
+  /** Whether anybody reads the live feed of events just now. */
+  readonly isTraceStreamed: () => boolean;
   now(): TimeMs;
   /** How far the machine's clock was set since the process began. When absent, it was never set. */
   wallCorrection?(): TimeMs;
-  /** Called for each event as it happens, whether it is kept or not. */
-  emitted?(event: Emitted): void;
   /** Called once, when nothing more can be made durable. */
   failed(error: Error): void;
 }
@@ -85,7 +91,7 @@ interface Turn {
   /** Replies that leave at once, if the clock can be noted. Otherwise they leave with the others. */
   overtaking: Reply[];
   readonly events: TraceEvent[];
-  readonly operations: OperationLogItem[];
+  readonly operations: unknown[];
   /** True when messages and replies must wait for the flush of the transactions. */
   isClaimed: boolean;
 }
@@ -108,11 +114,13 @@ const newTurn = (): Turn => ({
 /** A longer timeout would fire at once. So the timer fires after this long, and the core is asked again. */
 const timerMsMax = 2 ** 31 - 1;
 
-export class Host {
+export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagged> {
+  /** Set before the first input. */
+  hooks: HostHooks = {};
   readonly counts = { clockSaves: 0, clockErrors: 0 };
   readonly #options: HostOptions;
   readonly #requestPrefix: string;
-  readonly #replies = new Pending<Outcome>();
+  readonly #waiting = new Map<RequestId, Answer<Outcome>>();
   /** The waiting requests that are answered with an error when the host fails. */
   readonly #calls = new Set<RequestId>();
   readonly #listeners: ((events: readonly TraceEvent[]) => void)[] = [];
@@ -125,7 +133,6 @@ export class Host {
   #stopped = false;
   #failure: string | null = null;
   #wallCorrection: TimeMs = 0;
-  #memoryLevel: MemoryLevel = "free";
   #seq = 0;
   #requests = 0;
   #savedClock: VectorClock | null = null;
@@ -134,7 +141,7 @@ export class Host {
   #timer: NodeJS.Timeout | undefined;
   #timerAt: TimeMs | null = null;
   /** Inputs that wait for the end of a cooperative pause. */
-  #frozen: Input[] | null = null;
+  #frozen: NodeInput[] | null = null;
   #isPausing = false;
   #thawed: (() => void)[] = [];
   #idle: (() => void)[] = [];
@@ -142,9 +149,6 @@ export class Host {
   constructor(options: HostOptions) {
     this.#options = options;
     this.#requestPrefix = `${options.node}.${options.life.toString(36)}.`;
-    const { dataLimit, store } = options;
-    dataLimit?.add(store.tables.rowsBeside([]));
-    store.onReplaced((row) => dataLimit?.remove(row));
   }
 
   /** Why nothing more can be made durable; null while it can. */
@@ -158,79 +162,53 @@ export class Host {
     return new Promise((resolve) => this.#thawed.push(resolve));
   }
 
-  input(input: Input): void {
+  input(input: NodeInput): void {
     if (this.#stopped) return;
     if (this.#frozen !== null) {
       this.#frozen.push(input);
       return;
     }
-    const { replica } = this.#options;
+    const { core } = this.#options;
     const correction = this.#options.wallCorrection?.() ?? 0;
     if (correction !== this.#wallCorrection) {
       this.#wallCorrection = correction;
-      this.#collect(replica.step({ kind: "wall-set", correction }, this.#options.now()));
+      this.#collect(core.step({ kind: "wall-set", correction }, this.#options.now()));
     }
-    const level = this.#options.dataLimit?.check() ?? "free";
-    if (level !== this.#memoryLevel) {
-      this.#memoryLevel = level;
-      this.#collect(
-        replica.step({ kind: "command", command: { kind: "memory", level } }, this.#options.now()),
-      );
-    }
-    this.#collect(replica.step(input, this.#options.now()));
+    const command = this.hooks.beforeStep?.() ?? null;
+    if (command !== null) this.#collect(core.step({ kind: "command", command }, this.#options.now()));
+    this.#collect(core.step(input, this.#options.now()));
+  }
+
+  command(command: Command): void {
+    this.input({ kind: "command", command });
   }
 
   /** Passes a request to the core. `reply` is called once, when its outcome is durable. */
-  ask<Request extends StoreRequest>(
-    request: Request,
-    reply: Answer<StoreOutcomes[Request["kind"]]>,
-    id = this.#nextRequest(),
-  ): void {
-    this.#replies.add(id, reply as Answer<Outcome>);
+  ask<Result extends Outcome>(request: Request, reply: Answer<Result>, id = this.newRequestId()): void {
+    this.#waiting.set(id, reply as Answer<Outcome>);
     this.input({ kind: "request", id, request });
   }
 
-  request(request: DataRequest, reply: Answer<OperationOutcome>): void {
-    this.ask({ kind: "data", ...request }, reply);
-  }
-
-  act(act: Act, answer: Answer<ActAnswer>): void {
-    this.ask({ kind: "act", act }, (outcome, id) => answer(outcome.ok ? outcome.result : outcome.error, id));
-  }
-
-  call(call: TableCall, answer: Answer<CallOutcome>): void {
-    this.#call({ kind: "call", ...call }, answer);
-  }
-
-  strong(asked: StrongAsk, token: string | undefined, answer: Answer<CallOutcome>): void {
-    this.#call({ kind: "strong", asked, token }, answer);
-  }
-
-  /** `answer` is called once: when the change is durable, or when nothing can be made durable any more. */
-  #call(request: StoreRequest & { kind: "call" | "strong" }, answer: Answer<CallOutcome>): void {
-    const id = this.#nextRequest();
-    if (this.#stopped) return answer({ ok: false, error: notDurable }, id);
+  /** Like `ask`, but `reply` gets the error `notDurable` when nothing can be made durable any more. */
+  call<Result extends Outcome>(request: Request, reply: Answer<Result>): void {
+    const id = this.newRequestId();
+    if (this.#stopped) return (reply as Answer<Outcome>)({ ok: false, error: notDurable }, id);
     this.#calls.add(id);
-    const settled = (outcome: CallOutcome) => {
+    const settled = (outcome: Result) => {
       this.#calls.delete(id);
-      answer(outcome, id);
+      reply(outcome, id);
     };
     this.ask(request, settled, id);
   }
 
-  /**
-   * Starts a comparison of keys with this peer, or with the next one in turn. Returns the name of the comparison in the
-   * trace.
-   */
-  compare(peer: NodeId | null): string {
-    const exchange = this.#nextRequest();
-    this.input({ kind: "command", command: { kind: "compare", exchange, peer } });
-    return exchange;
+  newRequestId(): RequestId {
+    this.#requests += 1;
+    return asRequestId(this.#requestPrefix + this.#requests);
   }
 
   /** Adds an event that the core does not know of to the node's trace. */
   emit(event: Emitted): void {
-    this.#place(event);
+    this.#number(event);
     this.#schedule();
   }
 
@@ -258,11 +236,11 @@ export class Host {
   }
 
   thaw(): void {
-    const held = this.#frozen ?? [];
+    const buffered = this.#frozen ?? [];
     this.#frozen = null;
     this.#isPausing = false;
     this.#options.store.resume();
-    for (const input of held) this.input(input);
+    for (const input of buffered) this.input(input);
     for (const resolve of this.#thawed.splice(0)) resolve();
     this.#schedule();
   }
@@ -295,40 +273,39 @@ export class Host {
     for (const resolve of this.#idle.splice(0)) resolve();
   }
 
-  #nextRequest(): RequestId {
-    this.#requests += 1;
-    return asRequestId(this.#requestPrefix + this.#requests);
-  }
-
-  #collect(output: Output): void {
-    const { node, replica, isTraceKept, clocks } = this.#options;
-    if (replica.namesakeAt !== null) return this.#fail(new NamesakeError(node, replica.namesakeAt));
+  #collect(output: NodeOutput): void {
+    const { core, isTraceKept, clocks } = this.#options;
+    const error = this.hooks.afterStep?.(output) ?? null;
+    if (error !== null) return this.#fail(error);
     const turn = this.#turn;
     this.#dirty = true;
-    if (output.mutations.length > 0) turn.transactions.push(this.#transaction(output));
+    const { mutations } = output;
+    if (mutations.length > 0)
+      turn.transactions.push({ clock: core.clock, at: this.#options.now(), mutations });
     turn.isClaimed ||= output.isClaimed;
     for (const message of output.messages) turn.messages.push(message);
     for (const reply of output.replies) {
       const isEarly = reply.mayOvertake === true && !isTraceKept && clocks === null;
       (isEarly ? turn.overtaking : turn.replies).push(reply);
     }
-    for (const item of output.operations) turn.operations.push(item as OperationLogItem);
-    for (const event of output.events) this.#place(event);
+    for (const item of output.operations) turn.operations.push(item);
+    for (const event of output.events) this.#number(event);
     this.#schedule();
   }
 
-  #transaction({ mutations }: Output): Transaction {
-    const { replica, dataLimit } = this.#options;
-    dataLimit?.add(mutations);
-    return { clock: replica.clock, at: this.#options.now(), mutations };
+  /** Does nothing when nobody waits for this request, as after a restart. */
+  #settle(request: RequestId, outcome: Outcome): void {
+    const reply = this.#waiting.get(request);
+    this.#waiting.delete(request);
+    reply?.(outcome, request);
   }
 
-  #place(event: Emitted): void {
+  #number(event: Emitted): void {
     this.#dirty = true;
-    this.#options.emitted?.(event);
+    this.hooks.emitted?.(event);
     this.#seq += 1;
-    const { node, life, isTraceKept, isTraceHeard } = this.#options;
-    if (isTraceKept || isTraceHeard()) this.#turn.events.push({ node, life, seq: this.#seq, ...event });
+    const { node, life, isTraceKept, isTraceStreamed } = this.#options;
+    if (isTraceKept || isTraceStreamed()) this.#turn.events.push({ node, life, seq: this.#seq, ...event });
   }
 
   #schedule(): void {
@@ -341,7 +318,7 @@ export class Host {
       if (this.#saving || this.#stopped || this.#frozen !== null) return;
       this.#arm();
       if (!this.#dirty && this.#idle.length === 0) return;
-      const wait = this.#patience();
+      const wait = this.#waitMs();
       if (wait === 0) this.#flush();
       else this.#lingerFor(wait);
     });
@@ -352,26 +329,26 @@ export class Host {
     const { overtaking } = turn;
     if (overtaking.length === 0 || this.#stopped || this.#frozen !== null) return;
     turn.overtaking = [];
-    if (!this.#options.store.noteClock(this.#options.replica.clock)) turn.replies.push(...overtaking);
-    else for (const { request, outcome } of overtaking) this.#replies.settle(request, outcome);
+    if (!this.#options.store.noteClock(this.#options.core.clock)) turn.replies.push(...overtaking);
+    else for (const { request, outcome } of overtaking) this.#settle(request, outcome);
   }
 
   /** Raft collects the requests of a turn, and asks for a tick to send them together. It must not wait for a timer. */
   #tickIfDue(): void {
-    const { deadline } = this.#options.replica;
+    const { deadline } = this.#options.core;
     if (this.#frozen === null && deadline !== null && deadline <= this.#options.now())
       this.input({ kind: "tick" });
   }
 
   /** How long the turn may wait for others. */
-  #patience(): number {
+  #waitMs(): number {
     const { messages, replies, transactions } = this.#turn;
     if (this.#idle.length > 0) return 0;
     if (messages.length + replies.length === 0) return lingerMs;
     return transactions.length > 0 ? this.#options.groupMs : 0;
   }
 
-  /** Counted from the first thing in the turn that cannot wait longer. */
+  /** Flushes after `ms`, unless an earlier flush is scheduled. */
   #lingerFor(ms: number): void {
     const until = performance.now() + ms;
     if (until >= this.#lingerUntil) return;
@@ -389,11 +366,11 @@ export class Host {
     this.#stopLingering();
     if (this.#saving || this.#stopped) return;
     this.#overtake();
-    const { clocks, node, replica } = this.#options;
+    const { clocks, node, core } = this.#options;
     const turn = this.#turn;
     this.#turn = newTurn();
     this.#dirty = false;
-    const clock = replica.clock === this.#savedClock ? null : replica.clock;
+    const clock = core.clock === this.#savedClock ? null : core.clock;
     if (clock !== null) this.#savedClock = clock;
     if (clocks === null || clock === null) {
       this.#finish(turn, clock);
@@ -453,12 +430,12 @@ export class Host {
     const { outbox } = this.#options;
     for (const message of turn.messages) outbox.send(message);
     outbox.flush();
-    for (const { request, outcome } of turn.replies) this.#replies.settle(request, outcome);
+    for (const { request, outcome } of turn.replies) this.#settle(request, outcome);
     if (turn.events.length > 0) for (const listener of this.#listeners) listener(turn.events);
   }
 
   #arm(): void {
-    const { deadline } = this.#options.replica;
+    const { deadline } = this.#options.core;
     if (deadline === null || (this.#timerAt !== null && this.#timerAt <= deadline)) return;
     clearTimeout(this.#timer);
     this.#timerAt = deadline;
@@ -480,7 +457,7 @@ export class Host {
     if (this.#stopped) return;
     this.stop();
     this.#failure = error instanceof Error ? error.message : String(error);
-    for (const id of this.#calls) this.#replies.settle(id, { ok: false, error: notDurable });
+    for (const id of this.#calls) this.#settle(id, { ok: false, error: notDurable });
     this.#options.failed(error instanceof Error ? error : new Error(String(error)));
   }
 }

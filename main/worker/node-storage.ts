@@ -6,7 +6,6 @@ import { join } from "node:path";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../shared/contract/storage.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
-import type { Schema } from "../../shared/node/tables/schema.ts";
 import { clockFile } from "../storage/clocks/clock-file.ts";
 import { FileClockStore } from "../storage/clocks/file-clock-store.ts";
 import { MemoryClockStore } from "../storage/clocks/memory-clock-store.ts";
@@ -18,7 +17,7 @@ import { NodeStore } from "../storage/node-store.ts";
 import type { RecoveryProgress } from "../storage/recovery/recovered.ts";
 import { type ClockAtStart, clockAtStart } from "./clock-at-start.ts";
 import type { NodeOptions } from "./options.ts";
-import { storeLayout } from "../storage/store/layout.ts";
+import type { DataLayout } from "../storage/data-layout.ts";
 
 export interface NodeStorage {
   readonly disk: FaultyDisk;
@@ -42,7 +41,7 @@ export interface NodeStorage {
 export async function openNodeStorage(
   options: NodeOptions,
   node: NodeId,
-  schema: Schema,
+  layout: DataLayout,
   now: () => TimeMs,
   report: (line: string) => void,
   replaying: (progress: RecoveryProgress) => void,
@@ -50,12 +49,9 @@ export async function openNodeStorage(
   const began = performance.now();
   const disk = new FaultyDisk(new RealDisk());
   for (const fault of options.diskFaults) disk.arm(fault);
-  const { dataDir, cluster, log, snapshots, sync, recovery, seeds, gossip } = options;
+  const { dataDir, cluster, log, snapshots, sync, recovery } = options;
   const settings = { dataDir, node, cluster, log, snapshots, sync, recovery, disk, now, report };
-  const store = await NodeStore.open(
-    { ...settings, ...storeLayout(node, gossip ? seeds : []), schema },
-    replaying,
-  );
+  const store = await NodeStore.open({ ...settings, ...layout }, replaying);
   // Registered after the stores, so that they have taken back everything unflushed before the process is killed.
   disk.onPowerCut(() => process.kill(process.pid, "SIGKILL"));
   let clocks: MeasuredClockStore | null = null;

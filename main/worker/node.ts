@@ -1,75 +1,41 @@
 /**
- * Assembles a whole node: store, core, host, network, HTTP, and the connection to the lab. `startNode` either returns a
- * node that serves, or throws with everything undone. It listens first, and answers that it is replaying until its data
- * is loaded.
+ * Assembles a whole node: storage, core, host, network and HTTP. `startNode` either returns a node that serves, or
+ * throws with everything undone. It listens first, and answers that it is replaying until its data is loaded.
  */
 import { randomInt } from "node:crypto";
 import type { Server } from "node:http";
-import { type NodeId, asNodeId } from "../../shared/ids.ts";
-import { agreementOf } from "../../shared/store/replication/agreement.ts";
-import { recoveredEvent } from "../../shared/store/replica/recovered-event.ts";
-import { Replica } from "../../shared/store/replica/replica.ts";
-import { Strategies } from "../../shared/store/replication/strategies/behaviours.ts";
-import { builtInModules } from "../../shared/store/tables/modules.ts";
-import { Schema } from "../../shared/node/tables/schema.ts";
-import { isPartMessage } from "../../shared/store/cluster-snapshots/cutter.ts";
-import { now } from "../time.ts";
-import type { FaultyDisk } from "../storage/disk/faulty-disk.ts";
-import type { NodeStore } from "../storage/node-store.ts";
+import { asNodeId } from "../../shared/ids.ts";
 import { lostEvent } from "../../shared/node/lost-event.ts";
-import { kindNamed } from "../../shared/kinds.ts";
-import type { Envelope } from "../../shared/node/types.ts";
-import type { MessageBody } from "../../shared/store/replica/types.ts";
-import { formatAddress, parseAddress } from "./peers/address.ts";
-import { addFastPath } from "./store/fast-path/fast-path.ts";
+import type { IsSeen } from "../../shared/node/types.ts";
+import { now } from "../time.ts";
+import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "./adapter.ts";
 import { Host } from "./host.ts";
 import { Guard } from "./http/http.ts";
-import { ConnectionLimit } from "./limits/connections.ts";
-import { DataLimit } from "./store/data-limit.ts";
-import { heapBytesMax } from "./limits/heap.ts";
 import { LiveFeed } from "./http/live-feed.ts";
-import { isCounted, ReplicationMetrics } from "./store/node-metrics.ts";
+import { Replaying } from "./http/replaying.ts";
+import { listen, serve } from "./http/server.ts";
+import { storageRoutes } from "./http/storage-routes.ts";
+import { ConnectionLimit } from "./limits/connections.ts";
+import { type NodeStorage, openNodeStorage } from "./node-storage.ts";
+import type { NodeOptions } from "./options.ts";
+import { formatAddress, parseAddress } from "./peers/address.ts";
 import type { Identity } from "./peers/handshake.ts";
 import { assertAlone, newInstance } from "./peers/namesake.ts";
-import { type NodeStorage, openNodeStorage } from "./node-storage.ts";
-import { membershipOf, type NodeOptions, replicationOf } from "./options.ts";
-import { Merges } from "./store/merges/merges.ts";
-import { showing } from "./store/merges/shown.ts";
-import { hasLine } from "./store/notices/event-lines.ts";
-import { Notices } from "./store/notices/notices.ts";
-import { OneWay } from "./store/notices/one-way.ts";
-import { Peers } from "./peers/peers.ts";
-import { Replaying } from "./http/replaying.ts";
-import { Seeds } from "./peers/seeds.ts";
-import { listen, serve } from "./http/server.ts";
-import { serviceOf } from "./store/service.ts";
-import { ClusterSnapshots } from "./store/snapshots/service.ts";
-import { SubscriptionFeed } from "./store/subscription-feed.ts";
+import { Peers, type PeersOwner } from "./peers/peers.ts";
 import { wallCorrection } from "./wall-time.ts";
-import { restoredFrom } from "../../shared/store/replica/durable.ts";
 
-export interface NodeCallbacks {
-  /** POST /gossip/leave. */
-  leave(): void;
-  /** The node cannot go on. */
-  failed(error: Error): void;
-  /** How many messages of this node have matched each counting rule, by the rule's id. */
-  counted(seen: Readonly<Record<number, number>>): void;
-  /** Receives a sentence for people who watch this node. */
-  notice(text: string): void;
-}
-
-export interface RunningNode {
-  readonly node: NodeId;
-  readonly address: string;
-  readonly life: number;
-  readonly host: Host;
-  readonly peers: Peers;
-  readonly store: NodeStore;
-  readonly disk: FaultyDisk;
-  readonly replica: Replica;
+export interface RunningNode extends NodeParts {
+  readonly extension: Extension;
   /** Stops serving and closes every file; what was flushed stays. */
   close(): Promise<void>;
+}
+
+/** What exists before the core does. */
+interface Start extends Pick<NodeParts, "storage" | "server" | "guard" | "connections"> {
+  readonly options: NodeOptions;
+  readonly adapter: Adapter;
+  readonly callbacks: NodeCallbacks;
+  readonly identity: Identity;
 }
 
 /** How long a commit waits for others under the policy "group". */
@@ -78,214 +44,141 @@ const groupMs = 3;
 /** How often the files of an idle node are checked. */
 const fileCheckIntervalMs = 1_000;
 
-/** How often the node is asked what it waits for. */
-const noticeIntervalMs = 250;
+const livePath = "/ws";
 
-export async function startNode(options: NodeOptions, callbacks: NodeCallbacks): Promise<RunningNode> {
+export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Promise<RunningNode> {
+  const { options } = setup;
   const node = asNodeId(options.nodeId);
-  const schema = new Schema(builtInModules);
-  const merges = await Merges.open(options.merges);
+  const adapter = await setup.open(callbacks);
   let storage: NodeStorage | undefined;
   let server: Server | undefined;
   try {
     server = await listen(options.host, options.port);
-    const connections = new ConnectionLimit((line) => callbacks.notice(line));
+    const connections = new ConnectionLimit(callbacks.notice);
     connections.guard(server);
     const bound = server.address() as { port: number };
     const address = options.advertise ?? formatAddress(options.host, bound.port);
     const guard = new Guard(options.httpPublic, [options.host, parseAddress(address)?.host ?? options.host]);
-    const replaying = new Replaying(server, node, guard, options.requestTimeout);
-    const report = (line: string) => callbacks.notice(line);
-    storage = await openNodeStorage(options, node, schema, now, report, (done) => replaying.at(done));
-    const identity = {
-      node,
-      address,
-      cluster: options.cluster,
-      instance: newInstance(now()),
-      agreement: agreementOf(options),
-    };
-    if (options.gossip) await assertAlone(identity, options.secret, storage.store.address);
+    const feedPaths = [livePath, ...(adapter.feedPaths ?? [])];
+    const replaying = new Replaying(server, node, guard, options.requestTimeout, feedPaths);
+    storage = await openNodeStorage(options, node, adapter.layout, now, callbacks.notice, (done) =>
+      replaying.at(done),
+    );
+    const { cluster } = options;
+    const instance = newInstance(now());
+    const identity = { node, address, cluster, instance, ...adapter.handshake };
+    if (!adapter.isSolitary) await assertAlone(identity, options.secret, storage.store.address);
     storage.store.address = address;
-    const parts = { node, identity, storage, schema, merges, server, guard, connections };
-    const running = assemble(options, callbacks, parts);
+    const running = assemble({ options, adapter, callbacks, identity, storage, server, guard, connections });
     replaying.end();
     return running;
   } catch (error) {
     server?.close();
     server?.closeAllConnections();
-    merges.close();
+    adapter.close?.();
     await storage?.close();
     throw error;
   }
 }
 
-interface Parts {
-  readonly node: NodeId;
-  readonly storage: NodeStorage;
-  readonly schema: Schema;
-  readonly merges: Merges;
-  readonly server: Server;
-  readonly identity: Identity;
-  readonly guard: Guard;
-  readonly connections: ConnectionLimit;
-}
-
-function assemble(options: NodeOptions, callbacks: NodeCallbacks, parts: Parts): RunningNode {
-  const { node, identity, storage, schema, merges, server, guard } = parts;
-  const { address } = identity;
-  const { store, clocks, clock } = storage;
+function assemble(start: Start): RunningNode {
+  const { options, adapter, callbacks, identity, storage, server, guard, connections } = start;
+  const { node, address } = identity;
+  const { store, clocks } = storage;
   const life = store.beginLife(Math.floor(now()));
-  const dataLimit = new DataLimit(heapBytesMax(), (line) => callbacks.notice(line));
   const live = new LiveFeed();
   // Only a lab reads events from a node's file.
   const isTraceKept = options.trace && options.controlFd !== null;
-  const isTraceHeard = () => options.trace && live.isHeard;
-  const replica = new Replica(
-    {
-      node,
-      address,
-      life,
-      seeds: options.seeds,
-      isClusterExisting: options.existingCluster,
-      gossip: options.gossip,
-      virtualNodes: options.virtualNodes,
-      membership: membershipOf(options),
-      replication: replicationOf(options),
-      clockStore: options.clockStore,
-      modules: [...schema.modules.values()],
-      dataBytesMax: dataLimit.bytesMax,
-      tracesOptions: isTraceKept,
-      seed: randomInt(2 ** 47),
-      isSeen: (name, op) => isTraceKept || isTraceHeard() || isCounted(name, op) || hasLine(name),
-    },
-    restoredFrom(store.found(clock)),
+  const isTraceStreamed = () => options.trace && live.hasReaders;
+  const isSeen: IsSeen = (name, op) =>
+    isTraceKept || isTraceStreamed() || adapter.isSeen?.(name, op) === true;
+  const context = { node, address, life, peers: adapter.peers, settings: adapter.settings, isSeen };
+  const core = adapter.kind.create(
+    { ...context, seed: randomInt(2 ** 47), clockStore: options.clockStore, tracesOptions: isTraceKept },
+    store.found(storage.clock),
     now(),
   );
-  const say = (line: string) => callbacks.notice(line);
-  const seeds = new Seeds(node, options.seeds, say);
-  const oneWay = new OneWay(node, address, say);
-  const notices = new Notices(node, say);
-  /** The first step restores the members of the last life, which are not news. */
-  let hasBegun = false;
   const peers = new Peers(
-    {
-      identity,
-      secret: options.secret,
-      received: (envelope) => {
-        oneWay.heard(envelope.from, now);
-        const known = envelope as Envelope<MessageBody>;
-        host.input({ kind: "message", envelope: known });
-        if (isPartMessage(known.body)) void snapshots.messenger.received(known.from, known.body);
-      },
-      unreachable: (to, undelivered) => {
-        host.input({ kind: "unreachable", to, undelivered });
-        snapshots.messenger.unreachable(to.node);
-      },
-      lost: (envelope, to, reason, rule) =>
-        host.emit(lostEvent(kindNamed(), envelope, to.node, reason, now(), rule)),
-      counted: (seen) => callbacks.counted(seen),
-      stranger: (from, reason) => {
-        host.input({ kind: "stranger", from, reason });
-        callbacks.notice(`A connection with ${from} was refused: ${reason}.`);
-      },
-      namesake: (at, isOlder) =>
-        host.input({ kind: "command", command: { kind: "namesake", address: at, isOlder } }),
-      refused: (to, reason) => {
-        // This process ends in favour of the other one, and has said so already.
-        if (replica.namesakeAt === null) callbacks.notice(`${to} refused this node: ${reason}.`);
-      },
-      silent: (to, why) => {
-        if (to.node === null) seeds.failed(to.address, why, performance.now());
-        else oneWay.failed(to.node, to.address, why, now());
-      },
-      answered: (at, peer) => {
-        seeds.answered(at);
-        oneWay.reached(peer, at, now());
-        host.input({ kind: "command", command: { kind: "answered", address: at, node: peer } });
-      },
-    },
+    peersOwner(start, () => running),
     Math.random,
   );
-  const replication = new ReplicationMetrics();
   const host = new Host({
     node,
     life,
-    replica,
+    core,
     store,
     clocks,
     outbox: peers,
-    dataLimit,
     groupMs: options.sync === "group" ? groupMs : 0,
     isTraceKept,
-    isTraceHeard,
+    isTraceStreamed,
     now,
     wallCorrection,
-    emitted: (event) => {
-      replication.observe(event);
-      if (hasBegun || event.name !== "member") notices.observe(event, event.at);
-      if (event.name === "member" && event.detail?.["status"] === "dead")
-        peers.dropConnectionsTo(event.detail["about"] as NodeId);
-    },
-    failed: (error) => callbacks.failed(error),
+    failed: callbacks.failed,
   });
-  const feeds = { live, subscriptions: new SubscriptionFeed(store, schema.modules) };
-  host.onEvents((events) => feeds.live.push(events));
-  store.onCommitted(() => feeds.subscriptions.committed());
-  const subject = { options, node, address, life, replica };
-  const show = showing(new Strategies(options.replication.conflicts ?? {}), merges);
-  const leave = () => callbacks.leave();
-  const snapshots = new ClusterSnapshots(subject, host, schema);
-  const service = serviceOf({
-    subject,
-    host,
-    snapshots,
-    peers,
-    seeds,
-    storage,
-    schema,
-    replication,
-    show,
-    limits: { data: dataLimit, connections: parts.connections },
-    leave,
-  });
-  serve(server, service, guard, peers, feeds);
-  const closeFastPath = addFastPath(server, service, guard);
-  parts.connections.guard(server);
-  host.input({ kind: "tick" });
-  hasBegun = true;
-  tell(storage, host, replica, options, callbacks);
-  const looking = setInterval(() => host.checkFiles(), fileCheckIntervalMs);
-  const noticing = setInterval(() => {
-    notices.look(replica, now());
-    oneWay.look(now());
-  }, noticeIntervalMs);
-
+  const parts: NodeParts = { node, address, life, core, host, peers, storage, server, guard, connections };
+  const extension = adapter.extend(parts);
+  const feeds = { [livePath]: live, ...extension.api.feeds };
+  const routes = { ...extension.api.routes, ...storageRoutes(parts, options) };
+  const fileCheck = setInterval(() => host.checkFiles(), fileCheckIntervalMs);
   const close = async () => {
-    clearInterval(looking);
-    clearInterval(noticing);
-    notices.endWindows(Infinity);
+    clearInterval(fileCheck);
     host.stop();
-    feeds.live.close();
-    feeds.subscriptions.close();
+    extension.close?.();
+    for (const feed of Object.values(feeds)) feed.close();
     peers.close();
     server.close();
     server.closeAllConnections();
-    closeFastPath();
-    merges.close();
+    adapter.close?.();
     await storage.close();
   };
-  return { node, address, life, host, peers, store, disk: storage.disk, replica, close };
+  const running: RunningNode = { ...parts, extension, close };
+  host.hooks = extension;
+  host.onEvents((events) => live.push(events));
+  serve(server, { ...extension.api, host, routes, feeds }, guard, peers);
+  // Once more, because an extension may have replaced the server's listeners.
+  connections.guard(server);
+  host.input({ kind: "tick" });
+  if (storage.isUnusual) for (const line of storage.lines) callbacks.notice(line);
+  extension.started?.();
+  return running;
 }
 
-/** Reports what the start did: in the trace, and to people when it was unusual. */
-function tell(
-  { lines, isUnusual, recoveryMs }: NodeStorage,
-  host: Host,
-  { keys }: Replica,
-  { replication }: NodeOptions,
-  callbacks: NodeCallbacks,
-): void {
-  if (isUnusual) for (const line of lines) callbacks.notice(line);
-  const strategies = replication.conflicts ?? {};
-  host.emit(recoveredEvent({ lines, ms: Math.round(recoveryMs), keys, strategies }, now()));
+/** Passes on what the network reports. `running` can be called from the first message on. */
+function peersOwner(start: Start, running: () => RunningNode): PeersOwner {
+  const {
+    identity,
+    options,
+    adapter: { kind },
+    callbacks,
+  } = start;
+  return {
+    identity,
+    secret: options.secret,
+    kind,
+    received(envelope) {
+      const { host, extension } = running();
+      host.input({ kind: "message", envelope });
+      extension.received?.(envelope);
+    },
+    unreachable(to, undelivered) {
+      const { host, extension } = running();
+      host.input({ kind: "unreachable", to, undelivered });
+      extension.unreachable?.(to);
+    },
+    lost: (envelope, to, reason, rule) =>
+      running().host.emit(lostEvent(kind, envelope, to.node, reason, now(), rule)),
+    counted: callbacks.counted,
+    stranger(from, reason) {
+      running().host.input({ kind: "stranger", from, reason });
+      callbacks.notice(`A connection with ${from} was refused: ${reason}.`);
+    },
+    refused(to, reason) {
+      // A process that ends in favour of its namesake has said so already.
+      if (running().host.failure === null) callbacks.notice(`${to} refused this node: ${reason}.`);
+    },
+    namesake: (address, isOlder) => running().extension.namesake?.(address, isOlder),
+    silent: (to, why) => running().extension.silent(to, why),
+    answered: (address, node) => running().extension.answered(address, node),
+  };
 }

@@ -1,4 +1,4 @@
-/** The options of a node. Everything that a person may type is checked here, in one place. */
+/** The options that every kind of node has, and the parsers with which the kinds check their own. */
 import { hostname } from "node:os";
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -11,34 +11,36 @@ import {
   storageDefaults,
   syncPolicies,
 } from "../../shared/contract/storage.ts";
-import { withoutAbsent } from "../../shared/fields.ts";
 import { isNodeId } from "../../shared/ids.ts";
-import { membershipSchema, membershipWith } from "../../shared/store/membership/settings.ts";
-import { type MembershipConfig, presets } from "../../shared/store/membership/types.ts";
-import {
-  parseMergeFile,
-  problemOfSettings,
-  replicationDefaults,
-  settingsSchema,
-} from "../../shared/store/replication/settings.ts";
 import { sentence } from "../../shared/text/settings/problem.ts";
 import { parseBySchema, shown } from "../../shared/text/settings/shape.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { matchName, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";
-import { userPath } from "../files/path.ts";
 import { readText, TextError, typedText } from "../files/text.ts";
 import { isLoopback, parseAddress } from "./peers/address.ts";
 
 /** An option with a mistake; `message` says what is wrong and what to type instead. */
 export class OptionsError extends Error {}
 
+/** Values by the names of options, not yet checked. */
+export type TypedFlags = Readonly<Record<string, unknown>>;
+
+/** Collects the values of a flag that may be repeated. */
+export const append = (text: string, before: string[]): string[] => [...before, text];
+
+/** Like `append`, for values that may also be separated by commas. */
+export const appendListed = (text: string, before: string[]): string[] => [
+  ...before,
+  ...text.split(",").flatMap((item) => (item.trim() === "" ? [] : [item.trim()])),
+];
+
 /** This secret is public, so it proves nothing: it is accepted for loopback addresses only. */
 const defaultSecret = "lightcone";
 
 const said = (input: unknown) => (input === undefined ? "" : `, not ${shown(input)}`);
 
-const wholeNumber = (what: string, min: number, max: number) => {
+export const wholeNumber = (what: string, min: number, max: number) => {
   const error = ({ input }: { readonly input?: unknown }) =>
     `${what} must be a whole number from ${min} to ${max}${said(input)}.`;
   // Number("") is 0, so an empty text must be refused here.
@@ -49,7 +51,7 @@ const wholeNumber = (what: string, min: number, max: number) => {
 };
 
 /** host:port. */
-const address = (flag: string, example: string) =>
+export const address = (flag: string, example: string) =>
   z.string().refine((text) => parseAddress(text) !== null, {
     error: ({ input }) => `${flag} must be like ${example}${said(input)}.`,
   });
@@ -60,7 +62,7 @@ const text = (flag: string, max: number) => {
 };
 
 /** One of a few words, in upper or lower case. */
-const word = <Word extends string>(flag: string, words: readonly [Word, ...Word[]]) =>
+export const oneOf = <Word extends string>(flag: string, words: readonly [Word, ...Word[]]) =>
   z
     .string()
     .transform((written) => matchName(written, words) ?? written)
@@ -87,7 +89,7 @@ const requestTimeout = z.union([z.string(), z.number()]).transform((written, con
  * Settings typed as JSON, by their names. Throws OptionsError with the flag, the setting, the value found, and the
  * values allowed.
  */
-function settingsTyped<Schema extends z.ZodType>(
+export function settingsTyped<Schema extends z.ZodType>(
   flag: string,
   example: string,
   schema: Schema,
@@ -107,15 +109,11 @@ function settingsTyped<Schema extends z.ZodType>(
   throw new OptionsError(shape.problems.map(({ message }) => sentence(message)).join(" "));
 }
 
-export const replicationTyped = (written: string) =>
-  settingsTyped("--replication", '{"sloppy": true}', settingsSchema, written);
-const membershipTyped = (written: string) =>
-  settingsTyped("--membership", '{"probeInterval": "100ms"}', membershipSchema, written);
 const diskFaultTyped = (written: string) =>
   settingsTyped("--disk-fault", '{"kind": "slow", "ms": 20}', liveDiskFaultSchema, written);
 
 /** Turns an exception of a flag's parser into an error of the schema. A value that is not text was parsed before. */
-const parsedBy = <Value>(parse: (written: string) => Value) =>
+export const parsedBy = <Value>(parse: (written: string) => Value) =>
   z.custom<string | Value>().transform((written, context): Value => {
     if (typeof written !== "string") return written;
     try {
@@ -127,21 +125,9 @@ const parsedBy = <Value>(parse: (written: string) => Value) =>
     }
   });
 
-const mergeFile = parsedBy((written) => {
-  const file = parseMergeFile(written);
-  if (file === null) {
-    throw new OptionsError(`--merge must be like union=path/to/union.js, not ${shown(written)}.`);
-  }
-  try {
-    return { ...file, path: userPath(file.path) };
-  } catch (error) {
-    throw new OptionsError(`--merge: ${(error as Error).message}`);
-  }
-});
-
 const noDataDir = "Say where the node keeps its data: --data-dir=./data/node-1.";
 
-const schema = z
+export const nodeOptions = z
   .object({
     nodeId: z.string({ error: "Say who this node is: --node-id=node-1." }).refine(isNodeId, {
       error: "--node-id must be 1 to 63 letters, digits, dots, dashes or underscores.",
@@ -151,29 +137,13 @@ const schema = z
     /** host:port at which others reach this node; host and port when absent. */
     advertise: address("--advertise", "10.0.0.5:8081").optional(),
     dataDir: z.string({ error: noDataDir }).min(1, { error: noDataDir }),
-    seeds: z.array(address("--seed-node", "localhost:8081")).default([]),
-    existingCluster: z.boolean().default(false),
-    gossip: z.boolean().default(true),
-    preset: word("--preset", presets).default("lan"),
-    /** Single values that replace those of the preset. */
-    membership: parsedBy(membershipTyped).default({}),
-    /** How long a coordinator waits for its replicas, in milliseconds. */
+    /** How long a request may wait for other nodes, in milliseconds. */
     requestTimeout: requestTimeout.default(2_000),
-    /** Single settings of replication by their names, as typed or already parsed. */
-    replication: parsedBy(replicationTyped).default({}),
-    /** Custom merge functions, by name. */
-    merges: z.array(mergeFile).default([]),
-    n: wholeNumber("--n", 1, 999).default(3),
-    r: wholeNumber("--r", 1, 999).default(2),
-    w: wholeNumber("--w", 1, 999).default(2),
-    /** Allows R + W of N or less. */
-    allowStaleReads: z.boolean().default(false),
-    virtualNodes: wholeNumber("--virtual-nodes", 1, 10_000).default(150),
-    clockStore: word("--clock-store", clockStoreKinds).default("sqlite"),
-    log: word("--log", logKinds).default(storageDefaults.log),
-    snapshots: word("--snapshots", snapshotKinds).default(storageDefaults.snapshots),
-    sync: word("--sync", syncPolicies).default(storageDefaults.sync),
-    recovery: word("--recovery", recoveryModes).default(storageDefaults.recovery),
+    clockStore: oneOf("--clock-store", clockStoreKinds).default("sqlite"),
+    log: oneOf("--log", logKinds).default(storageDefaults.log),
+    snapshots: oneOf("--snapshots", snapshotKinds).default(storageDefaults.snapshots),
+    sync: oneOf("--sync", syncPolicies).default(storageDefaults.sync),
+    recovery: oneOf("--recovery", recoveryModes).default(storageDefaults.recovery),
     /** Faults of the disk that apply from the start. */
     diskFaults: z.array(parsedBy(diskFaultTyped)).default([]),
     cluster: text("--cluster", 100).default("lightcone"),
@@ -184,22 +154,7 @@ const schema = z
   })
   .superRefine((options, context) => {
     const refuse = (message: string) => context.addIssue({ code: "custom", message });
-    const { n, r, w, allowStaleReads: staleReads, host, advertise, secret } = options;
-    if (r > n || w > n) refuse(`--r and --w must not be larger than --n (n=${n}, r=${r}, w=${w}).`);
-    else if (r + w <= n && !staleReads)
-      refuse(
-        `--r plus --w must be larger than --n, or reads miss writes (n=${n}, r=${r}, w=${w}); --allow-stale-reads if that is meant.`,
-      );
-    const problem = problemOfSettings(
-      { ...replicationDefaults, ...withoutAbsent(options.replication) },
-      options.requestTimeout,
-    );
-    if (problem !== null) refuse(`--replication: ${problem}`);
-    for (const strategy of new Set(Object.values(options.replication.conflicts ?? {}))) {
-      const name = strategy.startsWith("custom:") ? strategy.slice("custom:".length) : null;
-      if (name === null || options.merges.some((merge) => merge.name === name)) continue;
-      refuse(`${strategy} needs its merge function: --merge=${name}=path/to/${name}.js.`);
-    }
+    const { host, advertise, secret } = options;
     if (isLoopback(host)) return;
     if (secret === defaultSecret) {
       refuse(
@@ -211,19 +166,10 @@ const schema = z
     }
   });
 
-export type NodeOptions = z.infer<typeof schema>;
+export type NodeOptions = z.infer<typeof nodeOptions>;
 
-/** The preset, with single values replaced. */
-export const membershipOf = ({ preset, membership }: NodeOptions): MembershipConfig =>
-  membershipWith(preset, membership);
-
-/** The quorum, and the settings that were given. */
-export function replicationOf({ n, r, w, requestTimeout, replication }: NodeOptions) {
-  return { n, r, w, requestTimeout, ...withoutAbsent(replication) };
-}
-
-/** `given` has the names of {@link NodeOptions}; missing ones take their defaults. Throws OptionsError. */
-export function parseNodeOptions(given: Readonly<Record<string, unknown>>): NodeOptions {
+/** Missing options take their defaults. Throws OptionsError. */
+export function parseOptions<Options>(schema: z.ZodType<Options>, given: TypedFlags): Options {
   const parsed = schema.safeParse(given);
   if (parsed.success) return parsed.data;
   throw new OptionsError([...new Set(parsed.error.issues.map(({ message }) => message))].join(" "));

@@ -3,11 +3,11 @@
  *
  * The process ends in one of these ways:
  *
- * - It is asked to end (SIGINT, SIGTERM, POST /gossip/leave, or the lab): it leaves the cluster, flushes and exits with
+ * - It is asked to end (SIGINT, SIGTERM, a client or the lab): it leaves the cluster, flushes and exits with
  *   0, or with 1 when the core says that the leave has failed. At a second signal it ends at once, with 130.
  * - The connection to the lab closes: it ends at once, because nobody would be left to end it.
  * - It cannot go on: it prints one sentence on stderr and exits with 1.
- * - The options are wrong, or a merge function breaks a law: it exits with 2.
+ * - The options are wrong, or a file that they name: it exits with 2.
  *
  * SIGKILL needs no preparation at all.
  */
@@ -20,13 +20,13 @@ import { SnapshotError } from "../storage/snapshots/snapshot-store.ts";
 import { VectorClockStoreError } from "../storage/clocks/vector-clock-store.ts";
 import { tellNotice } from "../terminal/notices.ts";
 import { print, tell } from "../terminal/print.ts";
+import type { NodeSetup } from "./adapter.ts";
 import type { LabToNode } from "./control.ts";
 import { ControlLine } from "./control-line.ts";
-import { MergeFileError } from "./store/merges/merge-function.ts";
 import { onInterrupts } from "./interrupts.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { startNode, type RunningNode } from "./node.ts";
-import type { NodeOptions } from "./options.ts";
+import { OptionsError } from "./options.ts";
 import { ListenError } from "./http/server.ts";
 import { TraceStream } from "./trace-stream.ts";
 
@@ -35,7 +35,8 @@ const linkCountsIntervalMs = 1_000;
 const startingIntervalMs = 1_000;
 
 /** Runs a node until it ends; resolves with the exit code. Takes over SIGINT and SIGTERM of the process. */
-export function runNode(options: NodeOptions): Promise<number> {
+export function runNode(setup: NodeSetup): Promise<number> {
+  const { options } = setup;
   return new Promise((resolve) => {
     let running: RunningNode | undefined;
     let line: ControlLine | undefined;
@@ -46,14 +47,14 @@ export function runNode(options: NodeOptions): Promise<number> {
       tell(message);
       line?.send({ kind: "failed", message });
       await line?.end();
-      resolve(error instanceof MergeFileError ? 2 : 1);
+      resolve(error instanceof OptionsError ? 2 : 1);
     };
     const end = async (leave: boolean) => {
       if (isEnding) return;
       isEnding = true;
       if (running === undefined) process.exit(0);
       try {
-        await goodbye(running, leave);
+        await finish(running, leave);
         // A disk that failed meanwhile has been reported, with its own exit code.
         if (running.host.failure !== null) return;
         reportLinks(running, line);
@@ -70,7 +71,7 @@ export function runNode(options: NodeOptions): Promise<number> {
         ["SIGINT", "SIGTERM"],
         () => void end(true),
         () => {
-          const advice = running?.replica.leave?.advice ?? null;
+          const advice = running?.extension.adviceOnInterrupt?.() ?? null;
           if (advice !== null) tell(advice);
           process.exit(130);
         },
@@ -80,21 +81,21 @@ export function runNode(options: NodeOptions): Promise<number> {
         line = new ControlLine(options.controlFd, {
           received: (message) => {
             if (running === undefined) early.push(message);
-            else obey(message, running, line, end);
+            else handleControl(message, running, line, end);
           },
           closed: () => process.exit(0),
         });
       }
-      const sign = setInterval(() => line?.send({ kind: "starting" }), startingIntervalMs);
-      const started = startNode(options, {
+      const heartbeat = setInterval(() => line?.send({ kind: "starting" }), startingIntervalMs);
+      const started = startNode(setup, {
         leave: () => void end(true),
         failed: (error) => void fail(error),
         counted: (seen) => line?.send({ kind: "seen", seen }),
         notice: tellNotice,
       });
-      running = await started.finally(() => clearInterval(sign));
+      running = await started.finally(() => clearInterval(heartbeat));
       // The lab may cut links before a node is up. The cuts must apply before the node speaks to anybody.
-      for (const message of early) obey(message, running, line, end);
+      for (const message of early) handleControl(message, running, line, end);
       if (line !== undefined) attach(running, line);
       print(
         `${running.node} serves http://${running.address} (data in ${options.dataDir}, pid ${process.pid})`,
@@ -104,12 +105,12 @@ export function runNode(options: NodeOptions): Promise<number> {
   });
 }
 
-function attach({ host, life, peers, store, replica }: RunningNode, line: ControlLine): void {
-  const stream = new TraceStream(life, line, store.eventsAfter);
+function attach({ host, life, peers, storage, core }: RunningNode, line: ControlLine): void {
+  const stream = new TraceStream(life, line, storage.store.eventsAfter);
   host.onEvents((events) => stream.push(events));
   line.send({ kind: "ready", life, pid: process.pid });
   const timer = setInterval(() => {
-    if (replica.hasLeft) clearInterval(timer);
+    if (core.phase === "ended") clearInterval(timer);
     else line.send({ kind: "links", counts: peers.linkCounts() });
   }, linkCountsIntervalMs);
   timer.unref();
@@ -119,7 +120,7 @@ function reportLinks({ peers }: RunningNode, line: ControlLine | undefined): voi
   line?.send({ kind: "links", counts: peers.linkCounts() });
 }
 
-function obey(
+function handleControl(
   message: LabToNode,
   running: RunningNode,
   line: ControlLine | undefined,
@@ -137,7 +138,7 @@ function obey(
       running.peers.setTravel(message.travel);
       break;
     case "retime":
-      running.host.input({ kind: "command", command: message });
+      running.extension.retime?.(message);
       break;
     case "fence":
       void running.host.flushed().then(() => line?.send(message));
@@ -146,7 +147,7 @@ function obey(
       if (isNodeId(message.node)) running.host.input({ kind: "evict", node: message.node });
       break;
     case "disk":
-      running.disk.arm(message.fault);
+      running.storage.disk.arm(message.fault);
       break;
     case "wall":
       running.host.input({ kind: "wall", offset: message.offset, driftPpm: message.driftPpm });
@@ -164,34 +165,29 @@ function obey(
 }
 
 /** Waits until the core has ended its leave, however long that takes, and flushes everything. */
-async function goodbye({ host, replica }: RunningNode, leave: boolean): Promise<void> {
+async function finish({ host, core }: RunningNode, leave: boolean): Promise<void> {
   host.thaw();
   if (leave) {
     host.input({ kind: "leave" });
-    while (!replica.hasLeft && host.failure === null)
+    while (core.phase !== "ended" && host.failure === null)
       await new Promise((done) => setTimeout(done, leavePollMs));
   }
   await host.flushed();
 }
 
 /** Tells the operator, and the lab, how the leave has ended. Returns the exit code. */
-function reportLeave({ replica }: RunningNode, line: ControlLine | undefined): number {
-  const { outcome, advice = null, voteWarning = null } = replica.leave?.end ?? {};
-  if (voteWarning !== null) tellNotice(voteWarning);
-  if (advice === null) return 0;
-  if (outcome !== "failed") {
-    tellNotice(advice);
-    return 0;
-  }
-  tell(advice);
-  line?.send({ kind: "failed", message: advice });
+function reportLeave({ core: { failure }, extension }: RunningNode, line: ControlLine | undefined): number {
+  for (const notice of extension.noticesOfLeave?.() ?? []) tellNotice(notice);
+  if (failure === null) return 0;
+  tell(failure);
+  line?.send({ kind: "failed", message: failure });
   return 1;
 }
 
 function sentenceOf(error: unknown): string {
   const isExpected =
     error instanceof ListenError ||
-    error instanceof MergeFileError ||
+    error instanceof OptionsError ||
     error instanceof NamesakeError ||
     error instanceof NodeStoreError ||
     error instanceof LogError ||

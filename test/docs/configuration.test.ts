@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { lightconeProgram } from "../../main/cli/program.ts";
 import { clusterFileSchema, withClusterFile } from "../../main/worker/store/cluster-file.ts";
-import { parseNodeOptions } from "../../main/worker/options.ts";
+import { parseStoreOptions } from "../../main/worker/store/options.ts";
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
 import { membershipSchema } from "../../shared/store/membership/settings.ts";
 import { replicationDefaults, settingsSchema } from "../../shared/store/replication/settings.ts";
@@ -67,7 +67,7 @@ describe("the cluster files", () => {
     try {
       writeFileSync(join(folder, "cluster.yaml"), text);
       const given = withClusterFile(join(folder, "cluster.yaml"), {});
-      return parseNodeOptions({ nodeId: "a", dataDir: "b", port: 0, ...given });
+      return parseStoreOptions({ nodeId: "a", dataDir: "b", port: 0, ...given });
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
@@ -92,7 +92,7 @@ describe("the cluster files", () => {
 it("shows a command whose settings are understood", () => {
   const line = shellLines(page).find((each) => each.includes("--replication="));
   const [, replication] = /--replication='(.+)'/.exec(line!)!;
-  expect(parseNodeOptions({ nodeId: "a", dataDir: "b", port: 0, replication }).replication).toEqual({
+  expect(parseStoreOptions({ nodeId: "a", dataDir: "b", port: 0, replication }).replication).toEqual({
     conflicts: { "cart:": "set", "views:": "counter", "": "siblings" },
   });
 });

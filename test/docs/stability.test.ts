@@ -4,7 +4,7 @@ import { nodeFormatVersion } from "../../main/storage/node-database.ts";
 import { snapshotFormatVersion } from "../../main/storage/snapshots/frames.ts";
 import { sourceSchema } from "../../shared/contract/source.ts";
 import { pageVersion } from "../../shared/formats/html-page/blocks.ts";
-import { protocolVersion } from "../../shared/store/replica/types.ts";
+import { protocolVersion } from "../../main/worker/peers/handshake.ts";
 import { traceVersion } from "../../shared/trace/event.ts";
 import { textOfFile } from "./guides/guide.ts";
 

@@ -16,7 +16,7 @@ export class LiveFeed {
   readonly #readers = new Map<WebSocket, number>();
   #server: WebSocketServer | undefined;
 
-  get isHeard(): boolean {
+  get hasReaders(): boolean {
     return this.#readers.size > 0;
   }
 
@@ -34,7 +34,7 @@ export class LiveFeed {
   }
 
   push(events: readonly TraceEvent[]): void {
-    if (!this.isHeard) return;
+    if (!this.hasReaders) return;
     const texts = events.map((event) => JSON.stringify(event));
     for (const [reader, dropped] of this.#readers) {
       if (reader.bufferedAmount > bufferedBytesMax) {

@@ -15,10 +15,10 @@ import type { RecoveryProgress } from "../../storage/recovery/recovered.ts";
 import { peerPath } from "../peers/handshake.ts";
 import { type Guard, HttpError, refuseConnection, sendError, sendJson, statusOf } from "./http.ts";
 import { answerProbe, isProbe, passes } from "./probes.ts";
-import { targetOf } from "../store/routes.ts";
+import { targetOf } from "./router.ts";
 import { takesUpgrade } from "./server.ts";
 
-const told: ReadonlySet<string> = new Set(["/api/v1/health", "/api/v1/storage"]);
+const progressPaths: ReadonlySet<string> = new Set(["/api/v1/health", "/api/v1/storage"]);
 
 export class Replaying {
   readonly #server: Server;
@@ -32,15 +32,15 @@ export class Replaying {
   readonly #answer = (request: IncomingMessage, response: ServerResponse) =>
     this.#answered(request, response);
 
-  /** `patienceMs`: how long a request may wait. */
-  constructor(server: Server, node: NodeId, guard: Guard, patienceMs: number) {
+  /** `patienceMs`: how long a request may wait. `feedPaths`: where the running node has WebSockets. */
+  constructor(server: Server, node: NodeId, guard: Guard, patienceMs: number, feedPaths: readonly string[]) {
     this.#server = server;
     this.#node = node;
     this.#guard = guard;
     this.#patienceMs = patienceMs;
     server.on("request", this.#answer);
     this.#endUpgrades = takeUpgrades(server, {
-      takes: takesUpgrade,
+      takes: takesUpgrade(feedPaths),
       accept: (request, socket) => this.#refused(request, socket),
     });
   }
@@ -82,7 +82,7 @@ export class Replaying {
       }
       this.#guard.check(request);
       const isRead = request.method === "GET" || request.method === "HEAD";
-      if (!isRead || !told.has(path)) {
+      if (!isRead || !progressPaths.has(path)) {
         this.#wait(request, response);
         return;
       }

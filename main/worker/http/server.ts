@@ -6,15 +6,12 @@ import { takeUpgrades, type Upgrades } from "../../http/upgrades.ts";
 import { formatAddress } from "../peers/address.ts";
 import { announcedBytes } from "./body.ts";
 import { peerPath, peerUpgrade } from "../peers/handshake.ts";
-import { bodyBytesMax } from "../store/data-request.ts";
 import { type Guard, HttpError, refuseConnection, sendError } from "./http.ts";
-import type { LiveFeed } from "./live-feed.ts";
 import type { Peers } from "../peers/peers.ts";
 import { PipelinedResponse, pipelineOf } from "./pipeline.ts";
 import { checkHead } from "./request-head.ts";
-import { feedPaths, handle, type Service, targetOf } from "../store/routes.ts";
-import type { SubscriptionFeed } from "../store/subscription-feed.ts";
-import { subscribePath } from "../store/subscription-query.ts";
+import { bodyBytesMax } from "./keys.ts";
+import { type Api, handle, targetOf } from "./router.ts";
 
 /** Not imported: an import would evaluate every export, among them all of fetch and WebSocket (30 ms). */
 const { createServer } = process.getBuiltinModule("node:http");
@@ -82,13 +79,7 @@ function explain({ code, message }: NodeJS.ErrnoException, host: string, port: n
   }
 }
 
-/** The feeds to which a WebSocket can be opened. */
-export interface Feeds {
-  readonly live: LiveFeed;
-  readonly subscriptions: SubscriptionFeed;
-}
-
-export function serve(server: Server, service: Service, guard: Guard, peers: Peers, feeds: Feeds): void {
+export function serve(server: Server, api: Api, guard: Guard, peers: Peers): void {
   const take = (request: IncomingMessage, response: ServerResponse, asksFirst = false) =>
     pipelineOf(request.socket).inTurn(response, () => {
       try {
@@ -98,12 +89,12 @@ export function serve(server: Server, service: Service, guard: Guard, peers: Pee
       }
       // A client that asks before it sends a body is not told to send one that would be refused.
       if (asksFirst && announcedBytes(request) <= bodyBytesMax) response.writeContinue();
-      void handle(service, guard, request, response);
+      void handle(api, guard, request, response);
     });
   server.on("request", take);
   server.on("checkContinue", (request, response) => take(request, response, true));
   takeUpgrades(server, {
-    takes: takesUpgrade,
+    takes: takesUpgrade(Object.keys(api.feeds)),
     accept: (request, socket, head) => {
       socket.on("error", () => socket.destroy());
       if (request.headers.upgrade === peerUpgrade) {
@@ -117,8 +108,7 @@ export function serve(server: Server, service: Service, guard: Guard, peers: Pee
       try {
         checkHead(request);
         guard.check(request);
-        const { path } = targetOf(request);
-        const feed = path === subscribePath ? feeds.subscriptions : feeds.live;
+        const feed = api.feeds[targetOf(request).path]!;
         feed.accept(request, socket, head).catch((error: unknown) => refuseConnection(socket, error));
       } catch (error) {
         refuseConnection(socket, error);
@@ -128,7 +118,9 @@ export function serve(server: Server, service: Service, guard: Guard, peers: Pee
 }
 
 /** Accepts peer connections, and WebSockets at the paths that have one. */
-export const takesUpgrade: Upgrades["takes"] = (request, protocol) =>
-  protocol === "websocket"
-    ? feedPaths.includes(targetOf(request).path)
-    : protocol === peerUpgrade && request.url === peerPath;
+export const takesUpgrade =
+  (feedPaths: readonly string[]): Upgrades["takes"] =>
+  (request, protocol) =>
+    protocol === "websocket"
+      ? feedPaths.includes(targetOf(request).path)
+      : protocol === peerUpgrade && request.url === peerPath;

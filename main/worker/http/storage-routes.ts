@@ -1,34 +1,42 @@
 /**
- * `GET /api/v1/storage`: where the node keeps its data. The node answers this itself, because only it knows what is
- * durable.
+ * Routes for a node's storage: its health, its contents, and taking a snapshot now. The node answers these itself,
+ * because only it knows what is durable.
  */
 import { readdirSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import type { StorageView } from "../../../shared/contract/storage.ts";
 import type { SnapshotProgress } from "../../storage/snapshots/snapshotter.ts";
-import type { Host } from "../host.ts";
-import type { NodeStorage } from "../node-storage.ts";
-import type { StorageService } from "../store/storage-routes.ts";
-import type { Subject } from "../store/views.ts";
+import type { NodeParts } from "../adapter.ts";
+import type { NodeOptions } from "../options.ts";
+import { HttpError } from "./http.ts";
+import type { Routes } from "./router.ts";
 
-export function storageService(subject: Subject, host: Host, storage: NodeStorage): StorageService {
-  const { store } = storage;
-  return {
-    view: () => storageView(subject, storage),
-    snapshot: () => store.snapshot(),
-    get last() {
-      return store.log.last;
-    },
-    get durable() {
-      return store.log.durable;
-    },
-    get failure() {
-      return host.failure;
-    },
-  };
+export const storageRoutes = (parts: NodeParts, options: NodeOptions): Routes => ({
+  "/api/v1/storage": { GET: () => storageView(parts, options) },
+  "/api/v1/snapshot": { POST: () => takeSnapshot(parts) },
+  "/api/v1/health": { GET: () => health(parts) },
+});
+
+/** Throws HttpError "unavailable" once the disk has failed, because load balancers look at the status. */
+function health({ node, host: { failure }, storage }: NodeParts) {
+  if (failure !== null)
+    throw new HttpError("unavailable", `${node} cannot store anything any more: ${failure}`);
+  const { last, durable } = storage.store.log;
+  return { status: "ok", node_id: node, last_position: last, durable_position: durable };
 }
 
-function storageView({ node, options, replica }: Subject, { store, disk, lines }: NodeStorage): StorageView {
+async function takeSnapshot({ node, storage }: NodeParts) {
+  try {
+    const { name, position, rows, bytes } = await storage.store.snapshot();
+    return { node_id: node, snapshot: name, position, rows, bytes };
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new HttpError("unavailable", `The snapshot could not be taken: ${reason}`);
+  }
+}
+
+function storageView({ node, core, storage }: NodeParts, options: NodeOptions): StorageView {
+  const { store, disk, lines } = storage;
   const { log, source, snapshots } = store;
   const { segments, damage } = source.scan(log.last);
   const sound = snapshots.list().map(({ name, position, at, bytes, rows }) => ({
@@ -63,7 +71,7 @@ function storageView({ node, options, replica }: Subject, { store, disk, lines }
     clock: {
       kind: clockStore,
       file: clockStore === "file" ? `clocks/${node}.clock.json` : null,
-      value: replica.clock,
+      value: core.clock,
       problem: null,
     },
     setAside: setAsideIn(dataDir),

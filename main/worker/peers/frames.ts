@@ -2,7 +2,7 @@
  * Frames: how values travel over a byte stream, between nodes and between a node and its lab.
  *
  * A frame has one byte for its kind, three for its length (most significant first), then one MessagePack value, plain
- * or compressed, or JSON. The frequent messages between nodes are flat lists (../store/compact), and travel as JSON: the
+ * or compressed, or JSON. The frequent messages between nodes are flat lists (./compact), and travel as JSON: the
  * engine's own code reads and writes those faster than the library, and needs no time to warm up.
  *
  * A length is checked before it is trusted. A frame above {@link frameBytesMax} ends the stream with an error instead

@@ -17,10 +17,14 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { z } from "zod";
 import { isNodeId, type NodeId } from "../../../shared/ids.ts";
-import { protocolVersion } from "../../../shared/store/replica/types.ts";
-import { forms } from "../store/compact-forms.ts";
 import { type Agreement, agreement, disagreement } from "../../../shared/node/agreement.ts";
-import { differences } from "../../../shared/store/replication/agreement.ts";
+import type { CompactForms } from "./compact/envelopes.ts";
+
+/**
+ * Nodes with another version are refused in the handshake, so raising it rules out an upgrade node by node. A new kind
+ * of message can do without that if it only goes to nodes that have announced it.
+ */
+export const protocolVersion = 3;
 
 /** The token of the HTTP upgrade that opens a peer connection. */
 export const peerUpgrade = "lightcone";
@@ -37,6 +41,10 @@ export interface Identity {
   readonly cluster: string;
   readonly instance: string;
   readonly agreement?: Agreement | undefined;
+  /** Not sent: see `NodeKind.differences`. */
+  readonly differences?: Readonly<Record<string, string>> | undefined;
+  /** The compact messages that the node reads and writes. Only their number is sent. */
+  readonly forms?: CompactForms;
 }
 
 const nonce = z.string().regex(/^[0-9a-f]{64}$/);
@@ -65,7 +73,7 @@ const refusal = z.object({ refused: z.string().max(1000), instance: z.string().m
 export type Introduction = z.infer<typeof introduction>;
 
 export class HandshakeError extends Error {
-  /** Whether the other side gave this reason; then it is not told again. */
+  /** Whether the other side gave this reason; then it is not sent back. */
   readonly byPeer: boolean;
   /** `instance` of the other side, if it is known. */
   readonly instance: string | undefined;
@@ -83,12 +91,17 @@ export const sameName = (node: NodeId) => `it calls itself ${node}, and so does 
 export const wasMyself = "this node reached itself";
 
 export function introduce(me: Identity): Introduction {
+  const { node, address, cluster, instance, forms } = me;
   return {
     protocol: protocolVersion,
     nonce: randomBytes(32).toString("hex"),
-    jsonForms: forms.length,
+    jsonForms: forms?.kinds.length ?? 0,
     confirms: true,
-    ...me,
+    node,
+    address,
+    cluster,
+    instance,
+    ...(me.agreement && { agreement: me.agreement }),
   };
 }
 
@@ -112,7 +125,9 @@ export function readIntroduction(frame: unknown, me: Identity): Introduction {
       `${other.node} belongs to cluster "${other.cluster}" and ${me.node} to cluster "${me.cluster}"`,
     );
   }
-  const differs = other.node === me.node ? null : disagreement(other, me, differences);
+  // Earlier releases name no kind, and are stores.
+  const theirs = { node: other.node, agreement: { "--kind": "store", ...other.agreement } };
+  const differs = other.node === me.node ? null : disagreement(theirs, me, me.differences);
   if (differs !== null) throw new HandshakeError(differs);
   if (other.node === me.node) {
     const reason = other.instance === me.instance ? wasMyself : sameName(me.node);

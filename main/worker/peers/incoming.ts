@@ -8,7 +8,6 @@
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
-import { readEnvelopes } from "./compact/envelopes.ts";
 import { ItemReader } from "./compact/items.ts";
 import type { Envelope } from "../../../shared/node/types.ts";
 import { encodeFrame, FrameDecoder } from "./frames.ts";
@@ -65,7 +64,9 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
 
   const onFrame = (frame: unknown) => {
     if (proved !== null) {
-      for (const envelope of Array.isArray(frame) ? readEnvelopes(items, frame) : [frame]) {
+      const envelopes =
+        Array.isArray(frame) && me.forms !== undefined ? me.forms.read(items, frame) : [frame];
+      for (const envelope of envelopes) {
         if (!isEnvelopeOf(envelope, proved))
           throw new HandshakeError("it sent a malformed message, or one of another node");
         owner.received(envelope);

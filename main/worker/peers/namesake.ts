@@ -1,6 +1,5 @@
 /**
- * Two processes with the name of one node: how to tell them apart, and what a starting process does about it. The rule
- * is in shared/store/membership/namesake.
+ * Two processes with the name of one node: how to tell them apart, and what a starting process does about it.
  */
 import { randomBytes } from "node:crypto";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";

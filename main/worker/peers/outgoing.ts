@@ -14,7 +14,6 @@
 import { connect, type Socket } from "node:net";
 import type { MessageId, NodeId } from "../../../shared/ids.ts";
 import { parseAddress } from "./address.ts";
-import { writeEnvelope } from "./compact/envelopes.ts";
 import { ItemWriter } from "./compact/items.ts";
 import type { OutgoingMessage } from "../../../shared/node/types.ts";
 import { encodeFrame, encodeJsonFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
@@ -251,7 +250,7 @@ export class Outgoing {
       return;
     }
     if (this.#items.isFull) this.#frameItems();
-    if (!writeEnvelope(this.#items, message.envelope, this.#forms)) {
+    if (!this.#owner.identity.forms?.write(this.#items, message.envelope, this.#forms)) {
       const frame = frameOf(message);
       // The message is at fault and not the peer, so the peer must not be suspected for it.
       if (frame === null) return this.#owner.failed(this, [message]);

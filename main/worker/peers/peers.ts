@@ -14,8 +14,7 @@ import type { MessageId, NodeId } from "../../../shared/ids.ts";
 import type { LinkFaults, LossReason, Travel } from "../../../shared/lab/network/link.ts";
 import { OutgoingLinks } from "../../../shared/lab/network/outgoing-links.ts";
 import type { ActiveRule } from "../../../shared/lab/network/rules.ts";
-import type { Destination, Envelope, OutgoingMessage } from "../../../shared/node/types.ts";
-import { kindNamed } from "../../../shared/kinds.ts";
+import type { Destination, Envelope, NodeKind, OutgoingMessage } from "../../../shared/node/types.ts";
 import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
@@ -24,6 +23,7 @@ import { Outgoing } from "./outgoing.ts";
 export interface PeersOwner {
   readonly identity: Identity;
   readonly secret: string;
+  readonly kind: NodeKind;
   received(envelope: Envelope): void;
   /** `undelivered` messages certainly never left. */
   unreachable(to: Destination, undelivered: readonly MessageId[]): void;
@@ -59,7 +59,7 @@ export class Peers {
   readonly #touched = new Set<Outgoing>();
   /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
   readonly #own = new Set<string>();
-  readonly #said = new Map<string, number>();
+  readonly #reportedAt = new Map<string, number>();
   #closed = false;
 
   constructor(owner: PeersOwner, chance: () => number) {
@@ -76,7 +76,7 @@ export class Peers {
       now: () => performance.now(),
       after,
       random: chance,
-      describe: ({ envelope: { body } }) => ({ kind: body.kind, key: kindNamed().describe(body).key }),
+      describe: ({ envelope: { body } }) => ({ kind: body.kind, key: owner.kind.describe(body).key }),
       deliver: (message) => this.#write(message),
       lost: ({ to, envelope }, reason, rule) => owner.lost(envelope, to, reason, rule),
       counted: (seen) => owner.counted(seen),
@@ -233,9 +233,9 @@ export class Peers {
 
   #isNews(what: string): boolean {
     const now = performance.now();
-    if (now - (this.#said.get(what) ?? -strangerRepeatMs) < strangerRepeatMs) return false;
-    if (this.#said.size > 1_000) this.#said.clear();
-    this.#said.set(what, now);
+    if (now - (this.#reportedAt.get(what) ?? -strangerRepeatMs) < strangerRepeatMs) return false;
+    if (this.#reportedAt.size > 1_000) this.#reportedAt.clear();
+    this.#reportedAt.set(what, now);
     return true;
   }
 }

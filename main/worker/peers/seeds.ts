@@ -1,5 +1,5 @@
 /**
- * The addresses through which this node was told to join, and whether a node answers there.
+ * The addresses that this node was given for other nodes, and whether a node answers there.
  *
  * A wrong port looks like a cluster that is not up yet: the node keeps trying, and after a while serves alone. So it
  * reports in one sentence at which address no node answers, and again when one does.
@@ -10,18 +10,18 @@ const patienceMs = 5_000;
 
 interface Silence {
   readonly since: number;
-  isTold: boolean;
+  isReported: boolean;
 }
 
 export class Seeds {
   readonly #node: string;
-  readonly #tell: (sentence: string) => void;
+  readonly #notice: (sentence: string) => void;
   /** Null while no attempt at this address has failed. */
   readonly #addresses: Map<string, Silence | null>;
 
-  constructor(node: string, addresses: readonly string[], tell: (sentence: string) => void) {
+  constructor(node: string, addresses: readonly string[], notice: (sentence: string) => void) {
     this.#node = node;
-    this.#tell = tell;
+    this.#notice = notice;
     this.#addresses = new Map(addresses.map((address) => [address, null]));
   }
 
@@ -34,19 +34,19 @@ export class Seeds {
     const silence = this.#addresses.get(address);
     if (silence === undefined) return;
     if (silence === null) {
-      this.#addresses.set(address, { since: now, isTold: false });
+      this.#addresses.set(address, { since: now, isReported: false });
       return;
     }
-    if (silence.isTold || now - silence.since < patienceMs) return;
-    silence.isTold = true;
-    this.#tell(
+    if (silence.isReported || now - silence.since < patienceMs) return;
+    silence.isReported = true;
+    this.#notice(
       `No node answers at ${address} (${why}): ${this.#node} keeps trying. Check the address, and that a node runs there.`,
     );
   }
 
   answered(address: string): void {
     if (!this.#addresses.has(address)) return;
-    if (this.#addresses.get(address)?.isTold) this.#tell(`A node answers at ${address} now.`);
+    if (this.#addresses.get(address)?.isReported) this.#notice(`A node answers at ${address} now.`);
     this.#addresses.set(address, null);
   }
 

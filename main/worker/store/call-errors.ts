@@ -3,13 +3,7 @@
  */
 import type { CallError } from "../../../shared/store/tables/runtime.ts";
 import { type ErrorCode, HttpError } from "../http/http.ts";
-
-/** The answer when a call cannot be made durable: after a restart its effect may be there or not. */
-export const notDurable: CallError = {
-  code: "not_durable",
-  message: "The node could not make the call durable and ends; ask again once it is back.",
-  definite: false,
-};
+import { notDurable } from "../host.ts";
 
 const kinds: Readonly<Record<string, ErrorCode>> = {
   no_such_module: "not_found",

@@ -31,7 +31,8 @@ import { consistencyByPrefix } from "../../../shared/store/replication/strong-se
 import { parseText } from "../../../shared/text/settings/document.ts";
 import { ScenarioError } from "../../../shared/text/settings/problem.ts";
 import { parseBySchema } from "../../../shared/text/settings/shape.ts";
-import { OptionsError, readOptionText, replicationTyped } from "../options.ts";
+import { OptionsError, readOptionText, type TypedFlags } from "../options.ts";
+import { replicationTyped } from "./options.ts";
 
 /** The file's words for the levels of acknowledgement. */
 const levels = { one: ackLevels.one, majority: ackLevels.quorum, all: ackLevels.all } as const;
@@ -68,13 +69,11 @@ export const clusterFileSchema = z.strictObject({
     .default({}),
 });
 
-type Given = Readonly<Record<string, unknown>>;
-
 /**
  * The options of a node: those of the file at `path`, overridden by the `flags` that were given. Throws OptionsError
  * with a sentence for each mistake in the file.
  */
-export function withClusterFile(path: string, flags: Given): Given {
+export function withClusterFile(path: string, flags: TypedFlags): TypedFlags {
   const { replication, storage } = read(path);
   const { factor, consistency, async_replication, conflict_resolution, ...settings } = replication;
   const { clock_store: clockStore, ...stores } = storage;

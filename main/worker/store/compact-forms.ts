@@ -13,15 +13,9 @@ import type { Command, Proposal, Write } from "../../../shared/store/strong/oper
 import { compressAboveBytes } from "../../storage/compression.ts";
 import type { DataOperation } from "../../../shared/node/types.ts";
 import type { ItemReader, ItemWriter } from "../peers/compact/items.ts";
+import { CompactForms, type Form } from "../peers/compact/envelopes.ts";
 
 type Body<Kind> = Extract<MessageBody, { readonly kind: Kind }>;
-
-interface Form<Whole extends MessageBody> {
-  readonly kind: Whole["kind"];
-  fits(body: Whole): boolean;
-  write(out: ItemWriter, body: Whole): void;
-  read(from: ItemReader): Whole;
-}
 
 const fieldsOf = (value: object): number => Object.keys(value).length;
 const isShort = (value: string | null): boolean => value !== null && value.length < compressAboveBytes;
@@ -202,11 +196,4 @@ const commit: Form<Body<"COMMIT">> = {
   read: (from) => ({ kind: "COMMIT", commit: from.number(), ...readGroup(from) }),
 };
 
-export const forms: readonly Form<MessageBody>[] = [
-  replicate,
-  replicateAck,
-  propose,
-  append,
-  appendAck,
-  commit,
-];
+export const forms = new CompactForms([replicate, replicateAck, propose, append, appendAck, commit]);

@@ -9,36 +9,22 @@
 import type { IncomingMessage } from "node:http";
 import { isContext } from "../../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
-import { asKey, type Key, valueBytesMax } from "../../../shared/ids.ts";
 import type { Mutable } from "../../../shared/mutable.ts";
-import {
-  keyProblem,
-  optionsProblem,
-  type RequestProblem,
-  valueProblem,
-} from "../../../shared/store/replication/request-problems.ts";
 import type { Expected } from "../../../shared/store/replication/types.ts";
 import { readJson } from "../http/body.ts";
 import { parseQuery } from "./data-query.ts";
-import { HttpError, notAllowed, type RequestHead, shortened, type Target } from "../http/http.ts";
+import { HttpError, type RequestHead, shortened, type Target } from "../http/http.ts";
 import type { DataOperation } from "../../../shared/node/types.ts";
-import type { DataRequest } from "../../../shared/store/replica/types.ts";
+import type { StoreRequest } from "../../../shared/store/replica/types.ts";
 import type { Tokens } from "./tokens.ts";
+import type { Key } from "../../../shared/ids.ts";
+import { optionsProblem } from "../../../shared/store/replication/request-problems.ts";
+import { bodyBytesMax, checkValue, dataPath, keyIn, operationOf, refuse } from "../http/keys.ts";
 
-export const dataPath = "/api/v1/data/";
-/** A value may be six times as long in JSON (when every character is escaped), and a context comes with it. */
-export const bodyBytesMax = 6 * valueBytesMax + 64 * 1024;
 /** The client's own name for a request: visible ASCII. */
 const tokenPattern = /^[\x21-\x7e]{1,100}$/;
 
-const operationOfMethod: Readonly<Record<string, DataOperation>> = {
-  PUT: "put",
-  GET: "get",
-  HEAD: "get",
-  DELETE: "delete",
-};
-
-export const dataMethods = ["GET", "PUT", "DELETE"] as const;
+export type DataRequest = Extract<StoreRequest, { kind: "data" }>;
 
 interface Body {
   readonly value?: string | undefined;
@@ -93,10 +79,7 @@ function parseHead(
   { tokens, replicas }: RequestDefaults,
 ): Head {
   const key = keyIn(path, dataPath);
-  const op = operationOfMethod[request.method!];
-  if (op === undefined) {
-    throw notAllowed("A key takes PUT, GET and DELETE.", dataMethods);
-  }
+  const op = operationOf(request);
   const asked = query === "" ? {} : parseQuery(query, replicas);
   const token = op === "get" ? undefined : tokenOf(request);
   const sealedContext = headerOf(request, "x-lightcone-context");
@@ -112,7 +95,7 @@ function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaul
   const sealed = body.session ?? head.sealed;
   const session = sealed === undefined ? undefined : tokens.readSession(sealed);
   const consistency = asked.consistency ?? (session === undefined ? undefined : "causal");
-  const parsed: Mutable<DataRequest> = { op, key, ...asked };
+  const parsed: Mutable<DataRequest> = { kind: "data", op, key, ...asked };
   if (body.value !== undefined) parsed.value = body.value;
   if (context !== undefined) parsed.context = context;
   if (body.expected !== undefined) parsed.expected = body.expected;
@@ -134,18 +117,6 @@ export function tokenOf(request: RequestHead): string | undefined {
 function headerOf(request: RequestHead, name: string): string | undefined {
   const header = request.headers[name];
   return typeof header === "string" ? header : undefined;
-}
-
-/** The key at the end of a path that begins with `before`. Throws HttpError. */
-export function keyIn(path: string, before: string): Key {
-  let key: string;
-  try {
-    key = decodeURIComponent(path.slice(before.length));
-  } catch {
-    throw new HttpError("bad_input", "The key in the path is not valid percent-encoded UTF-8.");
-  }
-  refuse(keyProblem(key));
-  return asKey(key);
 }
 
 const bodyShapes = {
@@ -192,16 +163,4 @@ function checkExpected(expected: unknown): Expected {
     "bad_input",
     `"if" must be like {"value": "text"} or {"version": 7}. A key without a value has the value null and the version 0.`,
   );
-}
-
-function checkValue(value: unknown): string {
-  if (typeof value !== "string" || !value.isWellFormed()) {
-    throw new HttpError("bad_input", `"value" must be a string of well-formed Unicode.`);
-  }
-  refuse(valueProblem(value));
-  return value;
-}
-
-function refuse(problem: RequestProblem | null): void {
-  if (problem !== null) throw new HttpError(problem.code, problem.message);
 }

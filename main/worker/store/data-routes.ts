@@ -10,9 +10,8 @@ import type { RequestId } from "../../../shared/ids.ts";
 import { valuesShown } from "../../../shared/store/replication/shown.ts";
 import type { OperationOutcome, OperationResult } from "../../../shared/store/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
-import { readDataRequest, type RequestDefaults } from "./data-request.ts";
+import { type DataRequest, readDataRequest, type RequestDefaults } from "./data-request.ts";
 import { type Responder, sendError, type Target } from "../http/http.ts";
-import type { DataRequest } from "../../../shared/store/replica/types.ts";
 
 export interface DataService extends RequestDefaults {
   readonly run: RunOperation;

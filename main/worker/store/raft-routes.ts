@@ -7,9 +7,10 @@ import type { CallOutcome } from "../../../shared/store/tables/runtime.ts";
 import type { TransactionStep, TransactionResult } from "../../../shared/store/strong/operations.ts";
 import { readJson } from "../http/body.ts";
 import { callError } from "./call-errors.ts";
-import { bodyBytesMax, tokenOf } from "./data-request.ts";
+import { bodyBytesMax } from "../http/keys.ts";
+import { tokenOf } from "./data-request.ts";
 import { HttpError } from "../http/http.ts";
-import type { Answer } from "../pending.ts";
+import type { Answer } from "../host.ts";
 import { raftStatus } from "./raft-view.ts";
 import type { Subject } from "./views.ts";
 

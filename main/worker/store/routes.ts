@@ -1,33 +1,16 @@
-/** The routes of the HTTP API. The data path is checked first; everything else is in a table. */
-import type { IncomingMessage, ServerResponse } from "node:http";
+/** The store's routes, other than the data path. */
+import type { IncomingMessage } from "node:http";
 import { isNodeId, type NodeId } from "../../../shared/ids.ts";
-import { originForm, tidyPath } from "../../http/addressed.ts";
-import { allowing } from "../../http/methods.ts";
 import { parseAddress } from "../peers/address.ts";
 import { handleAct, type RunAct } from "./act-route.ts";
 import { readJson } from "../http/body.ts";
 import { callPath, handleCall, readArguments, type RunCall } from "./call-route.ts";
-import { dataMethods, dataPath, keyIn } from "./data-request.ts";
-import { type DataService, handleData } from "./data-routes.ts";
+import type { DataService } from "./data-routes.ts";
 import { hints, keyPath, keyState } from "./key-views.ts";
-import {
-  type Guard,
-  HttpError,
-  notAllowed,
-  type RequestHead,
-  send,
-  sendError,
-  sendJson,
-  type Target,
-} from "../http/http.ts";
-import { uploads } from "../limits/uploads.ts";
 import { compareNow, merkleTree } from "./merkle-routes.ts";
-import { answerProbe, isProbe, passes, probePaths } from "../http/probes.ts";
 import { raftRoutes, type RunStrong } from "./raft-routes.ts";
 import { snapshotRoutes } from "./snapshots/routes.ts";
 import type { ClusterSnapshots } from "./snapshots/service.ts";
-import { health, type StorageService, takeSnapshot } from "./storage-routes.ts";
-import { subscribePath } from "./subscription-query.ts";
 import {
   answerQuery,
   answerStrongQuery,
@@ -48,6 +31,9 @@ import {
   topology,
   vectorClock,
 } from "./views.ts";
+import { HttpError, send } from "../http/http.ts";
+import { keyIn } from "../http/keys.ts";
+import type { Handler, Routes } from "../http/router.ts";
 
 export interface Service {
   readonly subject: Subject;
@@ -56,7 +42,6 @@ export interface Service {
   readonly call: RunCall;
   readonly strong: RunStrong;
   readonly tables: TableService;
-  readonly storage: StorageService;
   readonly snapshots: ClusterSnapshots;
   join(address: string): void;
   leave(): void;
@@ -71,20 +56,35 @@ export interface Service {
   awake(): Promise<void> | undefined;
 }
 
-type Handler = (
-  service: Service,
-  query: URLSearchParams,
-  request: IncomingMessage,
-  response: ServerResponse,
-) => unknown;
+type StoreHandler = (service: Service, ...given: Parameters<Handler>) => unknown;
 
 const rowsShownMax = 1_000;
 const eventsShownMax = 1_000;
 const keysShownMax = 10_000;
 const smallBodyBytesMax = 16 * 1024;
 
-/** A handler's result is sent as JSON. It returns undefined when it has answered by itself. */
-const table: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
+const table: Routes<StoreHandler> = {
+  [`${keyPath}{key}`]: {
+    GET: ({ subject }, _query, _request, _response, path) => keyState(subject, keyIn(path, keyPath)),
+  },
+  [`${callPath}{module}/{reducer}`]: {
+    POST: (service, query, request, response, path) =>
+      handleCall(service.call, path, isReplicated(path, service, query), request, response),
+  },
+  [`${tablesPath}{module}/{table}`]: {
+    GET: (service, query, _request, _response, path) => {
+      const limit = readLimit(query.get("limit"), rowsShownMax);
+      const page = { from: query.get("from"), to: query.get("to"), limit };
+      return tableRows(service.tables, path, page, isReplicated(path, service, query));
+    },
+  },
+  [`${queryPath}{module}/{query}`]: {
+    POST: async (service, query, request, _response, path) => {
+      const args = await readArguments(request);
+      if (!isReplicated(path, service, query)) return answerQuery(service.tables, path, args);
+      return answerStrongQuery(service.tables, service.strong, path, args);
+    },
+  },
   "/api/v1/vector-clock": {
     GET: ({ subject }, query) => vectorClock(subject, readLimit(query.get("limit"), eventsShownMax)),
   },
@@ -102,9 +102,6 @@ const table: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   "/api/v1/anti-entropy": {
     POST: ({ subject, compare }, query) => compareNow(subject, compare, query.get("peer")),
   },
-  "/api/v1/storage": { GET: ({ storage }) => storage.view() },
-  "/api/v1/snapshot": { POST: ({ subject, storage }) => takeSnapshot(subject.node, storage) },
-  "/api/v1/health": { GET: ({ subject, storage }) => health(subject.node, storage) },
   "/api/v1/topology": { GET: ({ subject }) => topology(subject) },
   ...raftRoutes,
   ...snapshotRoutes,
@@ -112,165 +109,22 @@ const table: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   "/gossip/members": { GET: ({ subject }) => gossipMembers(subject) },
   "/gossip/rumors": { GET: ({ subject }) => gossipRumours(subject) },
   "/gossip/join": { POST: join },
-  "/gossip/leave": {
-    POST: leave,
-  },
+  "/gossip/leave": { POST: leave },
   "/metrics": {
     GET: (service, _query, _request, response) =>
       send(response, 200, "text/plain; version=0.0.4; charset=utf-8", service.metrics()),
   },
 };
 
-type PathHandler = (
-  path: string,
-  service: Service,
-  query: URLSearchParams,
-  request: IncomingMessage,
-  response: ServerResponse,
-) => unknown;
+/** The routes, each with the service as its first argument. */
+export function storeRoutes(service: Service): Routes {
+  const bound = (methods: Routes<StoreHandler>[string]) =>
+    Object.fromEntries(Object.entries(methods).map(([method, each]) => [method, each.bind(null, service)]));
+  return Object.fromEntries(Object.entries(table).map(([path, methods]) => [path, bound(methods)]));
+}
 
 const isReplicated = (path: string, { tables, subject }: Service, query: URLSearchParams): boolean =>
   meansReplicated(tables, path, query, subject.replica.areTablesReplicated);
-
-/** Paths that are only known by their beginning. */
-const prefixes: readonly (readonly [string, Readonly<Record<string, PathHandler>>])[] = [
-  [keyPath, { GET: (path, { subject }) => keyState(subject, keyIn(path, keyPath)) }],
-  [
-    callPath,
-    {
-      POST: (path, service, query, request, response) =>
-        handleCall(service.call, path, isReplicated(path, service, query), request, response),
-    },
-  ],
-  [
-    tablesPath,
-    {
-      GET: (path, service, query) => {
-        const limit = readLimit(query.get("limit"), rowsShownMax);
-        const page = { from: query.get("from"), to: query.get("to"), limit };
-        return tableRows(service.tables, path, page, isReplicated(path, service, query));
-      },
-    },
-  ],
-  [
-    queryPath,
-    {
-      POST: async (path, service, query, request) => {
-        const args = await readArguments(request);
-        if (!isReplicated(path, service, query)) return answerQuery(service.tables, path, args);
-        return answerStrongQuery(service.tables, service.strong, path, args);
-      },
-    },
-  ],
-];
-
-/** Paths at which a WebSocket can be opened. */
-export const feedPaths: readonly string[] = ["/ws", subscribePath];
-
-/** Answers every request; errors become answers too. */
-export async function handle(
-  service: Service,
-  guard: Guard,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
-  try {
-    const target = targetOf(request);
-    const isForProbe = isProbe(request, target.path);
-    if (!isForProbe) {
-      guard.check(request);
-      uploads.open(request, response);
-    }
-    const pause = service.awake();
-    if (pause !== undefined) await pause;
-    if (isForProbe) {
-      const { obstacles, waitsFor } = service.subject.replica;
-      const { failure } = service.storage;
-      answerProbe(target.path, { failure, obstacles, waitsFor }, passes(guard, request), response);
-    } else if (request.method === "OPTIONS") sendOptions(target.path, response);
-    else if (target.path.startsWith(dataPath)) await handleData(service.data, target, request, response);
-    else await handleTable(service, target, request, response);
-  } catch (error) {
-    sendError(response, error);
-  }
-}
-
-/** Paths that end with a key, which may contain slashes. */
-const keyPaths: readonly string[] = [dataPath, keyPath];
-
-export function targetOf({ url = "" }: RequestHead): Target {
-  const target = originForm(url);
-  const queryAt = target.indexOf("?");
-  const path = queryAt === -1 ? target : target.slice(0, queryAt);
-  const query = queryAt === -1 ? "" : target.slice(queryAt + 1);
-  if (path.startsWith(dataPath)) return { path, query };
-  const [before = ""] = /^(?:\/+[^/]+){3}\//.exec(path) ?? [];
-  const keyPath = keyPaths.find((known) => known === `${tidyPath(before)}/`);
-  const key = path.slice(before.length);
-  return { path: keyPath === undefined || key === "" ? tidyPath(path) : keyPath + key, query };
-}
-
-/** Lists the methods of a path, without any header that would allow a page of another site to use them. */
-function sendOptions(path: string, response: ServerResponse): void {
-  const methods = path === "*" ? ["GET", "PUT", "POST", "DELETE"] : methodNamesAt(path);
-  response.writeHead(204, { Allow: allowing(methods) });
-  response.end();
-}
-
-async function handleTable(
-  service: Service,
-  { path, query }: Target,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
-  const names = methodNamesAt(path);
-  // HEAD is answered like GET: Node leaves the body out.
-  const method = request.method === "HEAD" ? "GET" : request.method!;
-  if (!names.includes(method)) throw notAllowed(`${path} takes ${names.join(", ")}.`, names);
-  if (feedPaths.includes(path)) {
-    throw new HttpError("upgrade_required", `${path} is a WebSocket: open ws://HOST:PORT${path}.`, [
-      "Upgrade",
-      "websocket",
-      "Connection",
-      "Upgrade, close",
-    ]);
-  }
-  const handler = methodsAt(path)![method]!;
-  const answer = await handler(service, new URLSearchParams(query), request, response);
-  if (answer !== undefined) sendJson(response, 200, answer);
-}
-
-/** Throws HttpError "not_found". */
-function methodNamesAt(path: string): readonly string[] {
-  if (path.startsWith(dataPath)) return dataMethods;
-  if (feedPaths.includes(path) || probePaths.includes(path)) return ["GET"];
-  const methods = methodsAt(path);
-  if (methods !== undefined) return Object.keys(methods);
-  throw new HttpError("not_found", `There is nothing at ${path}; the paths are ${pathList()}.`);
-}
-
-function methodsAt(path: string): Readonly<Record<string, Handler>> | undefined {
-  if (Object.hasOwn(table, path)) return table[path];
-  const found = prefixes.find(([prefix]) => path.startsWith(prefix))?.[1];
-  if (found === undefined) return undefined;
-  const bound = Object.entries(found).map(([method, handler]): [string, Handler] => [
-    method,
-    (...args) => handler(path, ...args),
-  ]);
-  return Object.fromEntries(bound);
-}
-
-const pathList = () =>
-  [
-    `${dataPath}{key}`,
-    `${keyPath}{key}`,
-    `${callPath}{module}/{reducer}`,
-    `${tablesPath}{module}/{table}`,
-    `${queryPath}{module}/{query}`,
-    ...Object.keys(table),
-    ...probePaths,
-    ...feedPaths,
-  ].join(", ");
 
 const leaveExample = `The body must be like {"node_id": "node-3"}, or empty.`;
 

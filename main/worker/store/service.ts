@@ -11,13 +11,15 @@ import { raftMetrics } from "./raft-metrics.ts";
 import type { Service } from "./routes.ts";
 import type { Seeds } from "../peers/seeds.ts";
 import { storageMetrics } from "./storage-metrics.ts";
-import { storageService } from "../http/storage-routes.ts";
 import { Tokens } from "./tokens.ts";
 import { statusesOf, type Subject } from "./views.ts";
+import type { StoreCommand, StoreOutcomes, StoreRequest } from "../../../shared/store/replica/types.ts";
 
-export interface ServiceParts {
+export type StoreHost = Host<StoreRequest, StoreCommand>;
+
+interface ServiceParts {
   readonly subject: Subject;
-  readonly host: Host;
+  readonly host: StoreHost;
   readonly peers: Peers;
   readonly seeds: Seeds;
   readonly storage: NodeStorage;
@@ -44,16 +46,19 @@ export function serviceOf(parts: ServiceParts): Service {
       isStrong: (key) => isStrongKey(options.replication.consistency ?? "eventual", key),
       run: (request, reply) => {
         const start = performance.now();
-        host.request(request, (outcome, id) => {
+        host.ask<OperationOutcome>(request, (outcome, id) => {
           operations.observe(request.op, outcome, performance.now() - start);
           reply(isAlone() ? explained(outcome, seeds) : outcome, id);
         });
       },
       show,
     },
-    act: (act, answer) => host.act(act, answer),
-    call: (call, answer) => host.call(call, answer),
-    strong: (asked, token, answer) => host.strong(asked, token, answer),
+    act: (act, answer) =>
+      host.ask<StoreOutcomes["act"]>({ kind: "act", act }, (outcome, id) =>
+        answer(outcome.ok ? outcome.result : outcome.error, id),
+      ),
+    call: (call, answer) => host.call({ kind: "call", ...call }, answer),
+    strong: parts.snapshots.strong,
     tables: {
       tables: store.tables,
       get position() {
@@ -61,15 +66,18 @@ export function serviceOf(parts: ServiceParts): Service {
       },
       modules: schema.modules,
     },
-    storage: storageService(subject, host, storage),
     snapshots: parts.snapshots,
     join: (address) => {
       seeds.add(address);
-      host.input({ kind: "command", command: { kind: "join", addresses: [address] } });
+      host.command({ kind: "join", addresses: [address] });
     },
     leave: () => parts.leave(),
     evict: (node) => host.input({ kind: "evict", node }),
-    compare: (peer) => host.compare(peer),
+    compare: (peer) => {
+      const exchange = host.newRequestId();
+      host.command({ kind: "compare", exchange, peer });
+      return exchange;
+    },
     awake: () => host.awake(),
     metrics: () =>
       renderNodeMetrics(

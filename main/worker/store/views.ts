@@ -6,11 +6,11 @@ import { formatDot, liveVersions } from "../../../shared/clock/dotted.ts";
 import type { Replica } from "../../../shared/store/replica/replica.ts";
 import { pageOf } from "../../../shared/store/tables/page.ts";
 import type { MemberStatus } from "../../../shared/trace/names.ts";
-import { membershipOf, type NodeOptions } from "../options.ts";
+import { membershipOf, type StoreOptions } from "./options.ts";
 import { startedAt, uptimeMs, wallTime } from "../wall-time.ts";
 
 export interface Subject {
-  readonly options: NodeOptions;
+  readonly options: StoreOptions;
   readonly node: NodeId;
   readonly address: string;
   readonly life: number;

@@ -36,12 +36,6 @@ import type { ReplaceRows } from "../strong/replace-rows.ts";
 import type { StrongMessage } from "../strong/types.ts";
 import type { NodeContext, NodeInput, NodeOutput } from "../../node/types.ts";
 
-/**
- * Nodes with another version are refused in the handshake, so raising it rules out an upgrade node by node. A new kind
- * of message can do without that if it only goes to nodes that have announced it (see `Hello` in shared/store/strong).
- */
-export const protocolVersion = 3;
-
 export type MessageBody =
   | MembershipMessage
   | ReplicationMessage

@@ -50,6 +50,8 @@ export interface Answer {
 }
 
 export interface NodeSettings {
+  /** The kind of node; the store when absent. */
+  readonly kind?: string;
   readonly flags?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /** Opens the lab's line on descriptor 3. */
@@ -75,7 +77,8 @@ export class TestNode {
     this.id = id;
     this.port = port;
     this.dataDir = dataDir;
-    const flags = [`--node-id=${id}`, `--port=${port}`, `--data-dir=${dataDir}`, "--preset=lab"];
+    const kind = settings.kind === undefined ? "--preset=lab" : `--kind=${settings.kind}`;
+    const flags = [`--node-id=${id}`, `--port=${port}`, `--data-dir=${dataDir}`, kind];
     // A slow answer is an answer: who asks waits longer than the usual 2 s.
     const patience = ["--request-timeout=30000"];
     const control = settings.control ? ["--control-fd=3"] : [];

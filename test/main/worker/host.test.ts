@@ -16,6 +16,7 @@ import { nothingRestored } from "../../../shared/store/replica/types.ts";
 import { raftRow } from "../../../shared/store/strong/rows.ts";
 import { storeOptions } from "../storage/store-options.ts";
 import { eventually } from "./cluster.ts";
+import type { StoreHost } from "../../../main/worker/store/service.ts";
 
 const node = asNodeId("node-1");
 const peer = asNodeId("node-2");
@@ -31,7 +32,7 @@ const somethingLeft = async () => {
 let dir: string;
 let store: NodeStore;
 let replica: Replica;
-let host: Host;
+let host: StoreHost;
 let journal: string[];
 let failures: Error[];
 /** No flush ends before. */
@@ -76,12 +77,12 @@ function makeHost(clocks: VectorClockStore | null = null, options: Partial<HostO
   host = new Host({
     node,
     life: 1,
-    replica,
+    core: replica,
     store,
     clocks,
     outbox: { send: ({ envelope }) => journal.push(`send ${envelope.body.kind}`), flush: () => undefined },
     isTraceKept: true,
-    isTraceHeard: () => false,
+    isTraceStreamed: () => false,
     groupMs: 0,
     now,
     failed: (error) => failures.push(error),
@@ -91,7 +92,7 @@ function makeHost(clocks: VectorClockStore | null = null, options: Partial<HostO
 }
 
 const put = (key: string) =>
-  host.request({ op: "put", key: asKey(key), value: "x" }, (outcome) => {
+  host.ask({ kind: "data", op: "put", key: asKey(key), value: "x" }, (outcome) => {
     journal.push(`reply ${key} ${outcome.ok ? "ok" : outcome.error.code}`);
   });
 
@@ -156,7 +157,7 @@ describe("a turn", () => {
       isClaimed: false,
     }));
     const get = (key: string) =>
-      host.request({ op: "get", key: asKey(key) }, () => journal.push(`read ${key}`));
+      host.ask({ kind: "data", op: "get", key: asKey(key) }, () => journal.push(`read ${key}`));
     get("a");
     const flushed = host.flushed().then(() => journal.push("flushed"));
     await turnOfTheLoop();
@@ -200,7 +201,7 @@ async function overtakeAtSlowDisk() {
     const output = step(input, at);
     return { ...output, replies: output.replies.map((reply) => ({ ...reply, mayOvertake: true })) };
   });
-  host.request({ op: "get", key: asKey("c") }, () => journal.push("overtook"));
+  host.ask({ kind: "data", op: "get", key: asKey("c") }, () => journal.push("overtook"));
   await turnOfTheLoop();
   const early = { journal: [...journal], noted: new ClockNote(dir).read() };
   resolve();
@@ -414,7 +415,7 @@ it("a clock that is set while the node runs shows in the next stamp", () => {
   const year = 365 * 86_400_000;
   const stamps: number[] = [];
   for (const key of [asKey("before"), asKey("after")]) {
-    host.request({ op: "put", key, value: "x" }, () => undefined);
+    host.ask({ kind: "data", op: "put", key, value: "x" }, () => undefined);
     stamps.push(replica.keys.get(key)!.versions[0]!.at);
     wallCorrection = year;
   }

@@ -5,10 +5,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loseClock } from "../../../main/lab/disks/node-files.ts";
 import { openNodeStorage } from "../../../main/worker/node-storage.ts";
-import { parseNodeOptions } from "../../../main/worker/options.ts";
+import { parseStoreOptions } from "../../../main/worker/store/options.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { builtInModules } from "../../../shared/store/tables/modules.ts";
-import { Schema } from "../../../shared/node/tables/schema.ts";
+import { storeLayout } from "../../../main/storage/store/layout.ts";
 
 const node = asNodeId("node-1");
 const nothing = () => undefined;
@@ -20,15 +19,8 @@ afterEach(() => rmSync(dataDir, { recursive: true, force: true }));
 
 /** One life: with which clock it begins, what was said of it; it saves the one it is given, if any. */
 async function live(clockStore: string, counter?: number, recovery = "rebuild") {
-  const options = parseNodeOptions({ nodeId: node, dataDir, port: 0, clockStore, recovery });
-  const storage = await openNodeStorage(
-    options,
-    node,
-    new Schema(builtInModules),
-    Date.now,
-    nothing,
-    nothing,
-  );
+  const options = parseStoreOptions({ nodeId: node, dataDir, port: 0, clockStore, recovery });
+  const storage = await openNodeStorage(options, node, storeLayout(node, []), Date.now, nothing, nothing);
   const { store, clocks, clock, lines } = storage;
   if (counter !== undefined) {
     const next = { ...clock, [node]: counter };

@@ -2,20 +2,21 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { membershipOf, OptionsError, parseNodeOptions } from "../../../main/worker/options.ts";
+import { OptionsError } from "../../../main/worker/options.ts";
+import { membershipOf, parseStoreOptions } from "../../../main/worker/store/options.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
 import { membershipPresets } from "../../../shared/store/membership/presets.ts";
 
 const least = { nodeId: "node-1", dataDir: "somewhere", port: 0 };
 
 it("takes single values of the preset", () => {
-  const options = parseNodeOptions({ ...least, preset: "lab", membership: '{"probeInterval": 50}' });
+  const options = parseStoreOptions({ ...least, preset: "lab", membership: '{"probeInterval": 50}' });
   expect(membershipOf(options)).toEqual({ ...membershipPresets.lab, probeInterval: 50 });
-  expect(membershipOf(parseNodeOptions({ ...least, preset: "lab" }))).toEqual(membershipPresets.lab);
+  expect(membershipOf(parseStoreOptions({ ...least, preset: "lab" }))).toEqual(membershipPresets.lab);
 });
 
 it.each([["0"], ["soon"]])("refuses a request time-out of %s", (requestTimeout) => {
-  expect(() => parseNodeOptions({ ...least, requestTimeout })).toThrow(/--request-timeout must be/);
+  expect(() => parseStoreOptions({ ...least, requestTimeout })).toThrow(/--request-timeout must be/);
 });
 
 it.each([
@@ -28,31 +29,31 @@ it.each([
     /must be longer than twice the request time-out \(2000 ms\)/,
   ],
 ])("refuses %s, which would let a deleted value return", (replication, sentence) => {
-  expect(() => parseNodeOptions({ ...least, replication })).toThrow(sentence);
+  expect(() => parseStoreOptions({ ...least, replication })).toThrow(sentence);
 });
 
 it("takes short-lived tombstones with hints that live shorter still", () => {
   const replication = '{"hintLifetime": 4000, "tombstoneLifetime": 5000}';
-  expect(parseNodeOptions({ ...least, replication }).replication).toMatchObject({ hintLifetime: 4_000 });
+  expect(parseStoreOptions({ ...least, replication }).replication).toMatchObject({ hintLifetime: 4_000 });
 });
 
 it("keeps data in the database, flushes each commit and asks the others after damage unless it is told otherwise", () => {
-  expect(parseNodeOptions(least)).toMatchObject({ ...storageDefaults, diskFaults: [] });
-  expect(parseNodeOptions({ ...least, diskFaults: ['{"kind":"slow","ms":3}'] }).diskFaults).toEqual([
+  expect(parseStoreOptions(least)).toMatchObject({ ...storageDefaults, diskFaults: [] });
+  expect(parseStoreOptions({ ...least, diskFaults: ['{"kind":"slow","ms":3}'] }).diskFaults).toEqual([
     { kind: "slow", ms: 3 },
   ]);
 });
 
 describe("a merge function's path", () => {
   it("takes ~ for the home folder", () => {
-    expect(parseNodeOptions({ ...least, merges: ["union=~/union.js"] }).merges).toEqual([
+    expect(parseStoreOptions({ ...least, merges: ["union=~/union.js"] }).merges).toEqual([
       { name: "union", path: join(homedir(), "union.js") },
     ]);
   });
 
   it("is refused with the flag's name where only a shell could tell it", () => {
-    expect(() => parseNodeOptions({ ...least, merges: ["union=~ann/union.js"] })).toThrow(OptionsError);
-    expect(() => parseNodeOptions({ ...least, merges: ["union=~ann/union.js"] })).toThrow(
+    expect(() => parseStoreOptions({ ...least, merges: ["union=~ann/union.js"] })).toThrow(OptionsError);
+    expect(() => parseStoreOptions({ ...least, merges: ["union=~ann/union.js"] })).toThrow(
       /^--merge: ~ann\/union\.js is not understood: write the whole path/,
     );
   });

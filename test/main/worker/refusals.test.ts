@@ -7,7 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { withClusterFile } from "../../../main/worker/store/cluster-file.ts";
-import { OptionsError, parseNodeOptions } from "../../../main/worker/options.ts";
+import { OptionsError } from "../../../main/worker/options.ts";
+import { parseStoreOptions } from "../../../main/worker/store/options.ts";
 
 const least = { nodeId: "node-1", dataDir: "somewhere", port: 0 };
 
@@ -48,7 +49,7 @@ it("flags", () => {
     const name = flag.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
     const list = lists[name];
     return said(() =>
-      parseNodeOptions({ ...least, ...(list === undefined ? { [name]: value } : { [list]: [value] }) }),
+      parseStoreOptions({ ...least, ...(list === undefined ? { [name]: value } : { [list]: [value] }) }),
     );
   });
 });
@@ -59,7 +60,7 @@ it("a cluster file", () => {
   try {
     expectTranscript("cluster-file.txt", (written) => {
       writeFileSync(path, `${written}\n`);
-      return said(() => parseNodeOptions({ ...least, ...withClusterFile(path, {}) })).replaceAll(
+      return said(() => parseStoreOptions({ ...least, ...withClusterFile(path, {}) })).replaceAll(
         path,
         "cluster.yaml",
       );

@@ -12,10 +12,10 @@ beforeEach(() => {
 });
 afterEach(() => cluster.end());
 
-it("keeps every acknowledged call through a SIGKILL under load", async () => {
+it("keeps every acknowledged call through three SIGKILLs under load", async () => {
   const flags = alone;
   let node = await cluster.start("node-1", { flags });
-  for (let round = 0; round < 1; round += 1) {
+  for (let round = 0; round < 3; round += 1) {
     const names = Array.from({ length: 6 }, (_, index) => `r${round}-${index}`);
     const calls = names.map((name) => callUntilGone(node, name));
     await eventually("some calls", async () => (await valueOf(node, names[5]!)) > 20);

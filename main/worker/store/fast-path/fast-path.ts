@@ -9,11 +9,11 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import { decodeJson } from "../../http/body.ts";
-import { parseDataRequest } from "../data-request.ts";
+import { type DataRequest, parseDataRequest } from "../data-request.ts";
 import { runData } from "../data-routes.ts";
 import { type Guard, sendError } from "../../http/http.ts";
-import { type Service, targetOf } from "../routes.ts";
-import type { DataRequest } from "../../../../shared/store/replica/types.ts";
+import { targetOf } from "../../http/router.ts";
+import type { Service } from "../routes.ts";
 import { Connection, type ConnectionOwner } from "./connection.ts";
 
 type Served = Pick<Service, "data" | "awake">;

@@ -4,7 +4,7 @@
  * This is not a parser of HTTP. It accepts a small part of what Node's parser accepts, and reads that part in the same
  * way. It refuses nothing: whatever is unusual, doubtful or wrong is "other", and Node's parser decides about it.
  */
-import { dataPath } from "../data-request.ts";
+import { dataPath } from "../../http/keys.ts";
 import { isCondition } from "../../http/request-head.ts";
 
 type PlainHeaders = Readonly<Record<string, string>>;

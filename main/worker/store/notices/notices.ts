@@ -25,34 +25,34 @@ type Watched = Pick<Replica, "waitsFor" | "obstacles">;
 
 export class Notices {
   readonly #node: string;
-  readonly #tell: (sentence: string) => void;
+  readonly #notice: (sentence: string) => void;
   readonly #windows = new Map<string, Window>();
   /** The waits that were printed, with the time at which each was last seen. */
   readonly #waits = new Map<string, number>();
   #notReadySince: number | null = null;
   #hasSaidNotReady = false;
 
-  constructor(node: string, tell: (sentence: string) => void) {
+  constructor(node: string, notice: (sentence: string) => void) {
     this.#node = node;
-    this.#tell = tell;
+    this.#notice = notice;
   }
 
   observe(event: Emitted, now: number): void {
     const line = lineOfEvent(event, this.#node);
     if (line === null) return;
     const { subject, text } = line;
-    if (subject === undefined) return this.#tell(text);
+    if (subject === undefined) return this.#notice(text);
     let window = this.#windows.get(subject);
     if (window === undefined)
       this.#windows.set(subject, (window = { until: now + windowMs, count: 0, last: "" }));
     if (text === window.last) return;
     window.last = text;
     window.count += 1;
-    if (window.count <= linesPerWindow) this.#tell(text);
+    if (window.count <= linesPerWindow) this.#notice(text);
   }
 
   /** To be called a few times a second. */
-  look({ waitsFor, obstacles }: Watched, now: number): void {
+  poll({ waitsFor, obstacles }: Watched, now: number): void {
     this.endWindows(now);
     this.#notReadySince = obstacles.length === 0 ? null : (this.#notReadySince ?? now);
     const isLate = now - (this.#notReadySince ?? now) >= patienceMs;
@@ -60,11 +60,11 @@ export class Notices {
       ? obstacles.map((obstacle) => `${this.#node} is not ready. ${inFull(obstacle)}`)
       : [];
     for (const sentence of [...waitsFor, ...reasons]) {
-      if (!this.#waits.has(sentence)) this.#tell(sentence);
+      if (!this.#waits.has(sentence)) this.#notice(sentence);
       this.#waits.set(sentence, now);
     }
     for (const [sentence, seenAt] of this.#waits) if (now - seenAt >= windowMs) this.#waits.delete(sentence);
-    if (this.#hasSaidNotReady && obstacles.length === 0) this.#tell(`${this.#node} is ready.`);
+    if (this.#hasSaidNotReady && obstacles.length === 0) this.#notice(`${this.#node} is ready.`);
     this.#hasSaidNotReady = isLate;
   }
 
@@ -73,7 +73,7 @@ export class Notices {
     for (const [subject, { until, count, last }] of this.#windows) {
       if (now < until) continue;
       this.#windows.delete(subject);
-      if (count > linesPerWindow) this.#tell(`${last} (The last of ${count} changes within a minute.)`);
+      if (count > linesPerWindow) this.#notice(`${last} (The last of ${count} changes within a minute.)`);
     }
   }
 }

@@ -16,29 +16,29 @@ interface Unreached {
   /** Its messages have arrived from `since` to `heardAt`, without a long pause. */
   since: number;
   heardAt: number;
-  isTold: boolean;
+  isReported: boolean;
 }
 
 export class OneWay {
   readonly #node: NodeId;
   readonly #address: string;
-  readonly #tell: (sentence: string) => void;
+  readonly #notice: (sentence: string) => void;
   /** The first address at which a node answered, as long as no message has arrived from anybody. */
-  #unanswered: { readonly address: string; readonly since: number; isTold: boolean } | null = null;
+  #unanswered: { readonly address: string; readonly since: number; isReported: boolean } | null = null;
   #hasHeard = false;
   readonly #unreached = new Map<NodeId, Unreached>();
 
-  constructor(node: NodeId, address: string, tell: (sentence: string) => void) {
+  constructor(node: NodeId, address: string, notice: (sentence: string) => void) {
     this.#node = node;
     this.#address = address;
-    this.#tell = tell;
+    this.#notice = notice;
   }
 
   /** A connection to `node` has been opened at this address. */
   reached(node: NodeId, address: string, now: number): void {
     if (node === this.#node) return;
-    if (!this.#hasHeard) this.#unanswered ??= { address, since: now, isTold: false };
-    if (this.#unreached.get(node)?.isTold) this.#tell(`${node} can be reached at ${address} now.`);
+    if (!this.#hasHeard) this.#unanswered ??= { address, since: now, isReported: false };
+    if (this.#unreached.get(node)?.isReported) this.#notice(`${node} can be reached at ${address} now.`);
     this.#unreached.delete(node);
   }
 
@@ -47,32 +47,32 @@ export class OneWay {
     const known = this.#unreached.get(node);
     const failure = { address, why, failedAt: now };
     if (known?.address === address) Object.assign(known, failure);
-    else this.#unreached.set(node, { ...failure, since: now, heardAt: -Infinity, isTold: false });
+    else this.#unreached.set(node, { ...failure, since: now, heardAt: -Infinity, isReported: false });
   }
 
   /** A message of `node` has arrived. `now` is asked only in the rare case that the time matters. */
-  heard(node: NodeId, now: () => number): void {
+  received(node: NodeId, now: () => number): void {
     if (node === this.#node) return;
-    if (this.#unanswered?.isTold) this.#tell(`Messages arrive at ${this.#address} now.`);
+    if (this.#unanswered?.isReported) this.#notice(`Messages arrive at ${this.#address} now.`);
     this.#hasHeard = true;
     this.#unanswered = null;
     const known = this.#unreached.size === 0 ? undefined : this.#unreached.get(node);
-    if (known === undefined || known.isTold) return;
+    if (known === undefined || known.isReported) return;
     if (now() - known.heardAt > patienceMs) known.since = now();
     known.heardAt = now();
     if (known.failedAt - known.since < patienceMs) return;
-    known.isTold = true;
-    this.#tell(
+    known.isReported = true;
+    this.#notice(
       `${node} reaches ${this.#node}, but cannot be reached at ${known.address} (${known.why}). Check the --advertise of ${node}, and the firewall.`,
     );
   }
 
   /** To be called a few times a second. */
-  look(now: number): void {
+  poll(now: number): void {
     const first = this.#unanswered;
-    if (first === null || first.isTold || now - first.since < patienceMs) return;
-    first.isTold = true;
-    this.#tell(
+    if (first === null || first.isReported || now - first.since < patienceMs) return;
+    first.isReported = true;
+    this.#notice(
       `The node at ${first.address} answers, but no message arrives at ${this.#address}, which ${this.#node} advertises. Check --advertise, and the firewall.`,
     );
   }

@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { PartMessage } from "../../../../shared/store/cluster-snapshots/cutter.ts";
-import type { Host } from "../../host.ts";
+import type { StoreHost } from "../service.ts";
 import type { Subject } from "../views.ts";
 import type { Answers, Keeper, Question } from "./keeper.ts";
 
@@ -20,14 +20,14 @@ const silence = (node: NodeId): Reply<never> => ({ problem: `${node} does not an
 
 export class Messenger {
   readonly #subject: Subject;
-  readonly #host: Host;
+  readonly #host: StoreHost;
   readonly #keeper: Keeper;
   readonly #waiting = new Map<
     string,
     { readonly node: NodeId; readonly resolve: (reply: unknown) => void }
   >();
 
-  constructor(subject: Subject, host: Host, keeper: Keeper) {
+  constructor(subject: Subject, host: StoreHost, keeper: Keeper) {
     this.#subject = subject;
     this.#host = host;
     this.#keeper = keeper;
@@ -91,9 +91,6 @@ export class Messenger {
   }
 
   #send(to: NodeId, kind: PartMessage["kind"], id: string, content: unknown): void {
-    this.#host.input({
-      kind: "command",
-      command: { kind: "send", to, body: { kind, id, content, rumours: [] } },
-    });
+    this.#host.command({ kind: "send", to, body: { kind, id, content, rumours: [] } });
   }
 }

@@ -29,7 +29,7 @@ import { Content } from "../../../../shared/store/cluster-snapshots/content.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import type { Manifest } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { readHead, readRows } from "../../../storage/snapshots/frames.ts";
-import type { Host } from "../../host.ts";
+import type { StoreHost } from "../service.ts";
 import { HttpError } from "../../http/http.ts";
 import { askStrong } from "../raft-routes.ts";
 import { Catalogue } from "./catalogue.ts";
@@ -37,7 +37,7 @@ import { httpErrorOf } from "./errors.ts";
 import { type Taker, takeSnapshot } from "./take.ts";
 
 export interface Restorer extends Taker {
-  readonly host: Pick<Host, "request">;
+  readonly host: Pick<StoreHost, "ask">;
   readonly schema: Schema;
 }
 
@@ -199,7 +199,7 @@ export class Restore {
 
   async #request(request: Omit<ClientRequest, "id">): Promise<OperationResult> {
     const outcome = await new Promise<OperationOutcome>((resolve) =>
-      this.#node.host.request({ ...request, consistency: "eventual" }, resolve),
+      this.#node.host.ask<OperationOutcome>({ kind: "data", ...request, consistency: "eventual" }, resolve),
     );
     if (outcome.ok) return outcome.result;
     const { code, message } = outcome.error;

@@ -1,6 +1,6 @@
 /** Cluster snapshots on one node. Any node coordinates the requests that it gets, and all others answer its questions. */
 import type { Schema } from "../../../../shared/node/tables/schema.ts";
-import type { Host } from "../../host.ts";
+import type { StoreHost } from "../service.ts";
 import { HttpError } from "../../http/http.ts";
 import type { RunStrong } from "../raft-routes.ts";
 import type { Subject } from "../views.ts";
@@ -11,7 +11,7 @@ import { Restore, type Restorer } from "./restore.ts";
 
 export class ClusterSnapshots implements Restorer {
   readonly subject: Subject;
-  readonly host: Host;
+  readonly host: StoreHost;
   readonly schema: Schema;
   readonly strong: RunStrong;
   readonly keeper: Keeper;
@@ -19,11 +19,11 @@ export class ClusterSnapshots implements Restorer {
   /** The last restore that this process coordinated. */
   restore: Restore | null = null;
 
-  constructor(subject: Subject, host: Host, schema: Schema) {
+  constructor(subject: Subject, host: StoreHost, schema: Schema) {
     this.subject = subject;
     this.host = host;
     this.schema = schema;
-    this.strong = host.strong.bind(host);
+    this.strong = (asked, token, answer) => host.call({ kind: "strong", asked, token }, answer);
     this.keeper = new Keeper(subject, schema.versions);
     this.messenger = new Messenger(subject, host, this.keeper);
   }

@@ -3,16 +3,16 @@ import { once } from "node:events";
 import type { Server } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import type { DataService } from "../../../../main/worker/store/data-routes.ts";
+import { type DataService, handleData } from "../../../../main/worker/store/data-routes.ts";
 import { addFastPath } from "../../../../main/worker/store/fast-path/fast-path.ts";
 import { Guard } from "../../../../main/worker/http/http.ts";
 import type { Peers } from "../../../../main/worker/peers/peers.ts";
-import type { Service } from "../../../../main/worker/store/routes.ts";
-import { type Feeds, listen, serve } from "../../../../main/worker/http/server.ts";
+import { listen, serve } from "../../../../main/worker/http/server.ts";
 import { Tokens } from "../../../../main/worker/store/tokens.ts";
 import { asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import { eventually, TestCluster, type TestNode } from "../cluster.ts";
 import { health, http, Wire } from "../peers/wire.ts";
+import type { Api } from "../../../../main/worker/http/router.ts";
 
 const put = (key: string, value = "v", headers = "") =>
   http("PUT", `/api/v1/data/${key}`, JSON.stringify({ value }), headers);
@@ -172,9 +172,16 @@ describe("the server, with short time limits and a store that only notes its req
     };
     let paused: Promise<void> | undefined = pause;
     void pause.then(() => (paused = undefined));
-    const service = { data, awake: () => paused } as Service;
+    const service = { data, awake: () => paused };
     const guard = new Guard(false, []);
-    serve(server, service, guard, {} as Peers, {} as Feeds);
+    const api: Api = {
+      host: { awake: () => paused, failure: null },
+      readiness: { obstacles: [], waitsFor: [] },
+      data: (...given) => handleData(data, ...given),
+      routes: {},
+      feeds: {},
+    };
+    serve(server, api, guard, {} as Peers);
     closeFastPath = addFastPath(server, service, guard);
     const wire = new Wire((server.address() as AddressInfo).port);
     const [accepted] = (await once(server, "connection")) as [Socket];

@@ -14,7 +14,10 @@ let port: number;
 beforeEach(async () => {
   server = await listen("127.0.0.1", 0);
   ({ port } = server.address() as { port: number });
-  replaying = new Replaying(server, asNodeId("node-1"), new Guard(false, []), 100);
+  replaying = new Replaying(server, asNodeId("node-1"), new Guard(false, []), 100, [
+    "/ws",
+    "/api/v1/subscribe",
+  ]);
 });
 afterEach(() => {
   server.close();
@@ -97,7 +100,10 @@ it("answers nobody from elsewhere more than it would later", async () => {
 it("hands on who waits, with the body, when the node is there", async () => {
   const patient = await listen("127.0.0.1", 0);
   try {
-    const waiting = new Replaying(patient, asNodeId("node-1"), new Guard(false, []), 60_000);
+    const waiting = new Replaying(patient, asNodeId("node-1"), new Guard(false, []), 60_000, [
+      "/ws",
+      "/api/v1/subscribe",
+    ]);
     const { port } = patient.address() as { port: number };
     const arrived = new Promise((done) => patient.once("request", done));
     const answer = fetch(`http://127.0.0.1:${port}/api/v1/data/a`, { method: "PUT", body: "the body" });

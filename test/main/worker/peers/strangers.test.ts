@@ -2,9 +2,14 @@
 import { connect, type Socket } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { encodeFrame, FrameDecoder } from "../../../../main/worker/peers/frames.ts";
-import { introduce, peerPath, peerUpgrade, prove } from "../../../../main/worker/peers/handshake.ts";
+import {
+  introduce,
+  peerPath,
+  peerUpgrade,
+  protocolVersion,
+  prove,
+} from "../../../../main/worker/peers/handshake.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { protocolVersion } from "../../../../shared/store/replica/types.ts";
 import { eventually, TestCluster, type TestNode } from "../cluster.ts";
 
 let cluster: TestCluster;

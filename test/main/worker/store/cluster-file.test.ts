@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { withClusterFile } from "../../../../main/worker/store/cluster-file.ts";
-import { OptionsError, parseNodeOptions } from "../../../../main/worker/options.ts";
+import { OptionsError } from "../../../../main/worker/options.ts";
+import { parseStoreOptions } from "../../../../main/worker/store/options.ts";
 import { TestCluster } from "../cluster.ts";
 
 let folder: string;
@@ -16,7 +17,7 @@ const least = { nodeId: "node-1", dataDir: "somewhere", port: 0 };
 function optionsOf(yaml: string | Buffer, flags: Readonly<Record<string, unknown>> = {}) {
   const path = join(folder, "cluster.yaml");
   writeFileSync(path, yaml);
-  return parseNodeOptions({ ...least, ...withClusterFile(path, flags) });
+  return parseStoreOptions({ ...least, ...withClusterFile(path, flags) });
 }
 
 describe("what it says", () => {

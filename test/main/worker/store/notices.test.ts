@@ -33,7 +33,7 @@ it("a member that flaps gets a few lines a minute, and the last one is true", ()
   }
   notices.observe(member("dead", "suspect"), 50_000);
   notices.observe(event("may-be-lost", { nodes: ["b", "c"] }), 50_000);
-  notices.look(calm, 60_000);
+  notices.poll(calm, 60_000);
   expect(told).toHaveLength(10);
   expect(told.slice(-2)).toEqual([
     expect.stringMatching(/^Data may be lost: .* b and c /),
@@ -62,20 +62,20 @@ it("a change of leader is one line, and the steps of an election are not", () =>
 it("a wait is printed once, also when it comes and goes, and again after a calm minute", () => {
   const { told, notices } = listening();
   const waiting = { ...calm, waitsFor: ["a waits for b."] };
-  for (let second = 0; second < 200; second++) notices.look(second % 2 ? calm : waiting, second * 1_000);
+  for (let second = 0; second < 200; second++) notices.poll(second % 2 ? calm : waiting, second * 1_000);
   expect(told).toEqual(["a waits for b."]);
-  notices.look(calm, 300_000);
-  notices.look(waiting, 301_000);
+  notices.poll(calm, 300_000);
+  notices.poll(waiting, 301_000);
   expect(told).toHaveLength(2);
 });
 
 it("a node says why it is not ready when that lasts, and when it is over", () => {
   const { told, notices } = listening();
   const late = { ...calm, obstacles: [{ reason: "No vote.", detail: "Start b." }] };
-  for (const now of [0, 4_000]) notices.look(late, now);
+  for (const now of [0, 4_000]) notices.poll(late, now);
   expect(told).toEqual([]);
-  for (const now of [5_000, 6_000]) notices.look(late, now);
-  for (const now of [7_000, 8_000]) notices.look(calm, now);
+  for (const now of [5_000, 6_000]) notices.poll(late, now);
+  for (const now of [7_000, 8_000]) notices.poll(calm, now);
   expect(told).toEqual(["a is not ready. No vote. Start b.", "a is ready."]);
 });
 
@@ -85,8 +85,8 @@ describe("a connection in one direction", () => {
   it("is reported once by the node that hears nothing", () => {
     const { told, oneWay } = listening();
     oneWay.reached(b, "b:1", 0);
-    for (const now of [1_000, 5_000, 9_000]) oneWay.look(now);
-    oneWay.heard(b, () => 10_000);
+    for (const now of [1_000, 5_000, 9_000]) oneWay.poll(now);
+    oneWay.received(b, () => 10_000);
     expect(told).toEqual([
       expect.stringContaining("no message arrives at a:1"),
       "Messages arrive at a:1 now.",
@@ -96,7 +96,7 @@ describe("a connection in one direction", () => {
   it("is reported once by the node that cannot answer", () => {
     const { told, oneWay } = listening();
     for (let now = 0; now < 20_000; now += 1_000) {
-      oneWay.heard(b, () => now);
+      oneWay.received(b, () => now);
       oneWay.failed(b, "b:9", "nothing listens there", now);
     }
     expect(told).toEqual([expect.stringContaining("cannot be reached at b:9 (nothing listens there)")]);
@@ -105,18 +105,18 @@ describe("a connection in one direction", () => {
   it("is not reported by a node whose seed is itself", () => {
     const { told, oneWay } = listening();
     oneWay.reached(asNodeId("a"), "localhost:1", 0);
-    oneWay.look(70_000);
+    oneWay.poll(70_000);
     expect(told).toEqual([]);
   });
 
   it("is not reported of a node that was down and comes back", () => {
     const { told, oneWay } = listening();
     oneWay.failed(b, "b:1", "it closed the connection", 0);
-    oneWay.heard(b, () => 1);
+    oneWay.received(b, () => 1);
     oneWay.failed(b, "b:1", "nothing listens there", 59_000);
-    oneWay.heard(b, () => 60_000);
+    oneWay.received(b, () => 60_000);
     oneWay.reached(b, "b:1", 60_001);
-    oneWay.look(70_000);
+    oneWay.poll(70_000);
     expect(told).toEqual([]);
   });
 });

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
-import { readEnvelopes, writeEnvelope } from "../../../../../main/worker/peers/compact/envelopes.ts";
 import { forms } from "../../../../../main/worker/store/compact-forms.ts";
 import { ItemReader, ItemWriter } from "../../../../../main/worker/peers/compact/items.ts";
 import { encodeJsonFrame, FrameDecoder, FrameError } from "../../../../../main/worker/peers/frames.ts";
@@ -25,9 +24,9 @@ cluster: { nodes: 3, replication: { consistency: ${consistency} } }
 load: { clients: 8, rate: 2000, for: 100ms, keys: 50, mix: { put: 1 } }
 expect: [{ converged: true }]`;
 
-function compact(envelope: Envelope, known = forms.length) {
+function compact(envelope: Envelope, known = forms.kinds.length) {
   const writer = new ItemWriter();
-  return writeEnvelope(writer, envelope, known) ? writer.take() : null;
+  return forms.write(writer, envelope, known) ? writer.take() : null;
 }
 
 const puts = ["eventual", "strong"].flatMap((consistency) => messagesOf(plainPuts(consistency)));
@@ -38,10 +37,10 @@ function expectToArrive(envelopes: readonly Envelope[]): number {
   const [writer, reader, decoder] = [new ItemWriter(), new ItemReader(), new FrameDecoder()];
   const arrived: Envelope[] = [];
   const send = () =>
-    arrived.push(...readEnvelopes(reader, decoder.push(encodeJsonFrame(writer.take()))[0] as unknown[]));
+    arrived.push(...forms.read(reader, decoder.push(encodeJsonFrame(writer.take()))[0] as unknown[]));
   const sent = envelopes.filter((envelope) => {
     if (writer.isFull) send();
-    return writeEnvelope(writer, envelope, forms.length);
+    return forms.write(writer, envelope, forms.kinds.length);
   });
   if (writer.items.length > 0) send();
   expect(arrived).toStrictEqual(sent);
@@ -51,7 +50,7 @@ function expectToArrive(envelopes: readonly Envelope[]): number {
 const isFounding = ({ body }: Envelope<MessageBody>) =>
   body.kind === "APPEND" && body.entries.some(({ command }) => !command);
 
-it.each(forms.map(({ kind }) => kind))("every %s of plain puts is compact, and arrives unchanged", (kind) => {
+it.each(forms.kinds)("every %s of plain puts is compact, and arrives unchanged", (kind) => {
   const ofKind = puts.filter((envelope) => envelope.body.kind === kind && !isFounding(envelope));
   expect(ofKind.length).toBeGreaterThan(10);
   expect(expectToArrive(ofKind)).toBe(ofKind.length);
@@ -85,6 +84,6 @@ it("leaves a message whole when it has a new field, or when the peer is of an ea
 it("refuses a list that is cut short, has an item of another type, or an unknown form", () => {
   const items: unknown[] = compact(copy)!;
   const wrong = items.flatMap((_, at) => [items.slice(0, at), items.with(at, {})]);
-  for (const list of [...wrong, items.with(0, forms.length)])
-    expect(() => readEnvelopes(new ItemReader(), list)).toThrow(FrameError);
+  for (const list of [...wrong, items.with(0, forms.kinds.length)])
+    expect(() => forms.read(new ItemReader(), list)).toThrow(FrameError);
 });

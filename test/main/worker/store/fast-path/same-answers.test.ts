@@ -14,14 +14,18 @@ afterAll(() => cluster.end());
 const request = (method: string, target: string, body: string, headers: string) =>
   `${method} /api/v1/data/${target} HTTP/1.1\r\nHost: localhost\r\n${headers}Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 
+/** The numbers that grow from one request to the next: counters of the node's clock, times, and the two keys. */
+const growing = /("node-1":|node-1:|"event_count":|"at":|Content-Length: |\bk)[\d.]+/g;
+
 /** Without the parts that differ between any two answers. */
 const steady = (answer: string) =>
   answer
     .replaceAll(/(Context: |Session: |"session":"|"causal_hash":"|"request_id":")[\w.-]+/g, "$1")
-    .replaceAll(/(?<!HTTP\/1\.1 \d*)\d+/g, "0");
+    .replaceAll(/Date: \w{3}, .* GMT/g, "Date:")
+    .replaceAll(growing, "$1");
 
 it.each([
-  ["PUT", "", `{"value":"é \\n"}`],
+  ["PUT", "", `{"value":"é 7 \\n"}`],
   ["PUT", "?consistency=causal", `\uFEFF{"value":"v"}\r\n`],
   ["PUT", "?consistency=strong", `{"value":"v","if":{"version":99}}`],
   ["GET", "", ""],

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { afterAll, describe, expect, it } from "vitest";
 import { Merges } from "../../../../../main/worker/store/merges/merges.ts";
-import { parseNodeOptions } from "../../../../../main/worker/options.ts";
+import { parseStoreOptions } from "../../../../../main/worker/store/options.ts";
 import { TestCluster } from "../../cluster.ts";
 import { Files, union } from "./files.ts";
 import { cliEntry } from "../../../../entries.ts";
@@ -41,15 +41,15 @@ describe("the options of a node", () => {
   const replication = JSON.stringify({ conflicts: { "cart:": "custom:union" } });
 
   it("take a merge function by name", () => {
-    const { merges } = parseNodeOptions({ ...least, replication, merges: ["union=a=b.js"] });
+    const { merges } = parseStoreOptions({ ...least, replication, merges: ["union=a=b.js"] });
     expect(merges).toEqual([{ name: "union", path: "a=b.js" }]);
   });
 
   it("want one for every strategy that names one", () => {
-    expect(() => parseNodeOptions({ ...least, replication })).toThrow(
+    expect(() => parseStoreOptions({ ...least, replication })).toThrow(
       "custom:union needs its merge function",
     );
-    expect(() => parseNodeOptions({ ...least, merges: ["union"] })).toThrow("--merge must be like");
+    expect(() => parseStoreOptions({ ...least, merges: ["union"] })).toThrow("--merge must be like");
   });
 });
 

@@ -1,0 +1,86 @@
+/**
+ * The adapter between the node process and one kind of node: what the process needs to start such a node, and what the
+ * kind adds to the process. ./kinds chooses it.
+ */
+import type { Server } from "node:http";
+import type { NodeId } from "../../shared/ids.ts";
+import type { PaceMessage } from "../../shared/lab/pacer.ts";
+import type { Destination, Envelope, IsSeen, NodeCore, NodeKind } from "../../shared/node/types.ts";
+import type { DataLayout } from "../storage/data-layout.ts";
+import type { Host, HostHooks } from "./host.ts";
+import type { Guard } from "./http/http.ts";
+import type { Api } from "./http/router.ts";
+import type { ConnectionLimit } from "./limits/connections.ts";
+import type { NodeStorage } from "./node-storage.ts";
+import type { NodeOptions } from "./options.ts";
+import type { Identity } from "./peers/handshake.ts";
+import type { Peers, PeersOwner } from "./peers/peers.ts";
+
+export interface NodeCallbacks {
+  /** A client asks the node to leave. */
+  readonly leave: () => void;
+  /** The node cannot go on. */
+  readonly failed: (error: Error) => void;
+  /** How many messages of this node have matched each counting rule, by the rule's id. */
+  readonly counted: (seen: Readonly<Record<number, number>>) => void;
+  /** Receives a sentence for people who watch this node. */
+  readonly notice: (text: string) => void;
+}
+
+/** The result of checking a command line. */
+export interface NodeSetup {
+  readonly options: NodeOptions;
+  /** Rejects with OptionsError when a file that the options name is wrong. */
+  open(callbacks: NodeCallbacks): Adapter | Promise<Adapter>;
+}
+
+export interface Adapter {
+  readonly kind: NodeKind;
+  readonly settings: unknown;
+  readonly peers: readonly Destination[];
+  readonly layout: DataLayout;
+  readonly handshake: Pick<Identity, "agreement" | "differences" | "forms">;
+  /** True for a node that talks to no other. */
+  readonly isSolitary?: boolean;
+  /** The paths of `Extension.api.feeds`, which must be known while the log is replayed. */
+  readonly feedPaths?: readonly string[];
+  /** The events that `Extension.emitted` needs even when nobody reads the trace. */
+  readonly isSeen?: IsSeen;
+  /** Called once, before the first step of the core. */
+  extend(parts: NodeParts): Extension;
+  /** Called last, also after a start that failed. */
+  close?(): void;
+}
+
+export interface NodeParts {
+  readonly node: NodeId;
+  readonly address: string;
+  readonly life: number;
+  readonly core: NodeCore;
+  readonly host: Host;
+  readonly peers: Peers;
+  readonly storage: NodeStorage;
+  readonly server: Server;
+  readonly guard: Guard;
+  readonly connections: ConnectionLimit;
+}
+
+/** What a kind adds to a running node. */
+export interface Extension extends HostHooks, Pick<PeersOwner, "silent" | "answered"> {
+  /** Besides the routes and the feed that every kind has. */
+  readonly api: Omit<Api, "host" | "feeds"> & Partial<Pick<Api, "feeds">>;
+  /** Called after the first step. */
+  started?(): void;
+  /** Called after the message was given to the core. So is `unreachable`. */
+  received?(envelope: Envelope): void;
+  unreachable?(to: Destination): void;
+  /** Another process with this node's name answers at this address. */
+  namesake?(address: string, isOlder: boolean): void;
+  /** The lab has changed its pace. */
+  retime?(message: Extract<PaceMessage, { kind: "retime" }>): void;
+  /** What the operator must know when a leave is interrupted now. */
+  adviceOnInterrupt?(): string | null;
+  /** What the operator should know after a leave, besides `NodeCore.failure`. */
+  noticesOfLeave?(): readonly string[];
+  close?(): void;
+}

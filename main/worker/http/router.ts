@@ -1,0 +1,138 @@
+/** Finds the answer to a request. The data path is checked first; everything else is in a table. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Duplex } from "node:stream";
+import { originForm, tidyPath } from "../../http/addressed.ts";
+import { allowing } from "../../http/methods.ts";
+import type { Host } from "../host.ts";
+import { uploads } from "../limits/uploads.ts";
+import {
+  type Guard,
+  HttpError,
+  notAllowed,
+  type RequestHead,
+  sendError,
+  sendJson,
+  type Target,
+} from "./http.ts";
+import { dataMethods, dataPath } from "./keys.ts";
+import { answerProbe, isProbe, passes, type Probed, probePaths } from "./probes.ts";
+
+/** Its result is sent as JSON. It returns undefined when it has answered by itself. */
+export type Handler = (
+  query: URLSearchParams,
+  request: IncomingMessage,
+  response: ServerResponse,
+  path: string,
+) => unknown;
+
+/** Handlers by path and method. A path with a `{placeholder}` matches all paths that begin like it. */
+export type Routes<Each = Handler> = Readonly<Record<string, Readonly<Record<string, Each>>>>;
+
+export interface Feed {
+  accept(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void>;
+  close(): void;
+}
+
+export interface Api {
+  readonly host: Pick<Host, "awake" | "failure">;
+  readonly readiness: Omit<Probed, "failure">;
+  /** Answers the requests below `dataPath`. Absent when the node has no keys. */
+  readonly data?: (target: Target, request: IncomingMessage, response: ServerResponse) => Promise<void>;
+  readonly routes: Routes;
+  /** WebSockets by path. */
+  readonly feeds: Readonly<Record<string, Feed>>;
+}
+
+/** Answers every request; errors become answers too. */
+export async function handle(
+  api: Api,
+  guard: Guard,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  try {
+    const target = targetOf(request, api.routes);
+    const isForProbe = isProbe(request, target.path);
+    if (!isForProbe) {
+      guard.check(request);
+      uploads.open(request, response);
+    }
+    const pause = api.host.awake();
+    if (pause !== undefined) await pause;
+    if (isForProbe) {
+      const { obstacles, waitsFor } = api.readiness;
+      const { failure } = api.host;
+      answerProbe(target.path, { failure, obstacles, waitsFor }, passes(guard, request), response);
+    } else if (request.method === "OPTIONS") sendOptions(api, target.path, response);
+    else if (api.data && target.path.startsWith(dataPath)) await api.data(target, request, response);
+    else await handleRoute(api, target, request, response);
+  } catch (error) {
+    sendError(response, error);
+  }
+}
+
+/** Tidies the slashes of the path, except in a key at its end: below `dataPath`, and in routes that end with `{key}`. */
+export function targetOf({ url = "" }: RequestHead, routes?: Routes): Target {
+  const target = originForm(url);
+  const queryAt = target.indexOf("?");
+  const path = queryAt === -1 ? target : target.slice(0, queryAt);
+  const query = queryAt === -1 ? "" : target.slice(queryAt + 1);
+  if (path.startsWith(dataPath)) return { path, query };
+  const [before = ""] = /^(?:\/+[^/]+){3}\//.exec(path) ?? [];
+  const prefix = `${tidyPath(before)}/`;
+  const key = path.slice(before.length);
+  const hasKey = key !== "" && (prefix === dataPath || routes?.[`${prefix}{key}`] !== undefined);
+  return { path: hasKey ? prefix + key : tidyPath(path), query };
+}
+
+/** Lists the methods of a path, without any header that would allow a page of another site to use them. */
+function sendOptions(api: Api, path: string, response: ServerResponse): void {
+  const methods = path === "*" ? ["GET", "PUT", "POST", "DELETE"] : methodNamesAt(api, path);
+  response.writeHead(204, { Allow: allowing(methods) });
+  response.end();
+}
+
+async function handleRoute(
+  api: Api,
+  { path, query }: Target,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const names = methodNamesAt(api, path);
+  // HEAD is answered like GET: Node leaves the body out.
+  const method = request.method === "HEAD" ? "GET" : request.method!;
+  if (!names.includes(method)) throw notAllowed(`${path} takes ${names.join(", ")}.`, names);
+  if (Object.hasOwn(api.feeds, path)) {
+    throw new HttpError("upgrade_required", `${path} is a WebSocket: open ws://HOST:PORT${path}.`, [
+      "Upgrade",
+      "websocket",
+      "Connection",
+      "Upgrade, close",
+    ]);
+  }
+  const handler = methodsAt(api.routes, path)![method]!;
+  const answer = await handler(new URLSearchParams(query), request, response, path);
+  if (answer !== undefined) sendJson(response, 200, answer);
+}
+
+/** Throws HttpError "not_found". */
+function methodNamesAt({ data, routes, feeds }: Api, path: string): readonly string[] {
+  if (data && path.startsWith(dataPath)) return dataMethods;
+  if (Object.hasOwn(feeds, path) || probePaths.includes(path)) return ["GET"];
+  const methods = methodsAt(routes, path);
+  if (methods !== undefined) return Object.keys(methods);
+  const paths = [
+    ...(data ? [`${dataPath}{key}`] : []),
+    ...Object.keys(routes),
+    ...probePaths,
+    ...Object.keys(feeds),
+  ];
+  throw new HttpError("not_found", `There is nothing at ${path}; the paths are ${paths.join(", ")}.`);
+}
+
+function methodsAt(routes: Routes, path: string): Routes[string] | undefined {
+  if (Object.hasOwn(routes, path)) return routes[path];
+  const matches = (route: string) =>
+    route.includes("{") && path.startsWith(route.slice(0, route.indexOf("{")));
+  return Object.entries(routes).find(([route]) => matches(route))?.[1];
+}

@@ -1,0 +1,35 @@
+/** The one place where the node process meets the store. Every other kind of node runs with ./generic. */
+import type { Command, Option } from "commander";
+import type { NodeSetup } from "./adapter.ts";
+import { genericFlags } from "./generic/flags.ts";
+import { OptionsError, type TypedFlags } from "./options.ts";
+import { storeFlags } from "./store/flags.ts";
+
+export const defaultKind = "store";
+
+export function addFlagsOfKinds(command: Command): void {
+  for (const flag of storeFlags()) command.addOption(flag.helpGroup("Options of the store:"));
+  for (const flag of genericFlags()) command.addOption(flag.helpGroup("Options of other kinds:"));
+}
+
+/** Loads only the code of this kind. `given` holds the flags that were typed. Rejects with OptionsError. */
+export async function setupOf(kind: string, flags: TypedFlags, given: TypedFlags): Promise<NodeSetup> {
+  const firstGiven = (among: readonly Option[]): string | undefined =>
+    among.find((flag) => flag.attributeName() in given)?.long;
+  if (kind === defaultKind) {
+    const foreign = firstGiven(genericFlags());
+    if (foreign !== undefined)
+      throw new OptionsError(
+        `${foreign} is not a flag of the store: choose another --kind, or leave it out.`,
+      );
+    return (await import("./store/adapter.ts")).storeSetup(flags, given);
+  }
+  const { genericSetup, kindTyped } = await import("./generic/adapter.ts");
+  const known = kindTyped(kind);
+  const foreign = firstGiven(storeFlags());
+  if (foreign !== undefined)
+    throw new OptionsError(
+      `${foreign} is a flag of the store: a node of kind ${kind} takes --peer and --settings.`,
+    );
+  return genericSetup(known, flags);
+}

@@ -1,0 +1,151 @@
+/** What the store adds to a running node: its API with the fast path, its notices, and its limit of data. */
+import type { NodeId } from "../../../shared/ids.ts";
+import type { Schema } from "../../../shared/node/tables/schema.ts";
+import { isPartMessage } from "../../../shared/store/cluster-snapshots/cutter.ts";
+import { recoveredEvent } from "../../../shared/store/replica/recovered-event.ts";
+import type { Replica } from "../../../shared/store/replica/replica.ts";
+import type { MessageBody } from "../../../shared/store/replica/types.ts";
+import type { MemoryLevel } from "../../../shared/store/replication/memory.ts";
+import { Strategies } from "../../../shared/store/replication/strategies/behaviours.ts";
+import { now } from "../../time.ts";
+import type { Extension, NodeCallbacks, NodeParts } from "../adapter.ts";
+import type { HostHooks } from "../host.ts";
+import { NamesakeError } from "../peers/namesake.ts";
+import { Seeds } from "../peers/seeds.ts";
+import type { DataLimit } from "./data-limit.ts";
+import { handleData } from "./data-routes.ts";
+import { addFastPath } from "./fast-path/fast-path.ts";
+import type { Merges } from "./merges/merges.ts";
+import { showing } from "./merges/shown.ts";
+import { ReplicationMetrics } from "./node-metrics.ts";
+import { Notices } from "./notices/notices.ts";
+import { OneWay } from "./notices/one-way.ts";
+import type { StoreOptions } from "./options.ts";
+import { storeRoutes } from "./routes.ts";
+import { serviceOf, type StoreHost } from "./service.ts";
+import { ClusterSnapshots } from "./snapshots/service.ts";
+import { SubscriptionFeed } from "./subscription-feed.ts";
+import { subscribePath } from "./subscription-query.ts";
+
+interface StoreParts {
+  readonly options: StoreOptions;
+  readonly callbacks: NodeCallbacks;
+  readonly schema: Schema;
+  readonly merges: Merges;
+  readonly dataLimit: DataLimit;
+}
+
+/** How often the node is asked what it waits for. */
+const noticeIntervalMs = 250;
+
+export function extendStore(parts: NodeParts, own: StoreParts): Extension {
+  const { node, address, life, peers, storage, connections } = parts;
+  const { options, schema, dataLimit } = own;
+  const { notice, leave } = own.callbacks;
+  const replica = parts.core as Replica;
+  const host: StoreHost = parts.host;
+  const strategies = options.replication.conflicts ?? {};
+  const subject = { options, node, address, life, replica };
+  const seeds = new Seeds(node, options.seeds, notice);
+  const oneWay = new OneWay(node, address, notice);
+  const notices = new Notices(node, notice);
+  const replication = new ReplicationMetrics();
+  const snapshots = new ClusterSnapshots(subject, host, schema);
+  const subscriptions = new SubscriptionFeed(storage.store, schema.modules);
+  storage.store.onCommitted(() => subscriptions.committed());
+  const show = showing(new Strategies(strategies), own.merges);
+  const limits = { data: dataLimit, connections };
+  const service = serviceOf({
+    subject,
+    host,
+    snapshots,
+    peers,
+    seeds,
+    storage,
+    schema,
+    replication,
+    show,
+    limits,
+    leave,
+  });
+  const closeFastPath = addFastPath(parts.server, service, parts.guard);
+  const polling = setInterval(() => {
+    notices.poll(replica, now());
+    oneWay.poll(now());
+  }, noticeIntervalMs);
+  /** The first step restores the members of the last life, which are not news. */
+  let hasStarted = false;
+  return {
+    ...stepHooks(parts, replica, dataLimit),
+    ...leaveAdvice(replica),
+    api: {
+      readiness: replica,
+      data: (target, request, response) => handleData(service.data, target, request, response),
+      routes: storeRoutes(service),
+      feeds: { [subscribePath]: subscriptions },
+    },
+    started() {
+      hasStarted = true;
+      const { lines, recoveryMs } = storage;
+      host.emit(recoveredEvent({ lines, ms: Math.round(recoveryMs), keys: replica.keys, strategies }, now()));
+    },
+    emitted(event) {
+      replication.observe(event);
+      if (hasStarted || event.name !== "member") notices.observe(event, event.at);
+      if (event.name === "member" && event.detail?.["status"] === "dead")
+        peers.dropConnectionsTo(event.detail["about"] as NodeId);
+    },
+    received(envelope) {
+      const body = envelope.body as MessageBody;
+      oneWay.received(envelope.from, now);
+      if (isPartMessage(body)) void snapshots.messenger.received(envelope.from, body);
+    },
+    unreachable: (to) => snapshots.messenger.unreachable(to.node),
+    namesake: (at, isOlder) => host.command({ kind: "namesake", address: at, isOlder }),
+    silent(to, why) {
+      if (to.node === null) seeds.failed(to.address, why, performance.now());
+      else oneWay.failed(to.node, to.address, why, now());
+    },
+    answered(at, peer) {
+      seeds.answered(at);
+      oneWay.reached(peer, at, now());
+      host.command({ kind: "answered", address: at, node: peer });
+    },
+    retime: (message) => host.command(message),
+    close() {
+      clearInterval(polling);
+      notices.endWindows(Infinity);
+      closeFastPath();
+    },
+  };
+}
+
+/** The two duties of a real process in shared/store/replica/types. */
+function stepHooks(
+  { node, storage: { store } }: NodeParts,
+  replica: Replica,
+  dataLimit: DataLimit,
+): HostHooks {
+  let level: MemoryLevel = "free";
+  dataLimit.add(store.tables.rowsBeside([]));
+  store.onReplaced((row) => dataLimit.remove(row));
+  return {
+    beforeStep() {
+      const before = level;
+      level = dataLimit.check();
+      return level === before ? null : { kind: "memory", level };
+    },
+    afterStep({ mutations }) {
+      if (mutations.length > 0) dataLimit.add(mutations);
+      return replica.namesakeAt === null ? null : new NamesakeError(node, replica.namesakeAt);
+    },
+  };
+}
+
+const leaveAdvice = (replica: Replica): Pick<Extension, "adviceOnInterrupt" | "noticesOfLeave"> => ({
+  adviceOnInterrupt: () => replica.leave?.advice ?? null,
+  noticesOfLeave() {
+    const { advice = null, voteWarning = null } = replica.leave?.end ?? {};
+    return [voteWarning, replica.failure === null ? advice : null].filter((line) => line !== null);
+  },
+});

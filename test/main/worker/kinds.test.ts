@@ -1,0 +1,84 @@
+/** Mistakes about the kind of a node: in its flags, its data directory and its peers. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { setupOf } from "../../../main/worker/kinds.ts";
+import { OptionsError } from "../../../main/worker/options.ts";
+import { eventually, freePort, TestCluster } from "./cluster.ts";
+import { alone } from "./storing.ts";
+import { introduce, readIntroduction } from "../../../main/worker/peers/handshake.ts";
+import { asNodeId } from "../../../shared/ids.ts";
+
+let cluster: TestCluster;
+beforeEach(() => {
+  cluster = new TestCluster();
+});
+afterEach(() => cluster.end());
+
+it.each([
+  ["paxos", { n: "3" }, 'There is no kind of node "paxos": the kinds are store, register.'],
+  [
+    "register",
+    { n: "3" },
+    "--n is a flag of the store: a node of kind register takes --peer and --settings.",
+  ],
+  [
+    "store",
+    { peer: ["B=localhost:1"] },
+    "--peer is not a flag of the store: choose another --kind, or leave it out.",
+  ],
+  ["register", { peer: ["localhost:1"] }, '--peer must be like B=localhost:8082, not "localhost:1".'],
+  ["register", { peer: ["B=localhost:1", "B=localhost:2"] }, "--peer names B twice."],
+  ["register", { settings: "{" }, /^--settings .*JSON/],
+  ["register", { settings: '{"writeBack": 7}' }, /"writeBack" of "--settings" must be true or false, not 7/],
+  ["register", { settings: '{"writeBak": false}' }, /writeBak.*writeBack/],
+])("--kind=%s with %j is refused", async (kind, given, sentence) => {
+  const setup = setupOf(kind, { nodeId: "A", dataDir: "somewhere", port: 0, peer: [], ...given }, given);
+  await expect(setup).rejects.toThrow(OptionsError);
+  await expect(setup).rejects.toThrow(sentence);
+});
+
+const register = { kind: "register" };
+const store = { flags: alone };
+
+it.each([
+  ["store", store, register],
+  ["register", register, store],
+])("the directory of a %s is refused by the other kind, and stays as it is", async (name, own, other) => {
+  const first = await cluster.start("A", own);
+  await first.put("x", "kept");
+  await first.signal("SIGKILL");
+  const data = () =>
+    readdirSync(first.dataDir)
+      .filter((file) => file === "node.db" || file === "node.db-wal")
+      .map((file) => readFileSync(join(first.dataDir, file)));
+  const before = data();
+  const refused = cluster.spawn("A", first.port, other);
+  expect((await refused.exit).code).toBe(1);
+  expect(refused.stderr).toMatch(
+    new RegExp(`^The data directory .* of kind ${name}, .* --kind=${name}\\.\n$`),
+  );
+  expect(Buffer.concat(data()).equals(Buffer.concat(before))).toBe(true);
+  expect((await (await cluster.restart(first, own)).get("x")).body["value"]).toBe("kept");
+});
+
+it.each([
+  ["another kind", store, "A runs with --kind=register and B with --kind=store"],
+  ["other members", register, "A and B have different members (--peer)"],
+])("a peer of %s is refused, and counts for no majority", async (_, settings, sentence) => {
+  const port = await freePort();
+  const [a, b] = await Promise.all([
+    cluster.start("A", { ...register, flags: [`--peer=B=127.0.0.1:${port}`, "--request-timeout=200"] }),
+    cluster.spawn("B", port, settings).ready(),
+  ]);
+  expect((await a.put("x", "1")).status).toBeGreaterThanOrEqual(503);
+  await eventually("both to say why", () => a.stderr.includes(sentence) && b.stderr.includes(sentence));
+});
+
+it("a node of an earlier release, which names no kind, counts as a store", () => {
+  const earlier = introduce({ node: asNodeId("B"), address: "B:1", cluster: "c", instance: "b" });
+  const me = { node: asNodeId("A"), address: "A:1", cluster: "c", instance: "a" };
+  const readAs = (kind: string) => () => readIntroduction(earlier, { ...me, agreement: { "--kind": kind } });
+  expect(readAs("register")).toThrow("B runs with --kind=store and A with --kind=register");
+  expect(readAs("store")).not.toThrow();
+});
