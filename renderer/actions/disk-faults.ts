@@ -2,7 +2,7 @@
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { isRecord, text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { failWords, faultsTold, slowWords } from "../../shared/trace/describe-disk.ts";
+import { failWords, describeDiskFaults, slowWords } from "../../shared/trace/describe-disk.ts";
 
 export interface DiskGesture {
   /** The last part of the command's id. */
@@ -85,15 +85,15 @@ export function faultsInForce(
     if (node === null) continue;
     const only = detail?.["only"];
     if (name === "disk" && isRecord(only)) {
-      const healed = faultsTold(only);
+      const healed = describeDiskFaults(only);
       const left = (inForce.get(node) ?? []).filter((words) => !healed.includes(words));
       if (left.length > 0) inForce.set(node, left);
       else inForce.delete(node);
     } else if (endings.has(name) || (name === "disk" && detail?.["heal"] === true)) inForce.delete(node);
     else if (name === "disk") {
-      const told = faultsTold(detail);
-      const before = (inForce.get(node) ?? []).filter((words) => !told.includes(words));
-      if (told.length > 0) inForce.set(node, [...before, ...told]);
+      const added = describeDiskFaults(detail);
+      const before = (inForce.get(node) ?? []).filter((words) => !added.includes(words));
+      if (added.length > 0) inForce.set(node, [...before, ...added]);
     }
   }
   return inForce;

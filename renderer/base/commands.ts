@@ -2,7 +2,7 @@ import type { LucideIcon } from "lucide-react";
 import { createStore } from "zustand/vanilla";
 import { isSupported, type Needing } from "./features.ts";
 import { isMac, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts";
-import type { Place } from "./places.ts";
+import type { PlaceName } from "./places.ts";
 import { type LabStore, labStore, lacksCluster } from "./store.ts";
 import type { MenuItem } from "./ui/menu.tsx";
 
@@ -48,7 +48,7 @@ export interface WindowCommand extends Needing {
   /** Whether it is available only on slides, or there too. Other commands act on what the slides cover. */
   readonly slides?: "only" | "too";
   /** The only place in which the command is available. There its keys come before those of other commands. */
-  readonly place?: Place;
+  readonly place?: PlaceName;
   /** True when the shortcut also works while text is typed or a dialog is open. */
   readonly everywhere?: boolean;
   /** True for commands that are only useful with a key, so that the palette leaves them out. */

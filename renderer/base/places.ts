@@ -2,10 +2,10 @@
 
 /** Each place has the whole window. */
 export const places = ["lab", "lessons", "sketch", "recordings", "hunts"] as const;
-export type Place = (typeof places)[number];
+export type PlaceName = (typeof places)[number];
 
 /** The site does not have these, because they need processes. */
-export const installedPlaces: readonly Place[] = ["hunts"];
+export const installedPlaces: readonly PlaceName[] = ["hunts"];
 
 /** The views with a title row of their own, below the timeline. */
 const viewNames = ["cluster", "ring", "merkle", "raft", "keys", "storage", "events"] as const;

@@ -14,7 +14,7 @@ import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
 import { isSimulatedLab } from "../../shared/trace/simulated.ts";
 import type { Files } from "./host/files.ts";
-import type { Place, ViewId } from "./places.ts";
+import type { PlaceName, ViewId } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
 import { showToast } from "./toasts.ts";
 
@@ -100,7 +100,7 @@ export interface LabStore extends Prefs {
   readonly marked: ReadonlySet<number>;
   /** The timeline goes to this range whenever it is set. */
   readonly frame: Frame | null;
-  readonly place: Place;
+  readonly place: PlaceName;
   /** What has the room of the others as well: the open view, the timeline or the inspector. */
   readonly enlarged: "view" | "timeline" | "inspector" | null;
   /** True while the inspector shows the answer to a "why", or the events that call for one. */
@@ -140,7 +140,7 @@ export interface LabStore extends Prefs {
   readonly setTheme: (theme: Theme) => void;
   readonly setDetail: (detail: Prefs["detail"]) => void;
   readonly togglePanel: (panel: keyof Prefs["hidden"]) => void;
-  readonly openPlace: (place: Place) => void;
+  readonly openPlace: (place: PlaceName) => void;
   /** Opens a view below the timeline, or enlarged. "why" opens in the inspector. */
   readonly openView: (view: ViewId | "why", options?: { readonly isEnlarged?: boolean }) => void;
   readonly closeView: () => void;

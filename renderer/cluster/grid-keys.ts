@@ -1,4 +1,4 @@
-export interface Place {
+export interface GridCell {
   readonly row: number;
   readonly column: number;
 }
@@ -14,7 +14,7 @@ const steps: Readonly<Record<string, readonly [rows: number, columns: number]>> 
  * The cell to which an arrow key leads, in a square grid whose diagonal is empty. Null when there is no cell in that
  * direction.
  */
-export function gridStep(key: string, from: Place, side: number): Place | null {
+export function gridStep(key: string, from: GridCell, side: number): GridCell | null {
   const step = steps[key];
   if (step === undefined) return null;
   let { row, column } = from;

@@ -8,7 +8,7 @@ import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { act } from "../actions/act.ts";
 import { pairName, isImpaired, shownNodes } from "../base/nodes.ts";
-import { gridStep, type Place } from "./grid-keys.ts";
+import { gridStep, type GridCell } from "./grid-keys.ts";
 import { LinkDialog } from "./link-form.tsx";
 import styles from "./link-matrix.module.css";
 import { tallyOf } from "./link-tally.ts";
@@ -36,7 +36,7 @@ function Matrix({ model, nodes }: { readonly model: SessionModel; readonly nodes
   const settings = settingsOf(model);
   const current = Math.max(at.row, at.column) < nodes.length ? at : { row: 0, column: 1 };
 
-  function onKeyDown(event: KeyboardEvent<HTMLButtonElement>, here: Place) {
+  function onKeyDown(event: KeyboardEvent<HTMLButtonElement>, here: GridCell) {
     const next = gridStep(event.key, here, nodes.length);
     if (next !== null) {
       setAt(next);
@@ -104,7 +104,7 @@ function Matrix({ model, nodes }: { readonly model: SessionModel; readonly nodes
   );
 }
 
-const cellAt = (table: HTMLElement, { row, column }: Place) =>
+const cellAt = (table: HTMLElement, { row, column }: GridCell) =>
   table.querySelector<HTMLElement>(`[data-row="${row}"][data-column="${column}"]`);
 
 interface CellProps {
@@ -120,7 +120,7 @@ interface CellProps {
   readonly at: number;
   readonly delayed: number;
   readonly onEdit: () => void;
-  readonly onKeyDown: (event: KeyboardEvent<HTMLButtonElement>, here: Place) => void;
+  readonly onKeyDown: (event: KeyboardEvent<HTMLButtonElement>, here: GridCell) => void;
 }
 
 function Cell(props: CellProps) {

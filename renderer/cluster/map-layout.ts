@@ -3,7 +3,7 @@ import type { Size } from "../base/ui/use-size.ts";
 import { distance, type Point, type Segment } from "./geometry.ts";
 import type { Box } from "./labels.ts";
 
-interface Place extends Point {
+interface NodePosition extends Point {
   /** The direction away from the other nodes of its side. */
   readonly outward: Point;
   readonly side: number;
@@ -13,7 +13,7 @@ interface Place extends Point {
 
 export interface MapLayout {
   /** In the order of the nodes. */
-  readonly places: ReadonlyMap<string, Place>;
+  readonly places: ReadonlyMap<string, NodePosition>;
   /** Radius of a node's disc. */
   readonly radius: number;
   /** The size of type, which grows with the picture. */
@@ -99,7 +99,7 @@ function placesIn(
   margin: Point,
   em: number,
   rows: number,
-): Omit<Place, "side" | "middle">[] {
+): Omit<NodePosition, "side" | "middle">[] {
   const half = { x: Math.max(0, cell.width / 2 - margin.x), y: Math.max(0, cell.height / 2 - margin.y) };
   if (count === 1) return [{ x: cell.x, y: cell.y, outward: { x: 0, y: 1 } }];
   if (count === 2 && half.x > half.y * 1.3) {

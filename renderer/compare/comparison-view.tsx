@@ -61,7 +61,7 @@ function Walker({ shown: { comparison, runs } }: { readonly shown: Shown }) {
   const place = row === null ? -1 : walked.indexOf(row);
   const choose = (next: DifferenceKind | null) =>
     useComparing.setState({ kind: next, row: walkedOf(comparison, next)[0] ?? null });
-  const told = sides.map(
+  const sentences = sides.map(
     (side) => `${runs[side].title}: ${row?.[side] ? sentenceOf(row[side], runs[side].history) : "nothing."}`,
   );
   return (
@@ -81,7 +81,7 @@ function Walker({ shown: { comparison, runs } }: { readonly shown: Shown }) {
         {place !== -1 && `Difference ${groupedCount(place + 1)} of ${groupedCount(walked.length)}`}
         {row !== null && (
           <Aloud>
-            , {row.how}. {told.join(" ")}
+            , {row.how}. {sentences.join(" ")}
           </Aloud>
         )}
       </output>

@@ -81,9 +81,9 @@ function Cell(props: {
   const { shown, row, side } = props;
   const event = row[side];
   if (event === null) return null;
-  const told = sides.map((each) => row[each] && sentenceOf(row[each], shown.runs[each].history));
+  const sentences = sides.map((each) => row[each] && sentenceOf(row[each], shown.runs[each].history));
   // The sentence about an answer has all that the client was told.
-  const values = row.kind === "answers" && told[0] !== told[1] ? [] : valuesOf(row.changes, side);
+  const values = row.kind === "answers" && sentences[0] !== sentences[1] ? [] : valuesOf(row.changes, side);
   return (
     <button type="button" tabIndex={props.isChosen ? 0 : -1} onClick={() => choose(row)}>
       <Sign op={event.op} />

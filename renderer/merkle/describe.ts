@@ -2,7 +2,7 @@
 import { mendDuring } from "../../shared/trace/store/divergence/focus.ts";
 import type { Carrier } from "../../shared/trace/store/divergence/ledger.ts";
 import { number, texts } from "../../shared/trace/detail.ts";
-import { type Exchange, type ExchangeMessage, foundIn, isHeard } from "../../shared/trace/store/exchange.ts";
+import { type Exchange, type ExchangeMessage, foundIn, wasReceived } from "../../shared/trace/store/exchange.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { bytesText, plural } from "../base/format.ts";
 
@@ -11,9 +11,9 @@ export function messageWords(exchange: Exchange, message: ExchangeMessage): stri
   const { detail = {} } = send;
   const said = saidWords(kind, from, to, number(detail["level"]) ?? 0, hashes, detail["again"] === true);
   const keys = texts(detail["keys"]).length;
-  const told = kind === "REPAIR" || kind === "REPAIRED" ? repairWords(kind, from, to, keys) : said;
-  if (isHeard(exchange, message)) return told;
-  const what = from === exchange.asker ? told : `${from} answers.`;
+  const sentence = kind === "REPAIR" || kind === "REPAIRED" ? repairWords(kind, from, to, keys) : said;
+  if (wasReceived(exchange, message)) return sentence;
+  const what = from === exchange.asker ? sentence : `${from} answers.`;
   return `${what} ${lost === null ? "The message did not arrive in time." : "The message was lost."}`;
 }
 

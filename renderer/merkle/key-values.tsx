@@ -45,8 +45,8 @@ export function KeyValues(props: {
   const then = useCopies(keyName, focus.at, focus.at === now ? copies : undefined);
   const [left = null, right = null] = pair.map((node) => {
     const held = ledgerOf(history).heldAt(keyName, node, focus.at);
-    const told = then.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot);
-    return held === null ? (isKnown ? (told ?? null) : null) : dotsOf(held);
+    const traced = then.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot);
+    return held === null ? (isKnown ? (traced ?? null) : null) : dotsOf(held);
   });
   const isRepair = relation === "travels" || relation === "repaired";
   const gives = (own: readonly string[] | null, other: readonly string[] | null) =>

@@ -3,12 +3,12 @@ import type { ViewId } from "../base/places.ts";
 import { pointTo, usePointed } from "../base/pointed.ts";
 import { labStore } from "../base/store.ts";
 import type { Show } from "../../shared/scenario/schema.ts";
-import { keysAt, shownBeside, type ShownStep, type Stretch, stretchOf, viewOf } from "./steps.ts";
+import { keysAt, shownBeside, type ShownStep, type StepRange, rangeOfStep, viewOf } from "./steps.ts";
 
 /** Shows everything that a step caused, and the view that belongs to it. Returns the range of time. */
-export function lookAtStep(steps: readonly ShownStep[], index: number): Stretch {
+export function lookAtStep(steps: readonly ShownStep[], index: number): StepRange {
   const { history, showSpan } = labStore.getState();
-  const stretch = stretchOf(history, steps, index);
+  const stretch = rangeOfStep(history, steps, index);
   const view = viewOf(history, steps, index);
   showSpan(view.from, view.to);
   const show = shownBeside(steps, index);

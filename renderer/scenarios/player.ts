@@ -7,14 +7,14 @@ import type { LabStore } from "../base/store.ts";
 import type { Player } from "../session/replay.ts";
 import { scaleOf } from "../../shared/trace/waits.ts";
 import { lookAtStep } from "./look.ts";
-import { presentStep, type ShownStep, stepsOf, type Stretch } from "./steps.ts";
+import { presentStep, type ShownStep, stepsOf, type StepRange } from "./steps.ts";
 
 const stepMs = 3_000;
 const restMs = 1_200;
 
 interface Playing {
   readonly step: ShownStep;
-  readonly stretch: Stretch;
+  readonly stretch: StepRange;
   /** How long the end of the step has been shown. */
   restedMs: number;
 }

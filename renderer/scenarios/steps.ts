@@ -65,13 +65,13 @@ export function neighbourStep(
   return steps[present + direction] ?? (direction === 1 ? "end" : "before");
 }
 
-export interface Stretch {
+export interface StepRange {
   readonly from: TimeMs;
   readonly to: TimeMs;
 }
 
 /** The range from a step to the last event that it caused before the next step. */
-export function stretchOf(history: History, steps: readonly ShownStep[], index: number): Stretch {
+export function rangeOfStep(history: History, steps: readonly ShownStep[], index: number): StepRange {
   const from = steps[index]!.at;
   const next = steps[index + 1]?.at ?? null;
   const events = history
@@ -98,8 +98,8 @@ const laneMax = 40;
  * The range that is in view while a step is shown: everything up to the step's end, or only the last part if there are
  * too many events.
  */
-export function viewOf(history: History, steps: readonly ShownStep[], index: number): Stretch {
-  const { to } = stretchOf(history, steps, index);
+export function viewOf(history: History, steps: readonly ShownStep[], index: number): StepRange {
+  const { to } = rangeOfStep(history, steps, index);
   const first = steps[0]!.at;
   const starts = history.lanes.map((lane) => {
     const [start, end] = history.span(lane, first, to);
@@ -127,7 +127,7 @@ const keysMax = 3;
 export function keysAt(
   history: History,
   steps: readonly ShownStep[],
-  { from, to }: Stretch,
+  { from, to }: StepRange,
 ): readonly string[] {
   const used = [...modelAt(history, to).keys];
   if (used.length <= keysMax) return used.map(([key]) => key);

@@ -3,13 +3,13 @@ import { create } from "zustand";
 import type { ScenarioInfo, ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { isToldInSteps } from "../../shared/trace/waits.ts";
+import { isPlayedInSteps } from "../../shared/trace/waits.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { neighbourMoment, useReplay } from "../session/replay.ts";
 import { openFromStart, openSession } from "./open.ts";
 import { createPlayer } from "./player.ts";
 import { lookAtStep, lookAway } from "./look.ts";
-import { neighbourStep, type ShownStep, stepsOf, stretchOf } from "./steps.ts";
+import { neighbourStep, type ShownStep, stepsOf, rangeOfStep } from "./steps.ts";
 import { inOrder } from "./describe.ts";
 
 interface Studio {
@@ -110,7 +110,7 @@ export function watchRun({ id, watchable }: ScenarioRunState): void {
 
 /** Opens the recording of a run. It begins before the first step; a storm is shown as a whole. */
 export function openRun(session: string): void {
-  void openFromStart(session, () => goTo(isToldInSteps(labStore.getState().history) ? "before" : "end"));
+  void openFromStart(session, () => goTo(isPlayedInSteps(labStore.getState().history) ? "before" : "end"));
 }
 
 /** Whether the outcome of a run may be shown. */
@@ -153,10 +153,10 @@ export function goTo(place: ShownStep | "before" | "end"): void {
   } else if (place === "before") {
     lookAway();
     setCursor(beforeSteps(history));
-    if (steps.length > 0) showSpan(steps[0]!.at, stretchOf(history, steps, 0).to);
+    if (steps.length > 0) showSpan(steps[0]!.at, rangeOfStep(history, steps, 0).to);
   } else {
     setCursor(null);
-    if (isToldInSteps(history)) lookAtStep(steps, steps.length - 1);
+    if (isPlayedInSteps(history)) lookAtStep(steps, steps.length - 1);
     else showSpan(history.first, history.last);
   }
 }

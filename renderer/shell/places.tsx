@@ -1,6 +1,6 @@
 /** The place that is open, under the top bar. */
 import type { ReactNode } from "react";
-import type { Place } from "../base/places.ts";
+import type { PlaceName } from "../base/places.ts";
 import { useLab } from "../base/store.ts";
 import { LessonsPlace } from "../catalogue/lessons-place.tsx";
 import { ComparePanel } from "../compare/compare-panel.tsx";
@@ -14,7 +14,7 @@ import { placeTitles } from "./view-commands.ts";
 const lab = <Lab />;
 
 const pages: Readonly<
-  Record<Exclude<Place, "lab" | "sketch">, { readonly about: string; readonly content: ReactNode }>
+  Record<Exclude<PlaceName, "lab" | "sketch">, { readonly about: string; readonly content: ReactNode }>
 > = {
   lessons: {
     about: "Predict what happens, watch the run, and then change one thing.",

@@ -1,7 +1,7 @@
 /** The commands that choose what the window shows, and how. */
 import { defaultCluster } from "../../shared/trace/cluster.ts";
 import { runCommand, type WindowCommand } from "../base/commands.ts";
-import { installedPlaces, type Place, places } from "../base/places.ts";
+import { installedPlaces, type PlaceName, places } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
 import { type LabStore, showsMembership } from "../base/store.ts";
 import { choose } from "../lessons/progress.ts";
@@ -9,7 +9,7 @@ import { contentsOf } from "./contents.ts";
 import { sizeCommands } from "./sizes.ts";
 import { isOffered, openViewOf, type Part, usualViews, type View, views } from "./views.ts";
 
-export const placeTitles: Readonly<Record<Place, string>> = {
+export const placeTitles: Readonly<Record<PlaceName, string>> = {
   lab: "Lab",
   lessons: "Lessons",
   sketch: "Sketch",
@@ -17,7 +17,7 @@ export const placeTitles: Readonly<Record<Place, string>> = {
   hunts: "Hunts",
 };
 
-const placeWords: Readonly<Record<Place, string>> = {
+const placeWords: Readonly<Record<PlaceName, string>> = {
   lab: "show timeline",
   lessons: "show scenarios",
   sketch: "draw type own diagram mermaid exercise",

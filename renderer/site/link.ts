@@ -1,10 +1,10 @@
 /** The links of the site. They stand behind the `#` of its address, so no host sees them. */
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
-import { installedPlaces, type Place, places } from "../base/places.ts";
+import { installedPlaces, type PlaceName, places } from "../base/places.ts";
 import type { Path } from "../slides/store.ts";
 
 export type Link =
-  | { readonly kind: "place"; readonly place: Place }
+  | { readonly kind: "place"; readonly place: PlaceName }
   /** `slide` counts from 0 here, and from 1 in the address. */
   | { readonly kind: "lesson"; readonly lesson: string; readonly slide: number; readonly path: Path | null }
   /** See sketch-link.ts. */

@@ -48,9 +48,9 @@ function write(key: string, value: unknown): void {
   }
 }
 
-function putAside({ text, file }: KeptSketch): void {
+function keepAsEarlier({ text, file }: KeptSketch): void {
   if (text.trim() === "") return;
-  // Another tab may have put sketches aside too.
+  // Another tab may have kept earlier sketches too.
   const all = [{ text, file }, ...readEarlier(), ...useSketch.getState().earlier];
   const earlier = all
     .filter((sketch, index) => all.findIndex((other) => other.text === sketch.text) === index)
@@ -64,7 +64,7 @@ let storedText = useSketch.getState().text;
 
 function keep(sketch: KeptSketch, opened: number): void {
   const stored = readOpen();
-  if (stored.text !== storedText) putAside(stored);
+  if (stored.text !== storedText) keepAsEarlier(stored);
   useSketch.setState({ ...sketch, opened });
   write(keys.open, sketch);
   storedText = readOpen().text;
@@ -83,7 +83,7 @@ export function setSketchText(given: string, file: string | null = null): void {
   const text = given.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
   const before = useSketch.getState();
   if (text === before.text) return keep({ text, file: file ?? before.file }, before.opened + 1);
-  putAside(before);
+  keepAsEarlier(before);
   keep({ text, file }, before.opened + 1);
   if (before.text.trim() === "") return;
   showToast({

@@ -130,7 +130,7 @@ function Segments({ view, layout, top, em }: Layer) {
       <g key={box.file}>
         <rect className={styles["written"]} x={box.x} y={top} width={box.width} height={strip * em} />
         <rect
-          className={cx(styles["durable"], log.durable === null && styles["untold"])}
+          className={cx(styles["durable"], log.durable === null && styles["unknown"])}
           x={box.x}
           y={top}
           width={Math.max(0, durableEnd - box.x)}
@@ -278,7 +278,7 @@ function Page(
   });
 }
 
-const lookOf = (durable: boolean | null) => (durable === null ? "untold" : durable ? "hard" : "soft");
+const lookOf = (durable: boolean | null) => (durable === null ? "unknown" : durable ? "hard" : "soft");
 
 function Patterns() {
   return (

@@ -170,7 +170,7 @@ function UndoButton({ onUndone }: { readonly onUndone: () => void }) {
   );
 }
 
-const toldMax = 3;
+const listedMax = 3;
 
 /**
  * Everything that needs attention: a refused start, damage that the node has not noticed yet, damage that was found,
@@ -217,7 +217,7 @@ function Notices(props: {
           <HardDriveUpload aria-hidden className={styles["icon"]} /> In force: {view.faults.join(" ")}
         </p>
       )}
-      {found.slice(0, toldMax).map(({ message, file, offset, kind }) => (
+      {found.slice(0, listedMax).map(({ message, file, offset, kind }) => (
         <p
           key={`${file} ${offset} ${kind}`}
           className={kind === "torn-tail" ? styles["notice"] : styles["refusal"]}
@@ -225,9 +225,9 @@ function Notices(props: {
           <TriangleAlert aria-hidden className={styles["icon"]} /> {message}
         </p>
       ))}
-      {found.length > toldMax && (
+      {found.length > listedMax && (
         <p className={styles["refusal"]}>
-          And {plural(found.length - toldMax, "more place", "more places")}.
+          And {plural(found.length - listedMax, "more place", "more places")}.
         </p>
       )}
     </div>

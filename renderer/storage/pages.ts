@@ -2,7 +2,7 @@
 import type { RecordView } from "../../shared/contract/storage.ts";
 
 /** The place of a record. It is unique within a file or table. */
-export interface Place {
+export interface RecordPosition {
   readonly offset: number;
   readonly ordinal: number;
 }
@@ -17,9 +17,9 @@ export interface Page {
 
 /** Returns at most `limit` records after a place, or from the beginning when there is no place. */
 export type FetchRecords = (
-  after: Place | null,
+  after: RecordPosition | null,
   limit: number,
-) => Promise<{ readonly records: readonly RecordView[]; readonly next: Place | null }>;
+) => Promise<{ readonly records: readonly RecordView[]; readonly next: RecordPosition | null }>;
 
 /** The beginning and the end of the records of a segment, and their average length. */
 export interface Extent {
@@ -32,16 +32,16 @@ export const pageSize = 100;
 /** Records per request while the place of a page is only estimated. */
 const stride = 500;
 
-export const isBehind = (a: Place, b: Place) =>
+export const isBehind = (a: RecordPosition, b: RecordPosition) =>
   a.offset > b.offset || (a.offset === b.offset && a.ordinal > b.ordinal);
 
-export async function pageAfter(fetch: FetchRecords, after: Place | null, size = pageSize): Promise<Page> {
+export async function pageAfter(fetch: FetchRecords, after: RecordPosition | null, size = pageSize): Promise<Page> {
   const { records, next } = await fetch(after, size);
   return { records, isFirst: after === null, isLast: next === null };
 }
 
 /** The place to read from so that the page begins with this record. */
-export const justBefore = ({ offset, ordinal }: Place): Place => ({ offset, ordinal: ordinal - 1 });
+export const justBefore = ({ offset, ordinal }: RecordPosition): RecordPosition => ({ offset, ordinal: ordinal - 1 });
 
 /**
  * The last `size` records before a place, or of the whole segment when there is no place. The first attempt uses the
@@ -49,7 +49,7 @@ export const justBefore = ({ offset, ordinal }: Place): Place => ({ offset, ordi
  */
 export async function pageBefore(
   fetch: FetchRecords,
-  before: Place | null,
+  before: RecordPosition | null,
   extent: Extent,
   size = pageSize,
 ): Promise<Page> {
@@ -68,8 +68,8 @@ export async function pageBefore(
 /** All records between two places. */
 async function recordsUpTo(
   fetch: FetchRecords,
-  after: Place | null,
-  before: Place | null,
+  after: RecordPosition | null,
+  before: RecordPosition | null,
 ): Promise<readonly RecordView[]> {
   const found: RecordView[] = [];
   for (let from = after; ;) {

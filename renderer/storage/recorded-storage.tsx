@@ -51,7 +51,7 @@ export function RecordedStorage() {
         </span>
       </div>
       {faults.length > 0 && <p className={styles["notice"]}>In force at this moment: {faults.join("; ")}.</p>}
-      <ul className={styles["told"]} aria-label={`What was recorded of the disk of ${node}`}>
+      <ul className={styles["reports"]} aria-label={`What was recorded of the disk of ${node}`}>
         {events.map((event) => (
           <li key={event.id}>
             <button type="button" onClick={() => select({ kind: "event", id: event.id })}>
@@ -71,11 +71,11 @@ const listedMax = 200;
 /** Newest first. */
 function storageEvents(history: History, node: string, cursor: number | null): RecordedEvent[] {
   const isWanted = ({ at }: RecordedEvent) => cursor === null || at <= cursor;
-  const told = history
+  const reports = history
     .lane(asNodeId(node))
     .filter((event) => event.type === "local" && own.has(event.name) && isWanted(event));
   const acts = history.lab.filter(
     (event) => done.has(event.name) && text(event.detail?.["node"]) === node && isWanted(event),
   );
-  return [...told, ...acts].sort((a, b) => b.at - a.at || b.id - a.id).slice(0, listedMax);
+  return [...reports, ...acts].sort((a, b) => b.at - a.at || b.id - a.id).slice(0, listedMax);
 }

@@ -38,7 +38,7 @@ export function StorageState(props: {
       <Snapshots view={view} />
       <Clock view={view} />
       <Copies {...props} />
-      <SetAside view={view} />
+      <Quarantine view={view} />
     </div>
   );
 }
@@ -116,7 +116,7 @@ function Copies(props: {
   );
 }
 
-function SetAside({ view }: { readonly view: NodeStorage }) {
+function Quarantine({ view }: { readonly view: NodeStorage }) {
   return (
     <Part title="Set aside">
       {view.setAside.length === 0 && (

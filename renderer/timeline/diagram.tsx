@@ -146,7 +146,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
           countedOf={(event) => engine.current?.countedClock(event) ?? null}
         />
       </div>
-      <div className={styles["told"]} aria-live="polite">
+      <div className={styles["announced"]} aria-live="polite">
         <Aloud>{selected === undefined ? "" : walkSentence(selected, history, causality)}</Aloud>
         <Aloud>{measureOf(inputOf(props)) ?? ""}</Aloud>
       </div>

@@ -74,7 +74,7 @@ export interface Sheets {
   readonly minimap: HTMLCanvasElement;
 }
 
-/** Is told what the person does with the view. */
+/** Receives what the person does with the view. */
 export interface Watcher {
   onFollowChange(follow: boolean): void;
   /** This range of time is in view. */

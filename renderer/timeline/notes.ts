@@ -7,7 +7,7 @@ import type { WindowCommand } from "../base/commands.ts";
 import { isGoingOn, labStore, type LabStore } from "../base/store.ts";
 import { shownTimeline } from "./shown.ts";
 
-type Place = Pick<Note, "at" | "event">;
+type NoteAnchor = Pick<Note, "at" | "event">;
 
 /** The note that the dialog edits. */
 export const useDraft = create<Note>()(() => ({ id: "", at: 0, text: "" }));
@@ -15,7 +15,7 @@ export const useDraft = create<Note>()(() => ({ id: "", at: 0, text: "" }));
 const allNotes = (): readonly Note[] => useAnnotations.getState().notes;
 
 /** The selected event, or else the time cursor, the present, or the middle of the view. */
-function placeOf(state: LabStore): Place {
+function placeOf(state: LabStore): NoteAnchor {
   const { cursor, following, history, selection } = state;
   const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
   if (event !== undefined) return { at: event.at, event: event.id };
@@ -24,7 +24,7 @@ function placeOf(state: LabStore): Place {
 }
 
 /** The note at this place, or a new one. */
-function noteAt(place: Place): Note {
+function noteAt(place: NoteAnchor): Note {
   const { first, last } = labStore.getState().history;
   const at = Math.min(Math.max(place.at, first), last);
   const known = allNotes().find((note) => note.at === at && note.event === place.event);
@@ -36,9 +36,9 @@ export function openNote(note: Note): void {
   labStore.getState().openOverlay("note");
 }
 
-export const writeNote = (place: Place): void => openNote(noteAt(place));
+export const writeNote = (place: NoteAnchor): void => openNote(noteAt(place));
 
-export function toggleBookmark(place: Place): void {
+export function toggleBookmark(place: NoteAnchor): void {
   const note = noteAt(place);
   if (note.text !== "") openNote(note);
   else if (allNotes().includes(note)) void annotate("delete a bookmark", { remove: note.id });

@@ -16,14 +16,14 @@ import type { TimelineSelection, View } from "./types.ts";
 import { pxOf, spanOf } from "./navigation/view.ts";
 
 /** The relation of a mark to the selected event; "none" when no event is selected. */
-export type Standing = "past" | "self" | "future" | "concurrent" | "none";
+export type ConeSide = "past" | "self" | "future" | "concurrent" | "none";
 
 export interface Mark extends Cluster {
   readonly row: Row;
   readonly track: Track;
   readonly x: number;
   readonly op: Operation;
-  readonly standing: Standing;
+  readonly standing: ConeSide;
   readonly isWarned: boolean;
   readonly isConflict: boolean;
   readonly isMatch: boolean;
@@ -37,7 +37,7 @@ export interface Arrow {
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  readonly standing: Standing;
+  readonly standing: ConeSide;
   /** The event at the arrow's end: the receive, the loss, or the send when the end of the message is not known. */
   readonly event: RecordedEvent;
   readonly isSelected: boolean;
@@ -201,7 +201,7 @@ function clusterStanding(
   last: RecordedEvent,
   cone: Scene["cone"],
   selection: TimelineSelection | null,
-): Standing {
+): ConeSide {
   const start = standingOf(first, cone, selection);
   if (first === last) return start;
   const end = standingOf(last, cone, selection);
@@ -216,7 +216,7 @@ export function standingOf(
   event: RecordedEvent,
   cone: Scene["cone"],
   selection: TimelineSelection | null,
-): Standing {
+): ConeSide {
   if (selection?.kind !== "event" || cone === null) return "none";
   if (event.id === selection.id) return "self";
   const bounds = cone.get(event.node);
@@ -350,7 +350,7 @@ function push(
 }
 
 /** A message belongs to the past when its receive does, and to the future when its send does. */
-function arrowStanding(send: Standing, receive: Standing): Standing {
+function arrowStanding(send: ConeSide, receive: ConeSide): ConeSide {
   if (receive === "past" || receive === "self") return "past";
   return send === "self" || send === "future" ? "future" : send === "none" ? "none" : "concurrent";
 }

@@ -81,7 +81,7 @@ export class Lane {
 }
 
 /** The position of an event in its lane. */
-export interface Place {
+export interface LanePosition {
   readonly lane: Lane;
   readonly position: number;
 }
@@ -120,7 +120,7 @@ export class CausalRows {
   }
 
   /** Number of events of `lane` in the past of the event at `place`, that event included. */
-  count(place: Place, lane: Lane): number {
+  count(place: LanePosition, lane: Lane): number {
     const reached = place.lane.rows[place.position * this.#stride + lane.column]!;
     return reached === 0 ? 0 : reached - lane.base;
   }
@@ -128,7 +128,7 @@ export class CausalRows {
   /**
    * The first position of `lane` whose past contains the event at `place`. In its own lane that is the event itself.
    */
-  reached(place: Place, lane: Lane): number {
+  reached(place: LanePosition, lane: Lane): number {
     const wanted = place.lane.base + place.position;
     let low = 0;
     let high = lane.chain.length;
@@ -140,7 +140,7 @@ export class CausalRows {
     return low;
   }
 
-  place(event: RecordedEvent): Place | null {
+  place(event: RecordedEvent): LanePosition | null {
     const lane = this.#byNode.get(event.node);
     if (lane === undefined) return null;
     const noted = this.#places[event.id & (this.#places.length - 1)]! - lane.base;
@@ -170,7 +170,7 @@ export class CausalRows {
   }
 
   /** Length of the longest chain of causes that ends here. */
-  depth({ lane, position }: Place): number {
+  depth({ lane, position }: LanePosition): number {
     this.#deepen(position < lane.undeep);
     return lane.depths[position]!;
   }
@@ -246,7 +246,7 @@ export class CausalRows {
     }
   }
 
-  #receives(event: RecordedEvent): readonly Place[] {
+  #receives(event: RecordedEvent): readonly LanePosition[] {
     if (event.type !== "send" || event.message === undefined) return [];
     const places = this.#history.receives(event.message).map((receive) => this.place(receive));
     return places.filter((place) => place !== null);
@@ -255,9 +255,9 @@ export class CausalRows {
   /** Visits the open events, causes first. If the trace contradicts itself (a cycle), one edge is left out. */
   #inOrder(
     stage: "withRow" | "withDepth",
-    visit: (lane: Lane, position: number, from: Place | null) => void,
+    visit: (lane: Lane, position: number, from: LanePosition | null) => void,
   ): void {
-    const isOpen = ({ lane, position }: Place) => position >= lane[stage].done && position < lane[stage].end;
+    const isOpen = ({ lane, position }: LanePosition) => position >= lane[stage].done && position < lane[stage].end;
     for (;;) {
       let progress = false;
       let stuck: Lane | null = null;
@@ -279,7 +279,7 @@ export class CausalRows {
     }
   }
 
-  #compute(lane: Lane, position: number, from: Place | null): void {
+  #compute(lane: Lane, position: number, from: LanePosition | null): void {
     const stride = this.#stride;
     const row = position * stride;
     const { rows } = lane;

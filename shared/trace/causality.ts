@@ -12,7 +12,7 @@
  */
 import { descends, type VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
-import { CausalRows, type Place } from "./causal-rows.ts";
+import { CausalRows, type LanePosition } from "./causal-rows.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { type History, lowerBound, programOrder } from "./history.ts";
 import { behind, type Mismatch, reused, withoutPruned } from "./mismatch.ts";
@@ -26,10 +26,10 @@ export interface ConeEdge {
 }
 
 /** The places from which the relations of an event are computed. */
-interface Standing {
+interface Viewpoint {
   /** Null for a loss, which happens before nothing. */
-  readonly place: Place | null;
-  readonly witness: Place | null;
+  readonly place: LanePosition | null;
+  readonly witness: LanePosition | null;
 }
 
 /**
@@ -41,7 +41,7 @@ const standingsMax = 10_000;
 export class Causality {
   readonly #history: History;
   readonly #rows: CausalRows;
-  readonly #standings = new Map<number, Standing>();
+  readonly #standings = new Map<number, Viewpoint>();
   #version = -1;
 
   /**
@@ -205,12 +205,12 @@ export class Causality {
     return lane[position];
   }
 
-  #precedes({ place }: Standing, { witness }: Standing): boolean {
+  #precedes({ place }: Viewpoint, { witness }: Viewpoint): boolean {
     if (place === null || witness === null) return false;
     return this.#rows.count(witness, place.lane) > place.position;
   }
 
-  #standing(id: number): Standing {
+  #standing(id: number): Viewpoint {
     this.catchUp();
     const known = this.#standings.get(id);
     if (known !== undefined) return known;
@@ -223,7 +223,7 @@ export class Causality {
   }
 
   /** The place whose row holds the past of `event`: its own, or that of its send if it is a loss. */
-  #witness(event: RecordedEvent): Place | null {
+  #witness(event: RecordedEvent): LanePosition | null {
     if (event.type !== "lost") return this.#rows.place(event);
     const send = this.#rows.sendOf(event);
     return send === undefined ? null : this.#rows.place(send);

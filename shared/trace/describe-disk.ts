@@ -10,8 +10,8 @@ export function diskSentence({ name, detail }: RecordedEvent): string | null {
       if (detail?.["power-cut"] === true)
         return `The lab cut the power of ${node}: what it had not flushed is gone.`;
       if (detail?.["heal"] === true) return `The lab healed the disk of ${node}.`;
-      const told = faultsTold(detail);
-      return `The lab broke the disk of ${node}${told.length === 0 ? "" : `: ${told.join("; ")}`}.`;
+      const faults = describeDiskFaults(detail);
+      return `The lab broke the disk of ${node}${faults.length === 0 ? "" : `: ${faults.join("; ")}`}.`;
     }
     case "damage":
       return `The lab broke ${text(detail?.["file"]) ?? "a file"} of ${node}: ${damageWords(detail)}.`;
@@ -102,23 +102,23 @@ export function failWords({
 export const slowWords = (ms: number): string => `each write and flush takes ${ms} ms longer`;
 
 /** Describes the faults in an event "disk" of the lab, one text for each. */
-export function faultsTold(detail: Detail | undefined): string[] {
+export function describeDiskFaults(detail: Detail | undefined): string[] {
   if (detail === undefined) return [];
-  const told: string[] = [];
+  const faults: string[] = [];
   const slow = number(detail["slow"]);
-  if (slow !== null && slow > 0) told.push(slowWords(slow));
-  if (detail["full"] === true) told.push("the disk is full");
+  if (slow !== null && slow > 0) faults.push(slowWords(slow));
+  if (detail["full"] === true) faults.push("the disk is full");
   const failing = detail["fail"];
   if (isRecord(failing))
-    told.push(
+    faults.push(
       failWords({
         operation: text(failing["operation"]) ?? "write",
         nth: number(failing["nth"]) ?? 1,
         lasts: text(failing["lasts"]) ?? "once",
       }),
     );
-  if (detail["tear"] === true) told.push("the next crash loses what was not flushed");
+  if (detail["tear"] === true) faults.push("the next crash loses what was not flushed");
   const rot = number(detail["rot"]);
-  if (rot !== null && rot > 0) told.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
-  return told;
+  if (rot !== null && rot > 0) faults.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
+  return faults;
 }

@@ -24,7 +24,7 @@ export const holderOf = ({ node, detail }: RecordedEvent): NodeId =>
   node === labLane ? ((text(detail?.["node"]) ?? "") as NodeId) : node;
 
 /** Dots of the versions of `key` that the node reports; null when the report leaves that key out. */
-export function heldOf({ detail }: RecordedEvent, key: Key): readonly string[] | null {
+export function recoveredDots({ detail }: RecordedEvent, key: Key): readonly string[] | null {
   const held = detail?.["held"];
   const entries: readonly Json[] = Array.isArray(held) ? held : [];
   const entry = entries.find((each) => Array.isArray(each) && each[0] === key);

@@ -81,7 +81,7 @@ const noActs: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether this is the recording of a scenario whose steps describe what happened. */
-export function isToldInSteps({ lab }: History): boolean {
+export function isPlayedInSteps({ lab }: History): boolean {
   const steps = lab.filter(({ name }) => name === "step").length;
   // One act on every link is recorded as one event for each link.
   const acts = new Set(lab.filter(({ name }) => !noActs.has(name)).map(({ at }) => at)).size;
@@ -94,7 +94,7 @@ const known = new WeakMap<History, { readonly version: number; readonly scale: S
 export function scaleOf(history: History): Scale {
   const before = known.get(history);
   if (before?.version === history.version) return before.scale;
-  const scale = isToldInSteps(history)
+  const scale = isPlayedInSteps(history)
     ? measured(history)
     : isTimedImport(history)
       ? betweenWork(history)

@@ -8,7 +8,7 @@ import { scenarioSchema, type Scenario } from "../../shared/scenario/schema.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { History } from "../../shared/trace/history.ts";
-import { isToldInSteps } from "../../shared/trace/waits.ts";
+import { isPlayedInSteps } from "../../shared/trace/waits.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { mutants, type Mutant } from "./mutants.ts";
 import { complaints, demonstrations, files, oldFiles, sourceOf, storms, textOf } from "./scenarios.ts";
@@ -49,7 +49,7 @@ describe("simulated", () => {
       expect(verdict.verdict).toBe("holds");
       const history = new History();
       history.append(record.events);
-      expect(isToldInSteps(history), "the window goes through it step by step").toBe(!storms.includes(file));
+      expect(isPlayedInSteps(history), "the window goes through it step by step").toBe(!storms.includes(file));
     },
   );
 });

@@ -10,7 +10,7 @@ const lingerMs = 150;
  * Reads the events around one moment of a session: first those of the moment itself, then, in turn, those after and
  * before them.
  */
-export class StretchFeed implements SessionFeed {
+export class PartFeed implements SessionFeed {
   readonly isBehind = false;
   readonly #source: FeedSource;
   readonly #sink: FeedSink;
@@ -52,7 +52,7 @@ export class StretchFeed implements SessionFeed {
     this.#run += 1;
   }
 
-  /** New events belong to the present, and not to this stretch. */
+  /** New events belong to the present, and not to this part. */
   pushed(): void {}
 
   disconnected(): void {
@@ -70,7 +70,7 @@ export class StretchFeed implements SessionFeed {
     this.#sink.begin(start?.opening ?? null);
     this.#sink.append(events, start?.keyframe ?? null);
     this.#has = { first: events[0].id, last: events.at(-1)!.id, middle: this.#middleOf(events) };
-    this.#tell();
+    this.#reportProgress();
   }
 
   /** Returns false when enough has been read. */
@@ -83,7 +83,7 @@ export class StretchFeed implements SessionFeed {
     has.last = last.id;
     has.middle ??= this.#middleOf(events);
     this.#sink.append(events, null);
-    this.#tell();
+    this.#reportProgress();
     return true;
   }
 
@@ -94,7 +94,7 @@ export class StretchFeed implements SessionFeed {
     if (isOver() || events[0] === undefined) return false;
     has.first = events[0].id;
     this.#sink.append(events, start?.keyframe ?? null);
-    this.#tell();
+    this.#reportProgress();
     return true;
   }
 
@@ -102,7 +102,7 @@ export class StretchFeed implements SessionFeed {
     return events.find(({ at }) => at >= this.#at)?.id ?? null;
   }
 
-  #tell(): void {
+  #reportProgress(): void {
     const { first, last } = this.#has!;
     this.#sink.progress({ loaded: last - first + 1, last: 2 * this.#reach });
   }

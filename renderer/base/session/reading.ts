@@ -21,7 +21,7 @@ interface Piece {
   readonly keyframe: Keyframe | null;
 }
 
-/** Is told about the progress of reading a session. */
+/** Receives reports on the progress of reading a session. */
 export interface ReadingListener {
   /** There are new events to process before the next frame. */
   onNews(): void;

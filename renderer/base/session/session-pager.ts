@@ -11,35 +11,35 @@ import type { TimeMs } from "../../../shared/ids.ts";
 import type { Feed, FeedSink, FeedSource, SessionFeed } from "./feed.ts";
 import type { Reading } from "./reading.ts";
 import { labStore, type LabStore } from "../store.ts";
-import { StretchFeed } from "./part-feed.ts";
+import { PartFeed } from "./part-feed.ts";
 
 /** What is read and shown at the moment. */
 export interface Readings {
-  readonly live: () => Reading<Feed> | null;
-  readonly shown: () => Reading | null;
+  readonly live: Reading<Feed> | null;
+  readonly shown: Reading | null;
   readonly begin: (session: string, makeFeed: (source: FeedSource, sink: FeedSink) => SessionFeed) => Reading;
   /** Shows another part of the same session. What is selected stays, and so does the view. */
-  readonly exchange: (reading: Reading, changes?: Partial<Pick<LabStore, "cursor" | "following">>) => void;
+  readonly showPart: (reading: Reading, changes?: Partial<Pick<LabStore, "cursor" | "following">>) => void;
 }
 
-interface Place {
+interface TimeRange {
   readonly from: TimeMs;
   readonly to: TimeMs;
 }
 
-const middleOf = ({ from, to }: Place): TimeMs => (from + to) / 2;
+const middleOf = ({ from, to }: TimeRange): TimeMs => (from + to) / 2;
 
 /** While another part of the session is being read: the function that cancels it. */
 export const useComingPart = create<{ readonly cancel: (() => void) | null }>()(() => ({ cancel: null }));
 
-export class Stretches {
+export class SessionPager {
   readonly #readings: Readings;
   /** The number of events that are read before and after a moment. */
   readonly #reach: number;
   /** The recorded session that is shown in parts, and when it ends. */
   #recorded: { readonly id: string; readonly events: number; readonly end: TimeMs } | null = null;
   /** What somebody looked at last, while the view did not follow the present. */
-  #looked: Place | null = null;
+  #viewed: TimeRange | null = null;
   /** The part that is read because of that, until its first events are here. */
   #coming: { readonly reading: Reading; readonly at: TimeMs } | null = null;
 
@@ -60,17 +60,17 @@ export class Stretches {
 
   lookAt(from: TimeMs, to: TimeMs): void {
     // While the cursor waits at the edge for its part, the view follows it there. That is not a new wish.
-    if (from < to && this.#coming !== null && this.#looked?.from === this.#looked?.to) return;
+    if (from < to && this.#coming !== null && this.#viewed?.from === this.#viewed?.to) return;
     // A view may reach back before the session began.
     const { first } = labStore.getState().history;
-    this.#looked = { from: Math.max(from, first), to: Math.max(to, first) };
-    const [live, shown] = [this.#live, this.#readings.shown()];
+    this.#viewed = { from: Math.max(from, first), to: Math.max(to, first) };
+    const [live, shown] = [this.#live, this.#readings.shown];
     const session = this.#recorded?.id ?? live?.session;
     if (session === undefined || shown === null) return;
-    const at = middleOf(this.#looked);
+    const at = middleOf(this.#viewed);
     if (shown.history.holds(at)) this.#cancel();
-    if (this.#coming !== null || this.#isEnough(shown, this.#looked)) return;
-    if (live?.history.holds(at) === true) return this.#readings.exchange(live, this.#cursorIn(this.#looked));
+    if (this.#coming !== null || this.#isEnough(shown, this.#viewed)) return;
+    if (live?.history.holds(at) === true) return this.#readings.showPart(live, this.#cursorIn(this.#viewed));
     const reading = this.#begin(session, at);
     // The rest of the part that is being left would only delay the new one.
     if (shown !== live) shown.feed.stop();
@@ -82,10 +82,10 @@ export class Stretches {
   /** If this reading was to show another part, gives it up and returns the function that tries again. */
   failed(reading: Reading): (() => void) | null {
     if (this.#coming?.reading !== reading) return null;
-    const { from, to } = this.#looked!;
+    const { from, to } = this.#viewed!;
     this.#cancel();
     return () => {
-      if (this.#readings.shown()?.session === reading.session) this.lookAt(from, to);
+      if (this.#readings.shown?.session === reading.session) this.lookAt(from, to);
     };
   }
 
@@ -93,7 +93,7 @@ export class Stretches {
     if (this.#coming === null) return;
     this.#coming.reading.feed.stop();
     this.#endWait();
-    const shown = this.#readings.shown();
+    const shown = this.#readings.shown;
     if (shown?.isSettled === false) void shown.feed.read();
   }
 
@@ -108,8 +108,8 @@ export class Stretches {
     coming?.reading.takeIn();
     if (coming !== null && coming.reading.history.size > 0) this.#arrive(coming.reading, coming.at);
     else if (coming?.reading.loading === null) this.#cancel();
-    this.#sayEnd();
-    const live = this.#readings.live();
+    this.#updateEnd();
+    const live = this.#readings.live;
     if (live?.isTooLong === true) void this.#shorten(live);
     this.#deselect();
   }
@@ -119,29 +119,29 @@ export class Stretches {
     this.#cancel();
     const { history, setCursor } = labStore.getState();
     const live = this.#live;
-    if (live !== null && this.#readings.shown() !== live) this.#readings.exchange(live);
+    if (live !== null && this.#readings.shown !== live) this.#readings.showPart(live);
     else if (this.#recorded !== null && history.size > 0) setCursor(this.#recorded.end);
   }
 
   /** Forgets what was asked for, because another session is shown. */
   forget(): void {
     this.#cancel();
-    this.#looked = this.#recorded = null;
+    this.#viewed = this.#recorded = null;
   }
 
   /** The live session, if it is the one that is shown. */
   get #live(): Reading<Feed> | null {
-    return labStore.getState().mode.kind === "live" ? this.#readings.live() : null;
+    return labStore.getState().mode.kind === "live" ? this.#readings.live : null;
   }
 
   #begin(session: string, at: TimeMs): Reading {
     const reach = this.#reach;
-    return this.#readings.begin(session, (source, sink) => new StretchFeed(source, sink, at, reach));
+    return this.#readings.begin(session, (source, sink) => new PartFeed(source, sink, at, reach));
   }
 
   /** Tells the part that is shown how the session goes on. */
-  #sayEnd(): void {
-    const [live, shown] = [this.#live, this.#readings.shown()];
+  #updateEnd(): void {
+    const [live, shown] = [this.#live, this.#readings.shown];
     if (shown === null || shown.history.size === 0) return;
     if (live !== null && shown !== live) shown.history.goesOnUntil(live.history.last);
     if (this.#recorded === null) return;
@@ -162,37 +162,37 @@ export class Stretches {
   }
 
   /** Whether nothing needs to be read for this view, or nothing that would fit into the memory. */
-  #isEnough({ history, loading }: Reading, { from, to }: Place): boolean {
+  #isEnough({ history, loading }: Reading, { from, to }: TimeRange): boolean {
     if (history.size === 0 || history.holds(middleOf({ from, to }))) return true;
     // The past that is still being read may fill the view.
     if (from < to && loading !== null) return true;
-    const held = (history.wholeTo ?? history.last) - (history.wholeFrom ?? history.first);
-    return (to - from) * (history.size / held) > 2 * this.#reach;
+    const covered = (history.wholeTo ?? history.last) - (history.wholeFrom ?? history.first);
+    return (to - from) * (history.size / covered) > 2 * this.#reach;
   }
 
   /** The cursor, if it is in view, or else the middle of the view. */
-  #cursorIn(place: Place): Pick<LabStore, "cursor" | "following"> {
+  #cursorIn(range: TimeRange): Pick<LabStore, "cursor" | "following"> {
     const { cursor } = labStore.getState();
-    const isInside = cursor !== null && cursor >= place.from && cursor <= place.to;
-    return { cursor: isInside ? cursor : middleOf(place), following: false };
+    const isInside = cursor !== null && cursor >= range.from && cursor <= range.to;
+    return { cursor: isInside ? cursor : middleOf(range), following: false };
   }
 
   #arrive(reading: Reading, at: TimeMs): void {
-    const looked = this.#looked!;
+    const viewed = this.#viewed!;
     this.#endWait();
-    this.#readings.exchange(reading, this.#cursorIn(looked));
-    this.#sayEnd();
-    if (middleOf(looked) !== at) this.lookAt(looked.from, looked.to);
+    this.#readings.showPart(reading, this.#cursorIn(viewed));
+    this.#updateEnd();
+    if (middleOf(viewed) !== at) this.lookAt(viewed.from, viewed.to);
   }
 
   /** The older half of a long session leaves the page's memory. */
   async #shorten(live: Reading): Promise<void> {
     const isDone = await live.shorten();
-    if (!isDone || this.#live !== live || this.#readings.shown() !== live) return;
+    if (!isDone || this.#live !== live || this.#readings.shown !== live) return;
     const { cursor, following } = labStore.getState();
-    const at = cursor ?? (following || this.#looked === null ? null : middleOf(this.#looked));
+    const at = cursor ?? (following || this.#viewed === null ? null : middleOf(this.#viewed));
     // What somebody looks at stays, until it has been read separately.
-    if (at === null || live.history.holds(at)) this.#readings.exchange(live);
-    else this.lookAt(this.#looked?.from ?? at, this.#looked?.to ?? at);
+    if (at === null || live.history.holds(at)) this.#readings.showPart(live);
+    else this.lookAt(this.#viewed?.from ?? at, this.#viewed?.to ?? at);
   }
 }

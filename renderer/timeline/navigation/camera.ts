@@ -7,7 +7,7 @@
 import { shallow } from "zustand/shallow";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
-import { isToldInSteps, type Scale } from "../../../shared/trace/waits.ts";
+import { isPlayedInSteps, type Scale } from "../../../shared/trace/waits.ts";
 import { labClock } from "../../base/lab-clock.ts";
 import type { EngineInput } from "../engine.ts";
 import { viewAround } from "./navigate.ts";
@@ -183,7 +183,7 @@ export class Camera {
   #open(): void {
     const { history } = this.#stage.input;
     const { limits } = this;
-    const step = isToldInSteps(history) ? history.lab.find(({ name }) => name === "step") : undefined;
+    const step = isPlayedInSteps(history) ? history.lab.find(({ name }) => name === "step") : undefined;
     const first = Math.min(step?.at ?? history.first, this.#stage.tracks.firstRequestAt);
     this.#setView(fitView({ ...limits, from: this.#stage.tracks.scale.placeOf(first) }));
     this.#opening = { view: this.view, end: limits.to };

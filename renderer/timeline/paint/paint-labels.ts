@@ -121,7 +121,7 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
       const isShown =
         (sparse && (row.group?.collapsed !== true || claimOf(mark) > 0)) || mark.standing === "self";
       const isAlone = isOneStep(mark) && mark.isChain !== true;
-      const named = isAlone || mark.isChain === true ? mark.track.events[mark.start] : toldIn(mark);
+      const named = isAlone || mark.isChain === true ? mark.track.events[mark.start] : notableIn(mark);
       if (isShown && named !== undefined && !isExtraEnd(named))
         above.put(nameLabel(picture, mark, named), true);
       const clock = isAlone && isShown ? clockLabel(picture, mark) : null;
@@ -142,7 +142,7 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
 }
 
 /** Among a few events that share a sign: the reply to a client or a failure, or else the request. */
-function toldIn({ track, start, end }: Mark): RecordedEvent | undefined {
+function notableIn({ track, start, end }: Mark): RecordedEvent | undefined {
   const events = end - start <= togetherMax ? track.events.slice(start, end) : [];
   return events.findLast(isAnswer) ?? events.find(isOfClient);
 }
@@ -159,7 +159,7 @@ const isOfClient = ({ name }: RecordedEvent) => name === "request" || name === "
 function claimOf(mark: Mark): number {
   if (mark.standing === "self") return 3;
   if (mark.isMatch) return 2;
-  return toldIn(mark) === undefined ? 0 : 1;
+  return notableIn(mark) === undefined ? 0 : 1;
 }
 
 /** Text about the node itself: what it had kept at a restart, its role in Raft, or a lasting fault. */

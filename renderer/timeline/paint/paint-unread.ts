@@ -16,7 +16,7 @@ export interface Unread {
   readonly filter: TimelineFilter;
 }
 
-interface Stretch {
+interface UnreadRange {
   readonly left: number;
   readonly right: number;
   readonly top: number;
@@ -24,7 +24,7 @@ interface Stretch {
 }
 
 /** The hatching says that events are missing. If the part were empty, it would mean that nothing happened. */
-export function paintUnread(ctx: CanvasRenderingContext2D, tokens: TimelineTokens, stretch: Stretch): void {
+export function paintUnread(ctx: CanvasRenderingContext2D, tokens: TimelineTokens, stretch: UnreadRange): void {
   const { left, right, top } = stretch;
   if (right <= left) return;
   ctx.fillStyle = tokens.surface2;

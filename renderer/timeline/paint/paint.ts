@@ -15,7 +15,7 @@ import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { paintCone, paintConeLanes, paintConeWords } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
 import type { Unread } from "./paint-unread.ts";
-import type { Arrow, Mark, Scene, Standing } from "../scene.ts";
+import type { Arrow, Mark, Scene, ConeSide } from "../scene.ts";
 import type { BeliefIndex } from "../belief-index.ts";
 import type { Tick } from "../navigation/ticks.ts";
 import type { TimelineTokens } from "./tokens.ts";
@@ -108,7 +108,7 @@ function paintEnds({ ctx, ends, layout, tokens }: Picture): void {
   }
 }
 
-function strengthOf(standing: Standing): number {
+function strengthOf(standing: ConeSide): number {
   return standing === "concurrent" ? dimmed : 1;
 }
 

@@ -6,7 +6,7 @@
  */
 import type { Key, TimeMs } from "../../ids.ts";
 import { choose, type Chosen, withOtherEnds } from "../../pictures/story/choose.ts";
-import type { Step } from "../../pictures/story/marks.ts";
+import type { NodeStep } from "../../pictures/story/marks.ts";
 import type { Meaning } from "../../pictures/story/meaning.ts";
 import { storyOf } from "../../pictures/story/story.ts";
 import type { Story } from "../../pictures/story/types.ts";
@@ -23,7 +23,7 @@ export interface StoryWish {
   /** The story ends early if it is about more events than this. A mark stands for about two. */
   readonly eventsMax: number;
   /** Changes the words of a mark. */
-  readonly relabel?: (meaning: Meaning, step: Step) => Meaning;
+  readonly relabel?: (meaning: Meaning, step: NodeStep) => Meaning;
   /** The key whose values the lanes show, if the part has it. Otherwise that is its first key. */
   readonly followed?: Key | null;
   /** Gives each value a colour of its own, and not only the newest ones. */

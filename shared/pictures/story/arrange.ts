@@ -9,21 +9,21 @@ import { isSketched } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./faults.ts";
-import type { Step } from "./marks.ts";
+import type { NodeStep } from "./marks.ts";
 import type { Meaning } from "./meaning.ts";
 import type { Column, Mark } from "./types.ts";
 
 interface Parts {
-  readonly steps: readonly Step[];
+  readonly steps: readonly NodeStep[];
   readonly faults: readonly TimedFault[];
   /** The lanes from top to bottom. */
   readonly order: readonly NodeId[];
-  meaningOf(step: Step): Meaning;
+  meaningOf(step: NodeStep): Meaning;
 }
 
 interface Arranged {
   /** From left to right. */
-  readonly byStep: ReadonlyMap<Step, Mark>;
+  readonly byStep: ReadonlyMap<NodeStep, Mark>;
   /** The places at which faults begin and end. */
   readonly edges: ReadonlyMap<Moment, number>;
   readonly columns: readonly Column[];
@@ -59,7 +59,7 @@ function roomBehind(history: History, before: Mark, next: RecordedEvent): number
 
 export function arrange(history: History, parts: Parts): Arranged {
   const axis = new Axis();
-  const [byStep, edges, labels] = [new Map<Step, Mark>(), new Map<Moment, number>(), new Map<NodeId, Mark>()];
+  const [byStep, edges, labels] = [new Map<NodeStep, Mark>(), new Map<Moment, number>(), new Map<NodeId, Mark>()];
   const receivers = new Map<Mark, Mark[]>();
   // A node that was down begins again at the mark of its start.
   const waiting = parts.faults

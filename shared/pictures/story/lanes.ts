@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { naturalOrder } from "../../trace/history.ts";
-import type { Fault, Stretch, Value, ValueBand } from "./types.ts";
+import type { Fault, Interval, Value, ValueBand } from "./types.ts";
 import type { Values } from "./values.ts";
 
 const nameOf = (values: readonly Value[]): string => values.map(({ id }) => id).join(" ");
@@ -38,8 +38,8 @@ export function valueBands(
 }
 
 /** The parts of a stretch that no gap covers. The gaps are in order. */
-export function outside({ from, to }: Stretch, gaps: readonly Stretch[]): Stretch[] {
-  const parts: Stretch[] = [];
+export function outside({ from, to }: Interval, gaps: readonly Interval[]): Interval[] {
+  const parts: Interval[] = [];
   let start = from;
   for (const gap of gaps) {
     if (gap.from >= (to ?? Infinity)) break;

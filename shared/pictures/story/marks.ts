@@ -6,18 +6,18 @@ import { withoutDetours } from "./detours.ts";
 import { stepOf } from "./steps.ts";
 
 /** A mark before it has a place and a clock. */
-export interface Step {
+export interface NodeStep {
   readonly events: readonly RecordedEvent[];
   /** Those among them that the story is about. */
   readonly chosen: RecordedEvent[];
   /** The step before it in its lane, and the one that sent the message that it begins with. */
-  before?: Step;
-  sender?: Step;
+  before?: NodeStep;
+  sender?: NodeStep;
 }
 
-export function stepsOf(history: History, { events, asked, from, hides }: Chosen): readonly Step[] {
-  const byEvent = new Map<number, Step>();
-  const add = (event: RecordedEvent): Step => {
+export function stepsOf(history: History, { events, asked, from, hides }: Chosen): readonly NodeStep[] {
+  const byEvent = new Map<number, NodeStep>();
+  const add = (event: RecordedEvent): NodeStep => {
     let step = byEvent.get(event.id);
     if (step === undefined) {
       step = { events: stepOf(history, event), chosen: [] };
@@ -54,9 +54,9 @@ export const sendOf = (history: History, { type, message }: RecordedEvent): Reco
   type === "receive" && message !== undefined ? history.send(message) : undefined;
 
 /** Keeps the order of time, except where a clock that was wrong puts an effect before its cause. */
-function causesFirst(steps: readonly Step[]): readonly Step[] {
-  const [placed, begun] = [new Set<Step>(), new Set<Step>()];
-  const place = (step: Step): void => {
+function causesFirst(steps: readonly NodeStep[]): readonly NodeStep[] {
+  const [placed, begun] = [new Set<NodeStep>(), new Set<NodeStep>()];
+  const place = (step: NodeStep): void => {
     if (begun.size === begun.add(step).size) return;
     if (step.before !== undefined) place(step.before);
     if (step.sender !== undefined) place(step.sender);

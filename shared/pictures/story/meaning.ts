@@ -4,7 +4,7 @@ import { type History, programOrder } from "../../trace/history.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import type { Chosen } from "./choose.ts";
-import type { Step } from "./marks.ts";
+import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
 import type { Mark, MarkKind } from "./types.ts";
 import type { Values } from "./values.ts";
@@ -20,7 +20,7 @@ const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "
 
 const wordsOf = (event: RecordedEvent): string | null => eventWords(event) ?? beliefWords(event);
 
-export function meaningOf(history: History, step: Step, chosen: Chosen, values: Values): Meaning {
+export function meaningOf(history: History, step: NodeStep, chosen: Chosen, values: Values): Meaning {
   const own = step.chosen.toSorted(programOrder);
   const first = own[0]!;
   const request = own.map(requestOf).find((each) => each !== undefined) ?? null;
@@ -56,7 +56,7 @@ export function meaningOf(history: History, step: Step, chosen: Chosen, values: 
 }
 
 /** A request that is answered in its own step has no bar, so its label tells the outcome, unless that is a plain ok. */
-function askedWords(request: RecordedEvent, { events }: Step, { keys }: Chosen): string {
+function askedWords(request: RecordedEvent, { events }: NodeStep, { keys }: Chosen): string {
   const words = requestWords(request, keys.length > 1 || request.key !== keys[0]);
   const reply = events.find((event) => isReply(event) && requestOf(event) === requestOf(request));
   const outcome = reply === undefined ? "ok" : outcomeWords(reply);

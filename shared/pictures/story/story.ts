@@ -18,7 +18,7 @@ import { barsOf } from "./bars.ts";
 import { type Chosen, nodesOf } from "./choose.ts";
 import { faultsOf, type TimedFault } from "./faults.ts";
 import { valueBands } from "./lanes.ts";
-import { sendOf, type Step, stepsOf } from "./marks.ts";
+import { sendOf, type NodeStep, stepsOf } from "./marks.ts";
 import { type Meaning, meaningOf } from "./meaning.ts";
 import { arrowOf, namedArrow, stubsOf } from "./messages.ts";
 import { isForeign } from "./steps.ts";
@@ -40,7 +40,7 @@ export const valuesOf = (
 export function storyOf(
   history: History,
   chosen: Chosen,
-  reword = (meaning: Meaning, _step: Step) => meaning,
+  reword = (meaning: Meaning, _step: NodeStep) => meaning,
 ): Story {
   const key = chosen.keys[0] ?? null;
   const values = key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom);

@@ -70,13 +70,13 @@ export interface Stub extends Sent {
 }
 
 /** A part of the axis. `to` is null while it lasts. */
-export interface Stretch {
+export interface Interval {
   readonly from: number;
   readonly to: number | null;
 }
 
 /** A client's request, from the step that took it to the step that answered it. */
-export interface Bar extends Stretch {
+export interface Bar extends Interval {
   readonly request: RequestId;
   /** Events do not name clients, but a lesson does. */
   readonly client?: string;
@@ -90,7 +90,7 @@ export interface Bar extends Stretch {
 }
 
 /** A span of an imported trace. */
-export interface SpanBar extends Stretch {
+export interface SpanBar extends Interval {
   readonly node: NodeId;
   /** Its start, its own events and its end, as far as they are drawn. */
   readonly marks: readonly Mark[];
@@ -109,19 +109,19 @@ export interface SpanBar extends Stretch {
 }
 
 /** What a node held of the followed key. Concurrent versions are several values. */
-export interface ValueBand extends Stretch {
+export interface ValueBand extends Interval {
   readonly node: NodeId;
   readonly values: readonly Value[];
   readonly since: TimeMs;
 }
 
-export interface RoleBand extends Stretch {
+export interface RoleBand extends Interval {
   readonly node: NodeId;
   readonly text: string;
   readonly isLeader: boolean;
 }
 
-export type Fault = Stretch & { readonly event: number; readonly text: string } & (
+export type Fault = Interval & { readonly event: number; readonly text: string } & (
     | {
         readonly kind: "partition";
         readonly groups: readonly (readonly NodeId[])[];

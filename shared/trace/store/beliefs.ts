@@ -12,7 +12,7 @@ export interface Belief {
   readonly moves: ReadonlyMap<string, string>;
 }
 
-interface Held extends Belief {
+interface MutableBelief extends Belief {
   readonly members: Map<string, string>;
   readonly moves: Map<string, string>;
 }
@@ -20,7 +20,7 @@ interface Held extends Belief {
 const names: ReadonlySet<string> = new Set(["start", "member", "move"]);
 
 export class Beliefs {
-  readonly #held = new Map<string, Held>();
+  readonly #held = new Map<string, MutableBelief>();
 
   /** Null when this node has no events yet, not even a start. */
   of(node: string): Belief | null {

@@ -14,7 +14,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { number, text, texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { type History, lowerBound, naturalOrder, programOrder, timeOrder } from "../history.ts";
-import { heldOf, holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
+import { recoveredDots, holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
 import { holdingsOf, eventsOfKey, inTime } from "../subjects.ts";
 import {
   copiesOf,
@@ -131,7 +131,7 @@ class Folded {
 
   /** A start reports what is on the disk, which may be an old one. */
   #recovered(event: RecordedEvent): void {
-    const dots = heldOf(event, this.#key);
+    const dots = recoveredDots(event, this.#key);
     if (dots === null) return;
     const { node, at, id } = event;
     const before = this.copies.get(node) ?? [];

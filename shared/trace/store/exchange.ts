@@ -156,11 +156,11 @@ function endOf(event: RecordedEvent): Exchange["ended"] {
 /** Whether the roots differed, as far as the asking node has heard. */
 export const foundIn = (exchange: Exchange): boolean =>
   exchange.messages.some(
-    (message) => message.kind === "COMPARED" && message.hashes > 0 && isHeard(exchange, message),
+    (message) => message.kind === "COMPARED" && message.hashes > 0 && wasReceived(exchange, message),
   );
 
 /** False for a message that was lost, or that had not arrived when the asking node gave up. */
-export function isHeard({ ended }: Exchange, { lost, arrivedAt }: ExchangeMessage): boolean {
+export function wasReceived({ ended }: Exchange, { lost, arrivedAt }: ExchangeMessage): boolean {
   if (ended?.outcome !== "given up") return lost === null;
   return arrivedAt !== null && arrivedAt <= ended.event.at;
 }
@@ -182,7 +182,7 @@ export function treesAfter(
   digitsOf: (key: string) => string,
 ): Branch | null {
   const trees = new Trees(digitsOf);
-  for (const message of exchange.messages.slice(0, count)) trees.take(message, isHeard(exchange, message));
+  for (const message of exchange.messages.slice(0, count)) trees.take(message, wasReceived(exchange, message));
   return trees.root;
 }
 

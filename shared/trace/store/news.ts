@@ -39,17 +39,17 @@ const compare = (a: Claim, b: Claim) =>
 
 /** Returns null while no node has said anything about the member. */
 export function newsOf(history: History, about: NodeId, at: TimeMs | null): News | null {
-  const told = eventsOfMember(history, about).filter(
+  const changes = eventsOfMember(history, about).filter(
     (event) => event.node !== about && (at === null || event.at <= at),
   );
   let newest: Claim | null = null;
-  for (const event of told) {
+  for (const event of changes) {
     const claim = claimOf(event);
     if (newest === null || compare(claim, newest) > 0) newest = claim;
   }
   if (newest === null) return null;
   const heard = new Map<NodeId, TimeMs>();
-  for (const event of told)
+  for (const event of changes)
     if (compare(claimOf(event), newest) === 0 && !heard.has(event.node)) heard.set(event.node, event.at);
   return { about, status: newest.status, heard: [...heard].map(([node, since]) => ({ node, at: since })) };
 }

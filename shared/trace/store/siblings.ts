@@ -9,7 +9,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { number, texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import type { ModelNode } from "../model.ts";
-import { heldOf, holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
+import { recoveredDots, holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
 
 export interface ModelConflict {
   /** The versions side by side, as "node:counter". */
@@ -51,7 +51,7 @@ export function foldSiblings(state: SiblingsState, event: RecordedEvent): void {
   } else if (listsAllKeys(event)) {
     if (detail["more"] === undefined) empty(state, node);
     for (const each of texts(detail["conflicts"]) as Key[])
-      hold(state, each, node, { dots: heldOf(event, each) ?? [], at, event: id });
+      hold(state, each, node, { dots: recoveredDots(event, each) ?? [], at, event: id });
   }
 }
 

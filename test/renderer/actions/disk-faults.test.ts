@@ -13,7 +13,7 @@ import { liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../../shared/trace/event.ts";
 import { eventOf } from "../fake-lab.ts";
-import { faultsTold } from "../../../shared/trace/describe-disk.ts";
+import { describeDiskFaults } from "../../../shared/trace/describe-disk.ts";
 
 const lab = (id: number, name: string, detail: TraceEvent["detail"]) =>
   eventOf(id, { node: asNodeId(labLane), op: "lab", name, ...(detail === undefined ? {} : { detail }) });
@@ -40,11 +40,11 @@ describe("faults of a disk", () => {
       "every write from the 22nd on fails",
       "each write and flush takes 20 ms longer",
     ]);
-    expect(faultsTold({ node: "node-1", full: true, rot: 2 })).toEqual([
+    expect(describeDiskFaults({ node: "node-1", full: true, rot: 2 })).toEqual([
       "the disk is full",
       "2 records have lost a bit",
     ]);
-    expect(faultsTold({ fail: "nonsense", slow: "much" })).toEqual([]);
+    expect(describeDiskFaults({ fail: "nonsense", slow: "much" })).toEqual([]);
   });
 
   it("are asked for as they were typed, or a sentence says what is wrong", () => {

@@ -19,7 +19,7 @@ import { EventLog } from "../../../renderer/data/event-log.tsx";
 import { KeysView } from "../../../renderer/key/keys-view.tsx";
 import { RingView } from "../../../renderer/ring/ring-view.tsx";
 import { StoragePanel } from "../../../renderer/storage/storage-panel.tsx";
-import type { Place } from "../../../renderer/storage/pages.ts";
+import type { RecordPosition } from "../../../renderer/storage/pages.ts";
 import type { DataAnswer, LabConnection } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { type FileDamage, storageDefaults } from "../../../shared/contract/storage.ts";
@@ -97,7 +97,7 @@ const storage = sampleStorage(query);
 
 function answerStorage(
   name: string,
-  params: { node: string; file: string; after?: Place; limit: number; damage: FileDamage },
+  params: { node: string; file: string; after?: RecordPosition; limit: number; damage: FileDamage },
 ) {
   if (name === "node.storage") return storage.view(params.node);
   if (name === "node.records") return storage.records(params.file, params.after ?? null, params.limit);

@@ -1,5 +1,5 @@
 /** The storage of a made-up node: `?log=file|sqlite|memory&records=5000&hurt&behind`. */
-import { isBehind, type Place } from "../../../renderer/storage/pages.ts";
+import { isBehind, type RecordPosition } from "../../../renderer/storage/pages.ts";
 import type { DamageView, LogKind, NodeStorage, RecordView } from "../../../shared/contract/storage.ts";
 
 const startedAt = Date.UTC(2026, 3, 14, 9, 30, 0);
@@ -8,7 +8,7 @@ const head = 64;
 
 export interface SampleStorage {
   view(node: string): NodeStorage;
-  records(file: string, after: Place | null, limit: number): { records: RecordView[]; next: Place | null };
+  records(file: string, after: RecordPosition | null, limit: number): { records: RecordView[]; next: RecordPosition | null };
   /** Breaks the record at a place as the lab would, so that the next answers show it. */
   damage(file: string, offset: number): void;
 }

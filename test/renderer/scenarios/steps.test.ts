@@ -7,7 +7,7 @@ import {
   shownBeside,
   type ShownStep,
   stepsOf,
-  stretchOf,
+  rangeOfStep,
   viewOf,
 } from "../../../renderer/scenarios/steps.ts";
 import { asKey } from "../../../shared/ids.ts";
@@ -129,7 +129,7 @@ describe("what is shown of a step", () => {
   ]);
 
   it("reaches to the last thing that came of it, and never to the next step or to chatter long after", () => {
-    const ends = steps.map((_, index) => stretchOf(history, steps, index).to);
+    const ends = steps.map((_, index) => rangeOfStep(history, steps, index).to);
     expect(ends[0]).toBeGreaterThanOrEqual(110);
     expect(ends[0]).toBeLessThan(200);
     expect(ends[1]).toBeGreaterThanOrEqual(201);
@@ -139,7 +139,7 @@ describe("what is shown of a step", () => {
   });
 
   it("has the whole story before it in sight, or as much of it as can be told apart", () => {
-    expect(viewOf(history, steps, 2)).toEqual({ from: 100, to: stretchOf(history, steps, 2).to });
+    expect(viewOf(history, steps, 2)).toEqual({ from: 100, to: rangeOfStep(history, steps, 2).to });
     const long = new History();
     long.append([
       eventOf(1, { node: labLane, op: "lab", name: "step", at: 100 }),

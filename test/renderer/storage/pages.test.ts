@@ -5,7 +5,7 @@ import {
   isBehind,
   pageAfter,
   pageBefore,
-  type Place,
+  type RecordPosition,
   withNewer,
 } from "../../../renderer/storage/pages.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
@@ -48,7 +48,7 @@ describe("pages of a log", () => {
     await fc.assert(
       fc.asyncProperty(logs, fc.nat(), fc.integer({ min: 1, max: 20 }), async (records, pick, size) => {
         const { fetch } = logOf(records);
-        const before: Place | null = records[pick % (records.length + 1)] ?? null;
+        const before: RecordPosition | null = records[pick % (records.length + 1)] ?? null;
         const all = before === null ? records : records.filter((record) => isBehind(before, record));
         const page = await pageBefore(fetch, before, extentOf(records), size);
         expect(places(page.records)).toEqual(places(all.slice(-size)));

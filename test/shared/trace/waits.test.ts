@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { labLane } from "../../../shared/trace/event.ts";
-import { isToldInSteps, Scale, scaleOf } from "../../../shared/trace/waits.ts";
+import { isPlayedInSteps, Scale, scaleOf } from "../../../shared/trace/waits.ts";
 import { recorded, TraceBuilder } from "./events.ts";
 
 /** Messages of a millisecond, and half a second between the last two. */
@@ -59,7 +59,7 @@ describe("time with its waits cut short", () => {
       trace.local(labLane, "kill", { op: "lab", detail: { node } });
     }
     const { history } = recorded(trace.events);
-    expect(isToldInSteps(history)).toBe(false);
+    expect(isPlayedInSteps(history)).toBe(false);
     expect(scaleOf(history).waits).toEqual([]);
   });
 

@@ -1,6 +1,6 @@
 /** Words that a diagram has beyond those of the window, because nobody can click on paper to learn more. */
 import { isRequest } from "../../../trace/requests.ts";
-import type { Step } from "../../story/marks.ts";
+import type { NodeStep } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
 import type { Arrow, Story } from "../../story/types.ts";
 import { eventWords, messageWords, requestWords } from "../../story/labels.ts";
@@ -9,7 +9,7 @@ import { eventWords, messageWords, requestWords } from "../../story/labels.ts";
 const lettersMax = 40;
 
 /** The label of a mark is less shortened, and an election has one. */
-export function relabel(meaning: Meaning, { chosen }: Step): Meaning {
+export function relabel(meaning: Meaning, { chosen }: NodeStep): Meaning {
   const asksForVotes = chosen.some(({ type, name }) => type === "send" && name === "VOTE");
   if (asksForVotes && meaning.label === null) return { ...meaning, label: "asks for votes" };
   const { lead, label } = meaning;

@@ -4,7 +4,7 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { isRequest } from "../../../trace/requests.ts";
-import type { Arrow, Column, Mark, Story, Stretch } from "../../story/types.ts";
+import type { Arrow, Column, Mark, Story, Interval } from "../../story/types.ts";
 
 export interface Strip {
   /** The index of its first column in the whole story, and of the one behind its last. */
@@ -45,7 +45,7 @@ export function stripFrom(story: Story, start: number, length: number): Strip {
         : (columns[index - 1]!.x + columns[index]!.x) / 2;
   const [from, to] = [edgeAt(start), end === 0 ? Infinity : edgeAt(end)];
   const has = ({ x }: Mark) => from <= x && x < to;
-  const cropped = <Part extends Stretch>(parts: readonly Part[]): Part[] =>
+  const cropped = <Part extends Interval>(parts: readonly Part[]): Part[] =>
     parts
       .filter((part) => part.from < to && (part.to ?? Infinity) > from)
       .map((part) => ({

@@ -1,7 +1,7 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { choose, type Chosen } from "../../story/choose.ts";
-import type { Step } from "../../story/marks.ts";
+import type { NodeStep } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
@@ -62,7 +62,7 @@ function chosenBy(history: History, script: Script): Chosen {
 }
 
 /** A slide has few words: what clients write and are told, what applications do, and what the script says. */
-function reworded(meaning: Meaning, { events }: Step, { said, clients }: Script): Meaning {
+function reworded(meaning: Meaning, { events }: NodeStep, { said, clients }: Script): Meaning {
   const own = events
     .map(({ id }) => said?.get(id))
     .find((words) => words !== undefined && words.on !== "message");

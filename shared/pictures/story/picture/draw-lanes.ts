@@ -1,6 +1,6 @@
 /** Draws the lanes of a story: their lines, and the bands of what each node holds. */
 import { outside } from "../lanes.ts";
-import type { Stretch, ValueBand } from "../types.ts";
+import type { Interval, ValueBand } from "../types.ts";
 import { drawRole } from "./draw-roles.ts";
 import type { Places } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
@@ -14,7 +14,7 @@ export function drawLanes(sheet: Sheet): void {
     const gaps = own
       .filter(({ kind }) => kind === "down" || kind === "paused")
       .sort((a, b) => a.from - b.from);
-    const line = (part: Stretch, dash?: readonly number[]) => {
+    const line = (part: Interval, dash?: readonly number[]) => {
       const span = sheet.spanOf(part);
       if (span !== null && sheet.frame.slide !== undefined)
         sheet.lines.push([

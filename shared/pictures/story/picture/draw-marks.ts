@@ -7,20 +7,20 @@ import { around, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** A hint changes no lane, so it stays in the background. */
-export const isAside = ({ lead }: Mark): boolean => lead.name === "hint-kept";
+export const keepsHint = ({ lead }: Mark): boolean => lead.name === "hint-kept";
 
 /** The bar of a span has the words of its start and its end. */
 const labelOf = ({ label, isSpanEdge }: Mark): string | null => (isSpanEdge === true ? null : label);
 
 const hasNewValue = (mark: Mark): boolean =>
-  mark.value !== null && mark.value.tone !== "value-old" && !isAside(mark);
+  mark.value !== null && mark.value.tone !== "value-old" && !keepsHint(mark);
 
 function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
   if (focus.slide !== undefined) return focus.slide.stress?.has(mark) ?? true;
   if (focus.selected.includes(mark) || focus.marked.has(mark)) return true;
   if (["discard", "failure", "start", "join"].includes(mark.kind)) return true;
   if (mark.isSpanEdge === true) return false;
-  if (isAside(mark)) return false;
+  if (keepsHint(mark)) return false;
   if (mark.lead.op === "membership") return mark.lead.detail?.["status"] === "dead";
   if (story.key === null)
     return mark.label !== null && focus.selected.length === 0 && focus.marked.size === 0;

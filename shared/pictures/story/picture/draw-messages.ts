@@ -3,7 +3,7 @@ import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Stub, Value } from "../types.ts";
 import { errandWords, nodeWords } from "../labels.ts";
 import { bordersOf, stubShare } from "./draw-faults.ts";
-import { isAside, radiusOf } from "./draw-marks.ts";
+import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, level } from "./labels.ts";
 import { around, between, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -35,7 +35,7 @@ export function drawMessages(sheet: Sheet): void {
     // An answer that comes after the client's has no part in it.
     const counts = isAnswer
       ? isAsked && (to.node !== decided?.node || to.x <= decided.x)
-      : !isAside(to) && (isNew(value) || isAsked);
+      : !keepsHint(to) && (isNew(value) || isAsked);
     const hasColour = value !== null && counts;
     const isLoud =
       hasColour ||

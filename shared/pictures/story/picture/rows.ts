@@ -1,6 +1,6 @@
 /** The rows of a story's picture from top to bottom: the clients' bars, and below them the lanes. */
 import type { NodeId } from "../../../ids.ts";
-import type { Bar, Story, Stretch } from "../types.ts";
+import type { Bar, Story, Interval } from "../types.ts";
 
 /** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
 export interface Lane {
@@ -141,7 +141,7 @@ const foldedMin = 3;
 
 /** The nodes that have no part in what is in sight share one lane on each side of the latest partition. */
 export function withIdleFolded(story: Story, lanes: readonly Lane[], { from, to }: Sighted): readonly Lane[] {
-  const reaches = (part: Stretch) => part.from <= to && (part.to ?? Infinity) >= from;
+  const reaches = (part: Interval) => part.from <= to && (part.to ?? Infinity) >= from;
   const marks = [
     ...story.marks.filter(({ x }) => from <= x && x <= to),
     ...story.arrows

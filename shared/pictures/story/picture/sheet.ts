@@ -1,6 +1,6 @@
 /** What the parts of a story's picture share while they draw: its geometry, its type, and the room that is taken. */
 import type { RequestId, TimeMs } from "../../../ids.ts";
-import type { Arrow, Bar, Mark, Story, Stretch, Stub } from "../types.ts";
+import type { Arrow, Bar, Mark, Story, Interval, Stub } from "../types.ts";
 import type { Label } from "./labels.ts";
 import { type Lane, type Rows, rowsOf, slideRowsOf, withSpanRoom } from "./rows.ts";
 import type { Box, Font, Measure, Point, Shape } from "./shapes.ts";
@@ -141,7 +141,7 @@ export class Sheet {
   }
 
   /** The part of a stretch that is in sight, in pixels; null when there is none. */
-  spanOf({ from, to }: Stretch): readonly [left: number, right: number] | null {
+  spanOf({ from, to }: Interval): readonly [left: number, right: number] | null {
     const [left, right] = [
       Math.max(this.plot.left, this.px(from)),
       Math.min(this.plot.right, this.px(to ?? Infinity)),

@@ -98,14 +98,14 @@ class KeyStory {
         ({ write }) => write.at > forgotten && !answers.some(({ context }) => isSeen(write.dot, context)),
       )
       .sort((a, b) => timeOrder(a.reply, b.reply))
-      .findLast(({ write }) => !answers.some((answer) => this.#mayHaveHeard(answer, write)));
+      .findLast(({ write }) => !answers.some((answer) => this.#mayHaveReceived(answer, write)));
   }
 
   /**
    * A replica can hear of a write that is already replaced. Then it stores nothing, and no event tells. So a read counts
    * as stale only if no state of the key has travelled from the write to a replica that answered.
    */
-  #mayHaveHeard(answer: Answer, write: Write): boolean {
+  #mayHaveReceived(answer: Answer, write: Write): boolean {
     const during = (events: readonly RecordedEvent[]) =>
       events.slice(
         lowerBound(events, ({ at }) => at < write.at),

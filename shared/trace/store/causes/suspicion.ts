@@ -59,10 +59,10 @@ export function rumourFor(inquiry: Inquiry, belief: RecordedEvent): RecordedEven
   const claims = texts(trigger?.detail?.["rumours"] ?? trigger?.detail?.["members"]);
   const incarnation = number(belief.detail?.["incarnation"]);
   // A death in a list of members is taken as a suspicion.
-  const isHeard = [statusOf(belief), "dead"].some((status) =>
+  const wasReceived = [statusOf(belief), "dead"].some((status) =>
     claims.includes(`${aboutOf(belief)} ${status} ${incarnation}`),
   );
-  return isHeard ? trigger : undefined;
+  return wasReceived ? trigger : undefined;
 }
 
 function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Explanation, "question"> {

@@ -11,14 +11,14 @@ import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import type { History } from "../../history.ts";
 import { eventsOfRequest, exchangeEvents } from "../../subjects.ts";
-import { type Change, type Held, type Ledger, ledgerOf } from "./ledger.ts";
-import { isOwnedBy, type Pair, type Place, type Placement, type Range } from "./placement.ts";
+import { type Change, type StoredDots, type Ledger, ledgerOf } from "./ledger.ts";
+import { isOwnedBy, type Pair, type LeafPosition, type Placement, type Range } from "./placement.ts";
 
 type KeyVerdict = "equal" | "differs" | "under way" | "unknown";
 
 export interface SharedKey {
-  readonly place: Place;
-  readonly held: readonly [Held, Held];
+  readonly place: LeafPosition;
+  readonly held: readonly [StoredDots, StoredDots];
   readonly verdict: KeyVerdict;
 }
 
@@ -27,7 +27,7 @@ export interface PairDiff {
   readonly ranges: readonly Range[];
   /** The keys that both own and at least one holds. */
   readonly keys: readonly SharedKey[];
-  readonly differing: readonly Place[];
+  readonly differing: readonly LeafPosition[];
   readonly underWay: number;
   readonly unknown: number;
   /** False when the nodes may hold keys that are not in `keys`. */
@@ -106,7 +106,7 @@ export class Survey {
   }
 
   /** Both nodes must own the key. */
-  keyOf(place: Place, pair: Pair): SharedKey {
+  keyOf(place: LeafPosition, pair: Pair): SharedKey {
     const { owners } = place.range;
     const all = this.#ledger.heldBy(place.key, owners, this.#at);
     const a = all[owners.indexOf(pair[0])] ?? null;
@@ -136,7 +136,7 @@ export class Survey {
   }
 
   /** A copy is unknown only if it has not changed in the events that are here. So it lacks every write among them. */
-  #infer({ key, range }: Place, pair: Pair, held: readonly [Held, Held]): KeyVerdict {
+  #infer({ key, range }: LeafPosition, pair: Pair, held: readonly [StoredDots, StoredDots]): KeyVerdict {
     const known = pair.find((_node, side) => held[side] !== null);
     const change = known === undefined ? undefined : this.#ledger.changeAt(key, known, this.#at);
     if (this.#requestOf(change) !== undefined) return "differs";

@@ -17,7 +17,7 @@ import {
   isSamePair,
   type Pair,
   pairOf,
-  type Place,
+  type LeafPosition,
   type Placement,
   placementIn,
 } from "./placement.ts";
@@ -37,7 +37,7 @@ export interface Focus {
   /** At the cursor. For a comparison or a repair: before it. */
   readonly diff: PairDiff;
   /** The key to which the way through the tree leads. */
-  readonly lead: Place | null;
+  readonly lead: LeafPosition | null;
   /** The moment of which the lead's values are shown. */
   readonly at: TimeMs;
   readonly exchange: Exchange | null;
@@ -243,7 +243,7 @@ class Chooser {
   }
 
   /** One of these keys, or of all keys if there are none. */
-  #leadAmong(places: readonly Place[], { keys }: PairDiff, followed = this.#wishes.followed): Place | null {
+  #leadAmong(places: readonly LeafPosition[], { keys }: PairDiff, followed = this.#wishes.followed): LeafPosition | null {
     const { before } = this.#wishes;
     const all = places.length > 0 ? places : keys.map(({ place }) => place);
     const named = (key: Key | null | undefined) => all.find((place) => place.key === key);

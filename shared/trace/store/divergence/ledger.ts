@@ -17,7 +17,7 @@ import { holderOf, isEmptying, listsAllKeys } from "../../holdings.ts";
 import type { Keyframe } from "../../keyframes.ts";
 
 /** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */
-export type Held = string | null;
+export type StoredDots = string | null;
 
 /** What brought a version to a replica. */
 export type Carrier = "write" | "hint" | "read repair" | "comparison" | "other";
@@ -27,7 +27,7 @@ export interface Change {
   readonly key: Key;
   readonly by: Carrier;
   /** Undefined for a handover until somebody asks, because its event does not name versions. */
-  held: Held | undefined;
+  held: StoredDots | undefined;
 }
 
 /** An event that tells of many keys of a node at once. */
@@ -45,7 +45,7 @@ interface Entry {
   /** The time of the newest change. */
   last: TimeMs;
   /** The last answer of `heldBy` for a moment after every change. Most keys rest, and are asked about again and again. */
-  resting: { readonly nodes: readonly NodeId[]; readonly held: readonly Held[] } | null;
+  resting: { readonly nodes: readonly NodeId[]; readonly held: readonly StoredDots[] } | null;
 }
 
 /** Of a part with more earlier keys than this, they are not listed: placing them would take seconds. */
@@ -102,7 +102,7 @@ export class Ledger {
     return this.#entries.keys();
   }
 
-  heldAt(key: Key, node: NodeId, at: TimeMs): Held {
+  heldAt(key: Key, node: NodeId, at: TimeMs): StoredDots {
     const change = this.changeAt(key, node, at);
     const reports = this.#reports.get(node) ?? [];
     for (let index = countUntil(reports, at) - 1; index >= 0; index--) {
@@ -116,7 +116,7 @@ export class Ledger {
   }
 
   /** `heldAt` for several nodes. It is fast when `nodes` is the same array each time. */
-  heldBy(key: Key, nodes: readonly NodeId[], at: TimeMs): readonly Held[] {
+  heldBy(key: Key, nodes: readonly NodeId[], at: TimeMs): readonly StoredDots[] {
     const entry = this.#entries.get(key);
     const isResting = entry !== undefined && at >= entry.last && at >= this.#reportedAt;
     if (isResting && entry.resting?.nodes === nodes) return entry.resting.held;
@@ -131,7 +131,7 @@ export class Ledger {
   }
 
   /** Everything that the node held of the key at some moment between two times. */
-  heldDuring(key: Key, node: NodeId, from: TimeMs, to: TimeMs): Held[] {
+  heldDuring(key: Key, node: NodeId, from: TimeMs, to: TimeMs): StoredDots[] {
     const changes = this.#entries.get(key)?.changes.get(node) ?? [];
     const since = changes.slice(countUntil(changes, from), countUntil(changes, to));
     return [this.heldAt(key, node, from), ...since.map((change) => this.#heldAfter(change))];
@@ -173,7 +173,7 @@ export class Ledger {
     return reports[countUntil(reports, at) - 1];
   }
 
-  #heldAfter(change: Change): Held {
+  #heldAfter(change: Change): StoredDots {
     if (change.held !== undefined) return change.held;
     const { node, at } = change.event;
     const copy = dottedCopiesAt(this.#history, change.key, at).copies.find((each) => each.node === node);

@@ -8,7 +8,7 @@
 import { depthMax, fanout, leafMax } from "../../../store/merkle/tree.ts";
 import type { Branch, KeyPair, Verdict } from "../exchange.ts";
 import type { PairDiff, SharedKey } from "./differences.ts";
-import type { Place } from "./placement.ts";
+import type { LeafPosition } from "./placement.ts";
 
 export interface Twig {
   /** The name of a range, a prefix, or a key. */
@@ -34,7 +34,7 @@ export interface Level {
 const rangesMax = 16;
 
 /** The trees as they follow from what both nodes hold. Without keys, the way ends at the empty places of one range. */
-export function levelsOf(diff: PairDiff, lead: Place | null): Level[] {
+export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
   const twigOf = (name: string, keys: readonly SharedKey[] = []): Twig => {
     const differing = keys.filter(({ verdict }) => verdict === "differs").length;
     const isKnown = diff.isListed && keys.every(({ verdict }) => verdict !== "unknown");
@@ -99,7 +99,7 @@ export const openFrom = (levels: readonly Level[], depth: number): Level[] =>
 export function comparedLevels(
   root: Branch | null,
   expected: readonly Level[],
-  lead: Place | null,
+  lead: LeafPosition | null,
   digitsOf: (key: string) => string,
 ): Level[] {
   if (root === null) return openFrom(expected, 0);
@@ -135,7 +135,7 @@ export function comparedLevels(
   return [...levels, ...openFrom(expected, 0).slice(levels.length)];
 }
 
-const wayOn = (branches: readonly Branch[], lead: Place | null, isOnWay: (branch: Branch) => boolean) =>
+const wayOn = (branches: readonly Branch[], lead: LeafPosition | null, isOnWay: (branch: Branch) => boolean) =>
   branches.find(lead === null ? ({ verdict }) => verdict === "differs" : isOnWay);
 
 /** Every key that a comparison has asked about. */

@@ -18,7 +18,7 @@ export interface Range {
   readonly pairs: readonly Pair[];
 }
 
-export interface Place {
+export interface LeafPosition {
   readonly key: Key;
   readonly range: Range;
   /** The way down the tree of the range: one hexadecimal digit for each level. */
@@ -39,7 +39,7 @@ export class Placement {
   readonly #ring: Ring;
   readonly #n: number;
   readonly #ranges = new Map<string, Range>();
-  readonly #places = new Map<Key, Place>();
+  readonly #places = new Map<Key, LeafPosition>();
 
   constructor(ring: Ring, n: number) {
     this.#ring = ring;
@@ -58,7 +58,7 @@ export class Placement {
   }
 
   /** The ring must have a node. */
-  of(key: Key): Place {
+  of(key: Key): LeafPosition {
     let place = this.#places.get(key);
     if (place === undefined) {
       const position = this.#ring.position(key);
