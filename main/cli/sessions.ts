@@ -23,7 +23,7 @@ import { isWritten } from "../../shared/trace/imported.ts";
 import { isInLane, isOfRequest } from "../../shared/trace/matcher.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
-import { writtenWords } from "../../shared/trace/written.ts";
+import { writtenText } from "../../shared/trace/written.ts";
 import { queryHelp, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { wholeNumber } from "./typed-values.ts";
 
@@ -162,7 +162,7 @@ function eventFormatter(history: History): (event: RecordedEvent) => string {
   const nodeWidth = Math.max(8, ...lanes.map((node) => lettersWide(nameOf(node))));
   return (event) => {
     const { id, at, node, type } = event;
-    const name = isWritten(event) ? writtenWords(event) : event.name;
+    const name = isWritten(event) ? writtenText(event) : event.name;
     const peer = event.peer === undefined ? "" : describePeer(event, nameOf(event.peer));
     const key = event.key === undefined ? "" : ` ${event.key}`;
     const clock = event.clock === null ? "" : ` ${format(event.clock, lanes)}`;

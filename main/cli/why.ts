@@ -17,7 +17,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { queryOf, termsOf } from "../../shared/trace/query.ts";
-import { timeWords } from "../../shared/trace/times.ts";
+import { describeTime } from "../../shared/trace/times.ts";
 import { readJsonFile } from "../files/json.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
@@ -159,7 +159,7 @@ function resultsBeside(session: string): z.infer<typeof resultsSchema>["results"
 
 function idAndTime(history: History, id: number | undefined): string {
   const event = history.event(id ?? 0);
-  const time = event === undefined ? "" : timeWords(history, event);
+  const time = event === undefined ? "" : describeTime(history, event);
   return `${String(id ?? "").padStart(7)} ${time.padStart(9)}`;
 }
 

@@ -56,7 +56,7 @@ interface DiskAction {
   readonly label: string;
   /** The title in the palette. */
   readonly title: string;
-  readonly words: string;
+  readonly keywords: string;
   /** True for faults, because only the disk of a running process can fail. */
   readonly needsProcess: boolean;
   readonly group: "fault" | "power" | "keep";
@@ -69,7 +69,7 @@ export function diskActions(node: string): readonly DiskAction[] {
     id: `disk.${each.name}`,
     label: each === powerCut ? `${each.label}…` : each.label,
     title: each.label.replace("its", `${node}’s`),
-    words: `disk storage ${each.words}`,
+    keywords: `disk storage ${each.keywords}`,
     needsProcess: true,
     group,
     run: () => breakDisk(node, each),
@@ -80,7 +80,7 @@ export function diskActions(node: string): readonly DiskAction[] {
       id: "disk.other",
       label: "Break it in another way…",
       title: `Break ${node}’s disk in another way…`,
-      words: "disk fault storage nth write flush rename",
+      keywords: "disk fault storage nth write flush rename",
       needsProcess: true,
       group: "fault",
       run: () => openForm(node, "disk"),
@@ -98,7 +98,7 @@ function fileActions(node: string): readonly DiskAction[] {
       id: "disk.copy",
       label: "Keep a copy of its directory",
       title: `Keep a copy of ${node}’s directory`,
-      words: "disk storage backup",
+      keywords: "disk storage backup",
       needsProcess: false,
       group: "keep",
       run: () => copyDisk(node),
@@ -107,7 +107,7 @@ function fileActions(node: string): readonly DiskAction[] {
       id: "node.restart-with",
       label: "Restart in a recovery mode…",
       title: `Restart ${node} in a recovery mode…`,
-      words: "storage strict truncate salvage rebuild log snapshots",
+      keywords: "storage strict truncate salvage rebuild log snapshots",
       needsProcess: false,
       group: "keep",
       run: () => openForm(node, "restart"),
@@ -116,7 +116,7 @@ function fileActions(node: string): readonly DiskAction[] {
       id: "show.storage",
       label: "Show its storage",
       title: `Show the storage of ${node}`,
-      words: "log records snapshots disk",
+      keywords: "log records snapshots disk",
       needsProcess: false,
       group: "keep",
       run: () => showStorage(node),
@@ -128,11 +128,11 @@ function fileActions(node: string): readonly DiskAction[] {
  * The same actions for the palette. Showing a node's storage changes nothing, so it is also possible in a recording.
  */
 export function storageOfNode(node: string): readonly WindowCommand[] {
-  return diskActions(node).map(({ id, title, words, needsProcess, run }) => ({
+  return diskActions(node).map(({ id, title, keywords, needsProcess, run }) => ({
     id: `${id}.${node}`,
     title,
     group: id === "show.storage" ? "View" : "Faults",
-    words,
+    keywords,
     needs: ["storage"],
     ...(id === "show.storage" ? {} : { live: true }),
     ...(needsProcess ? { enabled: isRunning(node) } : {}),

@@ -2,14 +2,18 @@
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { isRecord, text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { failWords, describeDiskFaults, slowWords } from "../../shared/trace/describe-disk.ts";
+import {
+  describeDiskFailure,
+  describeDiskFaults,
+  describeSlowDisk,
+} from "../../shared/trace/describe-disk.ts";
 
 export interface DiskGesture {
   /** The last part of the command's id. */
   readonly name: string;
   readonly label: string;
   /** More words by which the palette finds the command. */
-  readonly words: string;
+  readonly keywords: string;
   readonly fault: LiveDiskFault;
 }
 
@@ -22,28 +26,33 @@ const fail = (operation: "write" | "sync" | "rename", lasts: "once" | "always"):
 
 /** The most common faults. The form has all of them. */
 export const diskGestures: readonly DiskGesture[] = [
-  { name: "fail-sync", label: "Fail its next flush", words: "fsync error once", fault: fail("sync", "once") },
+  {
+    name: "fail-sync",
+    label: "Fail its next flush",
+    keywords: "fsync error once",
+    fault: fail("sync", "once"),
+  },
   {
     name: "fail-writes",
     label: "Fail all its writes",
-    words: "io error eio",
+    keywords: "io error eio",
     fault: fail("write", "always"),
   },
-  { name: "full", label: "Fill its disk up", words: "full space enospc", fault: { kind: "full" } },
-  { name: "slow", label: "Slow its disk by 200 ms", words: "latency", fault: { kind: "slow", ms: 200 } },
+  { name: "full", label: "Fill its disk up", keywords: "full space enospc", fault: { kind: "full" } },
+  { name: "slow", label: "Slow its disk by 200 ms", keywords: "latency", fault: { kind: "slow", ms: 200 } },
 ];
 
 export const powerCut: DiskGesture = {
   name: "power-cut",
   label: "Cut its power",
-  words: "power off crash unflushed",
+  keywords: "power off crash unflushed",
   fault: { kind: "power-cut" },
 };
 
 export const healDisk: DiskGesture = {
   name: "heal",
   label: "Heal its disk",
-  words: "mend end faults",
+  keywords: "mend end faults",
   fault: { kind: "heal" },
 };
 
@@ -54,14 +63,14 @@ export const powerQuestion = (node: string) => ({
 });
 
 /** Describes a fault for the middle of a sentence: "the next flush fails". */
-export function faultWords(fault: LiveDiskFault): string {
+export function describeFault(fault: LiveDiskFault): string {
   switch (fault.kind) {
     case "fail":
-      return failWords(fault);
+      return describeDiskFailure(fault);
     case "full":
       return "the disk is full";
     case "slow":
-      return slowWords(fault.ms);
+      return describeSlowDisk(fault.ms);
     case "heal":
       return "the disk is sound";
     case "power-cut":
@@ -86,13 +95,13 @@ export function faultsInForce(
     const only = detail?.["only"];
     if (name === "disk" && isRecord(only)) {
       const healed = describeDiskFaults(only);
-      const left = (inForce.get(node) ?? []).filter((words) => !healed.includes(words));
+      const left = (inForce.get(node) ?? []).filter((fault) => !healed.includes(fault));
       if (left.length > 0) inForce.set(node, left);
       else inForce.delete(node);
     } else if (endings.has(name) || (name === "disk" && detail?.["heal"] === true)) inForce.delete(node);
     else if (name === "disk") {
       const added = describeDiskFaults(detail);
-      const before = (inForce.get(node) ?? []).filter((words) => !added.includes(words));
+      const before = (inForce.get(node) ?? []).filter((fault) => !added.includes(fault));
       if (added.length > 0) inForce.set(node, [...before, ...added]);
     }
   }

@@ -42,13 +42,13 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
     kinds[0] === "link"
       ? { kind: "link", from: "the selected", to: "link" }
       : { kind: "node", node: "the selected node" };
-  const { keys, words, title, calls } = find(example, noLab, id)!;
+  const { keys, keywords, title, calls } = find(example, noLab, id)!;
   return {
     id,
     title: (state) => actionNow(state)?.title ?? title,
     group: "Faults",
     ...(keys === undefined ? {} : { keys: [keys] }),
-    ...(words === undefined ? {} : { words }),
+    ...(keywords === undefined ? {} : { keywords }),
     live: true,
     needs: needsOf({ calls }),
     // A command without a key is only offered when it is possible, because nobody could ask why it does nothing.
@@ -67,14 +67,14 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
   };
 }
 
-function onNetwork({ id, title, group, keys, words, calls }: Action): WindowCommand {
+function onNetwork({ id, title, group, keys, keywords, calls }: Action): WindowCommand {
   const actionNow = (state: LabStore) => find({ kind: "network" }, labOf(state), id)!;
   return {
     id,
     title,
     group: group === "run" ? "Cluster" : "Faults",
     ...(keys === undefined ? {} : { keys: [keys] }),
-    ...(words === undefined ? {} : { words }),
+    ...(keywords === undefined ? {} : { keywords }),
     live: true,
     needs: needsOf({ calls }),
     ...(keys === undefined ? { enabled: (state: LabStore) => actionNow(state).problem === null } : {}),
@@ -117,12 +117,12 @@ const byName = ["fault.cut", "partition.bridge", "partition.one-way"];
 export function faultsOfNode(node: string): readonly WindowCommand[] {
   const target: Target = { kind: "node", node };
   const commands = byName.map((id): WindowCommand => {
-    const { title, words } = find(target, noLab, id)!;
+    const { title, keywords } = find(target, noLab, id)!;
     return {
       id: `${id}.${node}`,
       title,
       group: "Faults",
-      ...(words === undefined ? {} : { words }),
+      ...(keywords === undefined ? {} : { keywords }),
       live: true,
       run: () => perform(find(target, labOf(labStore.getState()), id)!),
     };

@@ -34,7 +34,7 @@ export interface WindowCommand extends Needing {
   readonly group: CommandGroup;
   readonly keys?: readonly KeyText[];
   /** More words by which the palette finds the command. */
-  readonly words?: string;
+  readonly keywords?: string;
   /** True for commands that are only available while the live cluster is shown, because they would change the past. */
   readonly live?: boolean;
   /** True for the live command that is available while the lab has no cluster, whatever is shown. */

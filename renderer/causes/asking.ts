@@ -88,7 +88,7 @@ export const causeCommands: readonly WindowCommand[] = [
     title: "Why? Explain the selected event",
     group: "Timeline",
     keys: ["Y"],
-    words: "conflict stale read suspicion failed refused value origin",
+    keywords: "conflict stale read suspicion failed refused value origin",
     run(state) {
       const event = selectedOf(state);
       const [question] = event === undefined ? [] : questionsAbout(inquiryOf(state), event);
@@ -102,7 +102,7 @@ export const causeCommands: readonly WindowCommand[] = [
     title: "Measure or find a path from the selected event",
     group: "Timeline",
     keys: ["E"],
-    words: "anchor causal begin ruler between",
+    keywords: "anchor causal begin ruler between",
     enabled: (state) => selectedOf(state) !== undefined,
     run: (state) => labStore.setState({ anchor: selectedOf(state)!.id }),
   },
@@ -111,7 +111,7 @@ export const causeCommands: readonly WindowCommand[] = [
     title: "Find the causal path to the selected event",
     group: "Timeline",
     keys: ["Shift+E"],
-    words: "shortest concurrent happened before between",
+    keywords: "shortest concurrent happened before between",
     enabled: (state) => selectedOf(state) !== undefined,
     run(state) {
       const from = state.history.event(state.anchor ?? 0);

@@ -6,7 +6,7 @@ import type { Question } from "../../shared/trace/causes/question.ts";
 import { findingsOf } from "../../shared/trace/causes/questions.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { timeWords } from "../../shared/trace/times.ts";
+import { describeTime } from "../../shared/trace/times.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { isImported, useHasTimes } from "../base/session/imported.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
@@ -127,7 +127,7 @@ async function copy({ question, answer, sentences }: Explanation): Promise<void>
   const { history } = labStore.getState();
   const lines = sentences.map(({ words, events }, index) => {
     const event = history.event(events.at(-1) ?? 0);
-    return `${index + 1}. ${words}${event ? ` (${[`event ${event.id}`, timeWords(history, event)].filter(Boolean).join(", ")})` : ""}`;
+    return `${index + 1}. ${words}${event ? ` (${[`event ${event.id}`, describeTime(history, event)].filter(Boolean).join(", ")})` : ""}`;
   });
   try {
     await navigator.clipboard.writeText([question, answer, "", ...lines].join("\n"));
@@ -158,7 +158,7 @@ function Line(props: {
         {props.children}{" "}
         {id !== undefined && (
           <span className={styles["time"]}>
-            {event === undefined ? "earlier" : timeWords(history, event)}
+            {event === undefined ? "earlier" : describeTime(history, event)}
           </span>
         )}
       </span>

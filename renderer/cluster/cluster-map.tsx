@@ -15,7 +15,7 @@ import { useLateSelection } from "../base/use-late-selection.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { plural } from "../base/format.ts";
 import styles from "./cluster-map.module.css";
-import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf, sidesWords } from "./cut.ts";
+import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf, describeSides } from "./cut.ts";
 import { LinkDialog } from "./link-form.tsx";
 import { describeLink } from "./describe-link.ts";
 import { MapButtons } from "./map-buttons.tsx";
@@ -31,7 +31,7 @@ import { describeNode, factsOf, type NodeFacts } from "./node-facts.ts";
 import { type ShownLink, shownLinks } from "./shown-links.ts";
 import { useCopies, useShownKeys } from "./use-copies.ts";
 import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
-import { countWords, useNews } from "./use-news.ts";
+import { describeCount, useNews } from "./use-news.ts";
 
 export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) {
   const [box, size] = useSize<HTMLDivElement>();
@@ -127,7 +127,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
     </div>
   );
   const keys = copies.map(({ key }) => key);
-  const resting = news === null ? restingCaption(keys, sides, links, isLive) : countWords(news);
+  const resting = news === null ? restingCaption(keys, sides, links, isLive) : describeCount(news);
 
   return (
     <>
@@ -136,7 +136,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
         <span aria-live="polite">{gesture !== null && gestureCaption(gesture, plan)}</span>
         {gesture === null && resting}
       </p>
-      <InWords nodes={isLarge ? [] : nodes} links={links} current={current} />
+      <SpokenPicture nodes={isLarge ? [] : nodes} links={links} current={current} />
       {dialog !== null && <LinkDialog {...dialog} settings={settings} onClose={() => setDialog(null)} />}
     </>
   );
@@ -159,7 +159,7 @@ function useLayout(
 const spokenLinksMax = 20;
 
 /** The picture for screen readers. The node that the arrow keys have reached is announced while it has the focus. */
-function InWords(props: {
+function SpokenPicture(props: {
   readonly nodes: readonly NodeFacts[];
   readonly links: readonly ShownLink[];
   readonly current: NodeFacts;
@@ -200,7 +200,7 @@ function restingCaption(
   const faults = links.filter(({ isLoud }) => isLoud).length;
   const parts = [
     keys.length > 0 ? `Copies of ${keys.join(", ")}` : null,
-    sidesWords(sides),
+    describeSides(sides),
     faults > wordedLinksMax ? `${plural(faults, "link")} with faults` : null,
   ].filter((part) => part !== null);
   if (parts.length > 0) return parts.join(" · ");

@@ -49,7 +49,7 @@ export function sidesOf(nodes: readonly string[], blocked: ReadonlySet<string>):
 }
 
 /** "node-4 cut off": the smaller side is the one that is cut off. Null when the network is whole. */
-export function sidesWords(sides: readonly (readonly string[])[]): string | null {
+export function describeSides(sides: readonly (readonly string[])[]): string | null {
   const [first, second] = sides;
   if (first === undefined || second === undefined) return null;
   if (sides.length > 2) return `cut into ${sides.length} sides`;
@@ -98,7 +98,7 @@ export function describeCut(plan: CutPlan): string {
     case "nothing":
       return "Draw the line between the nodes.";
     case "partition":
-      return `Release for a partition: ${sidesWords(plan.groups)}`;
+      return `Release for a partition: ${describeSides(plan.groups)}`;
     case "links":
       return plan.pairs.length === 1
         ? `Cuts ${plan.pairs[0]!.a} – ${plan.pairs[0]!.b} both ways`

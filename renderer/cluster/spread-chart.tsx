@@ -3,14 +3,14 @@ import { scaleLinear } from "d3-scale";
 import { curveStepAfter, line } from "d3-shape";
 import { useSize } from "../base/ui/use-size.ts";
 import styles from "./spread-chart.module.css";
-import { type Spread, spreadWords } from "./use-news.ts";
+import { type Spread, describeSpread } from "./use-news.ts";
 
 /** Shows how many nodes know a piece of news, over the time since the first node heard it. */
 export function SpreadChart({ news }: { readonly news: Spread }) {
   const [box, size] = useSize<HTMLElement>();
   return (
-    <figure ref={box} className={styles["chart"]} aria-label={spreadWords(news)}>
-      <figcaption>{spreadWords(news)}</figcaption>
+    <figure ref={box} className={styles["chart"]} aria-label={describeSpread(news)}>
+      <figcaption>{describeSpread(news)}</figcaption>
       {size !== null && <Curve news={news} {...size} />}
     </figure>
   );

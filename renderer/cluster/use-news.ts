@@ -34,8 +34,8 @@ const words: Readonly<Record<MemberStatus, string>> = {
 };
 
 /** "19 of 33 have heard", for places where the chart beside it names the news. */
-export const countWords = ({ heard, of }: Spread): string => `${heard.length} of ${of} have heard`;
+export const describeCount = ({ heard, of }: Spread): string => `${heard.length} of ${of} have heard`;
 
 /** "19 of 33 nodes have heard that newcomer is alive" */
-export const spreadWords = ({ about, heard, of, status }: Spread): string =>
+export const describeSpread = ({ about, heard, of, status }: Spread): string =>
   `${heard.length} of ${of} nodes have heard that ${about} ${words[status]}`;

@@ -44,7 +44,7 @@ export function Answer(props: {
     <li className={cx(styles["answer"], isNewest && styles["newest"])}>
       <div className={styles["asked"]}>
         <Sign op={op} />
-        <b>{opWords[op]}</b> <code>{key}</code>
+        <b>{opLabels[op]}</b> <code>{key}</code>
         {value !== null && <span className={styles["value"]}>{value === "" ? "(empty)" : value}</span>}
         <span className={styles["through"]}>through {operation.node}</span>
         <IconButton
@@ -63,7 +63,7 @@ export function Answer(props: {
   );
 }
 
-const opWords = { put: "Write", get: "Read", delete: "Delete" } as const;
+const opLabels = { put: "Write", get: "Read", delete: "Delete" } as const;
 
 const isShort = (answer: DataAnswer) => answer.failed.length > 0;
 
@@ -118,7 +118,7 @@ function Shown({ values, error }: { readonly values: readonly string[]; readonly
   );
 }
 
-const markWords = { ok: "✓", failed: "✕ failed", pending: "… not waited for" } as const;
+const markLabels = { ok: "✓", failed: "✕ failed", pending: "… not waited for" } as const;
 
 function Replicas({ answer }: { readonly answer: DataAnswer }) {
   const { raft } = answer;
@@ -138,7 +138,7 @@ function Replicas({ answer }: { readonly answer: DataAnswer }) {
       <dd>
         {replicaMarks(answer).map(({ node, mark }) => (
           <span key={node} className={cx(styles["replica"], styles[mark])}>
-            {node} {markWords[mark]}
+            {node} {markLabels[mark]}
           </span>
         ))}
       </dd>

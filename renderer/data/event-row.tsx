@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { failureOf, guessesOf, isWritten } from "../../shared/trace/imported.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
-import { timeWords } from "../../shared/trace/times.ts";
+import { describeTime } from "../../shared/trace/times.ts";
 import { writtenHappening, writtenRemarks } from "../../shared/trace/written.ts";
 import { labStore } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
@@ -58,7 +58,7 @@ export function EventRow(props: {
       style={{ height: props.height }}
     >
       <td className={styles["number"]}>{event.id}</td>
-      <td className={styles["number"]}>{timeWords(history, event)}</td>
+      <td className={styles["number"]}>{describeTime(history, event)}</td>
       <td className={styles["node"]} title={lane}>
         {abbreviate(lane, props.lanes, laneLettersMax)}
       </td>

@@ -55,11 +55,11 @@ function report(operation: Operation): void {
     });
 }
 
-const command = (form: FormName, id: string, title: string, words: string): WindowCommand => ({
+const command = (form: FormName, id: string, title: string, keywords: string): WindowCommand => ({
   id,
   title,
   group: "Data",
-  words,
+  keywords,
   live: true,
   needs: ["keys"],
   run: () => openRequest(form),

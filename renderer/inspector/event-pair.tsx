@@ -1,12 +1,12 @@
 /** Compares two selected events in one sentence and a table of their clocks. */
-import { pairWords } from "../../shared/trace/causes/pair.ts";
+import { describePair } from "../../shared/trace/causes/pair.ts";
 import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import { relationOf } from "../../shared/pictures/story/order.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { timeOrder } from "../../shared/trace/history.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
-import { isTimed, timeWords } from "../../shared/trace/times.ts";
+import { isTimed, describeTime } from "../../shared/trace/times.ts";
 import { runCommand } from "../base/commands.ts";
 import { conesOf, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -45,7 +45,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
         sentence: `${first.node} lost its clock between the two. Whoever compares their clocks takes the later event for the older one.`,
         caveat: null,
       }
-    : pairWords(history, causality, [a, b], relation, cursor);
+    : describePair(history, causality, [a, b], relation, cursor);
   const requests = [...new Set([first.request, last.request])].filter((request) => request !== undefined);
   const lost = requests
     .flatMap((request) => eventsOfRequest(history, request))
@@ -84,7 +84,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
         <dl className={styles["facts"]}>
           {[a, b].map(({ event, name }) => (
             <Fact key={event.id} name={name}>
-              {[laneName(history, event.node), timeWords(history, event)].filter(Boolean).join(", ")}
+              {[laneName(history, event.node), describeTime(history, event)].filter(Boolean).join(", ")}
             </Fact>
           ))}
           {isTimed(history, first, last) && <Fact name="Between them">{duration(last.at - first.at)}</Fact>}

@@ -2,7 +2,7 @@
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { timeWords } from "../../shared/trace/times.ts";
+import { describeTime } from "../../shared/trace/times.ts";
 import { labStore } from "../base/store.ts";
 import { Link } from "../base/ui/event-parts.tsx";
 import styles from "../base/ui/inspector.module.css";
@@ -28,7 +28,7 @@ export function LatestEvents(props: {
       {shown.map((event) => (
         <li key={event.id}>
           <Link onClick={() => select({ kind: "event", id: event.id })}>
-            <Sign op={event.op} /> {timeWords(history, event) || `event ${event.id}`}
+            <Sign op={event.op} /> {describeTime(history, event) || `event ${event.id}`}
           </Link>{" "}
           <span className={styles["quiet"]}>{sentenceOf(event, history)}</span>
         </li>

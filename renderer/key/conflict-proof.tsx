@@ -1,13 +1,13 @@
 import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
-import { conflictWords } from "../../shared/trace/store/causes/describe-conflict.ts";
+import { describeConflict } from "../../shared/trace/store/causes/describe-conflict.ts";
 import { eventsIn, Inquiry, type Sentence } from "../../shared/trace/causes/explanation.ts";
 import { momentOf } from "../../shared/trace/causes/moment.ts";
 import { asKey } from "../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../shared/trace/store/conflict.ts";
 import { dottedCopiesAt } from "../../shared/trace/store/copies.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { versionWords } from "../../shared/trace/describe-version.ts";
+import { describeVersion } from "../../shared/trace/describe-version.ts";
 import { useAskedWhy } from "../base/chosen-key.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -59,7 +59,7 @@ function PairChoice(props: {
     () => dottedCopiesAt(history, asKey(props.keyName), null),
     [history, props.keyName],
   );
-  const named = (dot: string) => (writes.has(dot) ? versionWords(writes.get(dot)!) : "an earlier value");
+  const named = (dot: string) => (writes.has(dot) ? describeVersion(writes.get(dot)!) : "an earlier value");
   return (
     <Select
       aria-label="Which two versions"
@@ -83,7 +83,7 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
   const words = useMemo(
     () => {
       const proof = proofOf(history, causality, asKey(keyName), [a, b]);
-      return proof && conflictWords(new Inquiry(history, causality), proof);
+      return proof && describeConflict(new Inquiry(history, causality), proof);
     },
     // oxlint-disable-next-line react/exhaustive-deps
     [history, causality, keyName, a, b, version],
@@ -127,7 +127,7 @@ function NoProof(props: {
   return (
     <>
       <p className={styles["hint"]}>
-        The write of {versionWords(earlier)} lies before the events that this window holds.
+        The write of {describeVersion(earlier)} lies before the events that this window holds.
       </p>
       <Button icon={LocateFixed} onClick={() => setCursor(earlier.at)}>
         Go to that moment

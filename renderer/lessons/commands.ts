@@ -8,7 +8,7 @@ export const lessonCommands: readonly WindowCommand[] = [
     id: `card.${lesson.id}`,
     title: lesson.title,
     group: "Help",
-    words: "card",
+    keywords: "card",
     needs: lesson.needs,
     live: true,
     run(state) {
@@ -21,7 +21,7 @@ export const lessonCommands: readonly WindowCommand[] = [
     title: "Next step of the card",
     group: "Help",
     keys: ["PageDown", "ArrowRight"],
-    words: "lesson first three things",
+    keywords: "lesson first three things",
     live: true,
     enabled: () => useProgress.getState().lesson !== null && !useProgress.getState().busy,
     run() {

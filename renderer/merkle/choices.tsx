@@ -11,7 +11,7 @@ import { cx } from "../base/ui/cx.ts";
 import { Select } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { agoText, groupedCount } from "../base/format.ts";
-import { outcomeWords } from "./describe.ts";
+import { describeOutcome } from "./describe.ts";
 import styles from "./merkle.module.css";
 import { type Choice, noChoice } from "./use-scene.ts";
 
@@ -131,7 +131,7 @@ function Exchanges({ focus, now, onChoose }: Props) {
                 {exchange.asker} with {exchange.peer}
               </b>
               <span className={cx(exchange.ended?.outcome === "repaired" && styles["found"])}>
-                {outcomeWords(history, exchange)}
+                {describeOutcome(history, exchange)}
               </span>
               <span className={styles["ago"]}>{agoText(now - exchange.began.at)} ago</span>
             </button>

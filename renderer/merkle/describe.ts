@@ -2,22 +2,34 @@
 import { mendDuring } from "../../shared/trace/store/divergence/focus.ts";
 import type { Carrier } from "../../shared/trace/store/divergence/ledger.ts";
 import { number, texts } from "../../shared/trace/detail.ts";
-import { type Exchange, type ExchangeMessage, foundIn, wasReceived } from "../../shared/trace/store/exchange.ts";
+import {
+  type Exchange,
+  type ExchangeMessage,
+  foundIn,
+  wasReceived,
+} from "../../shared/trace/store/exchange.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { bytesText, plural } from "../base/format.ts";
 
-export function messageWords(exchange: Exchange, message: ExchangeMessage): string {
+export function describeMessage(exchange: Exchange, message: ExchangeMessage): string {
   const { kind, from, to, send, hashes, lost } = message;
   const { detail = {} } = send;
-  const said = saidWords(kind, from, to, number(detail["level"]) ?? 0, hashes, detail["again"] === true);
+  const said = describeContent(
+    kind,
+    from,
+    to,
+    number(detail["level"]) ?? 0,
+    hashes,
+    detail["again"] === true,
+  );
   const keys = texts(detail["keys"]).length;
-  const sentence = kind === "REPAIR" || kind === "REPAIRED" ? repairWords(kind, from, to, keys) : said;
+  const sentence = kind === "REPAIR" || kind === "REPAIRED" ? describeRepair(kind, from, to, keys) : said;
   if (wasReceived(exchange, message)) return sentence;
   const what = from === exchange.asker ? sentence : `${from} answers.`;
   return `${what} ${lost === null ? "The message did not arrive in time." : "The message was lost."}`;
 }
 
-function saidWords(
+function describeContent(
   kind: string,
   from: string,
   to: string,
@@ -54,7 +66,7 @@ function saidWords(
   }
 }
 
-function repairWords(kind: "REPAIR" | "REPAIRED", from: string, to: string, keys: number): string {
+function describeRepair(kind: "REPAIR" | "REPAIRED", from: string, to: string, keys: number): string {
   if (kind === "REPAIR") return `${from} sends its versions of ${plural(keys, "key")}; ${to} merges them.`;
   return keys === 0
     ? `${from} has merged them and made them durable.`
@@ -62,19 +74,19 @@ function repairWords(kind: "REPAIR" | "REPAIRED", from: string, to: string, keys
 }
 
 /** What repaired a difference that no comparison repaired. */
-export const carrierWords = (by: Carrier): string => (by === "hint" ? "a hint" : "a read repair");
+export const describeCarrier = (by: Carrier): string => (by === "hint" ? "a hint" : "a read repair");
 
-export function outcomeWords(history: History, exchange: Exchange): string {
+export function describeOutcome(history: History, exchange: Exchange): string {
   const { ended } = exchange;
   if (ended === null) return "under way";
   if (ended.outcome === "repaired") return `${plural(ended.repaired, "key")} repaired`;
   if (ended.outcome !== "equal" || !foundIn(exchange)) return ended.outcome;
   const mend = mendDuring(history, exchange);
-  return mend === null ? "a write was under way" : `repaired meanwhile by ${carrierWords(mend.by)}`;
+  return mend === null ? "a write was under way" : `repaired meanwhile by ${describeCarrier(mend.by)}`;
 }
 
 /** The bytes of a comparison, and what it saved if it saved anything. */
-export function costWords(bytes: number, everything: number): string {
+export function describeCost(bytes: number, everything: number): string {
   if (bytes >= everything) return bytesText(bytes);
   const share = (bytes / everything) * 100;
   const percent = share >= 10 ? share.toFixed(0) : share >= 0.1 ? share.toFixed(1) : share.toPrecision(1);

@@ -5,7 +5,7 @@ import type { Exchange } from "../../shared/trace/store/exchange.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
-import { costWords, messageWords } from "./describe.ts";
+import { describeCost, describeMessage } from "./describe.ts";
 import styles from "./merkle.module.css";
 
 const playEveryMs = 1_100;
@@ -69,10 +69,10 @@ export function ExchangeSteps(props: {
       <output className={styles["said"]}>
         {message === undefined
           ? "Nothing has been said yet."
-          : `${count} of ${messages.length}: ${messageWords(exchange, message)}`}
+          : `${count} of ${messages.length}: ${describeMessage(exchange, message)}`}
       </output>
       <span className={styles["hint"]}>
-        {costWords(bytes, isLast && ended?.outcome !== "given up" ? (ended?.everything ?? 0) : 0)}
+        {describeCost(bytes, isLast && ended?.outcome !== "given up" ? (ended?.everything ?? 0) : 0)}
       </span>
     </section>
   );

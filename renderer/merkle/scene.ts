@@ -15,7 +15,7 @@ import type { History } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { pairName } from "../base/nodes.ts";
 import { groupedCount, plural } from "../base/format.ts";
-import { carrierWords } from "./describe.ts";
+import { describeCarrier } from "./describe.ts";
 
 export interface Scene {
   readonly levels: readonly Level[];
@@ -40,7 +40,7 @@ export function sceneOf({ diff, lead, mended }: Focus, setting: Setting): Scene 
   const levels = levelsOf(diff, lead);
   const count = diff.differing.length;
   if (mended !== null) {
-    const how = `Repaired ${mended.isMeanwhile ? "meanwhile " : ""}by ${carrierWords(mended.by)}.`;
+    const how = `Repaired ${mended.isMeanwhile ? "meanwhile " : ""}by ${describeCarrier(mended.by)}.`;
     return {
       levels,
       values: "repaired",
@@ -59,13 +59,13 @@ export function sceneOf({ diff, lead, mended }: Focus, setting: Setting): Scene 
   const isBusy = isUnderLoad(setting.model);
   // Under load the values change faster than anybody reads them.
   const values = isBusy || shown?.verdict === "under way" ? null : (shown?.verdict ?? null);
-  return { levels, values, isPast: false, sentences: calmWords(diff, isBusy) };
+  return { levels, values, isPast: false, sentences: describeRest(diff, isBusy) };
 }
 
 const shareOf = (count: number, { keys }: PairDiff) =>
   `${groupedCount(count)} of ${plural(Math.max(count, keys.length), "key")}`;
 
-function calmWords(
+function describeRest(
   { keys, ranges, unknown, underWay, isListed }: PairDiff,
   isBusy: boolean,
 ): [string, string] {
@@ -147,7 +147,8 @@ export function descentOf(focus: Focus, exchange: Exchange, count: number, histo
       return { ...scene, values: null, sentences };
     }
     const mend = mendDuring(history, exchange);
-    const how = mend === null ? "A write was under way." : `Repaired meanwhile by ${carrierWords(mend.by)}.`;
+    const how =
+      mend === null ? "A write was under way." : `Repaired meanwhile by ${describeCarrier(mend.by)}.`;
     const values = mend !== null && mend.key === lead?.key ? "repaired" : null;
     return { levels: all, values, isPast: true, sentences: ["The roots differed.", how] };
   }
@@ -163,17 +164,21 @@ export function descentOf(focus: Focus, exchange: Exchange, count: number, histo
           `Comparing ${hashes} finds ${plural(differing, "key")}.`,
           values === "travels" ? "The repair travels." : "The nodes check once more.",
         ] as const)
-      : descentWords(exchange, levels, depth);
+      : describeDescent(exchange, levels, depth);
     return { levels, values, isPast: false, sentences };
   }
   return { stages, sceneAt };
 }
 
-function descentWords({ asker, peer }: Exchange, levels: readonly Level[], depth: number): [string, string] {
+function describeDescent(
+  { asker, peer }: Exchange,
+  levels: readonly Level[],
+  depth: number,
+): [string, string] {
   if (depth === 0) return [`${asker} sends its root.`, `Does ${peer} have the same?`];
   if (levels[0]!.twigs[0]!.verdict === "equal") return ["The roots are equal.", "One hash was enough."];
   if (depth === 1) return ["The roots differ.", "So some key must differ."];
-  return [`${levelWords(levels[depth - 1]!, false)}.`, "Only what differs is opened."];
+  return [`${describeLevel(levels[depth - 1]!, false)}.`, "Only what differs is opened."];
 }
 
 function whyGivenUp({ messages, peer }: Exchange): string {
@@ -182,7 +187,7 @@ function whyGivenUp({ messages, peer }: Exchange): string {
 }
 
 /** "15 of 16 equal"; empty for a level that was not compared yet. */
-export function levelWords({ kind, twigs }: Level, isPast: boolean): string {
+export function describeLevel({ kind, twigs }: Level, isPast: boolean): string {
   const count = (verdict: string) => twigs.filter((twig) => twig.verdict === verdict).length;
   if (count("open") === twigs.length) return "";
   if (count("unknown") === twigs.length) return "not known";

@@ -7,7 +7,7 @@ import { cx } from "../base/ui/cx.ts";
 import { type Size, useSize } from "../base/ui/use-size.ts";
 import { groupedCount } from "../base/format.ts";
 import { layoutOf, type Room, type Row } from "./layout.ts";
-import { levelWords, type Scene } from "./scene.ts";
+import { describeLevel, type Scene } from "./scene.ts";
 import styles from "./tree.module.css";
 
 export function TreeFigure(props: {
@@ -23,7 +23,7 @@ export function TreeFigure(props: {
   const isLecture = useLab((state) => state.lecture !== "off");
   const room = size === null ? null : roomIn(size, isLarge);
   const levels = drawnOf(scene);
-  const words = levels.map((level) => levelWords(level, scene.isPast));
+  const words = levels.map((level) => describeLevel(level, scene.isPast));
   const label = `Merkle trees of ${name}: ${words.filter(Boolean).join("; ") || "not compared yet"}`;
   const layout = room === null ? null : layoutOf(levels, room);
   const last = layout?.rows.at(-1);
@@ -187,7 +187,7 @@ function Marks(props: {
         key={name}
         className={cx(styles["twig"], styles[verdict], isOnWay && styles["onWay"], isPale && styles["empty"])}
       >
-        <title>{twigWords(level, twig)}</title>
+        <title>{describeTwig(level, twig)}</title>
         {isRound ? (
           <circle cx={x} cy={y} r={radius} />
         ) : (
@@ -213,17 +213,17 @@ function Marks(props: {
   });
 }
 
-const verdictWords: Readonly<Record<Twig["verdict"], string>> = {
+const verdictLabels: Readonly<Record<Twig["verdict"], string>> = {
   equal: "equal",
   differs: "differs",
   open: "not compared yet",
   unknown: "not known",
 };
 
-function twigWords({ kind }: Level, { name, verdict, isEmpty, differing, hashes }: Twig): string {
+function describeTwig({ kind }: Level, { name, verdict, isEmpty, differing, hashes }: Twig): string {
   const owners = `The keys of ${name.replaceAll(",", ", ")}`;
   const what = { root: "The root", ranges: owners, branches: `Branch ${name}`, keys: name }[kind];
   const count = differing > 0 && kind !== "keys" ? ` in ${groupedCount(differing)} of its keys` : "";
   const sent = hashes === undefined ? "" : ` (${hashes.map((hash) => hash || "nothing").join(", ")})`;
-  return isEmpty ? `${what}: empty` : `${what}: ${verdictWords[verdict]}${count}${sent}`;
+  return isEmpty ? `${what}: empty` : `${what}: ${verdictLabels[verdict]}${count}${sent}`;
 }

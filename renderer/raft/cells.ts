@@ -28,13 +28,13 @@ export function columnsOf(
   return withGaps(chosen);
 }
 
-export const cellWords = {
+export const cellLabels = {
   applied: "committed and applied",
   stored: "not known to be committed",
   unacknowledged: "not acknowledged to the leader",
   compacted: "compacted",
 } as const;
-export type CellState = keyof typeof cellWords;
+export type CellState = keyof typeof cellLabels;
 
 /** Null when the member does not have the entry. */
 export function cellState(member: RaftMember, leader: RaftMember | null, index: number): CellState | null {

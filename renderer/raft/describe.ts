@@ -7,7 +7,7 @@ import { plural } from "../base/format.ts";
 const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
 const names = (members: readonly string[]): string => listed(members.map(nodeOf).sort());
 
-export function groupWords({ leader, members, configuration: { voters, outgoing } }: RaftGroup): string {
+export function describeGroup({ leader, members, configuration: { voters, outgoing } }: RaftGroup): string {
   const leaders = members.filter(({ role, term }) => role === "leader" && term === leader?.term);
   if (leaders.length > 1)
     return `Election safety is broken: ${listed(leaders.map(({ node }) => node))} lead the same term.`;
@@ -24,7 +24,7 @@ export function groupWords({ leader, members, configuration: { voters, outgoing 
 export const isVoter = ({ name, configuration }: RaftMember): boolean =>
   configuration.voters.includes(name) || configuration.outgoing.includes(name);
 
-export function roleWords(member: RaftMember, { leader }: RaftGroup): string {
+export function describeRole(member: RaftMember, { leader }: RaftGroup): string {
   const { role, granted, configuration, violation } = member;
   if (violation !== null) return "stopped";
   if (role === "leader") return member.term === leader?.term ? "leader" : "stale leader";
@@ -32,5 +32,5 @@ export function roleWords(member: RaftMember, { leader }: RaftGroup): string {
   return `${role} ${granted.length}/${configuration.voters.length}`;
 }
 
-export const logWords = ({ node, base, commit, last }: RaftMember): string =>
+export const describeLog = ({ node, base, commit, last }: RaftMember): string =>
   `Log of ${node}: compacted up to ${base}, committed and applied up to ${commit}, last entry ${last}`;

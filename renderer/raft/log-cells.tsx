@@ -2,9 +2,9 @@
 import { Toolbar } from "radix-ui";
 import { formatIndex, type RaftMember, termAt } from "../../shared/trace/store/raft/state.ts";
 import { labStore, useLab } from "../base/store.ts";
-import { cellState, cellWords } from "./cells.ts";
+import { cellState, cellLabels } from "./cells.ts";
 import styles from "./raft.module.css";
-import { logWords } from "./describe.ts";
+import { describeLog } from "./describe.ts";
 
 /** The width of a column, as in the style sheet. */
 export const cellEm = 2;
@@ -38,7 +38,7 @@ export function LogCells(props: {
     if (index === null || state === null) return <span key={`gap ${place}`} />;
     const term = termAt(member, index);
     const entry = member.newest.find((each) => each.index === index);
-    const words = `Entry ${index}${term === null ? "" : ` of term ${term}`}, ${cellWords[state]}${entry === undefined ? "" : `: ${entry.text}`}`;
+    const words = `Entry ${index}${term === null ? "" : ` of term ${term}`}, ${cellLabels[state]}${entry === undefined ? "" : `: ${entry.text}`}`;
     const look = {
       className: styles["cell"],
       title: words,
@@ -65,7 +65,7 @@ export function LogCells(props: {
     );
   };
   return (
-    <Toolbar.Root className={styles["cells"]} aria-label={logWords(member)}>
+    <Toolbar.Root className={styles["cells"]} aria-label={describeLog(member)}>
       {columns.map(cell)}
     </Toolbar.Root>
   );
@@ -81,7 +81,7 @@ export function CellLegend() {
   return (
     <ul className={styles["legend"]} aria-label="Legend">
       <li>Number and colour show the term.</li>
-      {Object.entries(cellWords).map(([state, words]) => (
+      {Object.entries(cellLabels).map(([state, words]) => (
         <li key={state}>
           <span className={styles["cell"]} data-state={state} /> {words}
         </li>

@@ -11,7 +11,7 @@ import { duration } from "../base/format.ts";
 import { columnsOf } from "./cells.ts";
 import { cellEm, Indexes, LogCells } from "./log-cells.tsx";
 import styles from "./raft.module.css";
-import { isVoter, roleWords } from "./describe.ts";
+import { isVoter, describeRole } from "./describe.ts";
 
 export interface Shown {
   readonly model: SessionModel;
@@ -92,7 +92,7 @@ function Member(
       </th>
       <td className={styles["role"]}>
         {member === group.leader && <Crown className={styles["icon"]} aria-hidden />}{" "}
-        {isRunning ? roleWords(member, group) : status}
+        {isRunning ? describeRole(member, group) : status}
       </td>
       <td>{term}</td>
       <td className={styles["vote"]}>{vote === node ? "itself" : (vote ?? "none")}</td>

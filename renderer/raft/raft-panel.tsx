@@ -1,6 +1,6 @@
 import { ChevronDown, Crown } from "lucide-react";
 import { useState } from "react";
-import { groupOfKey, groupsOf, type RaftGroup, rangeWords } from "../../shared/trace/store/raft/groups.ts";
+import { groupOfKey, groupsOf, type RaftGroup, describeRange } from "../../shared/trace/store/raft/groups.ts";
 import { perform } from "../actions/act.ts";
 import { groupActions, memberActions } from "../actions/store/raft-actions.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -12,7 +12,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { CellLegend } from "./log-cells.tsx";
 import { MemberTable, type Shown } from "./member-table.tsx";
 import styles from "./raft.module.css";
-import { groupWords } from "./describe.ts";
+import { describeGroup } from "./describe.ts";
 
 /** Every Raft group with the roles, timers and logs of its members, at the moment of the cursor. */
 export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
@@ -72,10 +72,10 @@ function Group(props: Shown) {
         <p>
           {model.raft.splits.length > 0 && (
             <b>
-              Group {group.number}, {rangeWords(model.raft, group.number)}:{" "}
+              Group {group.number}, {describeRange(model.raft, group.number)}:{" "}
             </b>
           )}
-          {groupWords(group)}
+          {describeGroup(group)}
         </p>
         {hasControls && groupOfKey(model.raft, demoKey) === group.number && (
           <Button

@@ -56,7 +56,8 @@ function Short(props: { readonly health: SideHealth; readonly of: number; readon
   const [more, fewer] =
     unreadable.length > unwritable.length ? [unreadable, unwritable] : [unwritable, unreadable];
   const cannot = unreadable === more ? "read" : "written";
-  const both = fewer.length === more.length ? "read or written" : `${cannot}${alsoWords(fewer, cannot)}`;
+  const both =
+    fewer.length === more.length ? "read or written" : `${cannot}${describeRemainder(fewer, cannot)}`;
   return (
     <div>
       <p className={styles["verdictWarning"]}>
@@ -85,5 +86,5 @@ function Short(props: { readonly health: SideHealth; readonly of: number; readon
   );
 }
 
-const alsoWords = (fewer: readonly Key[], cannot: string) =>
+const describeRemainder = (fewer: readonly Key[], cannot: string) =>
   fewer.length === 0 ? "" : `, ${fewer.length} of them not ${cannot === "read" ? "written" : "read"} either`;

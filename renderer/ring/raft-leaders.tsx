@@ -1,6 +1,6 @@
 /** The Raft groups in words. Each has a position on the ring, from which the ring chooses its voters. */
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { groupsOf, rangeWords } from "../../shared/trace/store/raft/groups.ts";
+import { groupsOf, describeRange } from "../../shared/trace/store/raft/groups.ts";
 import { nodeOf } from "../../shared/trace/store/raft/state.ts";
 
 export function LeaderList({ model }: { readonly model: SessionModel }) {
@@ -9,7 +9,7 @@ export function LeaderList({ model }: { readonly model: SessionModel }) {
       <b>
         {leader?.node ?? "Nobody"} leads Raft group {number}
       </b>{" "}
-      ({rangeWords(model.raft, number)}). Voters: {configuration.voters.map(nodeOf).sort().join(", ")}.
+      ({describeRange(model.raft, number)}). Voters: {configuration.voters.map(nodeOf).sort().join(", ")}.
     </p>
   ));
 }

@@ -55,14 +55,14 @@ function SmallRing({ model, cluster }: RingProps) {
     <figure className={styles["small"]}>
       <div ref={box} className={styles["drawing"]}>
         {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
-        <Aloud>{[...headlineOf(subject), ...movedWords(subject)].join(" ")}</Aloud>
+        <Aloud>{[...headlineOf(subject), ...describeMovedKeys(subject)].join(" ")}</Aloud>
       </div>
       <figcaption>{captionOf(subject, scene?.lens !== null)}</figcaption>
     </figure>
   );
 }
 
-const movedWords = (subject: RingSubject) =>
+const describeMovedKeys = (subject: RingSubject) =>
   subject.topic.kind === "change" ? middleOf(subject, false).map(({ text }) => text) : [];
 
 function LargeRing({ model, cluster }: RingProps) {

@@ -2,7 +2,7 @@ import { Button } from "../base/ui/button.tsx";
 import styles from "./asked.module.css";
 import { isRevealed, reveal, startRun, useStudio } from "./studio.ts";
 import { useShownRun, useSteps } from "./use-steps.ts";
-import { lessonAfter, verdictWords } from "./describe.ts";
+import { lessonAfter, describeVerdict } from "./describe.ts";
 
 /**
  * Shown over the timeline from the first step on: the question of the scenario and, when it may be seen, the answer.
@@ -26,7 +26,7 @@ export function Asked() {
       )}
       {isShown ? (
         <p className={styles["answer"]}>
-          {verdict.verdict === "holds" ? answer : `This run went differently. ${verdictWords(verdict)}`}
+          {verdict.verdict === "holds" ? answer : `This run went differently. ${describeVerdict(verdict)}`}
         </p>
       ) : (
         <Button onClick={() => reveal(run)}>Show the answer</Button>

@@ -3,7 +3,7 @@ import type { HuntState, ScenarioInfo, ScenarioRunState, World } from "../../sha
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
 import { groupedCount, plural } from "../base/format.ts";
 
-export const worldWords: Record<World, string> = { simulated: "simulated", real: "on real processes" };
+export const worldLabels: Record<World, string> = { simulated: "simulated", real: "on real processes" };
 
 export const verdictTitles: Record<ExpectationResult["verdict"], string> = {
   holds: "Holds",
@@ -12,7 +12,7 @@ export const verdictTitles: Record<ExpectationResult["verdict"], string> = {
 };
 
 /** "All 4 expectations hold.", or how many do not. */
-export function verdictWords({ results, broken }: RunVerdict): string {
+export function describeVerdict({ results, broken }: RunVerdict): string {
   if (broken !== null) return `The run ended early: ${broken}`;
   const count = (verdict: ExpectationResult["verdict"]) =>
     results.filter((result) => result.verdict === verdict).length;
@@ -33,7 +33,7 @@ export function verdictWords({ results, broken }: RunVerdict): string {
 }
 
 /** "Step 2 of 5: kill A". Before the first step, it says what is being prepared. */
-export function progressWords({ progress, world }: Pick<ScenarioRunState, "progress" | "world">): string {
+export function describeProgress({ progress, world }: Pick<ScenarioRunState, "progress" | "world">): string {
   const { step, of, words } = progress;
   if (step === 0) return world === "real" ? `${sentence(words)}, as real processes` : sentence(words);
   return `Step ${step} of ${of}: ${words}`;
@@ -55,7 +55,7 @@ export function rangeProblem(from: string, to: string): string | null {
 }
 
 /** "1 240 of 10 000 seeds, 310 seeds/s, about 28 s left". */
-export function huntWords({ from, to, done, seedsPerSecond, status }: HuntState): string {
+export function describeHunt({ from, to, done, seedsPerSecond, status }: HuntState): string {
   const all = to - from + 1;
   const rate = `${groupedCount(seedsPerSecond)} seeds/s`;
   const tried = `${groupedCount(done)} of ${plural(all, "seed")}`;

@@ -4,7 +4,7 @@ import { Bar } from "./bar.tsx";
 import styles from "./hunt.module.css";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import panel from "./panel.module.css";
-import { huntWords, rarestFirst, shareText } from "./describe.ts";
+import { describeHunt, rarestFirst, shareText } from "./describe.ts";
 
 /** The progress of a hunt, and the rare paths of the protocol that its runs have taken. */
 export function HuntProgress({ hunt }: { readonly hunt: HuntState }) {
@@ -17,9 +17,9 @@ export function HuntProgress({ hunt }: { readonly hunt: HuntState }) {
         </span>
       </header>
       <Bar label="Seeds tried" value={hunt.done} max={hunt.to - hunt.from + 1} />
-      <p className={styles["numbers"]}>{huntWords(hunt)}</p>
+      <p className={styles["numbers"]}>{describeHunt(hunt)}</p>
       <output className={hunt.status === "failed" ? panel["error"] : panel["text"]}>
-        {statusWords(hunt)}
+        {describeStatus(hunt)}
       </output>
       <RarePaths hunt={hunt} />
     </ScrollPart>
@@ -27,7 +27,7 @@ export function HuntProgress({ hunt }: { readonly hunt: HuntState }) {
 }
 
 /** The status for screen readers. They read it again with each change, so it must not change with every seed. */
-function statusWords({ status, error, failures }: HuntState): string {
+function describeStatus({ status, error, failures }: HuntState): string {
   const found = failures.length === 0 ? "No failure" : plural(failures.length, "failure");
   switch (status) {
     case "running":

@@ -9,7 +9,7 @@ import styles from "./panel.module.css";
 import { isRevealed, openRun, startRun, useStudio, watchRun } from "./studio.ts";
 import { useShownRun } from "./use-steps.ts";
 import { Verdict } from "./verdict.tsx";
-import { progressWords, worldWords } from "./describe.ts";
+import { describeProgress, worldLabels } from "./describe.ts";
 
 /** The last run: its progress and its result. */
 export function RunView({
@@ -24,7 +24,7 @@ export function RunView({
       <header className={styles["head"]}>
         <h3 className={styles["title"]}>{run.name}</h3>
         <span className={styles["note"]}>
-          {worldWords[run.world]}, seed {run.seed}
+          {worldLabels[run.world]}, seed {run.seed}
         </span>
       </header>
       <Stage run={run} />
@@ -65,7 +65,7 @@ function Stage({ run }: { readonly run: ScenarioRunState }) {
 const useShownSession = () => useLab(({ mode }) => (mode.kind === "recorded" ? mode.session.id : null));
 
 function Running({ run }: { readonly run: ScenarioRunState }) {
-  const words = progressWords(run);
+  const words = describeProgress(run);
   const shown = useShownSession();
   return (
     <>

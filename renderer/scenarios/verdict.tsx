@@ -6,7 +6,7 @@ import { Button } from "../base/ui/button.tsx";
 import { plural } from "../base/format.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./verdict.module.css";
-import { verdictTitles, verdictWords } from "./describe.ts";
+import { verdictTitles, describeVerdict } from "./describe.ts";
 import { explainVerdict } from "../../shared/trace/causes/verdict.ts";
 import { inquiryOf, showExplanation } from "../causes/asking.ts";
 
@@ -33,10 +33,10 @@ export function Verdict(props: {
       <output className={styles["whole"]} data-verdict={verdict.verdict}>
         {props.isFolded ? (
           <Button icon={isOpen ? ChevronDown : ChevronRight} aria-expanded={isOpen} onClick={toggle}>
-            {verdictWords(verdict)}
+            {describeVerdict(verdict)}
           </Button>
         ) : (
-          verdictWords(verdict)
+          describeVerdict(verdict)
         )}
       </output>
       {(isOpen || !props.isFolded) && (

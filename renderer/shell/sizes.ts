@@ -31,7 +31,7 @@ const moving = (
   id,
   title,
   group: "View",
-  words: "resize size border panel",
+  keywords: "resize size border panel",
   run: (state) => keepShare(state, borderOf(state), shareOf(state, borderOf(state)) + by),
 });
 

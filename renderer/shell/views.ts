@@ -23,7 +23,7 @@ interface Declared {
   /** The title inside a sentence: "Show the ring". */
   readonly named: string;
   /** More words by which the palette finds it. */
-  readonly words: string;
+  readonly keywords: string;
   /** It is absent from sessions that lack one of these. */
   readonly needs?: readonly (keyof Contents)[] | undefined;
 }
@@ -51,15 +51,15 @@ const events: View = {
   id: "events",
   title: "Events",
   named: "the events",
-  words: "list table",
+  keywords: "list table",
   usual: { when: "lacksRing", rank: 6 },
   parts: [
-    { id: "log", title: "Log", named: "the log of events", words: "list table", Content: EventLog },
+    { id: "log", title: "Log", named: "the log of events", keywords: "list table", Content: EventLog },
     {
       id: "sql",
       title: "SQL",
       named: "SQL",
-      words: "query select events",
+      keywords: "query select events",
       needs: ["lab"],
       Content: SqlPanel,
     },
@@ -71,17 +71,23 @@ export const views: readonly View[] = [
     id: "cluster",
     title: "Cluster",
     named: "the cluster",
-    words: "map nodes",
+    keywords: "map nodes",
     needs: ["cluster"],
     usual: { when: "cluster", rank: 1 },
     Content: ClusterMap,
     parts: [
-      { id: "links", title: "Links", named: "the links", words: "network delay loss", Content: LinkMatrix },
+      {
+        id: "links",
+        title: "Links",
+        named: "the links",
+        keywords: "network delay loss",
+        Content: LinkMatrix,
+      },
       {
         id: "members",
         title: "Beliefs",
         named: "the members' beliefs",
-        words: "gossip suspect alive dead",
+        keywords: "gossip suspect alive dead",
         needs: ["membership"],
         Content: Members,
       },
@@ -89,7 +95,7 @@ export const views: readonly View[] = [
         id: "statistics",
         title: "Statistics",
         named: "the statistics",
-        words: "latency rates charts",
+        keywords: "latency rates charts",
         Content: Statistics,
       },
     ],
@@ -98,7 +104,7 @@ export const views: readonly View[] = [
     id: "ring",
     title: "Ring",
     named: "the ring",
-    words: "consistent hashing owners",
+    keywords: "consistent hashing owners",
     needs: ["ring"],
     usual: { when: "usesRing", rank: 4 },
     Content: RingView,
@@ -107,7 +113,7 @@ export const views: readonly View[] = [
     id: "merkle",
     title: "Merkle diff",
     named: "the Merkle diff",
-    words: "tree repair anti-entropy",
+    keywords: "tree repair anti-entropy",
     needs: ["ring"],
     usual: { when: "usesRing", rank: 3 },
     Subtitle: MerklePair,
@@ -117,7 +123,7 @@ export const views: readonly View[] = [
     id: "raft",
     title: "Raft logs",
     named: "the Raft logs",
-    words: "leader election strong consensus",
+    keywords: "leader election strong consensus",
     needs: ["raft"],
     usual: { when: "usesRaft", rank: 2 },
     Content: RaftPanel,
@@ -126,7 +132,7 @@ export const views: readonly View[] = [
     id: "keys",
     title: "Keys",
     named: "the keys and their conflicts",
-    words: "data values replicas siblings versions",
+    keywords: "data values replicas siblings versions",
     needs: ["keys"],
     usual: { when: "lacksRing", rank: 5 },
     Content: KeysView,
@@ -136,7 +142,7 @@ export const views: readonly View[] = [
     id: "storage",
     title: "Storage",
     named: "the storage",
-    words: "disk log records snapshots",
+    keywords: "disk log records snapshots",
     needs: ["storage", "files"],
     Content: StoragePanel,
   },

@@ -48,7 +48,7 @@ export const siteCommands: readonly WindowCommand[] = [
     id: "link.copy",
     title: "Copy link",
     group: "View",
-    words: "share address url send",
+    keywords: "share address url send",
     slides: "too",
     run: copyLink,
   },

@@ -37,14 +37,14 @@ function addLanes(count: number): void {
 }
 
 const files: readonly Declared[] = [
-  { id: "new", title: "New sketch", words: "empty clear", run: () => begin("") },
-  { id: "example", title: "Open an example", words: "crossing messages", run: () => begin(example) },
+  { id: "new", title: "New sketch", keywords: "empty clear", run: () => begin("") },
+  { id: "example", title: "Open an example", keywords: "crossing messages", run: () => begin(example) },
   {
     id: "open",
     title: "Open a file…",
     keys: ["Ctrl+O"],
     everywhere: true,
-    words: "mermaid",
+    keywords: "mermaid",
     run: openSketch,
   },
   {
@@ -64,7 +64,13 @@ const editing: readonly Declared[] = [
     checked: () => useParsed.getState().run.sketch.clocks === kind,
     run: () => editSketchText(withClocks(sketchText(), kind)),
   })),
-  { id: "lane", title: "Add a lane", words: "process node draw", enabled: isEditing, run: () => addLanes(1) },
+  {
+    id: "lane",
+    title: "Add a lane",
+    keywords: "process node draw",
+    enabled: isEditing,
+    run: () => addLanes(1),
+  },
   { id: "lanes", title: "Add three lanes", keyOnly: true, run: () => addLanes(3) },
   // Always enabled, so that the key does not reach the lab and undo a fault there.
   {
@@ -87,7 +93,12 @@ const editing: readonly Declared[] = [
     enabled: ({ overlay }) => overlay === null && useParsed.getState().selected.length > 0,
     run: clearSelection,
   },
-  { id: "exercise", title: "Make an exercise", words: "random seed quiz clocks student", run: startExercise },
+  {
+    id: "exercise",
+    title: "Make an exercise",
+    keywords: "random seed quiz clocks student",
+    run: startExercise,
+  },
 ];
 
 const handingOut: readonly Declared[] = [
@@ -96,7 +107,7 @@ const handingOut: readonly Declared[] = [
     title: "Present the sketch",
     keys: ["Ctrl+Enter"],
     everywhere: true,
-    words: "play slides lecture",
+    keywords: "play slides lecture",
     run: () => withReady(present),
   },
   { id: "lecture", title: "Present the sketch", keys: ["L"], keyOnly: true, run: () => withReady(present) },
@@ -117,7 +128,7 @@ const handingOut: readonly Declared[] = [
   ...sessionFormats.map((format): Declared => ({
     id: `export.${format}`,
     title: `Export the sketch: ${formats[format].title}`,
-    words: formats[format].extension,
+    keywords: formats[format].extension,
     slides: "too",
     needsInstall: isInstalledFormat(format),
     run: () => withReady((ready) => exportAs(ready, format)),
@@ -125,7 +136,7 @@ const handingOut: readonly Declared[] = [
   {
     id: "record",
     title: "Keep the sketch as a recording",
-    words: "import session lab timeline",
+    keywords: "import session lab timeline",
     run: () => withReady(keepAsRecording),
   },
 ];

@@ -10,7 +10,7 @@ import { Tooltip } from "../base/ui/tooltip.tsx";
 import styles from "./bars.module.css";
 import { closeDeck } from "./open.ts";
 import { canExplain, isExplorable, useSlides } from "./store.ts";
-import { pathWords } from "./describe.ts";
+import { describePath } from "./describe.ts";
 
 function menu(): readonly MenuEntry[] {
   const state = labStore.getState();
@@ -45,7 +45,7 @@ export function Bar({ tools }: { readonly tools: ReactNode }) {
           </Button>
         </Tooltip>
       )}
-      <span className={styles["path"]}>{pathWords(state)}</span>
+      <span className={styles["path"]}>{describePath(state)}</span>
       {canExplain(state) && (
         <Tooltip text="The explanation, and what was checked in this run" keys="I">
           <Button

@@ -3,14 +3,14 @@ import type { Deck } from "../../shared/pictures/slides/types.ts";
 import type { Slides } from "./store.ts";
 
 /** "Causality, lesson 2 of 7". Null outside of a path. */
-export function pathWords({ path, lesson }: Pick<Slides, "path" | "lesson">): string | null {
+export function describePath({ path, lesson }: Pick<Slides, "path" | "lesson">): string | null {
   if (path === null) return null;
   const place = `${path.lessons.indexOf(lesson ?? "") + 1} of ${path.lessons.length}`;
   return path.title === null ? `Lesson ${place}` : `${path.title}, lesson ${place}`;
 }
 
 /** Null without a prediction, and when the deck does not know the right answer. */
-export function predictionWords({ choices, right }: Deck, chosen: number | null): string | null {
+export function describePrediction({ choices, right }: Deck, chosen: number | null): string | null {
   if (chosen === null || right === null) return null;
   return chosen === right
     ? `You were right: “${choices[right]}”.`
@@ -18,7 +18,7 @@ export function predictionWords({ choices, right }: Deck, chosen: number | null)
 }
 
 /** The whole slide, for a screen reader. */
-export function slideWords(deck: Deck, index: number, chosen: number | null): string {
+export function describeSlide(deck: Deck, index: number, chosen: number | null): string {
   const slide = deck.slides[index]!;
   const isChoice = slide.kind === "question" && deck.choices.length > 0;
   const below = isChoice
@@ -26,7 +26,7 @@ export function slideWords(deck: Deck, index: number, chosen: number | null): st
     : slide.panels().map(({ heading, figure }) => `${heading === null ? "" : `${heading}: `}${figure.words}`);
   return [
     `Slide ${index + 1} of ${deck.slides.length}.`,
-    slide.kind === "answer" ? predictionWords(deck, chosen) : null,
+    slide.kind === "answer" ? describePrediction(deck, chosen) : null,
     slide.caption,
     slide.text,
     ...below,

@@ -6,17 +6,17 @@ import { Button, IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { useShownRun } from "../scenarios/use-steps.ts";
 import { Verdict } from "../scenarios/verdict.tsx";
-import { worldWords } from "../scenarios/describe.ts";
+import { worldLabels } from "../scenarios/describe.ts";
 import styles from "./player.module.css";
 import { deckIn, useSlides } from "./store.ts";
-import { predictionWords } from "./describe.ts";
+import { describePrediction } from "./describe.ts";
 
 /** The lab knows the single expectations only of its last run. A recording keeps whether all of them held. */
 function Checked({ holds }: { readonly holds: boolean }) {
   const run = useShownRun();
   return (
     <>
-      <h3>This run{run !== null && `: ${worldWords[run.world]}, seed ${run.seed}`}</h3>
+      <h3>This run{run !== null && `: ${worldLabels[run.world]}, seed ${run.seed}`}</h3>
       {run?.verdict == null ? (
         <p>{holds ? "All expectations of the lesson held." : "Not all expectations of the lesson held."}</p>
       ) : (
@@ -36,7 +36,7 @@ export function Explanation() {
   const state = useSlides();
   const deck = deckIn(state)!;
   const source = state.own === null ? state.recorded?.source : undefined;
-  const prediction = predictionWords(deck, state.chosen);
+  const prediction = describePrediction(deck, state.chosen);
   return (
     <aside ref={column} className={styles["explanation"]} aria-label="Explanation">
       <header>

@@ -15,7 +15,7 @@ import { Presenter } from "./presenter.tsx";
 import { Remote } from "./remote.tsx";
 import { Stage } from "./stage.tsx";
 import { canExplain, deckIn, isAnswered, playedOf, type Slides, useSlides } from "./store.ts";
-import { slideWords } from "./describe.ts";
+import { describeSlide } from "./describe.ts";
 
 function spoken(state: Slides): string {
   const played = playedOf(state);
@@ -24,7 +24,7 @@ function spoken(state: Slides): string {
   const { deck, history } = played;
   const event = history?.event(state.selected ?? 0);
   if (event !== undefined) return sentenceOf(event, history!);
-  return slideWords(deck, state.slide, state.chosen);
+  return describeSlide(deck, state.slide, state.chosen);
 }
 
 function Problems() {

@@ -11,7 +11,7 @@ import { usePresenting } from "./present.ts";
 import styles from "./presenter.module.css";
 import { SlideView } from "./slide-view.tsx";
 import { deckIn, useSlides } from "./store.ts";
-import { pathWords } from "./describe.ts";
+import { describePath } from "./describe.ts";
 
 function Clock() {
   const [now, setNow] = useState(Date.now);
@@ -54,7 +54,7 @@ function Desk() {
   const deck = deckIn(state);
   const isBlank = useLab(({ lecture }) => lecture === "blank");
   const isFullScreen = usePresenting((presenting) => presenting.isFullScreen);
-  const place = [pathWords(state), deck && `Slide ${slide + 1} of ${deck.slides.length}`];
+  const place = [describePath(state), deck && `Slide ${slide + 1} of ${deck.slides.length}`];
   return (
     <main className={styles["desk"]} aria-label="Presenter">
       <header>

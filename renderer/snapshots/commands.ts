@@ -9,14 +9,14 @@ export const snapshotCommands: readonly WindowCommand[] = [
     ...common,
     id: "snapshot.take",
     title: "Take a cluster snapshot",
-    words: "backup consistent cut",
+    keywords: "backup consistent cut",
     run: take,
   },
   {
     ...common,
     id: "snapshots",
     title: "Cluster snapshots…",
-    words: "backup restore verify collect",
+    keywords: "backup restore verify collect",
     run: (state) => state.openOverlay("snapshots"),
   },
 ];

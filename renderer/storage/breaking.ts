@@ -22,7 +22,7 @@ export const firstChoice = (record: RecordView): BreakChoice => ({
   other: null,
 });
 
-export const breakWords: Record<BreakKind, { readonly label: string; readonly text: string }> = {
+export const breakLabels: Record<BreakKind, { readonly label: string; readonly text: string }> = {
   "flip-bit": { label: "Flip a bit", text: "One bit of the record is flipped, as on a worn disk." },
   zero: { label: "Zero it", text: "All its bytes become zero, as a sector that was never written." },
   truncate: { label: "Truncate the file here", text: "It and everything behind it in this file is gone." },

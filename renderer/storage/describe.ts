@@ -15,7 +15,7 @@ interface Option {
   readonly text: string;
 }
 
-export const recoveryWords: Record<RecoveryMode, Option> = {
+export const recoveryLabels: Record<RecoveryMode, Option> = {
   rebuild: {
     label: "Rebuild",
     text: "What is damaged is set aside and fetched again from the other replicas. Where nobody can be asked, it refuses.",
@@ -28,32 +28,32 @@ export const recoveryWords: Record<RecoveryMode, Option> = {
   salvage: { label: "Salvage", text: "It goes on with everything that is sound and reports each gap." },
 };
 
-export const logWords: Record<LogKind, Option> = {
+export const logLabels: Record<LogKind, Option> = {
   sqlite: { label: "SQLite", text: "A table of the node’s database, in one commit with everything else." },
   file: { label: "Files", text: "Segment files of its own, to look at and to break byte by byte." },
   memory: { label: "Memory", text: "Kept in memory only: a restart loses it." },
 };
 
-export const snapshotWords: Record<SnapshotKind, Option> = {
+export const snapshotLabels: Record<SnapshotKind, Option> = {
   sqlite: { label: "SQLite", text: "In the node’s database." },
   file: { label: "Files", text: "A file for each, written beside and renamed." },
   memory: { label: "Memory", text: "Kept in memory only: a restart replays the whole log." },
 };
 
-export const clockWords: Record<"sqlite" | "file" | "memory", Option> = {
+export const clockLabels: Record<"sqlite" | "file" | "memory", Option> = {
   sqlite: { label: "SQLite", text: "In the node’s database." },
   file: { label: "File", text: "A small JSON file, replaced whole." },
   memory: { label: "Memory", text: "Kept in memory only: after a restart its stamps repeat." },
 };
 
-export const syncWords: Record<SyncPolicy, Option> = {
+export const syncLabels: Record<SyncPolicy, Option> = {
   commit: { label: "Each commit", text: "Flushed before anything of it leaves the node." },
   group: { label: "In groups", text: "Flushed before anything leaves; several share a flush." },
   off: { label: "When the system likes", text: "A power cut takes acknowledged writes with it." },
 };
 
 /** Says how much of the log survives a power cut. */
-export function durableWords({ log, kinds }: NodeStorage): string {
+export function describeDurable({ log, kinds }: NodeStorage): string {
   if (kinds.log === "memory") return "Kept in memory only: a restart loses it.";
   if (log.last < log.first) return "Nothing has been written yet.";
   if (log.durable === null) return "Only the running node could tell what was flushed.";
@@ -62,7 +62,7 @@ export function durableWords({ log, kinds }: NodeStorage): string {
 }
 
 /** Says what a start would have to do. */
-export function replayWords({ log, kinds }: NodeStorage): string {
+export function describeReplay({ log, kinds }: NodeStorage): string {
   if (kinds.log === "memory") return "A start has nothing to replay.";
   const count = Math.max(0, log.last - Math.max(log.replayFrom, log.first - 1));
   if (count === 0) return "A start has nothing to replay: the newest snapshot holds everything.";
@@ -76,7 +76,7 @@ export function isDurable({ log, kinds }: NodeStorage, { position }: RecordView)
   return log.durable === null ? null : position <= log.durable;
 }
 
-export function sourceWords(view: NodeStorage, status: NodeStatus): string {
+export function describeSource(view: NodeStorage, status: NodeStatus): string {
   return view.source === "live" ? "Live." : `Read from its files: ${view.node} is ${status}.`;
 }
 
@@ -93,7 +93,7 @@ export function problemOf({ log }: NodeStorage, { file, offset, bytes, problem }
 }
 
 /** Descriptions for types of records that are not rows of a table. */
-export const typeWords: Readonly<Record<string, string>> = {
+export const typeLabels: Readonly<Record<string, string>> = {
   delete: "the row is gone",
   versions: "versions of the modules that wrote the rows after it",
   seal: "nothing is added to this file any more",
@@ -104,7 +104,7 @@ export const typeWords: Readonly<Record<string, string>> = {
 /**
  * A damaged record does not say to which transaction it belongs, so it is named by the undamaged transaction before it.
  */
-export function placeWords({ position, ordinal, type }: RecordView): string {
+export function describePlace({ position, ordinal, type }: RecordView): string {
   if (type === "damaged") return `behind ${position}`;
   return ordinal === 0 ? `${position}` : `${position}, part ${ordinal + 1}`;
 }
@@ -115,7 +115,7 @@ export function isGone({ log }: NodeStorage, { position }: RecordView): boolean 
 }
 
 /** The meaning of a record's sign, for screen readers. */
-export function stateWords(view: NodeStorage, record: RecordView): string {
+export function describeState(view: NodeStorage, record: RecordView): string {
   const durable = isDurable(view, record);
   return record.problem ?? (durable === null ? "perhaps durable" : durable ? "durable" : "only written");
 }
@@ -135,7 +135,7 @@ export const idOf = ({ file, offset, ordinal }: RecordView) => `${file} ${offset
 const at = (kind: string) => ({ sqlite: "SQLite", file: "files", memory: "memory" })[kind] ?? kind;
 
 /** "Log in files, snapshots in SQLite, clock in SQLite; flushed at each commit." */
-export function kindsWords({ kinds }: NodeStorage): string {
+export function describeKinds({ kinds }: NodeStorage): string {
   const flush = {
     commit: "flushed at each commit",
     group: "flushed in groups",

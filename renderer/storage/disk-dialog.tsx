@@ -6,7 +6,13 @@ import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, Input, Select } from "../base/ui/field.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { selectedNode } from "../actions/fault-commands.ts";
-import { faultFrom, type FaultForm, firstFault, faultProblem, faultWords } from "../actions/disk-faults.ts";
+import {
+  faultFrom,
+  type FaultForm,
+  firstFault,
+  faultProblem,
+  describeFault,
+} from "../actions/disk-faults.ts";
 import styles from "./forms.module.css";
 
 const close = () => labStore.getState().openOverlay(null);
@@ -88,7 +94,7 @@ export function DiskDialog() {
 }
 
 function sentence(fault: LiveDiskFault): string {
-  const words = faultWords(fault);
+  const words = describeFault(fault);
   const isOnce = fault.kind === "fail" && fault.lasts === "once";
   const end = isOnce ? "; those after it succeed." : " until it is healed or the node ends.";
   return words.slice(0, 1).toUpperCase() + words.slice(1) + end;

@@ -14,7 +14,7 @@ import {
   spanOf,
 } from "./geometry.ts";
 import styles from "./log-drawing.module.css";
-import { durableWords, idOf, isDurable, replayWords } from "./describe.ts";
+import { describeDurable, idOf, isDurable, describeReplay } from "./describe.ts";
 
 interface DrawingProps {
   readonly view: NodeStorage;
@@ -32,7 +32,7 @@ export function LogDrawing(props: DrawingProps) {
     <div ref={box} className={styles["drawing"]}>
       {size !== null && size.width > 0 && <Lines {...props} width={size.width} em={size.em} />}
       <p className={styles["sentence"]}>
-        {durableWords(view)} {replayWords(view)}
+        {describeDurable(view)} {describeReplay(view)}
       </p>
     </div>
   );
@@ -98,8 +98,8 @@ function wordsOf(view: NodeStorage): string {
   const { segments, damage } = view.log;
   const parts = [
     `Log of ${view.node} in ${plural(segments.length, "segment")}.`,
-    durableWords(view),
-    replayWords(view),
+    describeDurable(view),
+    describeReplay(view),
     ...damage.map(({ message }) => message),
   ];
   return parts.join(" ");

@@ -21,7 +21,7 @@ import { StorageState } from "./storage-state.tsx";
 import styles from "./storage.module.css";
 import { useRecords } from "./use-records.ts";
 import { useStorage } from "./use-storage.ts";
-import { idOf, isGone, kindsWords, refusalHelp, sourceWords } from "./describe.ts";
+import { idOf, isGone, describeKinds, refusalHelp, describeSource } from "./describe.ts";
 
 /** The storage of one node of the live lab. Another node needs a new instance (`key`). */
 export function NodeStorageView({
@@ -145,7 +145,7 @@ function Bar(props: {
       <span className={styles["source"]}>
         {view !== null && (
           <>
-            <b>{kindsWords(view)}</b> {sourceWords(view, node.status)}
+            <b>{describeKinds(view)}</b> {describeSource(view, node.status)}
           </>
         )}
       </span>

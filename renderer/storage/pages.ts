@@ -35,13 +35,20 @@ const stride = 500;
 export const isBehind = (a: RecordPosition, b: RecordPosition) =>
   a.offset > b.offset || (a.offset === b.offset && a.ordinal > b.ordinal);
 
-export async function pageAfter(fetch: FetchRecords, after: RecordPosition | null, size = pageSize): Promise<Page> {
+export async function pageAfter(
+  fetch: FetchRecords,
+  after: RecordPosition | null,
+  size = pageSize,
+): Promise<Page> {
   const { records, next } = await fetch(after, size);
   return { records, isFirst: after === null, isLast: next === null };
 }
 
 /** The place to read from so that the page begins with this record. */
-export const justBefore = ({ offset, ordinal }: RecordPosition): RecordPosition => ({ offset, ordinal: ordinal - 1 });
+export const justBefore = ({ offset, ordinal }: RecordPosition): RecordPosition => ({
+  offset,
+  ordinal: ordinal - 1,
+});
 
 /**
  * The last `size` records before a place, or of the whole segment when there is no place. The first attempt uses the

@@ -8,7 +8,7 @@ import { bytesText, dateText } from "../base/format.ts";
 import {
   type BreakChoice,
   type BreakKind,
-  breakWords,
+  breakLabels,
   damageOf,
   firstChoice,
   kindsFor,
@@ -16,7 +16,7 @@ import {
 } from "./breaking.ts";
 import { isTable } from "./geometry.ts";
 import styles from "./storage.module.css";
-import { clockText, isDurable, placeWords, problemOf, typeWords } from "./describe.ts";
+import { clockText, isDurable, describePlace, problemOf, typeLabels } from "./describe.ts";
 
 /** One record of the log, with ways to damage it. */
 export function RecordDetails(props: {
@@ -28,7 +28,7 @@ export function RecordDetails(props: {
 }) {
   const { view, record } = props;
   const durable = isDurable(view, record);
-  const name = `Record ${placeWords(record)}`;
+  const name = `Record ${describePlace(record)}`;
   return (
     <section className={styles["details"]} aria-label={name}>
       <h3>{name}</h3>
@@ -40,7 +40,7 @@ export function RecordDetails(props: {
         </Fact>
         <Fact name="Type">
           {record.type}
-          {typeWords[record.type] !== undefined && `: ${typeWords[record.type]}`}
+          {typeLabels[record.type] !== undefined && `: ${typeLabels[record.type]}`}
         </Fact>
         {record.table !== "" && (
           <Fact name="Module, table">
@@ -120,7 +120,7 @@ function BreakForm(props: {
         >
           {kinds.map((kind) => (
             <option key={kind} value={kind}>
-              {breakWords[kind].label}
+              {breakLabels[kind].label}
             </option>
           ))}
         </Select>
@@ -129,7 +129,7 @@ function BreakForm(props: {
         </Button>
       </div>
       <p id={hint} className={styles["hint"]}>
-        {breakWords[choice.kind].text}
+        {breakLabels[choice.kind].text}
       </p>
       {choice.kind === "flip-bit" && !table && (
         <div className={styles["pair"]}>

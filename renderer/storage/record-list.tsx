@@ -7,7 +7,7 @@ import { cx } from "../base/ui/cx.ts";
 import { bytesText } from "../base/format.ts";
 import { hasNewer, hasOlder, type RecordPager, type Shown } from "./pager.ts";
 import styles from "./storage.module.css";
-import { idOf, isDurable, stateWords } from "./describe.ts";
+import { idOf, isDurable, describeState } from "./describe.ts";
 
 interface ListProps {
   readonly view: NodeStorage;
@@ -79,7 +79,7 @@ export function RecordList({ view, shown, pager, chosen, onChoose }: ListProps) 
           disabled={!isBackOpen}
           onClick={() => void pager.older()}
         />
-        <output className={styles["range"]}>{rangeWords(records, view)}</output>
+        <output className={styles["range"]}>{describeRange(records, view)}</output>
         <IconButton
           icon={ChevronRight}
           label="Newer records"
@@ -126,7 +126,7 @@ export function RecordList({ view, shown, pager, chosen, onChoose }: ListProps) 
                 </span>{" "}
                 <span className={styles["length"]}>
                   {bytesText(record.bytes)}
-                  <Aloud>{`, ${record.type}, ${stateWords(view, record)}`}</Aloud>
+                  <Aloud>{`, ${record.type}, ${describeState(view, record)}`}</Aloud>
                 </span>
               </button>
             </li>
@@ -151,7 +151,7 @@ function stateSign(view: NodeStorage, record: RecordView): string {
   return durable === null ? "◌" : durable ? "●" : "○";
 }
 
-function rangeWords(records: readonly RecordView[], { log }: NodeStorage): string {
+function describeRange(records: readonly RecordView[], { log }: NodeStorage): string {
   const [first, last] = [records[0], records.at(-1)];
   if (first === undefined || last === undefined) return "no records";
   return `${first.position} to ${last.position} of ${log.last}`;

@@ -1,7 +1,7 @@
 import { useId } from "react";
 import { type RecoveryMode, recoveryModes } from "../../shared/contract/storage.ts";
 import styles from "./forms.module.css";
-import { recoveryWords } from "./describe.ts";
+import { recoveryLabels } from "./describe.ts";
 
 /** Chooses what a start does when the log is damaged in the middle. */
 export function RecoveryChoice(props: {
@@ -23,9 +23,9 @@ export function RecoveryChoice(props: {
             aria-describedby={`${id}-${mode}-text`}
             onChange={() => props.onChange(mode)}
           />
-          <label htmlFor={`${id}-${mode}`}>{recoveryWords[mode].label}</label>
+          <label htmlFor={`${id}-${mode}`}>{recoveryLabels[mode].label}</label>
           <span id={`${id}-${mode}-text`} className={styles["hint"]}>
-            {recoveryWords[mode].text}
+            {recoveryLabels[mode].text}
           </span>
         </div>
       ))}

@@ -11,7 +11,7 @@ import { Button } from "../base/ui/button.tsx";
 import { Field, Select } from "../base/ui/field.tsx";
 import { RecoveryChoice } from "./recovery-choice.tsx";
 import styles from "./forms.module.css";
-import { clockWords, logWords, snapshotWords, syncWords } from "./describe.ts";
+import { clockLabels, logLabels, snapshotLabels, syncLabels } from "./describe.ts";
 
 export type StorageForm = StorageSettings & { readonly clockStore: ClockStoreKind };
 
@@ -57,28 +57,28 @@ export function KindFields({ form, onChange }: FieldsProps) {
       <OneOf
         label="Log"
         names={logKinds}
-        words={logWords}
+        words={logLabels}
         value={form.log}
         onChange={(log) => set({ log })}
       />
       <OneOf
         label="Snapshots"
         names={snapshotKinds}
-        words={snapshotWords}
+        words={snapshotLabels}
         value={form.snapshots}
         onChange={(snapshots) => set({ snapshots })}
       />
       <OneOf
         label="Clock store"
         names={clockStoreKinds}
-        words={clockWords}
+        words={clockLabels}
         value={form.clockStore}
         onChange={(clockStore) => set({ clockStore })}
       />
       <OneOf
         label="Flush"
         names={syncPolicies}
-        words={syncWords}
+        words={syncLabels}
         value={form.sync}
         onChange={(sync) => set({ sync })}
       />

@@ -3,7 +3,7 @@ import type { DiskCopy, NodeStorage } from "../../shared/contract/storage.ts";
 import { Button } from "../base/ui/button.tsx";
 import { bytesText, dateText, plural } from "../base/format.ts";
 import styles from "./storage.module.css";
-import { clockText, snapshotWords } from "./describe.ts";
+import { clockText, snapshotLabels } from "./describe.ts";
 
 function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
@@ -68,7 +68,7 @@ function Snapshots({ view }: { readonly view: NodeStorage }) {
           </li>
         ))}
       </ul>
-      {kinds.snapshots === "memory" && <p className={styles["hint"]}>{snapshotWords.memory.text}</p>}
+      {kinds.snapshots === "memory" && <p className={styles["hint"]}>{snapshotLabels.memory.text}</p>}
     </Part>
   );
 }

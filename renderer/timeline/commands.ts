@@ -13,13 +13,13 @@ export function timelineCommands(handle: () => TimelineHandle | null): readonly 
     title: string,
     keys: readonly string[],
     run: (timeline: TimelineHandle, state: LabStore) => void,
-    words = "",
+    keywords = "",
   ): WindowCommand => ({
     id: `timeline.${id}`,
     title,
     group: "Timeline",
     keys,
-    words,
+    keywords,
     run(state) {
       const timeline = handle();
       if (timeline !== null) run(timeline, state);
@@ -61,7 +61,7 @@ export function timelineCommands(handle: () => TimelineHandle | null): readonly 
       id: "timeline.marked",
       title: "Show all marked events",
       group: "Timeline",
-      words: "proof",
+      keywords: "proof",
       enabled: (state) => state.marked.size > 0,
       run: (state) => handle()?.showAll(state.marked),
     },
@@ -69,7 +69,7 @@ export function timelineCommands(handle: () => TimelineHandle | null): readonly 
       id: "timeline.from-cursor",
       title: "Show what comes after the time cursor",
       group: "Timeline",
-      words: "rest later",
+      keywords: "rest later",
       enabled: (state) => state.cursor !== null,
       run(state) {
         if (state.cursor !== null) handle()?.showFrom(state.cursor);
@@ -80,7 +80,7 @@ export function timelineCommands(handle: () => TimelineHandle | null): readonly 
       title: (state) => (state.following ? "Stop following the present" : "Follow the present"),
       group: "Timeline",
       keys: ["N"],
-      words: "live now latest",
+      keywords: "live now latest",
       live: true,
       checked: (state) => state.following,
       run: (state) => state.follow(!state.following),

@@ -9,7 +9,7 @@ import type { StrongFlow } from "../../shared/trace/store/raft/flow.ts";
 import { formatIndex } from "../../shared/trace/store/raft/state.ts";
 
 /** One sentence with the result of the request and the nodes whose answers decided it. */
-export function flowWords(flow: RequestFlow): string {
+export function describeFlow(flow: RequestFlow): string {
   const { reply, began } = flow;
   if (reply === null) return "It has not been answered yet.";
   const after = duration(reply.at - began.at);
@@ -31,7 +31,7 @@ function answeredBy({ legs, own, coordinator }: RequestFlow): string[] {
   return [...new Set([...(own?.counted === true ? [coordinator] : []), ...others])];
 }
 
-export function legWords({ kind, from, to, hintFor }: Leg): string {
+export function describeLeg({ kind, from, to, hintFor }: Leg): string {
   switch (kind) {
     case "forward":
       return `${from} forwards to ${to}`;
@@ -54,7 +54,7 @@ export function fateOf(leg: Leg): Fate {
   return leg.refused === null ? "waiting" : "refused";
 }
 
-export function fateWords(leg: Leg): string {
+export function describeFate(leg: Leg): string {
   const fate = fateOf(leg);
   switch (fate) {
     case "counted":
@@ -78,7 +78,7 @@ export function describeOutcome({ began, reply }: Flow): string {
   return error === null ? `Done after ${after}.` : `Failed after ${after}: ${error.replaceAll("_", " ")}.`;
 }
 
-export function strongFlowWords(flow: StrongFlow): string {
+export function describeStrongFlow(flow: StrongFlow): string {
   const { began, reply, decided, index, steps } = flow;
   const commit =
     decided === undefined || index === null

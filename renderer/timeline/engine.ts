@@ -85,7 +85,7 @@ const emptyScene: Scene = {
   marks: [],
   columns: [],
   columnPx: 1,
-  hasWords: true,
+  hasLabels: true,
   arrows: [],
   flags: [],
   cuts: new Map(),

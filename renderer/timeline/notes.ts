@@ -55,8 +55,8 @@ export function goToNote({ at, event }: Note): void {
 
 /** The time and the first words of a note, for lists. */
 export function noteTitle({ at, text }: Note): string {
-  const words = text.length > 48 ? `${text.slice(0, 47).toWellFormed()}…` : text;
-  return `${elapsed(at - labStore.getState().history.first, 1)} · ${words || "Bookmark"}`;
+  const start = text.length > 48 ? `${text.slice(0, 47).toWellFormed()}…` : text;
+  return `${elapsed(at - labStore.getState().history.first, 1)} · ${start || "Bookmark"}`;
 }
 
 function step(state: LabStore, by: 1 | -1): void {
@@ -77,7 +77,7 @@ export const noteCommands: readonly WindowCommand[] = [
     title: "Write a note…",
     group,
     keys: ["M"],
-    words: "comment annotate edit delete",
+    keywords: "comment annotate edit delete",
     enabled: hasEvents,
     run: (state) => writeNote(placeOf(state)),
   },
@@ -120,6 +120,6 @@ export const commandOfNote = (note: Note): WindowCommand => ({
   id: `note.at.${note.id}`,
   title: () => `Go to ${noteTitle(note)}`,
   group,
-  words: `note ${note.text}`,
+  keywords: `note ${note.text}`,
   run: () => goToNote(note),
 });

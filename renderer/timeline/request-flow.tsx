@@ -8,11 +8,11 @@ import { Section } from "../base/ui/event-parts.tsx";
 import {
   describeOutcome,
   fateOf,
-  fateWords,
-  flowWords,
-  legWords,
+  describeFate,
+  describeFlow,
+  describeLeg,
   stepFate,
-  strongFlowWords,
+  describeStrongFlow,
 } from "./describe-request.ts";
 import styles from "./request-flow.module.css";
 import { strongFlowOf } from "../../shared/trace/store/raft/flow.ts";
@@ -36,7 +36,7 @@ export function RequestFlowSection(props: FlowProps) {
   const strong = strongFlowOf(history, request);
   return (
     strong && (
-      <Steps {...props} flow={strong} label="The way through Raft" summary={strongFlowWords(strong)} />
+      <Steps {...props} flow={strong} label="The way through Raft" summary={describeStrongFlow(strong)} />
     )
   );
 }
@@ -50,9 +50,9 @@ function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly
   const line = (leg: Leg) => (
     <Line
       key={leg.sent}
-      words={legWords(leg)}
+      words={describeLeg(leg)}
       fate={fateOf(leg)}
-      said={fateWords(leg)}
+      said={describeFate(leg)}
       from={scale(leg.sentAt)}
       to={scale(leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt)}
       isSelected={partsOf(leg).includes(selected)}
@@ -61,7 +61,7 @@ function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly
   );
   return (
     <Section title="The whole request">
-      <p>{flowWords(flow)}</p>
+      <p>{describeFlow(flow)}</p>
       <ol className={styles["legs"]} aria-label="Who was asked">
         <Line
           words={`client to ${flow.node}`}

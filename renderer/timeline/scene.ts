@@ -57,7 +57,7 @@ export interface Scene {
   /** Width of a column. */
   readonly columnPx: number;
   /** True when the marks are few enough to get texts. */
-  readonly hasWords: boolean;
+  readonly hasLabels: boolean;
   readonly arrows: readonly Arrow[];
   readonly flags: readonly Flag[];
   readonly cuts: Cuts;
@@ -98,7 +98,7 @@ export interface SceneInput {
 /** With more events in sight than this, all lanes are drawn as columns, with the arrows of the selected event only. */
 const eventsMax = 1_800;
 /** With more marks in sight than this, they get no text. */
-const wordsMax = 160;
+const labelsMax = 160;
 /** Columns become wider when there would be more than this. */
 const columnsMax = 6_000;
 /** The arrows between more marked events than this are not stressed. */
@@ -149,12 +149,12 @@ export function sceneOf(input: SceneInput): Scene {
   if (!isDense) gatherArrows(context, arrows);
   else if (matches.size <= markedMax) gatherMarked(context, arrows);
   gatherSelected(context, arrows);
-  const hasWords = marks.length <= wordsMax / Math.min(2, thinning);
+  const hasLabels = marks.length <= labelsMax / Math.min(2, thinning);
   return {
     marks,
     columns,
     columnPx: columnWidth,
-    hasWords,
+    hasLabels,
     arrows,
     flags: flagsOf(input, plot),
     cuts: cutsIn(input.history),

@@ -23,7 +23,7 @@ const stepping = (id: string, title: string, key: string, step: 1 | -1): WindowC
   title,
   group: "Timeline",
   keys: [key],
-  words: "import spans request",
+  keywords: "import spans request",
   enabled: (state) => hasTraces(state) && traceBeside(state, step) !== undefined,
   run: (state) => followTrace(traceBeside(state, step)!),
 });
@@ -35,7 +35,7 @@ export const traceCommands: readonly WindowCommand[] = [
     id: "trace.all",
     title: "Show all traces together",
     group: "Timeline",
-    words: "import spans",
+    keywords: "import spans",
     enabled: (state) => hasTraces(state) && followedTrace(state) !== null,
     run: () => followTrace(null),
   },

@@ -16,7 +16,7 @@ const exporting = (id: string, title: string, format: FormatName, isSlides = fal
   id,
   title,
   group: "Session",
-  words: `download share ${format} ${allFormats[format].extension}`,
+  keywords: `download share ${format} ${allFormats[format].extension}`,
   needsLab: true,
   slides: "too",
   enabled: hasEventsInFront,
@@ -40,7 +40,7 @@ export const transferCommands: readonly WindowCommand[] = [
   ]),
   {
     ...exporting("export.scenario", "Save what I did as a scenario", "scenario"),
-    words: "export download yaml record replay repeat run again",
+    keywords: "export download yaml record replay repeat run again",
     run: async () => void (await saveScenario()),
   },
   // The site makes no request to another host.
@@ -49,7 +49,7 @@ export const transferCommands: readonly WindowCommand[] = [
     id: `picture.${format}`,
     title: `Save the timeline as ${format.toUpperCase()}`,
     group: "Session",
-    words: "export picture image screenshot figure",
+    keywords: "export picture image screenshot figure",
     enabled: hasEventsInFront,
     run: () => savePicture(format),
   })),
@@ -57,7 +57,7 @@ export const transferCommands: readonly WindowCommand[] = [
     id: "session.import",
     title: "Import…",
     group: "Session",
-    words:
+    keywords:
       "open file scenario yaml sketch mermaid session recording page log shiviz govector jsonl trace opentelemetry otlp jaeger zipkin",
     slides: "too",
     needsLab: true,
@@ -68,7 +68,7 @@ export const transferCommands: readonly WindowCommand[] = [
     needsInstall: true,
     title: "Import a log with your own pattern…",
     group: "Session",
-    words: "shiviz govector regular expression regex delimiter",
+    keywords: "shiviz govector regular expression regex delimiter",
     slides: "too",
     needsLab: true,
     async run() {

@@ -257,7 +257,8 @@ export class CausalRows {
     stage: "withRow" | "withDepth",
     visit: (lane: Lane, position: number, from: LanePosition | null) => void,
   ): void {
-    const isOpen = ({ lane, position }: LanePosition) => position >= lane[stage].done && position < lane[stage].end;
+    const isOpen = ({ lane, position }: LanePosition) =>
+      position >= lane[stage].done && position < lane[stage].end;
     for (;;) {
       let progress = false;
       let stuck: Lane | null = null;

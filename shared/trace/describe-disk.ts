@@ -14,7 +14,7 @@ export function diskSentence({ name, detail }: RecordedEvent): string | null {
       return `The lab broke the disk of ${node}${faults.length === 0 ? "" : `: ${faults.join("; ")}`}.`;
     }
     case "damage":
-      return `The lab broke ${text(detail?.["file"]) ?? "a file"} of ${node}: ${damageWords(detail)}.`;
+      return `The lab broke ${text(detail?.["file"]) ?? "a file"} of ${node}: ${describeDamage(detail)}.`;
     case "disk-copy":
       return `The lab keeps a copy of the directory of ${node} as “${text(detail?.["label"]) ?? "?"}”.`;
     case "old-disk":
@@ -55,7 +55,7 @@ function shortly(detail: RecordedEvent["detail"]): string {
   return "break disk";
 }
 
-function damageWords(detail: RecordedEvent["detail"]): string {
+function describeDamage(detail: RecordedEvent["detail"]): string {
   const at = (field: string) => number(detail?.[field]) ?? "?";
   switch (text(detail?.["kind"])) {
     case "record":
@@ -73,7 +73,7 @@ function damageWords(detail: RecordedEvent["detail"]): string {
   }
 }
 
-const operationWords: Readonly<Record<string, string>> = {
+const operationLabels: Readonly<Record<string, string>> = {
   write: "write",
   sync: "flush",
   rename: "rename",
@@ -84,7 +84,7 @@ const ordinal = (nth: number) => {
   return `${nth}${ending}`;
 };
 
-export function failWords({
+export function describeDiskFailure({
   operation,
   nth,
   lasts,
@@ -93,25 +93,25 @@ export function failWords({
   nth: number;
   lasts: string;
 }): string {
-  const what = operationWords[operation] ?? operation;
+  const what = operationLabels[operation] ?? operation;
   if (lasts === "always")
     return nth === 1 ? `every ${what} fails` : `every ${what} from the ${ordinal(nth)} on fails`;
   return nth === 1 ? `the next ${what} fails` : `the ${ordinal(nth)} ${what} fails`;
 }
 
-export const slowWords = (ms: number): string => `each write and flush takes ${ms} ms longer`;
+export const describeSlowDisk = (ms: number): string => `each write and flush takes ${ms} ms longer`;
 
 /** Describes the faults in an event "disk" of the lab, one text for each. */
 export function describeDiskFaults(detail: Detail | undefined): string[] {
   if (detail === undefined) return [];
   const faults: string[] = [];
   const slow = number(detail["slow"]);
-  if (slow !== null && slow > 0) faults.push(slowWords(slow));
+  if (slow !== null && slow > 0) faults.push(describeSlowDisk(slow));
   if (detail["full"] === true) faults.push("the disk is full");
   const failing = detail["fail"];
   if (isRecord(failing))
     faults.push(
-      failWords({
+      describeDiskFailure({
         operation: text(failing["operation"]) ?? "write",
         nth: number(failing["nth"]) ?? 1,
         lasts: text(failing["lasts"]) ?? "once",
@@ -119,6 +119,7 @@ export function describeDiskFaults(detail: Detail | undefined): string[] {
     );
   if (detail["tear"] === true) faults.push("the next crash loses what was not flushed");
   const rot = number(detail["rot"]);
-  if (rot !== null && rot > 0) faults.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
+  if (rot !== null && rot > 0)
+    faults.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
   return faults;
 }

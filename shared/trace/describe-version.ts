@@ -4,11 +4,11 @@ import type { RecordedEvent } from "./event.ts";
 import type { Write } from "./versions.ts";
 
 /** The trace does not have long values. */
-export const versionWords = ({ op, value, node }: Pick<Write, "op" | "value" | "node">): string =>
+export const describeVersion = ({ op, value, node }: Pick<Write, "op" | "value" | "node">): string =>
   op === "delete" ? "the deletion" : value === null ? `the value written at ${node}` : `“${value}”`;
 
 /** What the client did. */
-export const deedWords = ({ op, value }: Pick<Write, "op" | "value">): string =>
+export const describeWrite = ({ op, value }: Pick<Write, "op" | "value">): string =>
   op === "delete" ? "deleted the key" : value === null ? "wrote a value" : `wrote “${value}”`;
 
 /** ", beside 2 concurrent ones" for an event that counts siblings; otherwise empty. */

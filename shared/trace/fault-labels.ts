@@ -1,7 +1,7 @@
 /** Names a fault in a few words, and tells which nodes and links it is about. */
 import { duration } from "../text/time.ts";
 import { isRecord, number, text } from "./detail.ts";
-import { failWords } from "./describe-disk.ts";
+import { describeDiskFailure } from "./describe-disk.ts";
 import type { Detail } from "./event.ts";
 import type { Fault } from "./faults.ts";
 import { naturalOrder } from "./history.ts";
@@ -85,7 +85,7 @@ function linksLabel(links: readonly string[]): string {
 function diskLabel({ slow, fail }: Detail): string {
   if (!isRecord(fail))
     return slow === undefined ? "disk full" : `disk slow by ${duration(number(slow) ?? 0)}`;
-  return failWords({
+  return describeDiskFailure({
     operation: text(fail["operation"]) ?? "write",
     nth: number(fail["nth"]) ?? 1,
     lasts: text(fail["lasts"]) ?? "once",

@@ -149,7 +149,7 @@ class FaultState {
   readonly #clocks = new Map<string, Detail>();
   /** The faults of each disk, oldest first, each with one field. */
   readonly #disks = new Map<string, readonly Detail[]>();
-  readonly #linkWords = new WeakMap<object, string>();
+  readonly #linkTexts = new WeakMap<object, string>();
   #rules: Detail[] = [];
   /** In a scenario, a disk stays slow or full over a restart. In the lab, its faults end with the process. */
   #isScenario = false;
@@ -185,7 +185,7 @@ class FaultState {
   ofNodes(): NodeFault[] {
     const links = [...this.#network.links].map(([link, settings]) => {
       const [node = "", to] = link.split(">");
-      return { node, to, words: this.#wordsOf(settings) };
+      return { node, to, words: this.#textOf(settings) };
     });
     return [
       ...[...Map.groupBy(links, ({ node, words }) => `${node} ${words}`).values()].map((same) => ({
@@ -193,27 +193,27 @@ class FaultState {
         part: same.length > 2 ? `${same.length} links` : `link to ${same.map(({ to }) => to).join(", ")}`,
         words: same[0]!.words,
       })),
-      ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", words: diskWords(disk) })),
-      ...[...this.#clocks].map(([node, clock]) => ({ node, part: "clock", words: clockWords(clock) })),
+      ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", words: describeDisk(disk) })),
+      ...[...this.#clocks].map(([node, clock]) => ({ node, part: "clock", words: describeClock(clock) })),
     ].filter(({ words }) => words !== "");
   }
 
-  #wordsOf(settings: object): string {
-    if (!this.#linkWords.has(settings)) this.#linkWords.set(settings, linkWords(settings as Detail));
-    return this.#linkWords.get(settings)!;
+  #textOf(settings: object): string {
+    if (!this.#linkTexts.has(settings)) this.#linkTexts.set(settings, describeLink(settings as Detail));
+    return this.#linkTexts.get(settings)!;
   }
 
   words(): string[] {
     const { partition, links } = this.#network;
     const sides = partition?.groups.map((group) => group.join(", ")).join(" | ");
-    const alike = Map.groupBy(links, ([, settings]) => this.#wordsOf(settings));
+    const alike = Map.groupBy(links, ([, settings]) => this.#textOf(settings));
     return [
       ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
       ...[...alike].map(([words, same]) => `${linkNames(same.map(([link]) => link))}: ${words}`),
       ...this.#notRunning().map(([node, status]) => `${node} ${status}`),
-      ...this.#rules.map((rule) => `rule: ${ruleWords(rule)}`),
-      ...[...this.#clocks].flatMap(([node, clock]) => about(`clock of ${node}`, clockWords(clock))),
-      ...[...this.#disks].flatMap(([node, disk]) => about(`disk of ${node}`, diskWords(disk))),
+      ...this.#rules.map((rule) => `rule: ${describeRule(rule)}`),
+      ...[...this.#clocks].flatMap(([node, clock]) => about(`clock of ${node}`, describeClock(clock))),
+      ...[...this.#disks].flatMap(([node, disk]) => about(`disk of ${node}`, describeDisk(disk))),
     ];
   }
 
@@ -227,7 +227,7 @@ class FaultState {
         disk.map((setting): Fault => ({ kind: "disk", node, setting })),
       ),
       ...[...this.#clocks]
-        .map(([node, clock]) => ({ kind: "clock", node, how: clockWords(clock) }) as const)
+        .map(([node, clock]) => ({ kind: "clock", node, how: describeClock(clock) }) as const)
         .filter(({ how }) => how !== ""),
       ...[...Map.groupBy(this.#rules, (rule) => rule["name"] ?? rule).values()].map(ruleFault),
     ];
@@ -242,7 +242,9 @@ class FaultState {
     const cut = new Set(partition?.cut);
     const all = [...links.keys()];
     const blocked = all.filter((link) => links.get(link)!["blocked"] === true && !cut.has(link));
-    const alike = Map.groupBy(all, (link) => linkWords({ ...(links.get(link) as Detail), blocked: false }));
+    const alike = Map.groupBy(all, (link) =>
+      describeLink({ ...(links.get(link) as Detail), blocked: false }),
+    );
     alike.delete("");
     return [
       ...byPair(blocked).map((some): Fault => ({ kind: "blocked", links: some })),
@@ -269,7 +271,9 @@ function changedDisk(before: readonly Detail[], change: Detail, isReplacing: boo
   const names = ["slow", "full", "fail"].filter((name) => name in change);
   return [
     ...before.filter((fault) => !isReplacing || !names.some((name) => name in fault)),
-    ...names.map((name): Detail => ({ [name]: change[name]! })).filter((fault) => diskWords([fault]) !== ""),
+    ...names
+      .map((name): Detail => ({ [name]: change[name]! }))
+      .filter((fault) => describeDisk([fault]) !== ""),
   ];
 }
 
@@ -282,7 +286,7 @@ function linkNames(links: readonly string[]): string {
   return `${links.length === 1 ? "link" : "links"} ${links.join(", ").replaceAll(">", " to ")}`;
 }
 
-export function linkWords(settings: Detail): string {
+export function describeLink(settings: Detail): string {
   const { blocked, clogged, latency } = settings;
   const share = (name: string) =>
     amount(settings[name]) > 0 && `${name} ${Number((100 * amount(settings[name])).toPrecision(3))} %`;
@@ -297,10 +301,10 @@ export function linkWords(settings: Detail): string {
 
 function ruleFault([rule = {}, ...more]: readonly Detail[]): Fault {
   const name = text(rule["name"]);
-  return { kind: "rule", how: more.length > 0 && name !== null ? name : ruleWords(rule), name };
+  return { kind: "rule", how: more.length > 0 && name !== null ? name : describeRule(rule), name };
 }
 
-function ruleWords(rule: Detail): string {
+function describeRule(rule: Detail): string {
   const terms = ["from", "to", "key", "nth", "times"].flatMap((name) => {
     const value = text(rule[name]) ?? number(rule[name]);
     return value === null ? [] : [` ${name} ${value}`];
@@ -308,14 +312,14 @@ function ruleWords(rule: Detail): string {
   return `${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}`;
 }
 
-export const clockWords = ({ offset, drift }: Detail) =>
+export const describeClock = ({ offset, drift }: Detail) =>
   joined([
     amount(offset) !== 0 &&
       `${duration(Math.abs(amount(offset)))} ${amount(offset) < 0 ? "behind" : "ahead"}`,
     amount(drift) !== 0 && `drifts by ${amount(drift)} ppm`,
   ]);
 
-function diskWords(disk: readonly Detail[]): string {
+function describeDisk(disk: readonly Detail[]): string {
   const { slow, full, fail } = Object.fromEntries(disk.flatMap((fault) => Object.entries(fault)));
   return joined([
     amount(slow) > 0 && `slow by ${duration(amount(slow))}`,

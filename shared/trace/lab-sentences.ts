@@ -4,7 +4,7 @@ import { duration } from "../text/time.ts";
 import { isRecord, number, numbers, text, texts } from "./detail.ts";
 import { diskSentence } from "./describe-disk.ts";
 import type { Detail, RecordedEvent } from "./event.ts";
-import { clockWords, linkWords } from "./faults.ts";
+import { describeClock, describeLink } from "./faults.ts";
 
 /** `isSimulated`: the nodes are not processes. */
 export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
@@ -39,13 +39,13 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "link": {
       const link = `the link from ${text(detail?.["from"]) ?? "a node"} to ${text(detail?.["to"]) ?? "another"}`;
       const settings = detail?.["settings"];
-      const faults = isRecord(settings) ? linkWords(settings) : "";
+      const faults = isRecord(settings) ? describeLink(settings) : "";
       return faults === "" ? `The lab healed ${link}.` : `The lab changed ${link}: ${faults}.`;
     }
     case "effect":
       return effectSentence(detail ?? {});
     case "clock":
-      return `The lab set the wall clock of ${node}: ${clockWords(detail ?? {}) || "right again"}.`;
+      return `The lab set the wall clock of ${node}: ${describeClock(detail ?? {}) || "right again"}.`;
     case "load":
       return detail?.["running"] === true
         ? `The lab started a load of ${counted(number(detail["opsPerSecond"]) ?? 0, "request")} a second.`

@@ -34,5 +34,5 @@ export const isTimed = (history: History, ...events: readonly RecordedEvent[]): 
   hasTimes(history) && !events.some(isUntimed);
 
 /** The time since the session began; empty for an event that has none. */
-export const timeWords = (history: History, event: RecordedEvent): string =>
+export const describeTime = (history: History, event: RecordedEvent): string =>
   isTimed(history, event) ? elapsed(event.at - history.first, 1) : "";

@@ -20,7 +20,7 @@ import { isTimed } from "./times.ts";
 import { durationOfSpan, type Span, spanAround, stepEventOf, type Trace } from "./traces.ts";
 
 /** The words in the file. An import quotes single words, so that they are not taken for the lab's own. */
-export function writtenWords(event: TraceEvent): string {
+export function writtenText(event: TraceEvent): string {
   const name = (isExtraEnd(event) ? text(event.detail?.["for"]) : null) ?? event.name;
   return name.replace(/^“([a-z-]*)”$/, "$1");
 }
@@ -34,7 +34,8 @@ export function messageKindOf(history: History, end: RecordedEvent): "call" | "a
 }
 
 /** "failed", or "failed: card refused". */
-export const failedWords = (failure: string): string => (failure === "" ? "failed" : `failed: ${failure}`);
+export const describeFailure = (failure: string): string =>
+  failure === "" ? "failed" : `failed: ${failure}`;
 
 /** The call that a span served, if its caller got no answer. */
 export const abandonedCallOf = ({ node, parent }: Span): Span | null =>
@@ -44,18 +45,18 @@ export const abandonedCallOf = ({ node, parent }: Span): Span | null =>
 export const mayBeAnswered = ({ node, children }: Span): boolean =>
   children.some((child) => child.node !== node && child.end !== null && otherGuess(child.end) !== null);
 
-export const noAnswerWords = (call: Span | undefined): string =>
+export const describeNoAnswer = (call: Span | undefined): string =>
   call !== undefined && mayBeAnswered(call) ? "Probably no answer came" : "No answer came";
 
 /** What happened, without the lane and the message. */
 export function writtenHappening(event: RecordedEvent, history: History): string {
   const step = stepEventOf(history, event);
   const [span, failure] = [spanAround(history, step), failureOf(step)];
-  const words = writtenWords(step);
+  const words = writtenText(step);
   if (span?.end !== step || span.start === step)
-    return failure === null ? words : `${words} (${failedWords(failure)})`;
+    return failure === null ? words : `${words} (${describeFailure(failure)})`;
   const how = `${failure === null ? "ended" : "failed"} after ${duration(durationOfSpan(span)!)}`;
-  return `${writtenWords(span.start)} ${how}${failure ? `: ${failure}` : ""}`;
+  return `${writtenText(span.start)} ${how}${failure ? `: ${failure}` : ""}`;
 }
 
 function messageRemark(event: RecordedEvent, history: History): string | null {
@@ -79,7 +80,7 @@ export function writtenRemarks(event: RecordedEvent, history: History): string {
   return [
     event.key !== undefined && `Key ${event.key}.`,
     messageRemark(event, history),
-    isUnanswered(event) && `${noAnswerWords(span)}.`,
+    isUnanswered(event) && `${describeNoAnswer(span)}.`,
     call &&
       `Its caller ${laneName(history, call.node)} ${mayBeAnswered(call) ? "probably " : ""}got no answer.`,
   ]
@@ -95,4 +96,4 @@ export function writtenSentence(event: RecordedEvent, history: History): string 
 }
 
 /** A trace is called after its first span. */
-export const traceName = ({ events }: Trace): string => writtenWords(events[0]!);
+export const traceName = ({ events }: Trace): string => writtenText(events[0]!);

@@ -9,7 +9,7 @@ import { perform } from "../act.ts";
 import type { Action } from "../actions.ts";
 import { forEachNode } from "../node-entries.ts";
 
-const common = { group: "run", words: "raft consensus strong" } as const;
+const common = { group: "run", keywords: "raft consensus strong" } as const;
 const nobody: RaftGroup = {
   number: 0,
   members: [],
@@ -117,7 +117,7 @@ function commandsOf(actionsOf: (group: RaftGroup) => readonly Action[]): WindowC
       id,
       title: () => now().title,
       group: "Faults",
-      words: common.words,
+      keywords: common.keywords,
       live: true,
       needs: ["raft"],
       enabled: () => now().problem === null,

@@ -176,7 +176,8 @@ export class Feed implements SessionFeed {
     if (has === null) return;
     const until = Math.max(1, has.last - this.#pastMax);
     if (has.first <= until) return;
-    const reportProgress = () => this.#sink.progress({ loaded: has.last - has.first + 1, last: has.last - until + 1 });
+    const reportProgress = () =>
+      this.#sink.progress({ loaded: has.last - has.first + 1, last: has.last - until + 1 });
     reportProgress();
     for (let asked = this.#source.piece(has.first); ; asked = this.#source.piece(has.first)) {
       // An error of this request is handled when its piece is needed.

@@ -83,8 +83,8 @@ export class OpenSessions implements Readings {
     const listener = {
       onNews: () => this.#scheduleFlush(),
       onBegin: (): void => {
- if (this.shown === reading) this.#show(reading);
-},
+        if (this.shown === reading) this.#show(reading);
+      },
       onFailed: (error: unknown): void => this.#reportFailure(reading, error),
     };
     const reading: Reading<Some> = new Reading(this.#connection, session, makeFeed, listener, this.#kept);

@@ -21,4 +21,4 @@ export function offersNow(): readonly Offer[] {
 
 /** How well a command fits the typed words; 0 for not at all. */
 export const fitOf = ({ command, title }: Offer, typed: string): number =>
-  scoreOf(title, `${command.words ?? ""} ${command.group}`, typed);
+  scoreOf(title, `${command.keywords ?? ""} ${command.group}`, typed);

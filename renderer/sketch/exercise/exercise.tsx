@@ -81,7 +81,7 @@ function Hints({ blanks }: { readonly blanks: readonly Blank[] }) {
   );
 }
 
-function solutionWords(sketch: Sketch, clocks: (typeof askedClocks)[number]): string {
+function describeSolution(sketch: Sketch, clocks: (typeof askedClocks)[number]): string {
   return [...stampsOf(sketch)]
     .map(([item, stamp]) => `${eventLabel(item)}: ${stampText(sketch, stamp, clocks)}.`)
     .join(" ");
@@ -117,7 +117,7 @@ function Controls({ sketch, blanks }: { readonly sketch: Sketch; readonly blanks
           </Button>
         </div>
         <output className={styles["score"]}>
-          {isSolved ? <Aloud>{solutionWords(sketch, clocks)}</Aloud> : checked !== null && scoreOf(blanks)}
+          {isSolved ? <Aloud>{describeSolution(sketch, clocks)}</Aloud> : checked !== null && scoreOf(blanks)}
         </output>
         {!isSolved && <Hints blanks={blanks} />}
       </div>

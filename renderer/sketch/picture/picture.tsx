@@ -15,7 +15,7 @@ import { EventButtons } from "./event-buttons.tsx";
 import type { Layout } from "./layout.ts";
 import { Pencil } from "./pencil.tsx";
 import styles from "./picture.module.css";
-import { selectedDiagram, selectionWords } from "./selection.ts";
+import { selectedDiagram, describeSelection } from "./selection.ts";
 import { Drawing, Stage } from "./stage.tsx";
 
 function Diagram({ run, layout }: { readonly run: SketchRun; readonly layout: Layout }) {
@@ -50,7 +50,7 @@ function Status() {
         {shows === "last good" ? "This is the last good picture." : "The picture leaves it out."}
       </p>
     );
-  const words = selectionWords(run.sketch, selected);
+  const words = describeSelection(run.sketch, selected);
   const hint = ["Click an event for its cone.", "Shift+click a second event to compare the two."][
     selected.length
   ];

@@ -18,7 +18,7 @@ const namesMax = 4;
 const named = (items: readonly Item[] = []) =>
   items.length > namesMax ? `${items.length} events` : listed(items.map(nameOf));
 
-function coneWords(sketch: Sketch, item: Item): string {
+function describeCone(sketch: Sketch, item: Item): string {
   const stamps = stampsOf(sketch);
   const others = [...stamps.keys()].filter((other) => other !== item);
   const groups = Object.groupBy(others, (other) =>
@@ -29,9 +29,9 @@ function coneWords(sketch: Sketch, item: Item): string {
 }
 
 /** Without a selection, the verdict on the cut. Null when there is nothing to say. */
-export function selectionWords(sketch: Sketch, [first, second]: readonly Item[]): string | null {
+export function describeSelection(sketch: Sketch, [first, second]: readonly Item[]): string | null {
   if (first === undefined) return sketch.cut && verdictOf(sketch, sketch.cut).sentence.replace(/^t/, "T");
-  if (second === undefined) return coneWords(sketch, first);
+  if (second === undefined) return describeCone(sketch, first);
   const topic = { kind: "order", pair: [first, second], claim: null } as const;
   const { sentence, why } = answerOf({ ...sketch, question: { line: 0, text: "", topic, answer: null } })!;
   return why === null ? sentence : `${sentence} ${why}`;

@@ -9,7 +9,7 @@ import { shownTimeline } from "../shown.ts";
 import { isIdleFolded } from "../navigation/use-scale.ts";
 
 const current = (): Lanes => useAnnotations.getState().lanes;
-const arrange = (words: string, lanes: Lanes): void => void annotate(words, { lanes });
+const arrange = (title: string, lanes: Lanes): void => void annotate(title, { lanes });
 const order = (): readonly string[] => shownTimeline.current?.laneOrder() ?? [];
 
 export function selectedLane({ history, selection }: LabStore): string | null {
@@ -100,7 +100,7 @@ const ofAllLanes: readonly Omit<WindowCommand, "group">[] = [
     id: "lanes.group",
     title: "Group lanes…",
     keys: ["Shift+G"],
-    words: "ungroup",
+    keywords: "ungroup",
     run: (state) => state.openOverlay("group"),
   },
   {
@@ -113,7 +113,7 @@ const ofAllLanes: readonly Omit<WindowCommand, "group">[] = [
   {
     id: "lanes.fit",
     title: () => (current().fitted ? "Scroll lanes that do not fit" : "Fit all lanes into the height"),
-    words: "overview thin compact",
+    keywords: "overview thin compact",
     run: () => arrange("change the height of the lanes", { ...current(), fitted: !current().fitted }),
   },
   { id: "lanes.reset", title: "Reset the lanes", run: () => arrange("reset the lanes", noAnnotations.lanes) },
@@ -128,7 +128,7 @@ function fold(
   const title = () => `${isOn() ? "Unfold" : "Fold"} ${what}`;
   const run = () =>
     void annotate(title().toLowerCase(), { folds: { ...useAnnotations.getState().folds, [name]: !isOn() } });
-  return { id: `fold.${name}`, keys: [key], words: "collapse compress", title, run };
+  return { id: `fold.${name}`, keys: [key], keywords: "collapse compress", title, run };
 }
 
 export const laneCommands: readonly WindowCommand[] = [

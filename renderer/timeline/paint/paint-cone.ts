@@ -71,7 +71,7 @@ export function paintConeLanes(picture: Picture): void {
 }
 
 /** The words "past" and "future" on both sides of the selected event, with the room that they take in px. */
-export function coneWords({ ctx, layout, scene, selection, tokens }: Picture) {
+export function coneLabels({ ctx, layout, scene, selection, tokens }: Picture) {
   const own = layout.rows
     .map(({ node }) => scene.cone?.get(node))
     .find((bounds) => isSelf(bounds, selection));
@@ -87,9 +87,9 @@ export function coneWords({ ctx, layout, scene, selection, tokens }: Picture) {
 }
 
 /** Writes "past" and "future" above the lanes, on both sides of the selected event. */
-export function paintConeWords(picture: Picture): void {
+export function paintConeLabels(picture: Picture): void {
   const { ctx, layout, tokens } = picture;
-  const words = coneWords(picture);
+  const words = coneLabels(picture);
   ctx.textBaseline = "middle";
   ctx.textAlign = "left";
   // Below them, there may be the name of the selected event.

@@ -1,6 +1,6 @@
 /** Paints the frame around the lanes: the axis above, and the lab's flags below it. */
 import { traceGlyph } from "../../base/ui/glyphs.ts";
-import { coneWords } from "./paint-cone.ts";
+import { coneLabels } from "./paint-cone.ts";
 import type { Picture } from "./paint.ts";
 import { pxOf } from "../navigation/view.ts";
 
@@ -60,7 +60,7 @@ export function paintPoles({ ctx, layout, scene, tokens }: Picture): void {
 /** Paints a flag for each of the lab's actions, with its text if that does not overlap the next one. */
 export function paintFlags(picture: Picture): void {
   const { ctx, layout, scene, tokens, selection } = picture;
-  const taken = coneWords(picture);
+  const taken = coneLabels(picture);
   const y = (layout.axisBottom + layout.flagsBottom) / 2;
   const r = tokens.size * 0.46;
   ctx.save();

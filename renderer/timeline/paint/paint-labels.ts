@@ -17,7 +17,7 @@ import { pxOf } from "../navigation/view.ts";
 import { raftLabel } from "../../../shared/trace/store/raft/sentences.ts";
 import { ribbonsIn } from "./paint-roles.ts";
 import { startsWithLog } from "../../../shared/trace/store/raft/role-spans.ts";
-import { failedWords, writtenWords } from "../../../shared/trace/written.ts";
+import { describeFailure, writtenText } from "../../../shared/trace/written.ts";
 
 export interface ClockPart {
   readonly text: string;
@@ -59,7 +59,7 @@ const writtenMax = 48;
  */
 export function shortName(event: RecordedEvent): string {
   const { name, op, key, detail } = event;
-  if (isWritten(event)) return shortened(writtenWords(event), writtenMax);
+  if (isWritten(event)) return shortened(writtenText(event), writtenMax);
   if (name === "request" && key !== undefined) {
     const value = op === "put" ? text(detail?.["value"]) : null;
     return value === null ? `${op} ${key}` : `${op} ${key} = ${shortened(value)}`;
@@ -102,7 +102,7 @@ interface Label {
 export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): TextBox[] {
   const taken: TextBox[] = [];
   const { scene, layout } = picture;
-  const sparse = scene.hasWords;
+  const sparse = scene.hasLabels;
   // Lanes are rounded to whole pixels. With its own room, one lane could have labels while the others have none.
   const roomAbove = Math.max(...layout.rows.map(({ y, top }) => y - top));
   const roomBelow = Math.max(...layout.rows.map(({ y, stripeTop }) => stripeTop - y));
@@ -268,7 +268,7 @@ function nameLabel(picture: Picture, mark: Mark, event: RecordedEvent): Label {
   const said =
     mark.isChain === true && !isWritten(event) ? event.name : shortName(event).replace(/^minted /, "");
   const failure = failureOf(event);
-  const name = failure === null ? said : `${said}, ${shortened(failedWords(failure), writtenMax)}`;
+  const name = failure === null ? said : `${said}, ${shortened(describeFailure(failure), writtenMax)}`;
   ctx.font = `550 ${smallOf(picture)}px ${tokens.font}`;
   return {
     mark,

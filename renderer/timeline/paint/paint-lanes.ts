@@ -291,7 +291,7 @@ function paintDown(
   caption(ctx, tokens, band.how, x, end, row.y + tokens.size * 0.3, isViolent ? tokens.dead : tokens.left);
 }
 
-const clockWords = {
+const clockLabels = {
   restored: "clock restored",
   lost: "clock lost",
   new: "without a clock",
@@ -301,7 +301,7 @@ const clockWords = {
 export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">, hasRaftLog = false): string {
   const none = hasRaftLog ? "Raft log as on disk" : "no data";
   const data = keys === 0 ? none : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
-  return `${clockWords[clock]}, ${data}`;
+  return `${clockLabels[clock]}, ${data}`;
 }
 
 function paintNotch({ ctx, radius, tokens }: Picture, row: Row, x: number, band: RestartBand): void {

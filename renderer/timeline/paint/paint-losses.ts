@@ -13,7 +13,7 @@ export interface TextBox {
 export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, taken: TextBox[]): void {
   const size = tokens.size * 0.8;
   const lost = scene.arrows.filter(
-    ({ kind, isSelected, isMarked }) => kind === "lost" && (scene.hasWords || isSelected || isMarked),
+    ({ kind, isSelected, isMarked }) => kind === "lost" && (scene.hasLabels || isSelected || isMarked),
   );
   const crosses = lost.map(({ x2, y2 }) => ({ left: x2 - radius * 0.6, right: x2 + radius * 0.6, y: y2 }));
   const isFree = ({ left, right, y }: TextBox) =>

@@ -24,7 +24,11 @@ interface UnreadRange {
 }
 
 /** The hatching says that events are missing. If the part were empty, it would mean that nothing happened. */
-export function paintUnread(ctx: CanvasRenderingContext2D, tokens: TimelineTokens, stretch: UnreadRange): void {
+export function paintUnread(
+  ctx: CanvasRenderingContext2D,
+  tokens: TimelineTokens,
+  stretch: UnreadRange,
+): void {
   const { left, right, top } = stretch;
   if (right <= left) return;
   ctx.fillStyle = tokens.surface2;

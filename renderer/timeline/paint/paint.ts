@@ -12,7 +12,7 @@ import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid, paintPo
 import { isOneStep, paintLabels } from "./paint-labels.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { paintCone, paintConeLanes, paintConeWords } from "./paint-cone.ts";
+import { paintCone, paintConeLanes, paintConeLabels } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
 import type { Unread } from "./paint-unread.ts";
 import type { Arrow, Mark, Scene, ConeSide } from "../scene.ts";
@@ -93,7 +93,7 @@ export function paintScene(picture: Picture): void {
   paintAxis(picture);
   paintFlags(picture);
   paintClocksFrom(picture);
-  paintConeWords(picture);
+  paintConeLabels(picture);
   paintGutter(picture);
 }
 
@@ -121,7 +121,7 @@ function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
     ctx.globalAlpha = isTouched ? 1 : (isCone ? Math.max(crowd, 0.75) : crowd) * strengthOf(arrow.standing);
     ctx.lineWidth = tokens.stroke * (isTouched ? 1.9 : isCone ? 1.15 : 0.85);
     // Lines of one pixel are the cheapest, and keep a crowd readable.
-    if (!scene.hasWords && !isTouched) ctx.lineWidth = 1;
+    if (!scene.hasLabels && !isTouched) ctx.lineWidth = 1;
     paintArrow(ctx, arrow, tokens, radius, radius * (scene.arrows.length <= 20 ? 2 : 1.25));
   }
   ctx.globalAlpha = 1;
@@ -181,7 +181,7 @@ function paintMarks(picture: Picture): void {
   }
   for (const group of groups.values()) paintGroup(picture, group);
   for (const mark of scene.marks) {
-    if (scene.hasWords && (mark.standing === "past" || mark.standing === "future"))
+    if (scene.hasLabels && (mark.standing === "past" || mark.standing === "future"))
       paintEdge(ctx, mark, tokens, radius);
     if (mark.isWarned) paintCorner(ctx, mark, tokens, radius);
     if (mark.isConflict) ring(ctx, mark, tokens.warning, tokens.stroke * 1.2, radius * 1.9);
@@ -216,8 +216,8 @@ function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Mar
     ctx.fillStyle = tokens.surface;
     each("fill");
     ctx.globalAlpha = 0.62;
-    ctx.setLineDash(scene.hasWords ? [1.5, 2.2] : []);
-    ctx.lineWidth = scene.hasWords ? tokens.stroke * 0.9 : 1;
+    ctx.setLineDash(scene.hasLabels ? [1.5, 2.2] : []);
+    ctx.lineWidth = scene.hasLabels ? tokens.stroke * 0.9 : 1;
     ctx.strokeStyle = colour;
     each("stroke");
     ctx.setLineDash([]);
@@ -225,7 +225,7 @@ function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Mar
     // A border in the background colour separates signs from the lines behind them.
     ctx.strokeStyle = tokens.surface;
     ctx.lineWidth = Math.min(tokens.stroke * 1.8, radius * 0.6);
-    if (scene.hasWords) each("stroke");
+    if (scene.hasLabels) each("stroke");
     each("fill");
   }
   ctx.globalAlpha = 1;

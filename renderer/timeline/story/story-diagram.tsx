@@ -13,7 +13,7 @@ import { latest, momentOf, type View } from "../../../shared/pictures/story/pict
 import { summaryOf } from "../../../shared/pictures/story/summary.ts";
 import { firstSight } from "../../../shared/trace/highlights.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
-import { timeWords } from "../../../shared/trace/times.ts";
+import { describeTime } from "../../../shared/trace/times.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import {
   followedTrace,
@@ -225,7 +225,7 @@ function Tip({
   const translate = `${isLeft ? "calc(-100% - 1em)" : "1em"} ${isAbove ? "calc(-100% - 1em)" : "1em"}`;
   return (
     <p role="tooltip" className={styles["tip"]} style={{ left: hover.x, top: hover.y, translate }}>
-      {sentenceOf(event, history)} <span>{timeWords(history, event)}</span>
+      {sentenceOf(event, history)} <span>{describeTime(history, event)}</span>
     </p>
   );
 }

@@ -1,5 +1,5 @@
 import { isForeign } from "../../pictures/story/steps.ts";
-import { beliefWords, eventWords, outcomeWords, requestWords } from "../../pictures/story/labels.ts";
+import { beliefLabel, eventLabel, outcomeLabel, requestLabel } from "../../pictures/story/labels.ts";
 import { lineOf } from "../../text/escape.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
@@ -49,12 +49,12 @@ export const lineLettersMax = 600;
 
 /** The story's words for what a node does by itself: "write k = red", "read k: timed out". Null when it has none. */
 export function describeInStory(history: History, event: RecordedEvent): string | null {
-  if (isRequest(event)) return requestWords(event, true, lettersMax);
+  if (isRequest(event)) return requestLabel(event, true, lettersMax);
   if (!isReply(event)) {
-    const words = eventWords(event, lettersMax) ?? beliefWords(event);
+    const words = eventLabel(event, lettersMax) ?? beliefLabel(event);
     return words?.trim() ?? (event.name === "raft-role" ? raftLabel(event) : null);
   }
-  return `${requestWords(requestFor(history, event), true, lettersMax)}: ${outcomeWords(event, lettersMax)}`;
+  return `${requestLabel(requestFor(history, event), true, lettersMax)}: ${outcomeLabel(event, lettersMax)}`;
 }
 
 /** The request that a reply answers. Without it, the reply names at least the operation and the key. */

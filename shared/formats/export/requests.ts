@@ -1,5 +1,5 @@
 /** The clients' requests as viewers of traces need them: no end without its beginning, and a reason for each failure. */
-import { outcomeWords } from "../../pictures/story/labels.ts";
+import { outcomeLabel } from "../../pictures/story/labels.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { failureOf } from "../../trace/imported.ts";
@@ -39,5 +39,5 @@ export function requestEnds(events: readonly RecordedEvent[]): ReadonlyMap<numbe
 /** Why an event counts as an error, which may be empty. Null for all others. */
 export function errorOf(event: RecordedEvent): string | null {
   if (event.type === "lost") return `lost: ${reasonOf(event)}`;
-  return event.detail?.["ok"] === false ? outcomeWords(event) : failureOf(event);
+  return event.detail?.["ok"] === false ? outcomeLabel(event) : failureOf(event);
 }

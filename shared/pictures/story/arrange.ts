@@ -59,7 +59,11 @@ function roomBehind(history: History, before: Mark, next: RecordedEvent): number
 
 export function arrange(history: History, parts: Parts): Arranged {
   const axis = new Axis();
-  const [byStep, edges, labels] = [new Map<NodeStep, Mark>(), new Map<Moment, number>(), new Map<NodeId, Mark>()];
+  const [byStep, edges, labels] = [
+    new Map<NodeStep, Mark>(),
+    new Map<Moment, number>(),
+    new Map<NodeId, Mark>(),
+  ];
   const receivers = new Map<Mark, Mark[]>();
   // A node that was down begins again at the mark of its start.
   const waiting = parts.faults

@@ -2,7 +2,7 @@
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import type { Bar, Mark, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { outcomeWords, quorumWords, readValues } from "./labels.ts";
+import { outcomeLabel, quorumLabel, readValues } from "./labels.ts";
 
 /** `endOf`: the place where the node of a mark stopped running after it; null when it still runs. */
 export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mark) => number | null): Bar[] {
@@ -34,8 +34,8 @@ export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mar
         to: mark.x,
         answered: mark,
         outcome: reply.detail?.["ok"] === true ? "ok" : "failed",
-        text: `${label}: ${outcomeWords(reply)}`,
-        quorum: quorumWords(asked.lead, reply),
+        text: `${label}: ${outcomeLabel(reply)}`,
+        quorum: quorumLabel(asked.lead, reply),
         value: asked.value ?? heldAt(values, reply).find(isRead) ?? known.findLast(isRead) ?? null,
       },
     ];

@@ -48,7 +48,7 @@ export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[
       {
         kind: "link",
         event: links[0]!.event,
-        text: linkWords(history, links),
+        text: linkLabel(history, links),
         node,
         peer,
         isBlocked: links[0]!.isBlocked,
@@ -84,7 +84,7 @@ function linkActs(all: readonly Band[]): readonly (readonly LinkBand[])[] {
   return acts;
 }
 
-function linkWords(history: History, links: readonly LinkBand[]): string {
+function linkLabel(history: History, links: readonly LinkBand[]): string {
   const [{ link, isBlocked, event }, second] = links as [LinkBand, LinkBand?];
   const [from, to] = link.split(">");
   const settings = history.event(event)?.detail?.["settings"];

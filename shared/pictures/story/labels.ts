@@ -15,11 +15,11 @@ export const shortened = (words: string, most: number): string => {
  * Null is a value that the session does not have, because its request was not recorded. `most`, here and below, is for
  * a picture that has room for more letters than the window.
  */
-export const valueWords = (value: string | null, most = valueMax): string =>
+export const valueLabel = (value: string | null, most = valueMax): string =>
   value === null ? "a value" : value.trim() === "" ? "“”" : shortened(value, most);
 
 /** "node-5", "nodes 1, 3" or "A, C". */
-export function nodeWords(nodes: readonly string[]): string {
+export function nodeListLabel(nodes: readonly string[]): string {
   if (nodes.length > 5) return `${nodes.length} nodes`;
   const isNumbered = nodes.length > 1 && nodes.every((node) => /^node-\d+$/.test(node));
   return isNumbered
@@ -28,7 +28,7 @@ export function nodeWords(nodes: readonly string[]): string {
 }
 
 /** What a client asked for. `hasKey`: the story has several keys, so the words name this one. */
-export function requestWords(
+export function requestLabel(
   { name, op, key, detail }: RecordedEvent,
   hasKey: boolean,
   most?: number,
@@ -38,7 +38,7 @@ export function requestWords(
   if (op !== "put") return `${op === "get" ? "read" : op}${about}`;
   const value = text(detail?.["value"]) ?? text(detail?.["digest"]);
   if (value === null) return `write${about}`;
-  return `write${hasKey ? `${about} =` : ""} ${valueWords(value, most)}`;
+  return `write${hasKey ? `${about} =` : ""} ${valueLabel(value, most)}`;
 }
 
 const errors: Readonly<Record<string, string>> = { timeout: "timed out", quorum_not_met: "no quorum" };
@@ -47,12 +47,12 @@ const errors: Readonly<Record<string, string>> = { timeout: "timed out", quorum_
 export function readValues({ op, detail }: RecordedEvent, most?: number): readonly string[] | null {
   const values = detail?.["values"] ?? detail?.["digests"];
   return op === "get" && detail?.["ok"] === true && values !== undefined
-    ? texts(values).map((value) => valueWords(value, most))
+    ? texts(values).map((value) => valueLabel(value, most))
     : null;
 }
 
 /** What the client was told. */
-export function outcomeWords(reply: RecordedEvent, most?: number): string {
+export function outcomeLabel(reply: RecordedEvent, most?: number): string {
   if (reply.detail?.["ok"] !== true) {
     const error = text(reply.detail?.["error"]) ?? "failed";
     return errors[error] ?? error.replaceAll("_", " ");
@@ -62,7 +62,7 @@ export function outcomeWords(reply: RecordedEvent, most?: number): string {
   return values.length === 0 ? "nothing" : values.length > 3 ? `${values.length} values` : listed(values);
 }
 
-export function quorumWords(request: RecordedEvent, reply: RecordedEvent): string | null {
+export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): string | null {
   const [owners, answered] = [texts(request.detail?.["replicas"]), texts(reply.detail?.["answered"])];
   return owners.length === 0 || answered.length === 0
     ? null
@@ -70,14 +70,14 @@ export function quorumWords(request: RecordedEvent, reply: RecordedEvent): strin
 }
 
 /** The words for an event that is not a request; null when it needs none. */
-export function eventWords(event: RecordedEvent, most?: number): string | null {
+export function eventLabel(event: RecordedEvent, most?: number): string | null {
   const { name, detail } = event;
   const said = shortened(text(detail?.["text"]) ?? "", most ?? labelMax);
   switch (name) {
     case "start":
       return detail?.["clock"] === "lost" ? "restarted without its clock" : "restarted";
     case "discarded":
-      return `${valueWords(text(detail?.["value"]), most)} discarded`;
+      return `${valueLabel(text(detail?.["value"]), most)} discarded`;
     case "hint-kept":
       return `hint for ${text(detail?.["target"]) ?? "an owner"}`;
     case "hints-dropped":
@@ -106,7 +106,7 @@ export function eventWords(event: RecordedEvent, most?: number): string | null {
 }
 
 /** The words for a change of belief; null for another event. */
-export function beliefWords({ name, detail }: RecordedEvent): string | null {
+export function beliefLabel({ name, detail }: RecordedEvent): string | null {
   if (name === "refute") return "says it is alive";
   if (name !== "member") return null;
   const [about, status] = [text(detail?.["about"]) ?? "a node", text(detail?.["status"]) ?? "changed"];
@@ -114,7 +114,7 @@ export function beliefWords({ name, detail }: RecordedEvent): string | null {
 }
 
 /** The name of an event that has no words of its own, such as gossip. */
-export const nameWords = ({ name }: RecordedEvent): string => shortened(name, labelMax);
+export const nameLabel = ({ name }: RecordedEvent): string => shortened(name, labelMax);
 
 const carriers: Readonly<Record<string, string>> = {
   HINTS: "hinted handoff",
@@ -132,10 +132,10 @@ const errands: Readonly<Record<string, string>> = {
 };
 
 /** A word for a message that carries no value. It is shown for the request that somebody looks at. */
-export const errandWords = ({ name }: RecordedEvent): string | null => errands[name] ?? null;
+export const errandLabel = ({ name }: RecordedEvent): string | null => errands[name] ?? null;
 
 /** The words along a message; null for the plain way of a request. */
-export function messageWords({ name, op, detail }: RecordedEvent): string | null {
+export function messageLabel({ name, op, detail }: RecordedEvent): string | null {
   if (name === "TELL") return shortened(text(detail?.["text"]) ?? "", labelMax);
   if (name === "REPLICATE" && op === "get") return "read repair";
   return carriers[name] ?? null;

@@ -8,7 +8,7 @@ import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
 import type { Mark, MarkKind } from "./types.ts";
 import type { Values } from "./values.ts";
-import { beliefWords, eventWords, nameWords, outcomeWords, requestWords } from "./labels.ts";
+import { beliefLabel, eventLabel, nameLabel, outcomeLabel, requestLabel } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
 
 export type Meaning = Pick<
@@ -18,7 +18,7 @@ export type Meaning = Pick<
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 
-const wordsOf = (event: RecordedEvent): string | null => eventWords(event) ?? beliefWords(event);
+const labelOf = (event: RecordedEvent): string | null => eventLabel(event) ?? beliefLabel(event);
 
 export function meaningOf(history: History, step: NodeStep, chosen: Chosen, values: Values): Meaning {
   const own = step.chosen.toSorted(programOrder);
@@ -38,27 +38,27 @@ export function meaningOf(history: History, step: NodeStep, chosen: Chosen, valu
     return {
       lead: asked,
       kind: asked.op === "get" ? "read" : "write",
-      label: askedWords(asked, step, chosen),
+      label: requestMarkLabel(asked, step, chosen),
       value,
       request,
     };
   }
   const stored = own.findLast((event) => event.name !== "discarded" && values.at(event) !== null);
-  const said = own.findLast((event) => wordsOf(event) !== null);
+  const said = own.findLast((event) => labelOf(event) !== null);
   const pointedAt = own.find(({ id }) => chosen.asked.has(id));
   return {
     lead: own.find(isReply) ?? said ?? stored ?? pointedAt ?? first,
     kind: kinds[said?.name ?? ""] ?? "step",
-    label: said !== undefined ? wordsOf(said) : pointedAt?.op === "membership" ? nameWords(pointedAt) : null,
+    label: said !== undefined ? labelOf(said) : pointedAt?.op === "membership" ? nameLabel(pointedAt) : null,
     value: stored === undefined ? null : values.at(stored),
     request,
   };
 }
 
 /** A request that is answered in its own step has no bar, so its label tells the outcome, unless that is a plain ok. */
-function askedWords(request: RecordedEvent, { events }: NodeStep, { keys }: Chosen): string {
-  const words = requestWords(request, keys.length > 1 || request.key !== keys[0]);
+function requestMarkLabel(request: RecordedEvent, { events }: NodeStep, { keys }: Chosen): string {
+  const words = requestLabel(request, keys.length > 1 || request.key !== keys[0]);
   const reply = events.find((event) => isReply(event) && requestOf(event) === requestOf(request));
-  const outcome = reply === undefined ? "ok" : outcomeWords(reply);
+  const outcome = reply === undefined ? "ok" : outcomeLabel(reply);
   return outcome === "ok" ? words : `${words}: ${outcome}`;
 }

@@ -8,8 +8,8 @@ import { isWritten } from "../../trace/imported.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import type { Arrow, Mark, Stub, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { messageWords, nameWords, readValues } from "./labels.ts";
-import { writtenMessageWords } from "./written.ts";
+import { messageLabel, nameLabel, readValues } from "./labels.ts";
+import { writtenMessageLabel } from "./written.ts";
 
 /** The messages that take a client's value to the replicas. */
 const ofWrite: ReadonlySet<string> = new Set(["FORWARD", "REPLICATE", "PROPOSE", "APPEND"]);
@@ -23,7 +23,7 @@ export function carriedBy(send: RecordedEvent, values: Pick<Values, "written" | 
 /** A message of a kind that the story has no words for goes by its own name. */
 export function namedArrow(send: RecordedEvent, from: Mark, to: Mark, values: Values): Arrow {
   const value = carriedBy(send, values);
-  return { from, to, value, label: `${nameWords(send)} ${value?.text ?? ""}`.trim() };
+  return { from, to, value, label: `${nameLabel(send)} ${value?.text ?? ""}`.trim() };
 }
 
 /** A message of the store. `key`: the key that `values` are of. */
@@ -48,7 +48,7 @@ export function arrowOf(
   const isCarried = to.kind !== "write" && send.op !== "consensus" && to.value !== null;
   const value = isCarried ? to.value : carriedBy(send, values);
   // A repair that changes nothing is not worth a word.
-  return { from, to, value, label: value === null && send.name !== "TELL" ? null : messageWords(send) };
+  return { from, to, value, label: value === null && send.name !== "TELL" ? null : messageLabel(send) };
 }
 
 /** The chosen sends of a mark that have no arrow, grouped by what became of them. */
@@ -72,12 +72,12 @@ export function stubsOf(
     receivers: [...new Set(same.map(({ send }) => send.peer as NodeId))].sort(naturalOrder),
     events: same.map(({ event }) => event),
     value: carriedBy(same[0]!.send, values),
-    label: stubWords(history, same[0]!.send),
+    label: stubLabel(history, same[0]!.send),
   }));
 }
 
-function stubWords(history: History, send: RecordedEvent): string | null {
-  if (!isStore(clusterIn(history))) return nameWords(send);
-  if (!isWritten(send)) return send.name === "TELL" ? messageWords(send) : null;
-  return writtenMessageWords(history, send);
+function stubLabel(history: History, send: RecordedEvent): string | null {
+  if (!isStore(clusterIn(history))) return nameLabel(send);
+  if (!isWritten(send)) return send.name === "TELL" ? messageLabel(send) : null;
+  return writtenMessageLabel(history, send);
 }

@@ -7,7 +7,7 @@ import { versionsAt } from "../../trace/kinds/readers.ts";
 import { copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
-import { valueWords } from "./labels.ts";
+import { valueLabel } from "./labels.ts";
 
 /** From this event on, a node held these versions. */
 export interface Change {
@@ -58,7 +58,7 @@ export function storedValues(
     if (!values.has(dot)) {
       const write = copies.writes.get(dot);
       const digest = text(history.event(write?.request ?? 0)?.detail?.["digest"]);
-      const words = write?.op === "delete" ? "deleted" : valueWords(write?.value ?? digest);
+      const words = write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest);
       values.set(dot, {
         id: dot,
         text: words,

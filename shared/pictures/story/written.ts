@@ -15,11 +15,11 @@ import { laneName } from "../../trace/sketched.ts";
 import { durationOfSpan, type Span, spanAround, stepEventOf } from "../../trace/traces.ts";
 import {
   abandonedCallOf,
-  failedWords,
+  describeFailure,
   mayBeAnswered,
   messageKindOf,
   writtenHappening,
-  writtenWords,
+  writtenText,
 } from "../../trace/written.ts";
 import type { Meaning } from "./meaning.ts";
 import type { Arrow, Mark, SpanBar } from "./types.ts";
@@ -49,7 +49,7 @@ const isCall = (history: History, event: RecordedEvent): boolean =>
 function endingOf(history: History, span: Span): string | null {
   const [failure, call] = [span.end && failureOf(span.end), abandonedCallOf(span)];
   if (span.end !== null && isUnanswered(span.end)) return short(failure ? `gave up: ${failure}` : "gave up");
-  if (failure !== null) return short(failedWords(failure));
+  if (failure !== null) return short(describeFailure(failure));
   if (call === null) return null;
   const name = laneName(history, call.node);
   const caller = name.length > callerMax ? "its caller" : name;
@@ -70,7 +70,7 @@ function labelOf(history: History, event: RecordedEvent, span: Span | undefined)
   if (span?.end === event) {
     const ending = endingOf(history, span);
     if (ending !== null)
-      return `${short(writtenWords(span.start))}, ${duration(durationOfSpan(span)!)}, ${ending}`;
+      return `${short(writtenText(span.start))}, ${duration(durationOfSpan(span)!)}, ${ending}`;
     return event.type === "local" ? short(writtenHappening(event, history)) : null;
   }
   const isAtArrow = span?.start === event ? isCall(history, event) : namesMessage(history, event);
@@ -94,8 +94,8 @@ export function writtenMeaning(history: History, [lead]: readonly RecordedEvent[
 }
 
 /** The words of a message, if they are not at its ends. */
-export const writtenMessageWords = (history: History, send: RecordedEvent): string | null =>
-  namesMessage(history, send) ? short(writtenWords(send)) : null;
+export const writtenMessageLabel = (history: History, send: RecordedEvent): string | null =>
+  namesMessage(history, send) ? short(writtenText(send)) : null;
 
 export function writtenArrow(history: History, send: RecordedEvent, from: Mark, to: Mark): Arrow {
   const [step, role, guess] = [
@@ -108,8 +108,8 @@ export function writtenArrow(history: History, send: RecordedEvent, from: Mark, 
     role === "answer"
       ? answer
       : role === "call"
-        ? short(writtenWords(step))
-        : writtenMessageWords(history, send);
+        ? short(writtenText(step))
+        : writtenMessageLabel(history, send);
   return {
     from,
     to,
@@ -141,7 +141,7 @@ export function spanBarsOf(history: History, marks: readonly Mark[]): SpanBar[] 
       from: own.some(({ lead }) => lead === span.start) ? first.x : first.x - 0.5,
       to: end === null ? null : last.x,
       depth,
-      name: short(writtenWords(span.start)),
+      name: short(writtenText(span.start)),
       duration: end === null ? null : duration(durationOfSpan(span)!),
       outcome:
         end === null

@@ -5,7 +5,7 @@ import { type History, timeOrder } from "../history.ts";
 import { failureOf, isUnanswered } from "../imported.ts";
 import { laneName } from "../sketched.ts";
 import { type Span, spanAround } from "../traces.ts";
-import { noAnswerWords, withFullStop, writtenWords } from "../written.ts";
+import { describeNoAnswer, withFullStop, writtenText } from "../written.ts";
 import type { Explanation, Inquiry } from "./explanation.ts";
 import { guessesBefore } from "./guesses.ts";
 
@@ -22,21 +22,21 @@ function failuresBelow(span: Span): Span[] {
   return chain;
 }
 
-const spanWords = (history: History, { start, node }: Span): string =>
-  `“${writtenWords(start)}” at ${laneName(history, node)}`;
+const describeSpan = (history: History, { start, node }: Span): string =>
+  `“${writtenText(start)}” at ${laneName(history, node)}`;
 
 const said = (failed: RecordedEvent): string => (failureOf(failed) ? `: ${failureOf(failed)}` : "");
 
 /** What became of a call that got no answer. */
 function fateOfCall(history: History, call: Span, served: Span | undefined): string {
   if (served === undefined) return "No answer came, and the file has no span of the other side.";
-  const none = noAnswerWords(call);
-  if (served.end === null) return `${none}, but ${spanWords(history, served)} has begun.`;
+  const none = describeNoAnswer(call);
+  if (served.end === null) return `${none}, but ${describeSpan(history, served)} has begun.`;
   const late = served.end.at - call.end!.at;
   const when = late > 0 ? ` ${duration(late)} after the caller had given up` : "";
   return hasFailed(served)
-    ? `${none}, and ${spanWords(history, served)} failed${when}${withFullStop(said(served.end))}`
-    : `${none}, but ${spanWords(history, served)} was carried out: it ended without an error${when === "" ? "" : `,${when}`}.`;
+    ? `${none}, and ${describeSpan(history, served)} failed${when}${withFullStop(said(served.end))}`
+    : `${none}, but ${describeSpan(history, served)} was carried out: it ended without an error${when === "" ? "" : `,${when}`}.`;
 }
 
 /** `event`: one that has failed. */
@@ -45,7 +45,7 @@ export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Explanat
   const span = spanAround(history, event);
   if (span?.end !== event)
     return {
-      question: `Why did “${writtenWords(event)}” at ${laneName(history, event.node)} fail?`,
+      question: `Why did “${writtenText(event)}” at ${laneName(history, event.node)} fail?`,
       answer: withFullStop(failureOf(event) ? `The file says${said(event)}` : "The file gives no reason"),
       sentences: [inquiry.tell(event)],
     };
@@ -56,13 +56,13 @@ export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Explanat
   const first =
     origin === span
       ? `It failed${said(event) || " without a message"}`
-      : `The first failure below it was that of ${spanWords(history, origin)}${said(origin.end!)}`;
+      : `The first failure below it was that of ${describeSpan(history, origin)}${said(origin.end!)}`;
   const events = [origin.start, ...chain.map(({ end }) => end), served?.start, served?.end].filter(
     (each) => each != null,
   );
   const guesses = chain.flatMap(({ end }) => guessesBefore(history, end!));
   return {
-    question: `Why did ${spanWords(history, span)} fail?`,
+    question: `Why did ${describeSpan(history, span)} fail?`,
     answer: [withFullStop(first), ...(isLost ? [fateOfCall(history, origin, served)] : [])].join(" "),
     sentences: inquiry.inTime([...events.map((each) => inquiry.tell(each)), ...guesses]),
     ...(guesses.length > 0 && { guesses }),

@@ -16,7 +16,7 @@ export interface Named {
   readonly name: string;
 }
 
-export interface PairWords {
+export interface PairDescription {
   readonly title: string;
   readonly sentence: string;
   /** Says that messages which are not drawn order the two; null when none do. */
@@ -29,20 +29,20 @@ const isWrite = ({ name, op }: RecordedEvent): boolean => name === "request" && 
  * `shown`: how the first stands to the second by the messages that are drawn. `causality` knows all messages. `at` is
  * the moment that is looked at.
  */
-export function pairWords(
+export function describePair(
   history: History,
   causality: Causality,
   [a, b]: readonly [Named, Named],
   shown: Relation,
   at: TimeMs | null,
-): PairWords {
+): PairDescription {
   if (shown === "same")
     return {
       title: "One step",
       sentence: `${laneName(history, a.event.node)} did both in one step.`,
       caveat: null,
     };
-  if (shown !== "concurrent") return orderWords(history, causality, shown === "before" ? [a, b] : [b, a]);
+  if (shown !== "concurrent") return describeOrder(history, causality, shown === "before" ? [a, b] : [b, a]);
   const isOrdered = causality.relation(a.event.id, b.event.id) !== "concurrent";
   const areWrites = isWrite(a.event) && isWrite(b.event);
   const reason = whyApart(history, a.event, b.event) ?? "No arrows lead from one to the other";
@@ -56,11 +56,11 @@ export function pairWords(
   };
 }
 
-function orderWords(
+function describeOrder(
   history: History,
   causality: Causality,
   [first, last]: readonly [Named, Named],
-): PairWords {
+): PairDescription {
   const [from, to] = [laneName(history, first.event.node), laneName(history, last.event.node)];
   const [guess, ...more] = guessesAmong(
     history,

@@ -16,7 +16,7 @@ import { type History, programOrder } from "../history.ts";
 import { guessedMessage, isWritten, traceOf } from "../imported.ts";
 import { laneName, writtenName } from "../sketched.ts";
 import { isTimed } from "../times.ts";
-import { writtenWords } from "../written.ts";
+import { writtenText } from "../written.ts";
 import { type Explanation, type Inquiry, placeOf, say, type Sentence } from "./explanation.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
 
@@ -139,7 +139,7 @@ function nounOf(history: History, event: RecordedEvent): string {
 
 /** Inside a sentence of the lab, the words of others are quoted. */
 function nameOf(history: History, event: RecordedEvent): string {
-  if (isWritten(event)) return `“${writtenWords(event)}”`;
+  if (isWritten(event)) return `“${writtenText(event)}”`;
   const sketched = event.type === "local" ? null : writtenName(history, event);
   return sketched === null ? event.name : sketched === "" ? "a message" : `“${sketched}”`;
 }

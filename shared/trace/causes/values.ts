@@ -1,7 +1,7 @@
 /** Explains the requests of any kind of node by their messages, and by the order of the versions (versions.ts). */
 import type { Key } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
-import { deedWords, versionWords } from "../describe-version.ts";
+import { describeWrite, describeVersion } from "../describe-version.ts";
 import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { timeOrder } from "../history.ts";
@@ -90,8 +90,8 @@ function explainStale(
   );
   const did = earlier.op === "get" ? "given a client" : "acknowledged";
   return {
-    question: `Why did the read of ${reply.key} at ${reply.node} miss ${versionWords(missed)}?`,
-    answer: `${earlier.node} had ${did} ${versionWords(missed)} before this read began, but the read ended with an older version.`,
+    question: `Why did the read of ${reply.key} at ${reply.node} miss ${describeVersion(missed)}?`,
+    answer: `${earlier.node} had ${did} ${describeVersion(missed)} before this read began, but the read ended with an older version.`,
     sentences: [earlier, began, ...received, reply].map((event) => inquiry.tell(event)),
   };
 }
@@ -104,7 +104,7 @@ function explainOrigin(inquiry: Inquiry, write: Write, reply: RecordedEvent): Ex
   const way = [history.event(write.request ?? 0) ?? [], copies, reply].flat();
   return {
     question: `Where did the answer to the read of ${reply.key} at ${reply.node} come from?`,
-    answer: `A client ${deedWords(write)}, and ${write.node} stored that first.`,
+    answer: `A client ${describeWrite(write)}, and ${write.node} stored that first.`,
     sentences: way.map((event) => inquiry.tell(event)),
   };
 }

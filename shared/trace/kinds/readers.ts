@@ -6,7 +6,7 @@ import type { History } from "../history.ts";
 import { dottedVersionsAt } from "../store/copies.ts";
 import { ledgerOf } from "../store/divergence/ledger.ts";
 import { isStrongIn, ringOwners } from "../store/owners.ts";
-import { groupsOf, leadWords } from "../store/raft/groups.ts";
+import { groupsOf, describeLedGroups } from "../store/raft/groups.ts";
 import { strongCopies, strongVersions } from "../store/raft/versions.ts";
 import { storeSentence } from "../store/sentences.ts";
 import { copiesOf, type KeyCopies, type KeyVersions, orderedVersionsAt } from "../versions.ts";
@@ -34,7 +34,7 @@ export const strongCopiesAt = (
 
 /** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
 export const describeLead = (model: SessionModel, node: NodeId): string | null =>
-  leadWords(groupsOf(model), node);
+  describeLedGroups(groupsOf(model), node);
 
 /** The nodes that should have a key. Without a ring, all of them should. */
 export function ownersOf(

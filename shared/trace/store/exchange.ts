@@ -182,7 +182,8 @@ export function treesAfter(
   digitsOf: (key: string) => string,
 ): Branch | null {
   const trees = new Trees(digitsOf);
-  for (const message of exchange.messages.slice(0, count)) trees.take(message, wasReceived(exchange, message));
+  for (const message of exchange.messages.slice(0, count))
+    trees.take(message, wasReceived(exchange, message));
   return trees.root;
 }
 

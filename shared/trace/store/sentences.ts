@@ -1,6 +1,6 @@
 /** Describes each of the store's own events in one sentence. */
 import { listed } from "../../text/listed.ts";
-import { siblingsNote, versionWords } from "../describe-version.ts";
+import { siblingsNote, describeVersion } from "../describe-version.ts";
 import { number, text, texts } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { type History, lowerBound } from "../history.ts";
@@ -123,7 +123,7 @@ function versionAt(history: History, event: RecordedEvent, dot: string | null): 
     if (!dot.startsWith(`${node}:`) && !dot.startsWith(`${node}._`)) continue;
     const asked = eventsOfRequest(history, request).find((each) => each.name === "request");
     if (asked?.op === "put" || asked?.op === "delete")
-      return versionWords({ op: asked.op, value: text(asked.detail?.["value"]), node });
+      return describeVersion({ op: asked.op, value: text(asked.detail?.["value"]), node });
   }
   return null;
 }

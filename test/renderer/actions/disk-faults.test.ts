@@ -4,7 +4,7 @@ import {
   faultFrom,
   faultProblem,
   faultsInForce,
-  faultWords,
+  describeFault,
   firstFault,
   healDisk,
   powerCut,
@@ -27,11 +27,11 @@ describe("faults of a disk", () => {
   it("are told in words", () => {
     const fail = { kind: "fail", operation: "sync" } as const;
     const told = [
-      faultWords({ ...fail, nth: 1, lasts: "once" }),
-      faultWords({ ...fail, nth: 3, lasts: "once" }),
-      faultWords({ ...fail, nth: 1, lasts: "always" }),
-      faultWords({ ...fail, operation: "write", nth: 22, lasts: "always" }),
-      faultWords({ kind: "slow", ms: 20 }),
+      describeFault({ ...fail, nth: 1, lasts: "once" }),
+      describeFault({ ...fail, nth: 3, lasts: "once" }),
+      describeFault({ ...fail, nth: 1, lasts: "always" }),
+      describeFault({ ...fail, operation: "write", nth: 22, lasts: "always" }),
+      describeFault({ kind: "slow", ms: 20 }),
     ];
     expect(told).toEqual([
       "the next flush fails",

@@ -8,7 +8,7 @@ import {
   pairsOf,
   planCut,
   sidesOf,
-  sidesWords,
+  describeSides,
 } from "../../../renderer/cluster/cut.ts";
 import { pairName } from "../../../renderer/base/nodes.ts";
 import { onCircle } from "../../../renderer/cluster/geometry.ts";
@@ -141,10 +141,10 @@ describe("the sides of the network", () => {
   });
 
   it("are named by the smaller one", () => {
-    expect(sidesWords([["node-4"], ["node-1", "node-2"]])).toBe("node-4 cut off");
-    expect(sidesWords([three, ["D", "E"]])).toBe("D, E cut off");
-    expect(sidesWords([["A"], ["B"], ["C"]])).toBe("cut into 3 sides");
-    expect(sidesWords([three])).toBeNull();
+    expect(describeSides([["node-4"], ["node-1", "node-2"]])).toBe("node-4 cut off");
+    expect(describeSides([three, ["D", "E"]])).toBe("D, E cut off");
+    expect(describeSides([["A"], ["B"], ["C"]])).toBe("cut into 3 sides");
+    expect(describeSides([three])).toBeNull();
   });
 
   it("never include a node that was removed", () => {

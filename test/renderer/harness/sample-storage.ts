@@ -8,7 +8,11 @@ const head = 64;
 
 export interface SampleStorage {
   view(node: string): NodeStorage;
-  records(file: string, after: RecordPosition | null, limit: number): { records: RecordView[]; next: RecordPosition | null };
+  records(
+    file: string,
+    after: RecordPosition | null,
+    limit: number,
+  ): { records: RecordView[]; next: RecordPosition | null };
   /** Breaks the record at a place as the lab would, so that the next answers show it. */
   damage(file: string, offset: number): void;
 }

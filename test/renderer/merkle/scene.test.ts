@@ -1,7 +1,7 @@
 /** What the Merkle diff picks and says, over simulated clusters. */
 import { describe, expect, it } from "vitest";
-import { costWords, messageWords, outcomeWords } from "../../../renderer/merkle/describe.ts";
-import { descentOf, levelWords, type Scene, sceneOf } from "../../../renderer/merkle/scene.ts";
+import { describeCost, describeMessage, describeOutcome } from "../../../renderer/merkle/describe.ts";
+import { descentOf, describeLevel, type Scene, sceneOf } from "../../../renderer/merkle/scene.ts";
 import type { Focus } from "../../../shared/trace/store/divergence/focus.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { exchangesAt } from "../../../shared/trace/store/exchange.ts";
@@ -77,7 +77,7 @@ describe("the scene of the Merkle diff", () => {
         "repaired: 1 of 100 keys was repaired. Comparing 24 hashes found it.",
       ]
     `);
-    expect(scenes.at(-1)!.levels.map((level) => levelWords(level, true))).toMatchInlineSnapshot(`
+    expect(scenes.at(-1)!.levels.map((level) => describeLevel(level, true))).toMatchInlineSnapshot(`
       [
         "the roots differed",
         "15 of 16 equal",
@@ -95,7 +95,7 @@ describe("the scene of the Merkle diff", () => {
     watched.lab.run(1_000);
     const exchange = exchangesAt(watched.history, null, 1)[0]!;
     expect(exchange.ended?.outcome).toBe("equal");
-    expect(outcomeWords(watched.history, exchange)).toBe("repaired meanwhile by a read repair");
+    expect(describeOutcome(watched.history, exchange)).toBe("repaired meanwhile by a read repair");
     const before = { pair: pair("A", "C"), key: null };
     expect(said(watched, watched.focus({ before }))).toBe(
       "1 of 1 key differed. Repaired meanwhile by a read repair.",
@@ -115,13 +115,13 @@ describe("the scene of the Merkle diff", () => {
     const focus = watched.focus();
     expect(said(watched, focus)).toBe("The comparison was given up. No answer came from C in time.");
     expect(scenesOf(watched, focus).at(-1)!.levels[0]!.twigs[0]!.verdict).toBe("open");
-    expect(messageWords(focus.exchange!, focus.exchange!.messages[1]!)).toBe(
+    expect(describeMessage(focus.exchange!, focus.exchange!.messages[1]!)).toBe(
       "C answers. The message did not arrive in time.",
     );
   });
 
   it("speaks of a saving only when there was one", () => {
-    expect(costWords(1_200, 48_000)).toBe("1.2 kB instead of 48 kB for all keys (2.5 %)");
-    expect(costWords(1_600, 654)).toBe("1.6 kB");
+    expect(describeCost(1_200, 48_000)).toBe("1.2 kB instead of 48 kB for all keys (2.5 %)");
+    expect(describeCost(1_600, 654)).toBe("1.6 kB");
   });
 });

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import {
-  huntWords,
+  describeHunt,
   inOrder,
   leftText,
   lessonAfter,
-  progressWords,
+  describeProgress,
   rangeProblem,
   rarestFirst,
   scenarioFolder,
   seedProblem,
   shareText,
-  verdictWords,
+  describeVerdict,
 } from "../../../renderer/scenarios/describe.ts";
 import type { HuntState, ScenarioInfo } from "../../../shared/contract/studio.ts";
 import type { ExpectationResult, RunVerdict } from "../../../shared/scenario/run.types.ts";
@@ -64,12 +64,12 @@ describe("words about runs and hunts", () => {
         "The run ended early: a node ended by itself.",
       ],
     ];
-    for (const [verdict, words] of cases) expect(verdictWords(verdict)).toBe(words);
+    for (const [verdict, words] of cases) expect(describeVerdict(verdict)).toBe(words);
   });
 
   it("tells progress by the step, and before the first by what is done", () => {
-    expect(progressWords(at(2, "kill A"))).toBe("Step 2 of 5: kill A");
-    expect(progressWords(at(0, "the cluster starts"))).toBe("The cluster starts");
+    expect(describeProgress(at(2, "kill A"))).toBe("Step 2 of 5: kill A");
+    expect(describeProgress(at(0, "the cluster starts"))).toBe("The cluster starts");
   });
 
   it("refuses what is no seed, or no range of them, and says why", () => {
@@ -83,10 +83,10 @@ describe("words about runs and hunts", () => {
 
   it("tells how far a hunt is", () => {
     const tried = `1${space}240 of 10${space}000 seeds, 310 seeds/s`;
-    expect(huntWords(hunt)).toBe(`${tried}, about 28 s left`);
-    expect(huntWords({ ...hunt, status: "cancelled" })).toBe(tried);
-    expect(huntWords({ ...hunt, done: 0, seedsPerSecond: 0 })).toBe(`0 of 10${space}000 seeds, 0 seeds/s`);
-    expect(huntWords({ ...hunt, done: 10_000 })).toMatch(/minimising the failures$/);
+    expect(describeHunt(hunt)).toBe(`${tried}, about 28 s left`);
+    expect(describeHunt({ ...hunt, status: "cancelled" })).toBe(tried);
+    expect(describeHunt({ ...hunt, done: 0, seedsPerSecond: 0 })).toBe(`0 of 10${space}000 seeds, 0 seeds/s`);
+    expect(describeHunt({ ...hunt, done: 10_000 })).toMatch(/minimising the failures$/);
   });
 
   it("counts time as a person does", () => {

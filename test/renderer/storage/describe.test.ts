@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import {
-  durableWords,
+  describeDurable,
   isDurable,
   isGone,
   problemOf,
-  replayWords,
-  stateWords,
+  describeReplay,
+  describeState,
 } from "../../../renderer/storage/describe.ts";
 import { recordOf, segmentOf, storageOf } from "./sample.ts";
 
@@ -15,31 +15,31 @@ const broken = (position: number) => recordOf(position, { problem: "Not what was
 
 describe("a node's storage in words", () => {
   it("tells what is durable and what is only written", () => {
-    expect(durableWords(storageOf(segments))).toBe("All of it is durable.");
+    expect(describeDurable(storageOf(segments))).toBe("All of it is durable.");
     const behind = storageOf(segments, { durable: 37 });
-    expect(durableWords(behind)).toBe("Durable up to 37; 3 transactions are only written.");
-    expect(durableWords(storageOf(segments, { durable: 39 }))).toBe(
+    expect(describeDurable(behind)).toBe("Durable up to 37; 3 transactions are only written.");
+    expect(describeDurable(storageOf(segments, { durable: 39 }))).toBe(
       "Durable up to 39; 1 transaction is only written.",
     );
     expect([37, 38].map((position) => isDurable(behind, recordOf(position)))).toEqual([true, false]);
-    expect(durableWords(storageOf(segments, { durable: null }))).toContain("Only the running node");
-    expect(durableWords(storageOf([]))).toBe("Nothing has been written yet.");
+    expect(describeDurable(storageOf(segments, { durable: null }))).toContain("Only the running node");
+    expect(describeDurable(storageOf([]))).toBe("Nothing has been written yet.");
   });
 
   it("tells what a start would replay", () => {
-    expect(replayWords(storageOf(segments))).toBe("A start replays 40 transactions, from the beginning.");
-    expect(replayWords(storageOf(segments, { replayFrom: 39 }))).toBe(
+    expect(describeReplay(storageOf(segments))).toBe("A start replays 40 transactions, from the beginning.");
+    expect(describeReplay(storageOf(segments, { replayFrom: 39 }))).toBe(
       "A start replays 1 transaction, from the snapshot at 39.",
     );
-    expect(replayWords(storageOf(segments, { replayFrom: 40 }))).toContain("nothing to replay");
+    expect(describeReplay(storageOf(segments, { replayFrom: 40 }))).toContain("nothing to replay");
     const dropped = storageOf([segmentOf(2, 31, 40, 4_000)], { replayFrom: 35 });
-    expect(replayWords(dropped)).toContain("5 transactions");
+    expect(describeReplay(dropped)).toContain("5 transactions");
   });
 
   it("teaches what a log in memory means", () => {
     const view = storageOf(segments);
     const memory = { ...view, kinds: { ...view.kinds, log: "memory" as const } };
-    expect(durableWords(memory)).toBe("Kept in memory only: a restart loses it.");
+    expect(describeDurable(memory)).toBe("Kept in memory only: a restart loses it.");
     expect(isDurable(memory, recordOf(1))).toBe(false);
   });
 
@@ -55,10 +55,10 @@ describe("a node's storage in words", () => {
 
   it("tells what the sign of a record says", () => {
     const view = storageOf(segments, { durable: 37 });
-    expect(stateWords(view, recordOf(3))).toBe("durable");
-    expect(stateWords(view, recordOf(38, { ordinal: 1 }))).toBe("only written");
-    expect(stateWords(storageOf(segments, { durable: null }), recordOf(3))).toBe("perhaps durable");
-    expect(stateWords(view, recordOf(5, { type: "damaged", problem: "Not sound." }))).toBe("Not sound.");
+    expect(describeState(view, recordOf(3))).toBe("durable");
+    expect(describeState(view, recordOf(38, { ordinal: 1 }))).toBe("only written");
+    expect(describeState(storageOf(segments, { durable: null }), recordOf(3))).toBe("perhaps durable");
+    expect(describeState(view, recordOf(5, { type: "damaged", problem: "Not sound." }))).toBe("Not sound.");
   });
 
   it("knows a record of a log that was set aside", () => {

@@ -7,7 +7,7 @@ import { Toggle } from "../../../base/ui/toggle.tsx";
 import styles from "../../dialogs.module.css";
 import type { ReplicationForm, Strategy } from "./replication.ts";
 
-const strategyWords: Record<Strategy, string> = {
+const strategyLabels: Record<Strategy, string> = {
   siblings: "siblings: all are kept, the client decides",
   "last-write-wins": "last write wins: the others are lost",
   "server-vectors": "server vectors: may lose writes, for lessons",
@@ -110,7 +110,7 @@ function Strategies(props: {
           >
             {conflictStrategies.map((name) => (
               <option key={name} value={name}>
-                {strategyWords[name]}
+                {strategyLabels[name]}
               </option>
             ))}
           </Select>

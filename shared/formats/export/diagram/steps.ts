@@ -2,7 +2,7 @@
 import type { Key, NodeId } from "../../../ids.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
 import type { Arrow, Bar, Mark, Story } from "../../../pictures/story/types.ts";
-import { quorumWords } from "../../../pictures/story/labels.ts";
+import { quorumLabel } from "../../../pictures/story/labels.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
@@ -151,7 +151,7 @@ export class Steps {
   }
 
   #replyLines(reply: RecordedEvent): string[] {
-    const quorum = quorumWords(requestFor(this.#history, reply), reply);
+    const quorum = quorumLabel(requestFor(this.#history, reply), reply);
     return [describeInStory(this.#history, reply)!, ...(quorum === null ? [] : [`(${quorum})`])];
   }
 

@@ -9,7 +9,7 @@ import { valuesOf } from "../../../pictures/story/story.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import { heldAt, type Values } from "../../../pictures/story/values.ts";
-import { errandWords, messageWords, valueWords } from "../../../pictures/story/labels.ts";
+import { errandLabel, messageLabel, valueLabel } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -79,7 +79,7 @@ export class Wording {
   /** "red", "milk and bread", or "k = red" if the story has several keys and `topic` is another one. */
   describeHolding({ key, versions }: Holding, topic?: Key): string {
     const held = versions.length === 0 ? "nothing" : listed(versions.map((version) => version.text));
-    return this.hasOneKey || key === topic ? held : `${valueWords(key, lettersMax)} = ${held}`;
+    return this.hasOneKey || key === topic ? held : `${valueLabel(key, lettersMax)} = ${held}`;
   }
 
   /** The version that a request writes. */
@@ -113,9 +113,9 @@ export class Wording {
       const tone = held.versions.length === 1 ? held.versions[0]!.tone : null;
       return { words, atArrival: `${node} ${words}`, tone };
     }
-    const special = messageWords(send);
+    const special = messageLabel(send);
     const own = isForeign(this.#history) ? name : name.toLowerCase().replaceAll("_", " ");
-    const word = special ?? errandWords(send) ?? answers[name] ?? own;
+    const word = special ?? errandLabel(send) ?? answers[name] ?? own;
     const carried = carriedBy(send, { written: this.#written });
     if (carried !== null) {
       const held = this.#holding(this.#keys.get(requestOf(send)!)!, [carried]);
@@ -126,7 +126,7 @@ export class Wording {
       };
     }
     const words =
-      key === undefined || key === topic || this.hasOneKey ? word : `${word} ${valueWords(key, lettersMax)}`;
+      key === undefined || key === topic || this.hasOneKey ? word : `${word} ${valueLabel(key, lettersMax)}`;
     const isOfRequest = requestOf(send) !== undefined && special === null;
     return { words, atArrival: isOfRequest ? null : `${words} from ${node}`, tone: null };
   }
@@ -140,7 +140,7 @@ export class Wording {
     const request = this.#requests.get(value);
     const asked = request && eventsOfRequest(this.#history, request).find(isRequest);
     const whole = text(asked?.detail?.["value"]);
-    const words = whole === null ? value.text : valueWords(whole, lettersMax);
+    const words = whole === null ? value.text : valueLabel(whole, lettersMax);
     const name = `${key} ${words}`;
     if (!this.#tones.has(name)) this.#tones.set(name, `value-${(this.#tones.size % 4) + 1}` as ValueTone);
     return { text: words, tone: this.#tones.get(name)! };

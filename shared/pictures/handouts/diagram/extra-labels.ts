@@ -3,7 +3,7 @@ import { isRequest } from "../../../trace/requests.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
 import type { Arrow, Story } from "../../story/types.ts";
-import { eventWords, messageWords, requestWords } from "../../story/labels.ts";
+import { eventLabel, messageLabel, requestLabel } from "../../story/labels.ts";
 
 /** A key, a value or a text is shortened to this many letters. A longer label seldom finds room. */
 const lettersMax = 40;
@@ -14,15 +14,15 @@ export function relabel(meaning: Meaning, { chosen }: NodeStep): Meaning {
   if (asksForVotes && meaning.label === null) return { ...meaning, label: "asks for votes" };
   const { lead, label } = meaning;
   const describers = isRequest(lead)
-    ? [true, false].map((hasKey) => (most?: number) => requestWords(lead, hasKey, most))
-    : [(most?: number) => eventWords(lead, most) ?? ""];
+    ? [true, false].map((hasKey) => (most?: number) => requestLabel(lead, hasKey, most))
+    : [(most?: number) => eventLabel(lead, most) ?? ""];
   const own = describers.find((words) => words().includes("…") && label?.startsWith(words()) === true);
   return own === undefined ? meaning : { ...meaning, label: own(lettersMax) + label!.slice(own().length) };
 }
 
 const named = (arrow: Arrow): Arrow =>
   arrow.label === null && arrow.to.events.some(({ name }) => name === "stored")
-    ? { ...arrow, label: messageWords(arrow.to.events[0]!) }
+    ? { ...arrow, label: messageLabel(arrow.to.events[0]!) }
     : arrow;
 
 /** Names the repairs of keys that the lanes do not show, which would be arrows without a reason. */

@@ -2,7 +2,7 @@
 import { signOf } from "../../story/picture/draw-marks.ts";
 import { cross, type Measure, moved, type Point, type Shape, zigzag } from "../../story/picture/shapes.ts";
 import type { MarkKind, Story } from "../../story/types.ts";
-import { valueWords } from "../../story/labels.ts";
+import { valueLabel } from "../../story/labels.ts";
 import { em, fonts } from "./sizes.ts";
 
 interface Entry {
@@ -70,7 +70,7 @@ function entriesOf(stories: readonly Story[]): Entry[] {
       stroke: "text-2",
       width: thin * 0.8,
     }),
-    ...entry(({ bands }) => bands.length > 0, `the node's value of ${valueWords(stories[0]?.key ?? "")}`, {
+    ...entry(({ bands }) => bands.length > 0, `the node's value of ${valueLabel(stories[0]?.key ?? "")}`, {
       ...bar,
       box: { ...box, top: -em * 0.3, bottom: em * 0.3 },
       fill: "value-1-soft",

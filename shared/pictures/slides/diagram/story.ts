@@ -6,7 +6,7 @@ import type { Meaning } from "../../story/meaning.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import type { Story } from "../../story/types.ts";
-import { outcomeWords } from "../../story/labels.ts";
+import { outcomeLabel } from "../../story/labels.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
@@ -80,7 +80,7 @@ function usualLabel(
 ): string | null {
   const reply = events.find(isReply);
   if (isRequest(lead)) return lead.op === "get" && reply === undefined ? null : label;
-  if (reply !== undefined && clients === undefined && outcomeWords(reply) !== "ok")
-    return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeWords(reply)}`;
+  if (reply !== undefined && clients === undefined && outcomeLabel(reply) !== "ok")
+    return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeLabel(reply)}`;
   return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
 }

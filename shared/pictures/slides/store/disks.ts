@@ -2,7 +2,7 @@
 import type { Key, NodeId } from "../../../ids.ts";
 import type { DisksOptions } from "../../../scenario/store/schema/pictures/disks.ts";
 import { tonesInTurn } from "../../story/tones.ts";
-import { valueWords } from "../../story/labels.ts";
+import { valueLabel } from "../../story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { keyPast } from "../../../trace/store/copies.ts";
 import type { Shot } from "../shot.ts";
@@ -79,7 +79,7 @@ function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): 
     notes: notesOf(moments, say, shot),
     lookOf: ({ state, dots }) => {
       if (state !== "held") return { text: state === "off" ? "not running" : state, tone: "danger" };
-      const values = dots.map((dot) => valueWords(writes.get(dot)?.value ?? null));
+      const values = dots.map((dot) => valueLabel(writes.get(dot)?.value ?? null));
       return { text: values.length === 0 ? "" : listed(values), tone: toneOf(dots[0] ?? "") };
     },
   };

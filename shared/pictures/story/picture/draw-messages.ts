@@ -1,7 +1,7 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Stub, Value } from "../types.ts";
-import { errandWords, nodeWords } from "../labels.ts";
+import { errandLabel, nodeListLabel } from "../labels.ts";
 import { bordersOf, stubShare } from "./draw-faults.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, level } from "./labels.ts";
@@ -43,7 +43,7 @@ export function drawMessages(sheet: Sheet): void {
       isMarked ||
       (story.key === null && !["consensus", "membership"].includes(to.events[0]!.op));
     const plain = way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
-    const words = isAnswer && !counts ? null : (label ?? (isAsked ? errandWords(to.events[0]!) : null));
+    const words = isAnswer && !counts ? null : (label ?? (isAsked ? errandLabel(to.events[0]!) : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
       !isAnswer &&
@@ -257,7 +257,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
       );
       sheet.taken.push(around(end, radius + 1));
     }
-    const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodeWords(receivers.map((node) => story.nameOf(node)))}`;
+    const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodeListLabel(receivers.map((node) => story.nameOf(node)))}`;
     const text = stub.isNamed === true ? stub.label : `${goal}: ${isOpen ? "under way" : "lost"}`;
     // On a slide, a cross at a cut needs no words.
     if (

@@ -12,7 +12,7 @@ import { roleSpans } from "../../../trace/store/raft/role-spans.ts";
 import { numberIn } from "../../../trace/store/raft/state.ts";
 import { strongVersions } from "../../../trace/store/raft/versions.ts";
 import { eventsOfKey, inTime } from "../../../trace/subjects.ts";
-import { valueWords } from "../labels.ts";
+import { valueLabel } from "../labels.ts";
 import { tonesInTurn } from "../tones.ts";
 import type { RoleBand, Value } from "../types.ts";
 import type { Change, Values } from "../values.ts";
@@ -37,7 +37,7 @@ export function strongValues(
   const toneOf = tonesInTurn(coloured.map(({ request }) => request));
   for (const version of versions) {
     const tone = toneOf(version.request);
-    const words = version.value === null ? "deleted" : valueWords(version.value);
+    const words = version.value === null ? "deleted" : valueLabel(version.value);
     written.set(version.request, { id: String(version.index), text: words, tone });
   }
   const at = ({ name, detail }: RecordedEvent): Value | null => {

@@ -3,12 +3,12 @@ import { duration } from "../../../text/time.ts";
 import type { Write } from "../../versions.ts";
 import type { ConflictProof, Reason, Side } from "../conflict.ts";
 import { eventsOfKey } from "../../subjects.ts";
-import { deedWords, versionWords } from "../../describe-version.ts";
+import { describeWrite, describeVersion } from "../../describe-version.ts";
 import { faultBetween } from "../../causes/apart.ts";
 import { type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
 import { sentenceAt } from "../../causes/hindrance.ts";
 
-export interface ConflictWords {
+export interface ConflictDescription {
   /** One sentence. */
   readonly cause: string;
   /** What follows for a key that keeps siblings. */
@@ -17,7 +17,7 @@ export interface ConflictWords {
   readonly sentences: readonly Sentence[];
 }
 
-export function conflictWords(inquiry: Inquiry, proof: ConflictProof): ConflictWords {
+export function describeConflict(inquiry: Inquiry, proof: ConflictProof): ConflictDescription {
   const { history } = inquiry;
   const [first, second] = proof.sides.toSorted(
     (a, b) => a.write.at - b.write.at || a.write.stored - b.write.stored,
@@ -38,9 +38,9 @@ export function conflictWords(inquiry: Inquiry, proof: ConflictProof): ConflictW
   return {
     cause:
       fault === null
-        ? unseenWords(second, first.write)
+        ? describeUnseen(second, first.write)
         : `${fault.words}, so neither write knew of the other.`,
-    bothStay: `Neither ${versionWords(first.write)} nor ${versionWords(second.write)} replaces the other. So both stay, until a client reads them and writes again.`,
+    bothStay: `Neither ${describeVersion(first.write)} nor ${describeVersion(second.write)} replaces the other. So both stay, until a client reads them and writes again.`,
     sentences: inquiry.inTime([
       ...[...reasons, ...(fault === null ? [] : [fault.event])].flatMap((id) => sentenceAt(inquiry, id)),
       writeSentence(inquiry, first.write, ""),
@@ -51,28 +51,28 @@ export function conflictWords(inquiry: Inquiry, proof: ConflictProof): ConflictW
 
 const writeSentence = ({ history }: Inquiry, write: Write, more: string): Sentence =>
   say(
-    `A client ${deedWords(write)} at ${write.node}${more}.`,
+    `A client ${describeWrite(write)} at ${write.node}${more}.`,
     history.event(write.request ?? 0),
     history.event(write.stored),
   );
 
 function unseenClause({ blindness }: Side, other: Write): string {
   if (blindness.kind === "earlier") return "";
-  if (blindness.kind === "apart") return `, which did not have ${versionWords(other)} yet`;
+  if (blindness.kind === "apart") return `, which did not have ${describeVersion(other)} yet`;
   return blindness.context.length === 0
     ? ", without reading the key first"
     : `, but had read only an older value`;
 }
 
 /** The cause when no fault stood between the writes. */
-function unseenWords({ write, blindness }: Side, other: Write): string {
-  const [own, missed] = [versionWords(write), versionWords(other)];
+function describeUnseen({ write, blindness }: Side, other: Write): string {
+  const [own, missed] = [describeVersion(write), describeVersion(other)];
   if (blindness.kind !== "apart")
     return `The second client had not read ${missed}, and a write replaces only what its client has read.`;
-  return `${write.node} took ${own} before it had ${missed}${lateWords(blindness.reason, write)}.`;
+  return `${write.node} took ${own} before it had ${missed}${describeLateness(blindness.reason, write)}.`;
 }
 
-function lateWords(reason: Reason | null, write: Write): string {
+function describeLateness(reason: Reason | null, write: Write): string {
   if (reason?.kind === "late") return `, which arrived ${duration(reason.from - write.at)} later`;
   return reason?.kind === "lost" ? ", which was lost on its way" : "";
 }

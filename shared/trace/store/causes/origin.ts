@@ -9,7 +9,7 @@ import { isSeen } from "../copies.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { eventsOfRequest } from "../../subjects.ts";
-import { deedWords, versionWords } from "../../describe-version.ts";
+import { describeWrite, describeVersion } from "../../describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";
 
@@ -28,7 +28,7 @@ export function explainCopy(inquiry: Inquiry, key: Key, stored: RecordedEvent): 
   const write = keyStoryOf(inquiry, key).past.writes.get(text(stored.detail?.["dot"]) ?? "");
   const question = `Where did the copy of ${key} at ${stored.node} come from?`;
   if (write === undefined) return { question, answer: unknown, sentences: [inquiry.tell(stored)] };
-  return { question, answer: writerWords(write), sentences: wayTo(inquiry, key, write, stored) };
+  return { question, answer: describeWriter(write), sentences: wayTo(inquiry, key, write, stored) };
 }
 
 export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): Explanation {
@@ -43,25 +43,26 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): E
   const writes = shown.length > 0 ? shown : live;
   const ways = writes.flatMap((write) => {
     const { node, event } = answers.find(({ dots }) => dots.includes(write.dot))!;
-    const given = node === reply.node ? [] : [say(`${node} gave ${versionWords(write)} to the read.`, event)];
+    const given =
+      node === reply.node ? [] : [say(`${node} gave ${describeVersion(write)} to the read.`, event)];
     return [...wayTo(inquiry, flow.key, write, past.gainOf(write.dot, event)), ...given];
   });
   const nothing =
     held.size > 0 ? unknown : `${listed(answers.map(({ node }) => node))} had no version of the key.`;
   return {
     question: `Where did the answer to the read of ${flow.key} at ${flow.node} come from?`,
-    answer: writes.length === 0 ? nothing : writes.map(writerWords).join(" "),
+    answer: writes.length === 0 ? nothing : writes.map(describeWriter).join(" "),
     sentences: [...ways, inquiry.tell(reply)],
   };
 }
 
-const writerWords = (write: Write): string =>
-  write.request === null ? unknown : `A client ${deedWords(write)}, and ${write.node} stored that first.`;
+const describeWriter = (write: Write): string =>
+  write.request === null ? unknown : `A client ${describeWrite(write)}, and ${write.node} stored that first.`;
 
 /** From the client's request to the event at which a node gained the version. */
 function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | undefined): Sentence[] {
   const { history } = inquiry;
-  const version = versionWords(write);
+  const version = describeVersion(write);
   const hops: Sentence[] = [];
   const visited = new Set([write.stored]);
   for (let gain = last; gain !== undefined && !visited.has(gain.id);) {

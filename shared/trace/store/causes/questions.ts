@@ -2,14 +2,14 @@
 import type { Key } from "../../../ids.ts";
 import type { Explanation, Inquiry } from "../../causes/explanation.ts";
 import type { Question } from "../../causes/question.ts";
-import { versionWords } from "../../describe-version.ts";
+import { describeVersion } from "../../describe-version.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { beginsStrong, isReply, requestOf } from "../../requests.ts";
 import { eventsOfRequest } from "../../subjects.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
 import { strongFlowOf } from "../raft/flow.ts";
-import { conflictWords } from "./describe-conflict.ts";
+import { describeConflict } from "./describe-conflict.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainCopy, explainRead } from "./origin.ts";
 import { explainRefusal } from "./refusal.ts";
@@ -101,13 +101,13 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Expl
   const { writes } = keyStoryOf(inquiry, key).past;
   const [loser = "a write", winner = "the other write"] = dots.map((dot) => {
     const write = writes.get(dot);
-    return write && versionWords(write);
+    return write && describeVersion(write);
   });
   const question = isDiscarded ? `Why did ${key} lose ${loser}?` : `Why is there a conflict in ${key}?`;
   for (const pair of pairsOf(dots)) {
     const proof = proofOf(history, causality, key, pair);
     if (proof === null) continue;
-    const { cause, bothStay, sentences } = conflictWords(inquiry, proof);
+    const { cause, bothStay, sentences } = describeConflict(inquiry, proof);
     const outcome = isDiscarded
       ? `Last write wins keeps the one with the higher timestamp, ${winner}, whichever was really written last.`
       : bothStay;

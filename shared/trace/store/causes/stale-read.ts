@@ -7,14 +7,14 @@ import { duration } from "../../../text/time.ts";
 import { texts } from "../../detail.ts";
 import { holderOf } from "../../holdings.ts";
 import { eventsOfRequest, holdingsOf } from "../../subjects.ts";
-import { versionWords } from "../../describe-version.ts";
+import { describeVersion } from "../../describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
 import { avoidanceOf, hindranceOf } from "../../causes/hindrance.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Explanation {
   const { flow, reply, answers } = read;
-  const version = versionWords(missed.write);
+  const version = describeVersion(missed.write);
   const writers = texts(missed.reply.detail?.["answered"]);
   const readers = answers.map(({ node }) => node);
   const common = readers.filter((node) => writers.includes(node));

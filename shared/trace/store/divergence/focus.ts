@@ -243,7 +243,11 @@ class Chooser {
   }
 
   /** One of these keys, or of all keys if there are none. */
-  #leadAmong(places: readonly LeafPosition[], { keys }: PairDiff, followed = this.#wishes.followed): LeafPosition | null {
+  #leadAmong(
+    places: readonly LeafPosition[],
+    { keys }: PairDiff,
+    followed = this.#wishes.followed,
+  ): LeafPosition | null {
     const { before } = this.#wishes;
     const all = places.length > 0 ? places : keys.map(({ place }) => place);
     const named = (key: Key | null | undefined) => all.find((place) => place.key === key);

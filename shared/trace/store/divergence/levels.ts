@@ -135,8 +135,11 @@ export function comparedLevels(
   return [...levels, ...openFrom(expected, 0).slice(levels.length)];
 }
 
-const wayOn = (branches: readonly Branch[], lead: LeafPosition | null, isOnWay: (branch: Branch) => boolean) =>
-  branches.find(lead === null ? ({ verdict }) => verdict === "differs" : isOnWay);
+const wayOn = (
+  branches: readonly Branch[],
+  lead: LeafPosition | null,
+  isOnWay: (branch: Branch) => boolean,
+) => branches.find(lead === null ? ({ verdict }) => verdict === "differs" : isOnWay);
 
 /** Every key that a comparison has asked about. */
 export const keysBelow = ({ keys, branches }: Branch): KeyPair[] => [...keys, ...branches.flatMap(keysBelow)];

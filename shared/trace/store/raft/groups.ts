@@ -35,14 +35,14 @@ export function groupsOf({ raft, nodes }: Pick<SessionModel, "raft" | "nodes">):
 }
 
 /** The keys of a group, in words. */
-export function rangeWords({ splits }: RaftState, group: number): string {
+export function describeRange({ splits }: RaftState, group: number): string {
   const [from, to] = [splits[group - 1], splits[group]];
   if (from === undefined) return to === undefined ? "all strong keys" : `keys before ${to}`;
   return to === undefined ? `keys from ${from} on` : `keys from ${from} and before ${to}`;
 }
 
 /** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
-export function leadWords(groups: readonly RaftGroup[], node: string): string | null {
+export function describeLedGroups(groups: readonly RaftGroup[], node: string): string | null {
   const led = groups.filter(({ leader }) => leader?.node === node).map(({ number }) => number);
   if (led.length === 0) return null;
   return groups.length === 1 ? "leader" : `leads ${led.length === 1 ? "group" : "groups"} ${led.join(", ")}`;

@@ -4,7 +4,7 @@ import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { entriesIn, formatIndex, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
 
-const entryWords = (first: number, count: number): string =>
+const describeEntry = (first: number, count: number): string =>
   count === 1
     ? `entry ${formatIndex(first)}`
     : `entries ${formatIndex(first)} to ${formatIndex(first + count - 1)}`;
@@ -40,7 +40,7 @@ function localSentence(event: RecordedEvent): string | null {
     case "raft-append": {
       const entries = entriesIn(event);
       const first = text(entries[0]?.["text"]) ?? "nothing";
-      return `${node} appended ${entryWords(index, entries.length)} to its log: ${first}${entries.length > 1 ? `, and ${entries.length - 1} more` : ""}.`;
+      return `${node} appended ${describeEntry(index, entries.length)} to its log: ${first}${entries.length > 1 ? `, and ${entries.length - 1} more` : ""}.`;
     }
     case "raft-commit":
       return `${node} knows that the log is committed up to entry ${indexIn(event)}, and applies it.`;
@@ -105,7 +105,7 @@ function meaning(event: RecordedEvent): string | null {
     case "APPEND": {
       const previous = `entry ${indexIn(event, "previousIndex")} of term ${of("previousTerm")}`;
       if (of("entries") === 0) return `The leader of ${term} asks whether the follower has ${previous}.`;
-      return `The leader of ${term} sends ${entryWords(of("previousIndex") + 1, of("entries"))}, to follow ${previous}.`;
+      return `The leader of ${term} sends ${describeEntry(of("previousIndex") + 1, of("entries"))}, to follow ${previous}.`;
     }
     case "APPEND_ACK":
       return `The follower has the leader's log on its disk up to entry ${indexIn(event, "match")}.`;

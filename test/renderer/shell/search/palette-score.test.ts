@@ -14,7 +14,7 @@ const state = labStore.getState();
 function firstFor(typed: string): string | undefined {
   const scored = commands.map((command) => ({
     id: command.id,
-    score: scoreOf(titleOf(command, state), `${command.words ?? ""} ${command.group}`, typed),
+    score: scoreOf(titleOf(command, state), `${command.keywords ?? ""} ${command.group}`, typed),
   }));
   return scored.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)[0]?.id;
 }

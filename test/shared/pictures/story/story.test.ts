@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { pairWords } from "../../../../shared/trace/causes/pair.ts";
+import { describePair } from "../../../../shared/trace/causes/pair.ts";
 import { markFrom } from "../../../../shared/pictures/story/navigate.ts";
 import { shownClock } from "../../../../shared/pictures/story/numbering.ts";
 import { coneOf, relationOf } from "../../../../shared/pictures/story/order.ts";
@@ -76,7 +76,7 @@ describe("two writes on the two sides of a cut", () => {
     expect(relationOf(milk, eggs)).toBe("concurrent");
     expect(coneOf(story, milk).get(eggs.node)?.firstFuture).toBeUndefined();
     const pair = [milk, eggs].map(({ lead, label }) => ({ event: lead, name: label! }));
-    expect(pairWords(history, new Causality(history), [pair[0]!, pair[1]!], "concurrent", null)).toEqual({
+    expect(describePair(history, new Causality(history), [pair[0]!, pair[1]!], "concurrent", null)).toEqual({
       title: "Two concurrent writes",
       sentence:
         "The network was cut between them, so neither knew of the other. After healing, cart will hold both values.",

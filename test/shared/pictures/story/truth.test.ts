@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { relationOf, wayBetween } from "../../../../shared/pictures/story/order.ts";
 import { type Box, overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
-import { valueWords } from "../../../../shared/pictures/story/labels.ts";
+import { valueLabel } from "../../../../shared/pictures/story/labels.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import type { History } from "../../../../shared/trace/history.ts";
@@ -93,7 +93,7 @@ function wrongValues(story: Story, history: History): string[] {
       ];
       const isKnown =
         text === "a value" ||
-        said.some((value) => (value === null ? "deleted" : valueWords((value as string) ?? null)) === text);
+        said.some((value) => (value === null ? "deleted" : valueLabel((value as string) ?? null)) === text);
       if (!isKnown) wrong.push(`value ${text} of ${id}`);
     }
   }
@@ -102,7 +102,7 @@ function wrongValues(story: Story, history: History): string[] {
     if (reply === undefined) continue;
     if ((outcome === "ok") !== reply.detail!["ok"]) wrong.push(`outcome of ${request}`);
     const values = (reply.detail!["values"] ?? []) as string[];
-    if (values.length <= 3 && !values.every((value) => text.includes(valueWords(value))))
+    if (values.length <= 3 && !values.every((value) => text.includes(valueLabel(value))))
       wrong.push(`answer of ${request}`);
   }
   for (const { events, fate, from } of story.stubs)

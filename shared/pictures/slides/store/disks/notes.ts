@@ -1,7 +1,7 @@
 /** The words above and below the rows: one note for each column, from the run or from the lesson. */
 import type { DisksOptions } from "../../../../scenario/store/schema/pictures/disks.ts";
 import { stepOf } from "../../../story/steps.ts";
-import { outcomeWords, requestWords } from "../../../story/labels.ts";
+import { outcomeLabel, requestLabel } from "../../../story/labels.ts";
 import { listed } from "../../../../text/listed.ts";
 import { texts } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
@@ -58,12 +58,12 @@ function usualWords({ kind, event }: Moment, history: History): Pick<Note, "text
   switch (kind) {
     case "write":
       return {
-        text: requestWords(stepOf(history, event).find(({ name }) => name === "request") ?? event, false),
+        text: requestLabel(stepOf(history, event).find(({ name }) => name === "request") ?? event, false),
       };
     case "reply":
-      if (event.op === "get") return { text: `read: ${outcomeWords(event)}` };
+      if (event.op === "get") return { text: `read: ${outcomeLabel(event)}` };
       if (event.detail?.["ok"] !== true)
-        return { text: `${event.op === "put" ? "write" : event.op}: ${outcomeWords(event)}` };
+        return { text: `${event.op === "put" ? "write" : event.op}: ${outcomeLabel(event)}` };
       return { text: "acknowledged", note: `by ${listed(texts(event.detail["answered"]).sort())}` };
     case "rot":
       return { text: "a bit flips" };

@@ -1,7 +1,7 @@
 /** One comparison of two Merkle trees in a shot: the levels that its messages have opened, and the keys that differ. */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../../../store/ring/ring.ts";
-import { valueWords } from "../../../story/labels.ts";
+import { valueLabel } from "../../../story/labels.ts";
 import { dottedCopiesAt } from "../../../../trace/store/copies.ts";
 import { isRecord, text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
@@ -117,7 +117,7 @@ function differenceOf(
       ? `${held.length} values`
       : held.length === 0
         ? "nothing"
-        : valueWords(writes.get(held[0]!)?.value ?? null),
+        : valueLabel(writes.get(held[0]!)?.value ?? null),
   );
   const [isFirstNew, isSecondNew] = sides.map(({ missing }) => missing.length === 0);
   return [

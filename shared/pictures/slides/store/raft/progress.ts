@@ -1,7 +1,7 @@
 /** How a Raft group got on since a lesson began: its leaders one after the other, and what its clients were told. */
 import { isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
 import { nodeTone } from "../../../story/tones.ts";
-import { nodeWords, outcomeWords } from "../../../story/labels.ts";
+import { nodeListLabel, outcomeLabel } from "../../../story/labels.ts";
 import { duration } from "../../../../text/time.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import { roleSpans } from "../../../../trace/store/raft/role-spans.ts";
@@ -43,14 +43,14 @@ export function clientsOf({ history, start }: Shot): ChipRow {
     .filter((event) => isRequest(event) && event.name === "request" && timeOrder(start, event) <= 0)
     .map((asked) => {
       const reply = replies.get(requestOf(asked));
-      return { asked, reply, outcome: reply === undefined ? "waiting" : outcomeWords(reply) };
+      return { asked, reply, outcome: reply === undefined ? "waiting" : outcomeLabel(reply) };
     });
   const alike = Map.groupBy(requests, ({ asked, outcome }) => `${asked.op} ${outcome}`);
   const chips = Array.from(alike.values(), (all): Chip => {
     const { asked, reply, outcome } = all.at(-1)!;
     const verb = asked.op === "get" ? "read" : "write";
     const what = all.length === 1 ? verb : `${all.length} ${verb}s`;
-    const where = `${what} at ${nodeWords([...new Set(all.map((each) => each.asked.node))])}: ${outcome}`;
+    const where = `${what} at ${nodeListLabel([...new Set(all.map((each) => each.asked.node))])}: ${outcome}`;
     const took = reply === undefined || all.length > 1 ? "" : ` after ${duration(reply.at - asked.at)}`;
     const tone = reply === undefined ? "value-old" : reply.detail?.["ok"] === true ? "value-1" : "danger";
     return { forms: [where + took, where, `${what}: ${outcome}`], tone, event: (reply ?? asked).id };

@@ -1,6 +1,6 @@
 /** What a slide points at in a figure of Raft: words at a node, and messages between two nodes. */
 import type { Said } from "../../../../scenario/schema/pictures/diagram.ts";
-import { outcomeWords, requestWords } from "../../../story/labels.ts";
+import { outcomeLabel, requestLabel } from "../../../story/labels.ts";
 import { text } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { filledIn } from "../../diagram/fill-in.ts";
@@ -61,7 +61,7 @@ function messageOf({ type, node, peer, message }: RecordedEvent, { history }: Sh
 export function withOutcome(remark: Remark): Remark {
   const { event } = remark;
   return remark.text === null && event.name === "reply"
-    ? { ...remark, text: `${requestWords({ ...event, detail: {} }, false)}: ${outcomeWords(event)}` }
+    ? { ...remark, text: `${requestLabel({ ...event, detail: {} }, false)}: ${outcomeLabel(event)}` }
     : remark;
 }
 

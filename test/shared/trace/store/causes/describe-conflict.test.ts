@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { conflictWords } from "../../../../../shared/trace/store/causes/describe-conflict.ts";
+import { describeConflict } from "../../../../../shared/trace/store/causes/describe-conflict.ts";
 import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
 import { asKey, type RequestId } from "../../../../../shared/ids.ts";
 import { proofOf } from "../../../../../shared/trace/store/conflict.ts";
@@ -30,7 +30,7 @@ function explained({ before, between, after, context }: Story): string[] {
   after?.(trace);
   const { history, causality } = recorded(trace.events);
   const proof = proofOf(history, causality, key, ["B:9", "A:436"])!;
-  const { cause, sentences } = conflictWords(new Inquiry(history, causality), proof);
+  const { cause, sentences } = describeConflict(new Inquiry(history, causality), proof);
   return [cause, ...sentences.map(({ words }) => words)];
 }
 
