@@ -19,7 +19,7 @@ import { historyToJsonLines } from "../../shared/checks/json-lines.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
-import { historyOf } from "../../shared/scenario/history.ts";
+import { runHistory } from "../../shared/scenario/kinds.ts";
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
@@ -196,7 +196,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
   const { events } = record;
   writeFileSync(join(folder, runFiles.scenario), text);
   writeFileSync(join(folder, runFiles.verdict), `${JSON.stringify(verdict, null, 2)}\n`);
-  writeFileSync(join(folder, runFiles.history), historyToJsonLines(historyOf(record)));
+  writeFileSync(join(folder, runFiles.history), historyToJsonLines(runHistory(record)));
   const nodes = writeLanes(join(folder, runFiles.nodes), events);
   // Simulated events bear virtual times, and people look for a recording by the day on which they made it.
   const createdAt = world === "simulated" ? Date.now() : Math.floor(events[0]?.at ?? 0);

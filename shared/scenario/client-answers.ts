@@ -1,9 +1,6 @@
 /** How the clients of a run interpret the answers of their node. It is the same in the simulator and over HTTP. */
-import { emptyClock, type VectorClock } from "../clock/vector-clock.ts";
-import type { RequestId } from "../ids.ts";
-import type { TransactionResult } from "../store/strong/operations.ts";
 import type { Json } from "../trace/event.ts";
-import type { CallAnswer, ClientCall, ClientSession } from "./run.types.ts";
+import type { CallAnswer, CallSuccess, ClientCall } from "./run.types.ts";
 
 export const failed = (code: string, message: string, definite: boolean): CallAnswer => ({
   ok: false,
@@ -24,32 +21,9 @@ export const callAnswered = (result: unknown): CallAnswer => ({
   result: result as Json,
 });
 
-/** `minted`: the number that a mint returned. */
-export const actAnswered = (minted: string | undefined, request: RequestId): CallAnswer => ({
-  ok: true,
-  values: [],
-  dots: [],
-  context: emptyClock,
-  ...(minted !== undefined && { minted }),
-  request,
-});
-
-/** The answer to a transaction, whose values are those that it read. Without one, the answer to an operator. */
-export const strongAnswered = (transaction?: TransactionResult): CallAnswer => ({
-  ok: true,
-  values: transaction?.results.flatMap(({ value }) => value ?? []) ?? [],
-  dots: [],
-  context: emptyClock,
-  ...(transaction && { transaction }),
-});
-
-export interface DataAnswered {
-  readonly values: readonly string[];
-  readonly dots?: readonly string[];
-  readonly context?: VectorClock;
-  readonly session?: ClientSession | undefined;
+interface DataAnswered extends Omit<CallSuccess, "ok" | "session" | "repeated"> {
+  readonly session?: CallSuccess["session"] | undefined;
   readonly repeated?: boolean | undefined;
-  readonly request: RequestId;
 }
 
 export const dataAnswered = ({ session, repeated, ...others }: DataAnswered): CallAnswer => ({

@@ -1,17 +1,12 @@
 /** Describes steps, actions and conditions, for the player and for messages. */
-import type { TimeMs } from "../ids.ts";
 import { listed } from "../text/listed.ts";
 import { describeMatch } from "./expectations/describe-match.ts";
-import type { Action, Condition, Step } from "./schema.ts";
-import type { StrongCallName } from "./store/schema/actions.ts";
-import { transactionOf } from "./store/transactions.ts";
-import { keysOf } from "../store/strong/operations.ts";
+import { describeKindAction, describeKindCondition, describeKindOptions } from "./kinds.ts";
+import { formatDuration, quoted } from "./phrases.ts";
+import type { Action, ActionName, Condition, Step } from "./schema.ts";
 
 /** Most actions in the text of a step. */
 const actsMax = 3;
-const textMax = 60;
-
-const quoted = (text: string) => `"${text.length > textMax ? `${text.slice(0, textMax - 1)}…` : text}"`;
 
 /** Describes the actions of a step: "A tells B "m1", then kill A". */
 export function describeStep({ do: actions, repeat }: Step): string {
@@ -21,95 +16,28 @@ export function describeStep({ do: actions, repeat }: Step): string {
   return repeat === undefined || repeat.times === 1 ? all : `${repeat.times} times: ${all}`;
 }
 
-/** 250 ms, 5 s, 24 h. */
-export function formatDuration(ms: TimeMs): string {
-  const [amount, unit] =
-    ms >= 3_600_000 ? [ms / 3_600_000, "h"] : ms >= 1_000 ? [ms / 1_000, "s"] : [ms, "ms"];
-  return `${Number(amount.toFixed(3))} ${unit}`;
-}
-
 /** Describes one action: "put "v" under k at A". */
 export function describeAction(action: Action): string {
   const { name } = action;
   switch (name) {
     case "put": {
       const { node, key, value } = action.value;
-      return `put ${quoted(value)} under ${key} at ${node}${describeIf(action.value.if)}`;
+      return `put ${quoted(value)} under ${key} at ${node}${describeKindOptions(action.value)}`;
     }
     case "get":
       return `get ${action.value.key} at ${action.value.node}`;
     case "delete":
-      return `delete ${action.value.key} at ${action.value.node}${describeIf(action.value.if)}`;
-    case "transaction":
-      return `a transaction on ${listed([...new Set(keysOf(transactionOf(action.value)))])} at ${action.value.node}`;
-    case "append":
-      return `append ${quoted(action.value.value)} to ${listed(action.value.keys)} at ${action.value.node}`;
-    case "transfer":
-      return `make ${action.value.to} the leader${ofGroup(action.value)}`;
-    case "voters": {
-      const { nodes } = action.value;
-      return `${nodes === null ? "let the cluster choose" : `make ${listed(nodes)}`} the voters${ofGroup(action.value)}`;
-    }
-    case "campaign":
-      return `the election timer${ofGroup(action.value)} runs out at ${action.value.node}`;
-    case "cluster-snapshot":
-      return `ask ${action.value.node} for a cluster snapshot`;
-    case "recover":
-      return `recover the Raft groups from ${action.value.node}`;
+      return `delete ${action.value.key} at ${action.value.node}${describeKindOptions(action.value)}`;
     case "call":
       return `ask ${action.value.node} for ${action.value.request.kind}`;
     case "fill":
       return `write ${action.value.keys} keys at ${action.value.node}`;
     case "get-all":
       return `read ${action.value.keys} keys at ${action.value.node}`;
-    case "mint":
-      return `a new number from ${action.value.node}`;
-    case "local":
-      return `${action.value.node} does ${quoted(action.value.text)}`;
-    case "tell":
-      return `${action.value.node} tells ${action.value.to} ${quoted(action.value.text)}`;
-    case "broadcast": {
-      const { node, text, order } = action.value;
-      return `${node} broadcasts ${quoted(text)}${order === "unordered" ? "" : ` in ${order} order`}`;
-    }
     case "note":
       return action.value;
     case "snapshot":
       return `snapshot ${quoted(action.value)}`;
-    default:
-      return describeFault(action);
-  }
-}
-
-export const ofGroup = ({ group }: { readonly group?: number | undefined }): string =>
-  group === undefined ? "" : ` of group ${group}`;
-
-function describeIf(expected: Extract<Action, { readonly name: "put" }>["value"]["if"]): string {
-  if (expected === undefined) return "";
-  if ("read" in expected) return ` if it is unchanged since ${quoted(expected.read)}`;
-  if ("version" in expected) return ` if it has version ${expected.version}`;
-  return expected.value === null ? " if it has no value" : ` if it is ${quoted(expected.value)}`;
-}
-
-type CallName =
-  | StrongCallName
-  | "put"
-  | "get"
-  | "delete"
-  | "call"
-  | "fill"
-  | "get-all"
-  | "mint"
-  | "local"
-  | "tell"
-  | "broadcast"
-  | "note"
-  | "snapshot";
-type Fault = Exclude<Action, { readonly name: CallName }>;
-
-function describeFault(action: Fault): string {
-  const { name } = action;
-  switch (name) {
     case "kill":
     case "pause":
     case "resume":
@@ -118,12 +46,6 @@ function describeFault(action: Fault): string {
     case "remove":
     case "isolate":
       return `${name} ${action.value}`;
-    case "kill-leader":
-    case "pause-leader":
-    case "isolate-leader": {
-      const lasting = action.value.for === undefined ? "" : ` for ${formatDuration(action.value.for)}`;
-      return `${name.replace("-", " the ")}${ofGroup(action.value)}${lasting}`;
-    }
     case "wipe":
       return `wipe the disk of ${action.value}`;
     case "restart":
@@ -137,8 +59,6 @@ function describeFault(action: Fault): string {
     case "cut":
     case "clog":
       return `${name} ${action.value.from} → ${action.value.to}`;
-    case "compare":
-      return `${action.value.node} compares its Merkle trees with ${action.value.with}`;
     case "flap": {
       const { from, to, up, down } = action.value;
       return `flap ${from} ↔ ${to}, ${formatDuration(down)} down and ${formatDuration(up)} up`;
@@ -158,15 +78,12 @@ function describeFault(action: Fault): string {
     }
     case "disk":
       return describeDisk(action.value);
-    case "settings": {
-      const { node, ...settings } = action.value;
-      const values = Object.entries(settings).map(([name, value]) => `${name} = ${value}`);
-      return `start ${node ?? "all nodes"} with ${listed(values)} from now on`;
-    }
+    default:
+      return describeKindAction(action);
   }
 }
 
-type ValueOf<Name extends Fault["name"]> = Extract<Fault, { readonly name: Name }>["value"];
+type ValueOf<Name extends ActionName> = Action<Name>["value"];
 
 function describeLink({ from, to, latency, loss, duplicate, reorder, blocked }: ValueOf<"link">): string {
   const changes: string[] = [];
@@ -228,13 +145,5 @@ export function describeCondition(condition: Condition): string {
   }
   if ("idle" in condition) return "no client operation to be under way";
   if ("calm" in condition) return "the end of the storm";
-  if ("caught-up" in condition) return "every running node to have the whole Raft log";
-  if ("leader" in condition) {
-    const who = condition.leader === true ? "a node" : [condition.leader].flat().join(" or ");
-    return `${who} to be the leader${ofGroup(condition)}`;
-  }
-  const { settled } = condition;
-  return settled === true
-    ? "every running node to see exactly the running nodes alive"
-    : `every running node to see exactly ${listed(settled)} alive`;
+  return describeKindCondition(condition);
 }

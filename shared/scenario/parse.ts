@@ -36,7 +36,7 @@ export function parseLesson(text: string, fileName: string): ParsedLesson {
     refuse(shape.problems);
     throw new Error("A scenario was refused without a reason.");
   }
-  refuse(semanticProblems(shape.value));
+  refuse(semanticProblems(shape.value, parsed.source));
   const twins = (shape.value.changes ?? []).map((_, index) => changed(parsed, fileName, index));
   return { scenario: shape.value, twins, lineOf: (path) => parsed.lineOf(path) };
 }

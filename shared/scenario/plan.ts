@@ -9,7 +9,7 @@
 import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
 import { drawFrom } from "./plan/draw.ts";
-import { loadOf } from "./store/plan/load.ts";
+import { loadOf } from "./plan/load.ts";
 import { stormOf } from "./plan/storm.ts";
 
 const nothing: Plan = { faults: [], operations: [] };

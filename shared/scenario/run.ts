@@ -1,5 +1,5 @@
 /**
- * The interpreter of a scenario. Like the replica, it is a state machine: its inputs are the time and the events of the
+ * The interpreter of a scenario. Like a node, it is a state machine: its inputs are the time and the events of the
  * world, and its outputs are requests to the world. So the same scenario and seed make the same requests to the real
  * cluster and to the simulated one.
  *
@@ -9,8 +9,9 @@
  */
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent, TraceEvent } from "../trace/event.ts";
+import type { KindWatch } from "./dialect.ts";
+import { watchOf } from "./kinds.ts";
 import { planOf } from "./plan.ts";
-import { RaftGroups } from "./store/raft-groups.ts";
 import type { CallRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
 import { Acts } from "./run/acts.ts";
 import { ClusterWatch } from "./run/cluster.ts";
@@ -38,18 +39,17 @@ export class ScenarioRun {
 
   /**
    * `seed`: 0 to 2^53 - 1, for the storm and the load. The first `step` begins the run, so the cluster must be ready.
-   * `groups` has seen the events up to then.
+   * `watch` has seen the events up to then.
    */
-  constructor(scenario: Scenario, seed: number, groups = new RaftGroups(scenario.cluster)) {
-    const { nodes, gossip } = scenario.cluster;
+  constructor(scenario: Scenario, seed: number, watch: KindWatch = watchOf(scenario.cluster)) {
     this.#scenario = scenario;
-    const areBeliefsWanted = scenario.steps.some(({ when }) => when !== undefined && "settled" in when);
-    this.#cluster = new ClusterWatch(nodes, groups, { gossip, areBeliefsWanted });
+    watch.start(scenario.steps.flatMap(({ when }) => when ?? []));
+    this.#cluster = new ClusterWatch(scenario.cluster.nodes, watch);
     const timers = this.#timers;
     const emit = (output: RunOutput) => {
       if (this.#phase !== "observing" && this.#phase !== "over") this.#outputs.push(output);
     };
-    this.#acts = new Acts({ scenario, timers, cluster: this.#cluster, emit });
+    this.#acts = new Acts({ timers, cluster: this.#cluster, emit });
     const parts = { timers, acts: this.#acts, cluster: this.#cluster };
     this.#steps = new Steps({
       ...parts,
@@ -100,6 +100,7 @@ export class ScenarioRun {
    */
   record(events: readonly RecordedEvent[], final: readonly NodeView[] = this.#final): RunRecord {
     return {
+      kind: this.#scenario.cluster.kind,
       events,
       calls: this.calls,
       snapshots: this.#acts.snapshots,

@@ -4,88 +4,41 @@
  * its seed. So the same scenario runs on real processes and in the simulator. Times are milliseconds since the cluster
  * was ready.
  */
-import type { Act } from "../store/broadcast/types.ts";
 import type { Outcome } from "../checks/types.ts";
-import type { KeyState } from "../clock/dotted.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
-import type { DataOperation, Tagged } from "../node/types.ts";
-import type { Claim } from "../store/membership/types.ts";
-import type { Consistency, Expected, Quorum, Session } from "../store/replication/types.ts";
-import type { VectorClock } from "../clock/vector-clock.ts";
+import type { Tagged } from "../node/types.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
+import type { KindAnswer, KindOptions, KindRequest } from "./kinds.ts";
 import type { Action, Show } from "./schema.ts";
-import type { LeaderFaultName, StrongCallName, TransactionBody } from "./store/schema/actions.ts";
-import type { AdminCommand, TransactionResult } from "../store/strong/operations.ts";
+import type { labActions } from "./schema/actions.ts";
 
-export interface TransactionRequest {
-  readonly kind: "transaction";
-  readonly body: TransactionBody;
-  readonly token?: string;
-  /** True when the values are lists of words, and each put adds one word. */
-  readonly isOfLists?: true;
+export interface DataRequest extends KindOptions {
+  readonly kind: "data";
+  readonly op: "put" | "get" | "delete";
+  readonly key: Key;
+  readonly value?: string;
 }
-
-/** A request of an operator that goes through Raft. */
-export type Steering =
-  | AdminCommand
-  | { readonly kind: "campaign"; readonly group: number }
-  | { readonly kind: "recover" }
-  | { readonly kind: "cluster-snapshot" };
 
 /** A request of a client, numbered from 1 in the order of invocation. The world answers it once with `returned`. */
 export interface ClientCall {
   readonly id: number;
   readonly client: string;
   readonly node: NodeId;
-  readonly request:
-    | {
-        readonly kind: "data";
-        readonly op: DataOperation;
-        readonly key: Key;
-        readonly value?: string;
-        readonly context?: VectorClock;
-        readonly quorum?: Partial<Quorum>;
-        readonly sloppy?: boolean;
-        readonly token?: string;
-        readonly consistency?: Consistency;
-        readonly expected?: Expected;
-        /**
-         * For a causal request: the session from the client's last answer, from any node. Absent in its first request.
-         */
-        readonly session?: ClientSession;
-      }
-    /** A request of the node's own kind. The world passes it on as it is. */
-    | { readonly kind: "call"; readonly request: Tagged }
-    | TransactionRequest
-    | { readonly kind: "steer"; readonly order: Steering }
-    | { readonly kind: "act"; readonly act: Act };
+  /** "call": a request that the kind of node defines. The world passes it on as it is. */
+  readonly request: DataRequest | { readonly kind: "call"; readonly request: Tagged } | KindRequest;
 }
 
-/** The session as the world returns it: sealed by a real node, plain in the simulator. */
-export type ClientSession = Session | string;
+export interface CallSuccess extends KindAnswer {
+  readonly ok: true;
+  /** The live values of the key. */
+  readonly values: readonly string[];
+  /** The result of a "call". */
+  readonly result?: Json;
+  readonly request?: RequestId;
+}
 
 export type CallAnswer =
-  | {
-      readonly ok: true;
-      /** The live values of the key. */
-      readonly values: readonly string[];
-      /**
-       * For a get: the dots "node:counter" of all versions, including tombstones. For a put or delete: the dot of the
-       * written version.
-       */
-      readonly dots?: readonly string[];
-      readonly context?: VectorClock;
-      /** The result of a `call`. */
-      readonly result?: Json;
-      /** For a causal request: the session after it. */
-      readonly session?: ClientSession;
-      /** True when an earlier attempt with the same token was already carried out, so that this one was not. */
-      readonly repeated?: true;
-      /** The number that a mint returned. */
-      readonly minted?: string;
-      readonly transaction?: TransactionResult;
-      readonly request?: RequestId;
-    }
+  | CallSuccess
   /**
    * `definite`: the request certainly had no effect. The error of a stopped node is definite, and that of a broken
    * connection is not.
@@ -96,26 +49,7 @@ export type CallAnswer =
  * Actions of the lab. A flap is sent as separate link changes. The world answers each id with `done` when the action
  * has taken effect, or with the reason why it was not possible.
  */
-export type FaultAction = Exclude<
-  Action,
-  {
-    readonly name:
-      | "put"
-      | "get"
-      | "delete"
-      | "call"
-      | "fill"
-      | "get-all"
-      | "local"
-      | "tell"
-      | "broadcast"
-      | "mint"
-      | "snapshot"
-      | "flap"
-      | StrongCallName
-      | LeaderFaultName;
-  }
->;
+export type FaultAction = Action<keyof typeof labActions>;
 
 /** A step as the recording describes it. */
 export type StepBegun = {
@@ -153,16 +87,6 @@ export interface NodeView {
   readonly running: boolean;
 }
 
-/** The state of a running node of the store. */
-export interface StoreView extends NodeView {
-  readonly members: readonly Pick<Claim, "node" | "status" | "incarnation">[];
-  /** The nodes on its ring. */
-  readonly ring: readonly NodeId[];
-  readonly virtualNodes: number;
-  /** All keys that it holds. */
-  readonly keys: readonly (readonly [Key, KeyState])[];
-}
-
 /** One operation of a client, as it is written to history.jsonl. Its outcome is "unknown" while it is under way. */
 export interface CallRecord {
   readonly call: ClientCall;
@@ -183,6 +107,8 @@ export interface CallRecord {
 
 /** All data by which expectations are judged. */
 export interface RunRecord {
+  /** The kind of node; absent for the store. */
+  readonly kind?: string | undefined;
   /** All events in the order of their ids. */
   readonly events: readonly RecordedEvent[];
   readonly calls: readonly CallRecord[];

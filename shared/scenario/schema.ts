@@ -3,52 +3,36 @@
  * Schema, and the interpreter in this folder uses its output.
  *
  * Durations are "250ms", "5s", "2m" or a number of milliseconds. Times count from the moment when the cluster is ready:
- * every node serves and, with gossip, sees all others alive. With strong settings, every Raft group also has a leader
- * and all its members.
+ * every node serves. Nodes of the store also see each other alive, and each of its Raft groups has a leader and all its
+ * members.
  */
 import { z } from "zod";
 import type { NodeId } from "../ids.ts";
-import { membershipSchema } from "../store/membership/settings.ts";
-import { presets } from "../store/membership/types.ts";
-import { settingsSchema } from "../store/replication/settings.ts";
 import { duration } from "../text/duration.ts";
+import { kindFormat } from "./kinds.ts";
 import { actionSchema } from "./schema/actions.ts";
 import { expectationSchema } from "./schema/expectations.ts";
-import { storageSettingsSchema } from "./schema/storage.ts";
-import { group, someNode } from "./store/schema/actions.ts";
-import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { showSchema } from "./schema/show.ts";
-import {
-  asked,
-  eventMatchSchema,
-  key,
-  labelsSchema,
-  link,
-  nodeIds,
-  quorum,
-  share,
-  virtualNodes,
-} from "./schema/terms.ts";
+import { slideFields, stepSlideFields } from "./schema/slides.ts";
+import { storageSettingsSchema } from "./schema/storage.ts";
+import { eventMatchSchema, key, labelsSchema, link, nodeIds } from "./schema/terms.ts";
 
-export { actionSchemas, type Action, type ActionName, type MessageRule } from "./schema/actions.ts";
-export type { Expectation } from "./schema/expectations.ts";
+export type { Action, ActionName, DataAction, KindAction, MessageRule } from "./schema/actions.ts";
+export type { Expectation, ExpectationName } from "./schema/expectations.ts";
 export type { Show } from "./schema/show.ts";
 export { eventMatchSchema, type EventMatch } from "./schema/terms.ts";
 
-const conditionSchema = z.union([
-  z.strictObject({ event: eventMatchSchema }),
-  /** Every running node sees exactly these nodes alive. With true: exactly the running ones. */
-  z.strictObject({ settled: z.union([z.literal(true), nodeIds]) }),
-  /** No operation of a client is under way. */
-  z.strictObject({ idle: z.literal(true) }),
-  /** The storm is over, and everything is healed, resumed and restarted. */
-  z.strictObject({ calm: z.literal(true) }),
-  /** This node, one of these, or with true any node leads the group, and has committed an entry of its term. */
-  z.strictObject({ leader: z.union([z.literal(true), someNode]), group }),
-  /** Every Raft group has a leader, and every running node has its whole log. */
-  z.strictObject({ "caught-up": z.literal(true) }),
-]);
+export const conditionSchemas = {
+  event: z.strictObject({ event: eventMatchSchema }).describe("An event that matches has happened."),
+  idle: z.strictObject({ idle: z.literal(true) }).describe("No operation of a client is under way."),
+  calm: z
+    .strictObject({ calm: z.literal(true) })
+    .describe("The storm is over, and everything is healed, resumed and restarted."),
+  ...kindFormat.conditions,
+};
+const conditionSchema = z.union(Object.values(conditionSchemas));
 export type Condition = z.infer<typeof conditionSchema>;
+export type KindCondition = z.infer<(typeof kindFormat.conditions)[keyof typeof kindFormat.conditions]>;
 
 const stepSchema = z.strictObject({
   at: duration.optional().describe("The step does not begin before this time."),
@@ -66,7 +50,8 @@ const stepSchema = z.strictObject({
     .describe("One action, or several in order."),
   repeat: z
     .strictObject({ times: z.number().int().min(1).max(100_000), every: duration.default(0) })
-    .optional(),
+    .optional()
+    .describe('Plays the step so many "times", with at least "every" between their beginnings.'),
   background: z.boolean().optional().describe("The next step does not wait for the end of this one."),
   show: showSchema
     .optional()
@@ -75,99 +60,62 @@ const stepSchema = z.strictObject({
 });
 export type Step = z.infer<typeof stepSchema>;
 
-export const faultKinds = [
-  "kill",
-  "pause",
-  "partition",
-  "isolate",
-  "one-way",
-  "flap",
-  "loss",
-  "duplicate",
-  "reorder",
-  "delay",
-  "clog",
-  "clock",
-  "lose-clock",
-  "slow-disk",
-  "tear",
-  "join",
-  "leave",
-  "stop",
-  "stop-all",
-  "stop-several",
-  "slow-leave",
-  "lose-disk",
-  "lose-owners",
-  "replace",
-  "lose-node",
-  "settings",
-  "disk-error",
-  "rot",
-  "kill-leader",
-  "pause-leader",
-  "isolate-leader",
-  "transfer",
-  "voters",
-  "campaign",
-  "recover",
-] as const;
-export type FaultKind = (typeof faultKinds)[number];
-
-/** "any": a random value for each request. */
-const eachTime = <Schema extends z.ZodType>(schema: Schema) => z.union([schema, z.literal("any")]).optional();
+/** The faults of a storm, each with its description. */
+export const stormFaults = {
+  kill: "A node is killed, and starts again.",
+  pause: "A node is paused, and resumed.",
+  partition: "The nodes are split into two groups.",
+  isolate: "One node is cut off.",
+  "one-way": "One link is cut in one direction.",
+  flap: "The link between two nodes goes down and up, every 20 to 500 ms.",
+  loss: "One link or all links lose 5 to 50 % of their messages.",
+  duplicate: "One link or all links duplicate 5 to 50 % of their messages.",
+  reorder: "One link or all links reorder 10 to 50 % of their messages.",
+  delay: "One link or all links delay their messages by up to 300 ms.",
+  clog: "The messages on one link wait, and then arrive together.",
+  clock: "The wall clock of a node is wrong by up to 10 s, and drifts.",
+  "lose-clock": "A node is killed, and starts again with an empty clock store.",
+  "slow-disk": "Each flush of a node takes 5 to 100 ms.",
+  tear: "A node has a power cut, which may tear its last write, and starts again.",
+  "disk-error": "A write or a flush of a node fails, or its disk is full. Then it starts again.",
+  stop: "A node stops gracefully, and starts again.",
+  "stop-all": "All nodes stop gracefully at the same moment, and start again.",
+  "stop-several": "At least two nodes, but not all, stop gracefully at the same moment, and start again.",
+  ...kindFormat.faults,
+};
+export type FaultKind = keyof typeof stormFaults;
+export type KindFault = keyof typeof kindFormat.faults;
+export const faultKinds = Object.keys(stormFaults) as FaultKind[];
 
 /** Clients that write and read automatically. */
 const loadSchema = z.strictObject({
-  clients: z.number().int().min(1).max(1_000).default(3),
+  clients: z.number().int().min(1).max(1_000).default(3).describe("Number of clients."),
   rate: z
     .number()
     .min(0.1)
     .max(100_000)
     .default(20)
     .describe("Operations per second of all clients together."),
-  for: duration,
+  for: duration.describe("How long the load lasts."),
   keys: z.number().int().min(1).max(100_000).default(3).describe("Number of keys for each prefix."),
   prefixes: z
     .array(key)
     .min(1)
     .default(["k"])
     .describe(
-      "Keys are a prefix and a number from 1. Values fit the key's conflict strategy: a counter is increased, and a set gets another element.",
+      "Keys are a prefix and a number from 1. In the store, values fit the key's conflict strategy: a counter is increased, and a set gets another element.",
     ),
-  /** The share of each operation. The shares do not have to add up to 1. */
   mix: z
     .strictObject({
-      put: z.number().min(0).default(1),
-      get: z.number().min(0).default(1),
-      delete: z.number().min(0).default(0),
-      mint: z.number().min(0).default(0),
-      cas: z
-        .number()
-        .min(0)
-        .optional()
-        .describe("Reads a strong key, and writes it if it still has that value."),
-      append: z
-        .number()
-        .min(0)
-        .optional()
-        .describe("Transactions that append to two strong keys of their own, such as k1-a and k1-c."),
+      put: z.number().min(0).default(1).describe("Writes a value that no other write has."),
+      get: z.number().min(0).default(1).describe("Reads a key."),
+      delete: z.number().min(0).default(0).describe("Deletes a key."),
+      ...kindFormat.mix,
     })
-    .prefault({}),
+    .prefault({})
+    .describe("The weight of each operation. The weights do not have to add up to 1."),
   stick: z.boolean().default(false).describe("Whether a client always uses the same node, or any node."),
-  contexts: share
-    .default(0)
-    .describe("Share of writes whose client reads the key first and replaces the versions that it read."),
-  retries: share
-    .default(0)
-    .describe(
-      "Share of the writes to every other key that have a token and are repeated with it some time later, at any node.",
-    ),
-  n: quorum.n,
-  r: eachTime(quorum.r),
-  w: eachTime(quorum.w),
-  sloppy: eachTime(asked.sloppy),
-  consistency: eachTime(asked.consistency),
+  ...kindFormat.load,
 });
 
 /** Faults and operations with fixed times: the result of a storm and a load for one seed. The minimiser writes them. */
@@ -207,7 +155,6 @@ export const scenarioSchema = z.strictObject({
       .record(z.string(), z.json())
       .optional()
       .describe("The settings of a kind other than the store."),
-    /** The names of the nodes, or their number (node-1, node-2 …). */
     nodes: z.union([
       z
         .number()
@@ -216,14 +163,8 @@ export const scenarioSchema = z.strictObject({
         .max(1_000)
         .transform((total) => Array.from({ length: total }, (_, i) => `node-${i + 1}` as NodeId)),
       nodeIds,
-    ]),
-    preset: z.enum(presets).default("lab"),
-    ...quorum,
-    virtualNodes: virtualNodes.default(150),
-    gossip: z.boolean().default(true),
-    membership: membershipSchema.optional().describe("Single values that replace those of the preset."),
-    requestTimeout: duration.default(1_000),
-    replication: settingsSchema.optional().describe("How keys are replicated, beyond n, r and w."),
+    ]).describe("The names of the nodes, or their number (node-1, node-2 …)."),
+    ...kindFormat.cluster,
     clocks: z
       .enum(["durable", "memory"])
       .default("durable")
@@ -246,9 +187,9 @@ export const scenarioSchema = z.strictObject({
   load: loadSchema.optional(),
   storm: z
     .strictObject({
-      for: duration,
-      faults: z.array(z.enum(faultKinds)).min(1),
-      every: duration.default(1_000),
+      for: duration.describe("How long the storm lasts. Each fault ends within it."),
+      faults: z.array(z.enum(faultKinds)).min(1).describe("The kinds of fault to choose from."),
+      every: duration.default(1_000).describe("The average time between two faults."),
       longest: duration
         .optional()
         .describe("How long a fault may last. By default, three times as long as every."),

@@ -10,24 +10,28 @@ export interface UsedLabel {
   readonly change: number | null;
 }
 
-export function labelsOfSlides({ picture, steps, proof, why = [], changes = [] }: Scenario): UsedLabel[] {
+interface LocatedShot extends Omit<UsedLabel, "name"> {
+  readonly shot: ShotOptions;
+}
+
+/** Everything in the file that says what a slide shows. */
+export function shotsOf({ picture, steps, proof, why = [], changes = [] }: Scenario): LocatedShot[] {
+  const one = (shot: ShotOptions = {}, path: Path = [], change: number | null = null) => ({ shot, path, change });
   return [
-    ...ofShot({ picture }, []),
-    ...steps.flatMap((step, index) => ofShot(step, ["steps", index])),
-    ...ofShot(proof, ["proof"]),
-    ...why.flatMap((reason, index) => ofShot(reason, ["why", index])),
+    one({ picture }),
+    ...steps.map((step, index) => one(step, ["steps", index])),
+    one(proof, ["proof"]),
+    ...why.map((reason, index) => one(reason, ["why", index])),
     ...changes.flatMap((change, index) => [
-      ...ofShot(change.before, ["changes", index, "before"]),
-      ...ofShot(change.proof, ["changes", index, "proof"], index),
+      one(change.before, ["changes", index, "before"]),
+      one(change.proof, ["changes", index, "proof"], index),
     ]),
   ];
 }
 
-function ofShot(
-  { look, until, picture }: ShotOptions = {},
-  path: Path,
-  change: number | null = null,
-): UsedLabel[] {
+export const labelsOfSlides = (scenario: Scenario): UsedLabel[] => shotsOf(scenario).flatMap(labelsOf);
+
+function labelsOf({ shot: { look, until, picture }, path, change }: LocatedShot): UsedLabel[] {
   const at = (names: string | readonly string[] = [], ...place: Path): UsedLabel[] =>
     typeof names === "string"
       ? [{ name: names, path: [...path, ...place], change }]

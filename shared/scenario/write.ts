@@ -43,9 +43,10 @@ function sourceOf(scenario: Scenario): ScenarioSource {
   }) as unknown as ScenarioSource;
 }
 
-function clusterSource({ nodes, ...others }: Scenario["cluster"]): Fields {
+function clusterSource({ kind, nodes, ...others }: Scenario["cluster"]): Fields {
   const areNumbered = nodes.every((node, index) => node === `node-${index + 1}`);
   return {
+    ...given({ kind }),
     nodes: areNumbered ? nodes.length : nodes,
     ...timed(
       {

@@ -1,14 +1,14 @@
 /** Expectations about the requests of clients and their answers. */
-import type { CallRecord } from "../run.types.ts";
+import { checkModel } from "../../checks/check-model.ts";
+import type { History } from "../../checks/types.ts";
+import { isRecord } from "../../trace/detail.ts";
+import type { Json } from "../../trace/event.ts";
+import { historyOf } from "../history.ts";
+import { formatDuration } from "../phrases.ts";
+import type { CallRecord, ExpectationResult } from "../run.types.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, verdictOn } from "./ranges.ts";
-import { result, type Judge } from "./subject.ts";
-
-function functionOf({ call: { request } }: CallRecord): string {
-  if (request.kind === "data") return request.op;
-  if (request.kind === "transaction" || request.kind === "call") return request.kind;
-  return request.kind === "steer" ? request.order.kind : request.act.kind;
-}
+import { asResult, byTime, result, type Judge, type Subject } from "./subject.ts";
 
 const keyOf = ({ call: { request } }: CallRecord) => (request.kind === "data" ? request.key : undefined);
 
@@ -21,9 +21,27 @@ function valuesOf({ call: { request }, answer }: CallRecord): readonly string[] 
 const areSame = (some: readonly string[], others: readonly string[]) =>
   JSON.stringify(some.toSorted()) === JSON.stringify(others.toSorted());
 
-export const judgeOperations: Judge<"operations"> = (value, { record }) => {
+function hasFields({ answer }: CallRecord, wanted: Readonly<Record<string, Json>> | undefined): boolean {
+  if (wanted === undefined) return true;
+  const found = answer?.ok === true ? answer.result : undefined;
+  return isRecord(found) && Object.entries(wanted).every(([name, field]) => isSameJson(found[name], field));
+}
+
+/** The order of fields does not matter. */
+function isSameJson(a: unknown, b: unknown): boolean {
+  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return a === b;
+  const fields = new Map(Object.entries(b));
+  if (Array.isArray(a) !== Array.isArray(b) || Object.keys(a).length !== fields.size) return false;
+  return Object.entries(a).every(([name, field]) => isSameJson(field, fields.get(name)));
+}
+
+export const judgeOperations: Judge<"operations"> = (value, { record, dialect }) => {
   const { f, key, node, client, outcome, error, value: wanted, values: exactly, as } = value;
   const range = rangeOf(value);
+  const functionOf = ({ call: { request } }: CallRecord): string => {
+    if (request.kind === "data") return request.op;
+    return request.kind === "call" ? request.kind : (dialect.nameOf?.(request) ?? request.kind);
+  };
   const asked = record.calls.filter(
     (call) =>
       (f === undefined || functionOf(call) === f) &&
@@ -39,7 +57,7 @@ export const judgeOperations: Judge<"operations"> = (value, { record }) => {
     const isOutcome = isError && (outcome === undefined || call.outcome === outcome);
     const values = valuesOf(call);
     const isExact = exactly === undefined || (call.outcome === "ok" && areSame(values ?? [], exactly));
-    const isValue = isExact && (wanted === undefined || values?.includes(wanted) === true);
+    const isValue = isExact && hasFields(call, value.result) && (wanted === undefined || values?.includes(wanted) === true);
     if (isOutcome && isValue) sure += 1;
     else if (isUnderWay && (isValue || values === null)) open += 1;
   }
@@ -48,3 +66,49 @@ export const judgeOperations: Judge<"operations"> = (value, { record }) => {
   const found = operationsFound(value, asked, sure, open, kind);
   return result(describeOperations(value, range, kind), verdictOn(range, sure, open), found);
 };
+
+export const isWrite = ({ call: { request } }: CallRecord): boolean => request.kind === "data" && request.op !== "get";
+
+export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) => {
+  const words = `a new write is acknowledged within ${formatDuration(within)} after "${after}"`;
+  const since = subject.labelled(after);
+  if ("found" in since) return result(words, since.verdict, since.found);
+  const writes = subject.record.calls.filter(isWrite);
+  const askedAt = new Map(
+    writes.flatMap(({ call, answer }) => (answer?.ok ? [[answer.request, call.node] as const] : [])),
+  );
+  const later = subject.inTime.filter(
+    (event) => askedAt.get(event.request) === event.node && byTime(event, since) > 0,
+  );
+  const begun = new Set(later.filter(({ name }) => name === "request").map(({ request }) => request));
+  const reply = later.find(({ name, request }) => name === "reply" && begun.has(request));
+  if (reply === undefined) return result(words, "violated", "No later write was acknowledged.", [since]);
+  const took = reply.at - since.at;
+  const found = `${reply.node} acknowledged one after ${formatDuration(Math.round(took))}.`;
+  return result(words, took <= within ? "holds" : "violated", found, [since, reply]);
+};
+
+export const judgeCheck: Judge<"check"> = (value, subject) => {
+  const calls = subject.record.calls.filter(({ call }) => call.request.kind === "data");
+  return subject.dialect.judgeCheck?.(value, subject) ?? judgeHistory(value, subject, calls, historyOf);
+};
+
+export function judgeHistory(
+  { model, is, only }: Parameters<Judge<"check">>[0],
+  subject: Subject,
+  calls: readonly CallRecord[],
+  toHistory: (record: Subject["record"]) => History,
+): ExpectationResult {
+  const words = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;
+  if (model === "list-append" && calls.length === 0)
+    return result(words, "unknown", `This model checks the action "append", and no client used it.`);
+  if (!calls.some((call) => call.outcome === "ok"))
+    return result(words, "unknown", "No operation of a client succeeded, so there is nothing to check.");
+  try {
+    const history = toHistory({ ...subject.record, calls });
+    return asResult(words, checkModel(model, history, subject.limits), subject, is);
+  } catch (error) {
+    // The checker has thrown because the model does not understand an operation of this history.
+    return result(words, "unknown", (error as Error).message);
+  }
+}

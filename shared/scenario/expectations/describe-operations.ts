@@ -64,11 +64,13 @@ function describeAnswer({ answer, returnedAt }: CallRecord, kind: string): strin
   if (returnedAt === null) return "It had not returned at the end.";
   if (answer === null) return "It was not answered.";
   if (!answer.ok) return `It failed: ${answer.message}`;
+  if (answer.result !== undefined) return `It returned ${JSON.stringify(answer.result)}.`;
   if (kind !== "get") return "It succeeded.";
   return `It read ${quoted(answer.values)}.`;
 }
 
-function describeValue({ value, values }: Wanted): string | undefined {
+function describeValue({ value, values, result }: Wanted): string | undefined {
+  if (result !== undefined) return JSON.stringify(result);
   if (values !== undefined) return values.length === 0 ? quoted(values) : `exactly ${quoted(values)}`;
   return value === undefined ? undefined : quoted([value]);
 }

@@ -1,5 +1,5 @@
 /** Expectations about single events, and about which event happened before another. */
-import type { Causality, Relation } from "../../trace/causality.ts";
+import type { Relation } from "../../trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { matches } from "../match.ts";
 import { listed } from "../../text/listed.ts";
@@ -115,13 +115,8 @@ interface Related {
   readonly hole: string | null;
 }
 
-/**
- * The relation of two events. For two events of the application, only its own messages count; otherwise all messages.
- */
 function related(subject: Subject, a: RecordedEvent, b: RecordedEvent): Related {
-  const { application } = subject;
-  const isInner = application.has(a.id) && application.has(b.id);
-  const causality: Causality = isInner ? application.causality : subject.causality;
+  const causality = subject.dialect.causalityOf?.(subject, a, b) ?? subject.causality;
   const relation = causality.relation(a.id, b.id);
   const hole = relation === "concurrent" ? (holeBefore(subject, a) ?? holeBefore(subject, b)) : null;
   return { relation, hole };

@@ -1,23 +1,27 @@
 /** The data that all expectations share: the record with its indexes, and the labelled events. */
-import type { EventRef, Limits } from "../../checks/types.ts";
+import type { EventRef, Limits, Verdict } from "../../checks/types.ts";
 import type { NodeId } from "../../ids.ts";
-import { membershipWith } from "../../store/membership/settings.ts";
-import type { MembershipConfig } from "../../store/membership/types.ts";
 import { Causality } from "../../trace/causality.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { History } from "../../trace/history.ts";
+import type { Dialect } from "../dialect.ts";
 import { candidates } from "../match.ts";
-import type { ExpectationResult, RunRecord, StoreView } from "../run.types.ts";
-import type { Expectation, Scenario } from "../schema.ts";
-import { Application } from "../store/expectations/application.ts";
+import type { ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
+import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
 
-type KeysOf<One> = One extends unknown ? keyof One : never;
-export type ExpectationName = KeysOf<Expectation>;
 type ValueOf<Name extends ExpectationName> = Extract<Expectation, Record<Name, unknown>>[Name];
-export type Judge<Name extends ExpectationName> = (
+export type Judge<Name extends ExpectationName, View extends NodeView = NodeView> = (
   value: ValueOf<Name>,
-  subject: Subject,
+  subject: Subject<View>,
 ) => ExpectationResult;
+
+export interface JudgeEntry<Name extends ExpectationName, View extends NodeView = NodeView> {
+  readonly judge: Judge<Name, View>;
+  /** What it reads: only "calls" and views, also "local" events, or also the events of "messages". */
+  readonly reads: "calls" | "local" | "messages";
+  /** True when later events cannot undo a violation. */
+  readonly isFinal?: (value: ValueOf<Name>) => boolean;
+}
 
 /** A label that matches no event, or too few. */
 interface Unmatched {
@@ -25,16 +29,18 @@ interface Unmatched {
   readonly found: string;
 }
 
-export class Subject {
+/** `View`: the state of a running node, as its kind shows it. */
+export class Subject<View extends NodeView = NodeView> {
   readonly scenario: Scenario;
   readonly record: RunRecord;
   readonly limits: Limits;
+  readonly dialect: Dialect;
   #history: History | null = null;
   #causality: Causality | null = null;
-  #application: Application | null = null;
   #inTime: readonly RecordedEvent[] | null = null;
 
-  constructor(scenario: Scenario, record: RunRecord, limits: Limits) {
+  constructor(scenario: Scenario, record: RunRecord, limits: Limits, dialect: Dialect) {
+    this.dialect = dialect;
     this.scenario = scenario;
     this.record = record;
     this.limits = limits;
@@ -52,10 +58,6 @@ export class Subject {
     return (this.#causality ??= new Causality(this.history));
   }
 
-  get application(): Application {
-    return (this.#application ??= new Application(this.history));
-  }
-
   /**
    * Every event in the order of time. Events with equal times are in the order of recording, which is the program order
    * within a lane.
@@ -64,14 +66,9 @@ export class Subject {
     return (this.#inTime ??= [...this.record.events].sort(byTime));
   }
 
-  get membership(): MembershipConfig {
-    const { preset, membership } = this.scenario.cluster;
-    return membershipWith(preset, membership);
-  }
-
   /** The states of the running nodes at the end. */
-  get running(): readonly StoreView[] {
-    return this.record.final.filter((view) => view.running) as StoreView[];
+  get running(): readonly View[] {
+    return this.record.final.filter((view) => view.running) as View[];
   }
 
   /** The id of an event that a checker names by its place; null when the record does not contain it. */
@@ -124,3 +121,18 @@ export const result = (
   found,
   proof: proof.map((event) => (typeof event === "number" ? event : event.id)),
 });
+
+/** Converts the verdict of a checker to the result of an expectation. */
+export function asResult(
+  words: string,
+  verdict: Verdict,
+  subject: Subject,
+  wanted: "valid" | "invalid" = "valid",
+): ExpectationResult {
+  const { counterExample, summary } = verdict;
+  const found = [summary, ...(counterExample?.why ?? [])].join(" ");
+  const outcome =
+    verdict.verdict === "unknown" ? "unknown" : verdict.verdict === wanted ? "holds" : "violated";
+  const proof = (counterExample?.events ?? []).flatMap((event) => subject.idOf(event) ?? []);
+  return result(words, outcome, found, proof);
+}

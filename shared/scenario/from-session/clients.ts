@@ -1,9 +1,7 @@
 /** Turns the requests of clients and operators into steps, each with the answer that was seen. */
 import type { NodeId } from "../../ids.ts";
-import type { Quorum } from "../../store/replication/types.ts";
-import { quorumOf } from "../store/quorum.ts";
-import type { Action, Scenario } from "../schema.ts";
-import { isStrong } from "../store/strong.ts";
+import type { KindRecording } from "../dialect.ts";
+import type { Action } from "../schema.ts";
 import { isRecord, text, texts } from "../../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../../trace/event.ts";
 import { answerSeen } from "./outcomes.ts";
@@ -14,15 +12,15 @@ const nameLengthMax = 30;
 
 export class Clients {
   readonly #warn: Warn;
-  readonly #cluster: Scenario["cluster"];
+  readonly #kind: KindRecording | undefined;
   readonly #hasOptions: boolean;
   readonly #names = new Map<Request, string>();
   readonly #taken = new Set<string>();
   #sessions = 0;
 
   /** `hasOptions`: the session has recorded the options of its requests. */
-  constructor(cluster: Scenario["cluster"], hasOptions: boolean, warn: Warn) {
-    this.#cluster = cluster;
+  constructor(kind: KindRecording | undefined, hasOptions: boolean, warn: Warn) {
+    this.#kind = kind;
     this.#hasOptions = hasOptions;
     this.#warn = warn;
   }
@@ -90,9 +88,10 @@ export class Clients {
   }
 
   #options(request: Request): Detail {
-    if (!this.#hasOptions) return guessedOptions(request, quorumOf(this.#cluster));
+    if (this.#kind === undefined) return {};
+    if (!this.#hasOptions) return this.#kind.optionsOf(request, null);
     const { session, forward, wait, ...named } = recordOf(request.detail, "options");
-    const options = withoutUsual(named, request, this.#cluster);
+    const options = this.#kind.optionsOf(request, named);
     for (const [name, value] of Object.entries({ forward, wait })) {
       if (value === undefined) continue;
       this.#warn(
@@ -152,30 +151,6 @@ function nameOf(request: Request): string {
   const subject = op === "put" && value !== "" && value.length <= nameLengthMax ? value : key;
   const verb = { put: "write", get: "read", delete: "delete" }[op];
   return `${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
-}
-
-/** Leaves out the options that change nothing: those that repeat the cluster's settings, and the R of a plain write. */
-function withoutUsual(options: Detail, { op, key }: Request, cluster: Scenario["cluster"]): Detail {
-  const quorum = quorumOf(cluster);
-  const { consistency = "eventual", sloppy = false } = cluster.replication ?? {};
-  const usual: Record<string, unknown> = { sloppy };
-  if (consistency === "eventual") usual["consistency"] = consistency;
-  else if (isStrong({ key }, cluster)) usual["consistency"] = "strong";
-  // With another N, the cluster's R and W may not be possible.
-  if ((options["n"] ?? quorum.n) === quorum.n) {
-    const reads = op === "get" || "token" in options || options["consistency"] === "causal";
-    Object.assign(usual, quorum, !reads && { r: options["r"] });
-  }
-  return Object.fromEntries(Object.entries(options).filter(([name, value]) => value !== usual[name]));
-}
-
-/** A request succeeds as soon as it has its quorum, so the number of answers by then is its R or W. */
-function guessedOptions({ op, detail, reply }: Request, quorum: Quorum): Detail {
-  const { consistency, token } = detail;
-  if (consistency !== undefined) return { consistency, ...(token !== undefined && { token }) };
-  const name = op === "get" ? "r" : "w";
-  const answers = reply?.["ok"] === true ? texts(reply["answered"]).length : 0;
-  return answers === 0 || answers === quorum[name] || answers > quorum.n ? {} : { [name]: answers };
 }
 
 function actOf({ node, name, peer, detail = {} }: RecordedEvent): Action | null {

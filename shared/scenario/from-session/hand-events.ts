@@ -25,7 +25,7 @@ export class HandEvents {
 
   /** Whether requests say how they were asked, and whether they belong to the load. */
   get hasOptions(): boolean {
-    return this.#cluster?.detail?.["clockStore"] !== undefined;
+    return (this.#cluster?.detail?.["clockStore"] ?? this.#cluster?.detail?.["kind"]) !== undefined;
   }
 
   /** The number of requests that were taken for the load. */

@@ -7,8 +7,7 @@
  */
 import { LabError } from "../../contract/errors.ts";
 import { withoutAbsent } from "../../fields.ts";
-import type { Key } from "../../ids.ts";
-import { Strategies } from "../../store/replication/strategies/behaviours.ts";
+import { dialectOf } from "../kinds.ts";
 import { parseScenario, ScenarioError } from "../parse.ts";
 import { type Scenario, scenarioSchema } from "../schema.ts";
 import { storageDefaults } from "../schema/storage.ts";
@@ -67,7 +66,7 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const requests = requestsOf(events);
   const keys = new Set(requests.all.map(({ key }) => key));
   warnOfSession(hand, events, keys, warn);
-  const clients = new Clients(cluster, hand.hasOptions, warn);
+  const clients = new Clients(dialectOf(cluster).recording?.(cluster), hand.hasOptions, warn);
   const timed = batched(
     [
       ...networkSteps(events),
@@ -109,7 +108,7 @@ function nothingToSave(notes: readonly string[]): LabError {
 }
 
 function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
-  const { name, clockStore, storage, simulated: isByHand, ...settings } = event?.detail ?? {};
+  const { name, clockStore, storage, simulated: isByHand, features: _, ...settings } = event?.detail ?? {};
   const chosen = Object.entries(isRecord(storage) ? storage : {});
   const stores = withoutAbsent({
     ...Object.fromEntries(chosen.filter(([kind, value]) => value !== (storageDefaults as Detail)[kind])),
@@ -186,10 +185,10 @@ interface Parts {
 
 function scenarioOf(parts: Parts, isPatient: boolean): Scenario {
   const { name, cluster, requests, keys, loadKeys, timed } = parts;
+  const kind = dialectOf(cluster).recording?.(cluster);
   const events = untilClosing(parts.events);
-  const { steps, end, watch, endsSettled } = paced(timed, events, { cluster, keys, isPatient });
-  const strategies = new Strategies(cluster.replication?.conflicts ?? {});
-  const isPlain = (key: string) => !loadKeys.has(key) && strategies.of(key as Key) === "siblings";
+  const { steps, end, watch, endsSettled } = paced(timed, events, { cluster, keys, isPatient, probeMs: kind?.probeMs });
+  const isPlain = (key: string) => !loadKeys.has(key) && kind?.hasPlainValues(key) === true;
   // In a partition every node is dead for some other one. That is worth a line only when nothing else was seen.
   const hit = steps.flatMap((step) => step.do).filter(({ name: act }) => act === "kill" || act === "pause");
   const isHit = (node: string) => hit.length + keys.size === 0 || hit.some(({ value }) => value === node);
@@ -200,7 +199,7 @@ function scenarioOf(parts: Parts, isPatient: boolean): Scenario {
       .slice(0, 100)
       .toWellFormed(),
     rarePaths: false,
-    cluster: mayBeRepairedEarly(parts) ? { ...cluster, replication } : cluster,
+    cluster: kind !== undefined && mayBeRepairedEarly(parts) ? { ...cluster, replication } : cluster,
     steps,
     end,
     label: {},

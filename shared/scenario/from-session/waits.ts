@@ -5,8 +5,7 @@
  * elected. The step after it waits for as long as that takes at real speed, however long the pause was.
  */
 import type { TimeMs } from "../../ids.ts";
-import { membershipPresets } from "../../store/membership/presets.ts";
-import { RaftGroups } from "../store/raft-groups.ts";
+import { watchOf } from "../kinds.ts";
 import { ClusterWatch } from "../run/cluster.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
 import { texts } from "../../trace/detail.ts";
@@ -29,6 +28,8 @@ export interface WaitOptions {
   readonly cluster: Scenario["cluster"];
   /** The keys that were used by hand. */
   readonly keys: ReadonlySet<string>;
+  /** How often a node probes another one. Without probes, the waits only let copies arrive. */
+  readonly probeMs: TimeMs | undefined;
   /** Waits twice as long, and for times instead of conditions. */
   readonly isPatient: boolean;
 }
@@ -90,14 +91,12 @@ class Pauses {
   #hasDoubted = false;
 
   constructor(events: readonly RecordedEvent[], options: WaitOptions) {
-    const { cluster, isPatient } = options;
+    const { cluster, isPatient, probeMs = copyMs / noticeProbes } = options;
     this.#events = events;
     this.#options = options;
-    this.#watch = new ClusterWatch(cluster.nodes, new RaftGroups(cluster), {
-      gossip: true,
-      areBeliefsWanted: true,
-    });
-    this.#noticeMs = noticeProbes * membershipPresets[cluster.preset].probeInterval * (isPatient ? 2 : 1);
+    this.#watch = new ClusterWatch(cluster.nodes, watchOf({ ...cluster, gossip: true }));
+    this.#watch.kind.start([{ settled: true }]);
+    this.#noticeMs = Math.round(noticeProbes * probeMs) * (isPatient ? 2 : 1);
   }
 
   before(step: TimedStep): Wait {
@@ -117,7 +116,8 @@ class Pauses {
   }
 
   get #isSettled(): boolean {
-    return this.#network.partition === null && this.#watch.unsettled(null) === null;
+    const watch = this.#watch;
+    return this.#network.partition === null && watch.kind.missing({ settled: true }, watch.in("running")) === null;
   }
 
   #wait(previous: TimedStep, step: TimedStep, { hasNoticed, hasTakenTime, hasExpired }: Use): Wait {

@@ -1,77 +1,36 @@
 /** Checks whether single actions are possible. */
-import type { Action } from "../schema.ts";
-import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
+import type { Action, ActionName } from "../schema.ts";
+import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
 import type { Names } from "./names.ts";
+
+const onNode: ReadonlySet<string> = new Set<ActionName>(["kill", "pause", "resume", "stop", "remove", "wipe", "isolate"]);
 
 /** The problems of one action, independent of its position. `path` is the path of the action. */
 export function actionProblems(action: Action, path: Path, names: Names): Problem[] {
-  const at = (...parts: Path): Path => [...path, action.name, ...parts];
-  const known = (field: string, node: string | undefined) => names.unknownNodes([node], at(field));
+  const { name, value } = action;
+  const own = [...path, name];
+  if (typeof value === "string") return onNode.has(name) ? names.unknownNodes([value], own) : [];
+  return [...names.inFields(value, ["node", "from", "to", "with", "nodes"], own), ...valueProblems(action, own, names)];
+}
+
+function valueProblems(action: Action, path: Path, names: Names): Problem[] {
+  const at = (...parts: Path): Path => [...path, ...parts];
   switch (action.name) {
-    case "kill":
-    case "pause":
-    case "resume":
-    case "stop":
-    case "remove":
-    case "wipe":
-    case "isolate":
-      return names.unknownNodes([action.value], at());
-    case "put":
-    case "get":
-    case "delete":
-    case "local":
-    case "broadcast":
-    case "call":
-    case "fill":
-    case "get-all":
-    case "mint":
-    case "transaction":
-    case "append":
-    case "campaign":
-    case "cluster-snapshot":
-    case "recover":
-    case "old-disk":
-    case "clock":
-      return known("node", action.value.node);
-    case "restart":
-      return known("node", action.value.node);
-    case "settings": {
-      const { node, ...changes } = action.value;
-      return [...known("node", node), ...nothingToDo(changes, at())];
-    }
-    case "compare": {
-      const { node, with: peer } = action.value;
-      const problems = [...known("node", node), ...known("with", peer)];
-      if (node === peer) problems.push({ path: at("with"), message: `${node} cannot compare with itself` });
-      return problems;
-    }
-    case "voters":
-      return [
-        ...known("node", action.value.node),
-        ...names.unknownNodes(action.value.nodes ?? [], at("nodes")),
-      ];
-    case "transfer":
-    case "tell":
-      return [...known("node", action.value.node), ...known("to", action.value.to)];
-    case "disk": {
-      const { node, ...changes } = action.value;
-      return [...known("node", node), ...nothingToDo(changes, at())];
-    }
+    case "disk":
+      return nothingToDo(action.value, at());
     case "cut":
     case "clog":
     case "flap":
-      return [...pairProblems(action.value, at(), names), ...flapProblems(action, at())];
-    case "link": {
-      const { from, to, ...changes } = action.value;
+      return [...pairProblems(action.value, at()), ...flapProblems(action, at())];
+    case "link":
       return [
-        ...pairProblems({ from, to }, at(), names),
-        ...nothingToDo(changes, at()),
-        ...latencyProblems(changes.latency, at("latency")),
+        ...pairProblems(action.value, at()),
+        ...nothingToDo(action.value, at()),
+        ...latencyProblems(action.value.latency, at("latency")),
       ];
-    }
     case "rule": {
       const { from, to, do: what, by } = action.value;
-      const problems = pairProblems({ from, to }, at(), names);
+      const problems = pairProblems({ from, to }, at());
       const isDelay = what === "delay";
       if (isDelay && by === undefined) {
         problems.push({ path: at(), message: `a rule that delays needs "by": how long` });
@@ -96,12 +55,8 @@ interface Pair {
   readonly to?: string | undefined;
 }
 
-function pairProblems({ from, to }: Pair, path: Path, names: Names): Problem[] {
-  const unknown = [
-    ...names.unknownNodes([from], [...path, "from"]),
-    ...names.unknownNodes([to], [...path, "to"]),
-  ];
-  if (from === undefined || from !== to || unknown.length > 0) return unknown;
+function pairProblems({ from, to }: Pair, path: Path): Problem[] {
+  if (from === undefined || from !== to) return [];
   return [
     { path: [...path, "to"], message: `a link leads from one node to another, and both are "${from}"` },
   ];
@@ -118,7 +73,8 @@ function flapProblems(action: Action, path: Path): Problem[] {
     }));
 }
 
-function nothingToDo(changes: object, path: Path): Problem[] {
+export function nothingToDo(value: object, path: Path): Problem[] {
+  const { node: _node, from: _from, to: _to, ...changes } = value as Record<string, unknown>;
   if (Object.values(changes).some((change) => change !== undefined)) return [];
   return [{ path, message: `${describeValue(path)} changes nothing: say what is to be different` }];
 }

@@ -1,16 +1,29 @@
 /** Collects the names that a scenario defines, and checks the names that it uses. */
-import { strongSettingsOf } from "../../store/replication/strong-settings.ts";
 import { labLane } from "../../trace/event.ts";
 import type { Action, EventMatch, Scenario } from "../schema.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
 
+interface Located {
+  readonly action: Action;
+  readonly path: Path;
+}
+
 /** Every action of the steps, with its path. */
-export function* actionsOf(scenario: Scenario): Generator<{ action: Action; path: Path; step: number }> {
+export function* actionsOf(scenario: Scenario): Generator<Located> {
   for (const [step, { do: actions }] of scenario.steps.entries()) {
     for (const [index, action] of actions.entries()) {
-      yield { action, path: ["steps", step, "do", index], step };
+      yield { action, path: ["steps", step, "do", index] };
     }
+  }
+}
+
+/** Every action of the steps and of the plan. */
+export function* allActionsOf(scenario: Scenario): Generator<Located> {
+  yield* actionsOf(scenario);
+  for (const list of ["faults", "operations"] as const) {
+    for (const [index, { do: action }] of (scenario.planned?.[list] ?? []).entries())
+      yield { action, path: ["planned", list, index, "do"] };
   }
 }
 
@@ -23,10 +36,8 @@ export class Names {
   readonly labels: ReadonlySet<string>;
   readonly snapshots: ReadonlySet<string>;
   readonly operations: ReadonlySet<string>;
-  readonly #lastGroup: number;
 
   constructor(scenario: Scenario) {
-    this.#lastGroup = strongSettingsOf(scenario.cluster.replication?.raft).splits.length;
     const nodes = new Set<string>(scenario.cluster.nodes);
     const snapshots = new Set<string>();
     const operations = new Set<string>();
@@ -56,12 +67,11 @@ export class Names {
       });
   }
 
-  /** `owner`: an action, a condition or an expectation, which may name a Raft group. */
-  unknownGroup(owner: unknown, path: Path): Problem[] {
-    const { group = 0 } = owner as { readonly group?: number };
-    if (group <= this.#lastGroup) return [];
-    const message = `there is no Raft group ${group}: the last one is ${this.#lastGroup}, and "splits" makes more`;
-    return [{ path: [...path, "group"], message }];
+  /** Checks the nodes that these fields name, alone or in a list. */
+  inFields(value: object, fields: readonly string[], path: Path): Problem[] {
+    return Object.entries(value)
+      .filter(([field]) => fields.includes(field))
+      .flatMap(([field, nodes]) => this.unknownNodes([nodes ?? []].flat(), [...path, field]));
   }
 
   unknownLabels(labels: readonly (string | undefined)[], path: Path): Problem[] {

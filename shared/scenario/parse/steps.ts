@@ -1,26 +1,19 @@
 /** Checks whether the steps can be played one after the other. */
-import type { Action, Scenario, Step } from "../schema.ts";
-import { isStrong } from "../store/strong.ts";
-import { formatDuration } from "../describe.ts";
+import type { Scenario, Step } from "../schema.ts";
+import { formatDuration } from "../phrases.ts";
 import type { Path, Problem } from "../../text/settings/problem.ts";
-import { actionProblems } from "./actions.ts";
-import { quorumProblems } from "./cluster.ts";
-import { actionsOf, asOf, type Names, undefinedName } from "./names.ts";
+import { actionsOf, type Names, undefinedName } from "./names.ts";
 
 /** Most actions in the steps. More are a mistake, and their records would fill the memory. */
 const actsMax = 1_000_000;
-/** Reserved for an empty context, so it cannot be the name of an operation. */
-const blind = "blind";
 
 export function stepProblems(scenario: Scenario, names: Names): Problem[] {
   return [
     ...timeProblems(scenario.steps),
-    ...scenario.steps.flatMap((step, index) => conditionProblems(step, ["steps", index], scenario, names)),
+    ...scenario.steps.flatMap(({ when }, index) =>
+      when !== undefined && "event" in when ? names.inMatch(when.event, ["steps", index, "when", "event"]) : [],
+    ),
     ...orderProblems(scenario),
-    ...[...actionsOf(scenario)].flatMap(({ action, path }) => [
-      ...actionProblems(action, path, names),
-      ...names.unknownGroup(action.value, [...path, action.name]),
-    ]),
   ];
 }
 
@@ -50,33 +43,10 @@ function* timeProblems(steps: readonly Step[]): Generator<Problem> {
   }
 }
 
-function conditionProblems({ when }: Step, path: Path, scenario: Scenario, names: Names): Problem[] {
-  if (when === undefined || "idle" in when || "calm" in when || "caught-up" in when) return [];
-  if ("leader" in when) {
-    const nodes = when.leader === true ? [] : [when.leader].flat();
-    return [
-      ...names.unknownNodes(nodes, [...path, "when", "leader"]),
-      ...names.unknownGroup(when, [...path, "when"]),
-    ];
-  }
-  if ("event" in when) return names.inMatch(when.event, [...path, "when", "event"]);
-  const place = [...path, "when", "settled"];
-  if (!scenario.cluster.gossip && scenario.cluster.nodes.length > 1) {
-    return [
-      {
-        path: place,
-        message: `without gossip the nodes never hear of each other: "settled" cannot come true`,
-      },
-    ];
-  }
-  return when.settled === true ? [] : names.unknownNodes(when.settled, place);
-}
-
 /** Checks what an action needs from earlier ones. */
 function* orderProblems(scenario: Scenario): Generator<Problem> {
   const { cluster } = scenario;
   const present = new Set<string>(cluster.nodes);
-  const operations = new Set<string>();
   const snapshots = new Set<string>();
   const rules = new Set<string>();
   for (const { action, path } of actionsOf(scenario)) {
@@ -107,35 +77,7 @@ function* orderProblems(scenario: Scenario): Generator<Problem> {
       case "old-disk":
         yield* undefinedName("snapshot", action.value.of, snapshots, at("of"), " before it");
         break;
-      case "settings":
-        yield* quorumProblems(action.value, Math.max(cluster.nodes.length, present.size), at(), cluster);
-        break;
-      case "put":
-      case "get":
-      case "delete": {
-        const { context } = action.value;
-        const expected = action.name === "get" ? undefined : action.value.if;
-        if (expected !== undefined && !isStrong(action.value, cluster))
-          yield { path: at("if"), message: `"if" needs a strong key: add "consistency: strong"` };
-        if (expected !== undefined && "read" in expected)
-          yield* undefinedName("operation", expected.read, operations, at("if", "read"), " before it");
-        if (context !== blind)
-          yield* undefinedName("operation", context, operations, at("context"), " before it");
-        yield* quorumProblems(action.value, Math.max(cluster.nodes.length, present.size), at(), cluster);
-        break;
-      }
       default:
     }
-    yield* named(action, at("as"), operations);
   }
-}
-
-function* named(action: Action, path: Path, operations: Set<string>): Generator<Problem> {
-  const as = asOf(action);
-  if (as === blind) {
-    yield {
-      path,
-      message: `"${blind}" is the context of one who has seen nothing: give the operation another name`,
-    };
-  } else if (as !== undefined) operations.add(as);
 }

@@ -6,11 +6,11 @@
  * are chosen.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { Action, FaultKind, Plan, Scenario } from "../schema.ts";
+import type { KindStorm } from "../dialect.ts";
+import { dialectOf } from "../kinds.ts";
+import type { Action, FaultKind, KindFault, Plan, Scenario } from "../schema.ts";
 import type { Draw } from "./draw.ts";
-import { Majority } from "../store/plan/majority.ts";
-import { type OperatorFault, operatorFault } from "../store/plan/operators.ts";
-import { type RaftFault, raftFault } from "../store/plan/raft.ts";
+import { stopFault } from "./stops.ts";
 
 /** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */
 export interface Fault {
@@ -48,15 +48,15 @@ export function stormOf(scenario: Scenario, draw: Draw): Plan["faults"] {
   const planned: Plan["faults"] = [];
   const takenUntil = new Map<string, TimeMs>();
   const mending = new Mending(draw);
-  const majority = new Majority(scenario.cluster, mendMs);
+  const own = dialectOf(scenario.cluster).storm?.(scenario.cluster, draw, mendMs);
   let at = draw.between(0, Math.min(every, length / 2));
   for (; at < length - shortestMs; at += Math.max(1, draw.between(every / 2, every * 1.5))) {
-    const fault = faultOf(draw.one(kinds), nodes, scenario, draw);
+    const fault = faultOf(draw.one(kinds), nodes, scenario, draw, own);
     const wanted = draw.between(Math.min(every / 2, longest), longest);
     if (fault === null || fault.places.some((place) => (takenUntil.get(place) ?? 0) > at)) continue;
     const end = Math.floor(Math.min(length, at + Math.max(fault.least ?? shortestMs, wanted)));
-    if (!majority.allows(fault, at) || !mending.allows(fault, at, end)) continue;
-    majority.note(fault, at, end + (fault.rest ?? restMs));
+    if (own?.allows(fault, at) === false || !mending.allows(fault, at, end)) continue;
+    own?.note(fault, at, end + (fault.rest ?? restMs));
     const begin = typeof fault.begin === "function" ? fault.begin(end - at) : fault.begin;
     for (const action of begin) planned.push({ at, do: action });
     for (const action of fault.end) planned.push({ at: end, do: action });
@@ -101,8 +101,9 @@ class Mending {
 function faultOf(
   kind: FaultKind,
   nodes: readonly NodeId[],
-  { cluster, network = {} }: Scenario,
+  { network = {} }: Scenario,
   draw: Draw,
+  own: KindStorm | undefined,
 ): Fault | null {
   switch (kind) {
     case "kill":
@@ -113,29 +114,23 @@ function faultOf(
     case "disk-error":
     case "clock":
       return nodeFault(kind, draw.one(nodes), draw);
-    case "join":
-    case "leave":
     case "stop":
     case "stop-all":
     case "stop-several":
-    case "slow-leave":
-    case "lose-disk":
-    case "lose-owners":
-    case "replace":
-    case "lose-node":
-    case "rot":
-    case "settings":
-      return operatorFault(kind, nodes, cluster, draw);
-    case "kill-leader":
-    case "pause-leader":
-    case "isolate-leader":
-    case "transfer":
-    case "voters":
-    case "campaign":
-    case "recover":
-      return raftFault(kind, nodes, cluster, draw);
-    default:
+      return stopFault(kind, nodes, draw);
+    case "partition":
+    case "isolate":
+    case "one-way":
+    case "flap":
+    case "clog":
+    case "loss":
+    case "duplicate":
+    case "reorder":
+    case "delay":
       return nodes.length < 2 ? null : networkFault(kind, nodes, network, draw);
+    default:
+      if (own === undefined) throw new RangeError(`This kind of node has no fault "${kind}".`);
+      return own.faultOf(kind, nodes);
   }
 }
 
@@ -195,7 +190,7 @@ function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
   }
 }
 
-type NetworkFaultKind = Exclude<FaultKind, NodeFaultKind | OperatorFault | RaftFault>;
+type NetworkFaultKind = Exclude<FaultKind, NodeFaultKind | KindFault | `stop${string}`>;
 
 function networkFault(
   kind: NetworkFaultKind,

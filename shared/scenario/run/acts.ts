@@ -1,20 +1,16 @@
 /**
  * Carries out actions: requests of clients go to their client, all others to the world. It waits for the end of each.
  */
-import type { Act } from "../../store/broadcast/types.ts";
-import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../ids.ts";
-import type { Expected } from "../../store/replication/types.ts";
-import type { ClientCall, FaultAction, NodeView, RunOutput } from "../run.types.ts";
-import { isStrong } from "../store/strong.ts";
-import type { Action, Scenario } from "../schema.ts";
-import type { LeaderFaultName } from "../store/schema/actions.ts";
-import { listsAppended, listsRead } from "../store/transactions.ts";
-import { describeAction, formatDuration } from "../describe.ts";
+import { describeAction } from "../describe.ts";
+import type { KindActs } from "../dialect.ts";
+import { formatDuration } from "../phrases.ts";
+import type { DataRequest, FaultAction, NodeView, RunOutput } from "../run.types.ts";
+import type { Action, DataAction, KindAction } from "../schema.ts";
+import { labActions } from "../schema/actions.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
-import { leaderFaults, steeringOf } from "../store/acts.ts";
-import { Timers } from "./timers.ts";
+import type { Timers } from "./timers.ts";
 
 /** If a world has not carried out an action after this time, it never will. */
 const actLimitMs = 60_000;
@@ -22,16 +18,18 @@ const actLimitMs = 60_000;
 const fillAtOnce = 64;
 const getTries = 3;
 
-type Done = (error?: string) => void;
+export type Done = (error?: string) => void;
 type Observed = (views: readonly NodeView[]) => void;
-type Flap = Extract<Action, { readonly name: "flap" }>["value"];
-type Fill = Extract<Action, { readonly name: "fill" }>["value"];
-type GetAll = Extract<Action, { readonly name: "get-all" }>["value"];
-type Append = Extract<Action, { readonly name: "append" }>["value"];
-type DataAction = Extract<Action, { readonly name: "put" | "get" | "delete" }>;
+
+interface Caller {
+  readonly node: NodeId;
+  readonly client?: string | undefined;
+  readonly as?: string | undefined;
+}
+
+const isOfLab = (action: Action): action is FaultAction => action.name in labActions;
 
 export interface ActsOptions {
-  readonly scenario: Scenario;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
   emit(output: RunOutput): void;
@@ -40,7 +38,9 @@ export interface ActsOptions {
 export class Acts {
   readonly calls: Calls;
   readonly snapshots = new Map<string, readonly NodeView[]>();
+  readonly timers: Timers;
   readonly #options: ActsOptions;
+  readonly #kind: KindActs | undefined;
   readonly #acts = new Map<number, Done>();
   readonly #observations = new Map<number, Observed>();
   /** The functions that stop the flapping links. */
@@ -50,6 +50,8 @@ export class Acts {
   constructor(options: ActsOptions) {
     this.#options = options;
     this.calls = new Calls((call) => options.emit({ kind: "call", call }));
+    this.timers = options.timers;
+    this.#kind = options.cluster.kind.acts?.(this);
   }
 
   /**
@@ -64,44 +66,12 @@ export class Acts {
         return this.#data(action, client, done);
       case "call": {
         const { request, ...who } = action.value;
-        return this.#ask({ client, ...who }, done, () => ({ request: { kind: "call", request } }));
+        return this.ask({ client, ...who }, done, () => ({ request: { kind: "call", request } }));
       }
       case "fill":
         return this.#fill(action.value, done);
       case "get-all":
         return this.#getAll(action.value, done);
-      case "mint": {
-        const { node, client: own, as } = action.value;
-        const request = { kind: "act", act: { kind: "mint" } } as const;
-        return this.#ask({ node, client: own ?? client, as }, done, () => ({ request }));
-      }
-      case "local":
-      case "tell":
-      case "broadcast": {
-        const { node, ...others } = action.value;
-        const act = { kind: action.name, ...others } as Act;
-        return this.#ask({ node, client }, done, () => ({ request: { kind: "act", act } }));
-      }
-      case "transaction": {
-        const { node, client: own = client, as, token, ...body } = action.value;
-        const request = { kind: "transaction", body, ...(token !== undefined && { token }) } as const;
-        return this.#ask({ node, client: own, as }, done, () => ({ request }));
-      }
-      case "append":
-        return this.#append({ client, ...action.value }, done);
-      case "transfer":
-      case "voters":
-      case "campaign":
-      case "cluster-snapshot":
-      case "recover": {
-        const { node, order } = steeringOf(action);
-        const who = { client: `operator-${node}`, ...action.value, node };
-        return this.#ask(who, done, () => ({ request: { kind: "steer", order } }));
-      }
-      case "kill-leader":
-      case "pause-leader":
-      case "isolate-leader":
-        return this.#hitLeader(action, done);
       case "snapshot":
         return this.observe(action.value, (views) => {
           this.snapshots.set(action.value, views);
@@ -109,12 +79,15 @@ export class Acts {
         });
       case "flap":
         return this.#flap(action.value, done);
-      case "heal":
-        for (const stop of this.#flaps) stop();
-        return this.#fault(action, done);
       default:
-        return this.#fault(action, done);
+        if (action.name === "heal") for (const stop of this.#flaps) stop();
+        return isOfLab(action) ? this.#fault(action, done) : this.#ofKind(action, done, client);
     }
+  }
+
+  /** Queues a request at its client. */
+  ask({ node, client = `client-${node}`, as }: Caller, returned: Wanted["returned"], make: Wanted["make"]): void {
+    this.calls.ask({ client, node, as: as ?? null, make, returned }, this.timers.now);
   }
 
   observe(label: string, observed: Observed): void {
@@ -139,91 +112,34 @@ export class Acts {
     observed(views);
   }
 
-  #data({ name, value }: DataAction, by: string | undefined, done: Done): void {
-    const { node, key, client = by, as, consistency } = value;
-    // Nodes refuse these options for strong keys. Without them, the same steps can be played under every consistency.
-    const { context, n, r, w, sloppy }: Partial<typeof value> = isStrong(
-      value,
-      this.#options.scenario.cluster,
-    )
-      ? {}
-      : value;
-    const quorum = { ...(n && { n }), ...(r && { r }), ...(w && { w }) };
-    const requestWith = (read: VectorClock | undefined, expected?: Expected): ClientCall["request"] => ({
-      kind: "data",
-      op: name,
-      key: key as Key,
-      ...("value" in value && { value: value.value }),
-      ...(read && { context: read }),
-      ...(expected && { expected }),
-      quorum,
-      ...(sloppy !== undefined && { sloppy }),
-      ...(consistency !== undefined && { consistency }),
-      ...("token" in value && value.token !== undefined && { token: value.token }),
-    });
-    this.#ask({ node, client, as }, done, () => {
-      if (name !== "get" && value.if !== undefined) {
-        if (!("read" in value.if)) return { request: requestWith(undefined, value.if) };
-        const answer = this.calls.answered(value.if.read)?.answer;
-        if (answer?.ok !== true)
-          return `there is no answer named "${value.if.read}" whose value it could expect`;
-        return { request: requestWith(undefined, { value: answer.values[0] ?? null }) };
-      }
-      if (context === undefined) return { request: requestWith(undefined) };
-      if (context === "blind") return { request: requestWith(emptyClock) };
-      const basis = this.calls.answered(context);
-      if (basis?.answer?.ok !== true || basis.answer.context === undefined)
-        return `there is no answer named "${context}" whose context it could use`;
-      return { request: requestWith(basis.answer.context), basis: basis.call.id };
-    });
+  #ofKind(action: KindAction, done: Done, client: string | undefined): void {
+    if (this.#kind === undefined) done(`This kind of node has no action "${action.name}".`);
+    else this.#kind.perform(action, done, client);
   }
 
-  #append({ keys, value, as, ...who }: Append, done: Done): void {
-    const write: Wanted["returned"] = (_, answer) => {
-      if (answer?.ok !== true) return done();
-      this.#ask({ ...who, as }, done, () => ({ request: listsAppended(answer.transaction!, value) }));
-    };
-    this.#ask(who, write, () => ({ request: listsRead(keys) }));
-  }
-
-  #hitLeader({ name, value }: Extract<Action, { readonly name: LeaderFaultName }>, done: Done): void {
-    const { timers, cluster } = this.#options;
-    const leader = cluster.groups.leaderOf(value.group);
-    if (leader === undefined) return done(`Raft group ${value.group ?? 0} has no leader now.`);
-    const [begin, end] = leaderFaults[name](leader.node);
-    this.perform(begin, (error) => {
-      if (error !== undefined || value.for === undefined) done(error);
-      else timers.set(timers.now + value.for, () => this.perform(end, done));
-    });
+  #data(action: DataAction, by: string | undefined, done: Done): void {
+    const { node, key, client = by ?? `client-${node}`, as } = action.value;
+    const value = action.name === "put" && { value: action.value.value };
+    const request: DataRequest = { kind: "data", op: action.name, key: key as Key, ...value };
+    this.ask({ node, client, as }, done, () => this.#kind?.withOptions(request, action, client) ?? { request });
   }
 
   /** Uses as many clients as are needed to have {@link fillAtOnce} requests under way. */
-  #fill({ node, keys, prefix, value }: Fill, done: Done): void {
+  #fill({ node, keys, prefix, value }: Action<"fill">["value"], done: Done): void {
     let open = keys;
     for (let index = 1; index <= keys; index++) {
-      const key = `${prefix}${index}` as Key;
-      const client = `fill-${(index % fillAtOnce) + 1}`;
-      this.calls.ask(
-        {
-          client,
-          node,
-          as: null,
-          make: () => ({ request: { kind: "data", op: "put", key, value, quorum: {} } }),
-          returned: () => {
-            open -= 1;
-            if (open === 0) done();
-          },
-        },
-        this.#options.timers.now,
-      );
+      const put = { name: "put", value: { node, key: `${prefix}${index}`, value } } as const;
+      this.#data(put, `fill-${(index % fillAtOnce) + 1}`, () => {
+        if (--open === 0) done();
+      });
     }
   }
 
   /** Reads one key after the other, because a client has one request under way. */
-  #getAll({ node, keys, prefix, client = `client-${node}`, ...asked }: GetAll, done: Done): void {
+  #getAll({ node, keys, prefix, client = `client-${node}`, ...options }: Action<"get-all">["value"], done: Done): void {
     const get = (index: number, tries: number) => {
       if (index > keys) return done();
-      const value = { ...asked, node, key: `${prefix}${index}`, client };
+      const value = { ...options, node, key: `${prefix}${index}`, client };
       this.#data({ name: "get", value }, client, () => {
         const isAnswered =
           this.calls.records.findLast(({ call }) => call.client === client)?.outcome === "ok";
@@ -232,19 +148,6 @@ export class Acts {
       });
     };
     get(1, 1);
-  }
-
-  #ask(
-    who: {
-      readonly node: NodeId;
-      readonly client?: string | undefined;
-      readonly as?: string | undefined;
-    },
-    done: Wanted["returned"],
-    make: Wanted["make"],
-  ): void {
-    const { node, client = `client-${node}`, as = null } = who;
-    this.calls.ask({ client, node, as, make, returned: done }, this.#options.timers.now);
   }
 
   #fault(action: FaultAction, done: Done): void {
@@ -264,7 +167,7 @@ export class Acts {
   }
 
   /** Blocks and unblocks a link in turn, in both directions, until it is healed. */
-  #flap({ from, to, up, down }: Flap, done: Done): void {
+  #flap({ from, to, up, down }: Action<"flap">["value"], done: Done): void {
     const { timers } = this.#options;
     let takeBack: (() => void) | null = null;
     const stop = () => {

@@ -1,11 +1,8 @@
 /**
  * The clients of a run. Each has one request under way, and later ones wait for their turn. All requests are recorded.
- * A client keeps its session from one causal request to the next, on any node. A retry with the same name is exactly
- * the same request, with the session of the first attempt. If the client has made other requests since, it keeps the
- * newer session.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { CallAnswer, CallRecord, ClientCall, ClientSession } from "../run.types.ts";
+import type { CallAnswer, CallRecord, ClientCall } from "../run.types.ts";
 
 /** A request that a client must make. */
 export interface Wanted {
@@ -21,25 +18,23 @@ export interface Wanted {
   readonly returned: (error?: string, answer?: CallAnswer) => void;
 }
 
-interface Made {
+export interface Made {
   readonly request: ClientCall["request"];
   /** See {@link CallRecord.basis}. */
   readonly basis?: number | undefined;
+  /** Gets the answer before the client makes its next request. */
+  readonly answered?: (answer: CallAnswer) => void;
 }
 
 export class Calls {
   readonly #send: (call: ClientCall) => void;
   readonly #records: CallRecord[] = [];
-  /** By id of the call: the function that is called with the answer. */
-  readonly #open = new Map<number, Wanted["returned"]>();
+  /** By id of the call: the functions that are called with the answer. */
+  readonly #open = new Map<number, readonly [Made["answered"], Wanted["returned"]]>();
   /** Waiting requests by client. A client without a request under way has no entry. */
   readonly #queues = new Map<string, Wanted[]>();
   /** The latest answered call for each name. */
   readonly #named = new Map<string, number>();
-  /** The session of each client. */
-  readonly #sessions = new Map<string, ClientSession>();
-  /** By client and name of the request: the session of the first attempt, if it had one. */
-  readonly #firstSessions = new Map<string, ClientSession | undefined>();
   #position = 0;
 
   constructor(send: (call: ClientCall) => void) {
@@ -72,7 +67,7 @@ export class Calls {
 
   /** Throws a RangeError when the call is not under way, because a world must answer each call only once. */
   returned(id: number, answer: CallAnswer, now: TimeMs): void {
-    const returned = this.#open.get(id);
+    const [answered, returned] = this.#open.get(id) ?? [];
     const record = this.#records[id - 1];
     if (returned === undefined || record === undefined)
       throw new RangeError(`Call ${id} is not under way, and was answered.`);
@@ -86,10 +81,8 @@ export class Calls {
       answer,
     };
     if (record.as !== null) this.#named.set(record.as, id);
-    const { client, request } = record.call;
-    const isNewest = request.kind === "data" && request.session === this.#sessions.get(client);
-    if (answer.ok && answer.session !== undefined && isNewest) this.#sessions.set(client, answer.session);
-    this.#goOn(client, now);
+    answered?.(answer);
+    this.#goOn(record.call.client, now);
     returned(undefined, answer);
   }
 
@@ -109,9 +102,9 @@ export class Calls {
     this.#queues.delete(client);
   }
 
-  #invoke({ client, node, as, returned }: Wanted, { request, basis }: Made, now: TimeMs): void {
+  #invoke({ client, node, as, returned }: Wanted, { request, basis, answered }: Made, now: TimeMs): void {
     const id = this.#records.length + 1;
-    const call: ClientCall = { id, client, node, request: this.#inSession(client, request) };
+    const call: ClientCall = { id, client, node, request };
     this.#position += 1;
     this.#records.push({
       call,
@@ -124,18 +117,7 @@ export class Calls {
       outcome: "unknown",
       answer: null,
     });
-    this.#open.set(call.id, returned);
+    this.#open.set(call.id, [answered, returned]);
     this.#send(call);
-  }
-
-  #inSession(client: string, request: ClientCall["request"]): ClientCall["request"] {
-    if (request.kind !== "data" || request.consistency !== "causal") return request;
-    let session = this.#sessions.get(client);
-    if (request.token !== undefined) {
-      const name = JSON.stringify([client, request.key, request.token]);
-      if (this.#firstSessions.has(name)) session = this.#firstSessions.get(name);
-      else this.#firstSessions.set(name, session);
-    }
-    return session === undefined ? request : { ...request, session };
   }
 }

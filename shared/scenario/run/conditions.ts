@@ -11,14 +11,13 @@ export class Watch {
   readonly #calls: Calls;
   /** Number of matching events since the watch began. */
   #seen = 0;
-  /** The reason why the cluster is not settled; null when it is. It is calculated again when something has changed. */
-  #amiss: string | null = null;
+  /** What a condition of the kind lacked after the last change; undefined before the first check. */
+  #lacking: string | null | undefined;
 
   constructor(condition: Condition, cluster: ClusterWatch, calls: Calls) {
     this.#condition = condition;
     this.#cluster = cluster;
     this.#calls = calls;
-    if ("settled" in condition) this.#amiss = this.#unsettled();
   }
 
   see(event: RecordedEvent): void {
@@ -41,21 +40,14 @@ export class Watch {
       if (this.#seen >= wanted) return null;
       return this.#seen === 0 ? "there was none" : `there ${this.#seen === 1 ? "was" : "were"} ${this.#seen}`;
     }
-    const { groups, isInStorm } = this.#cluster;
-    if ("calm" in condition) return isInStorm ? "its faults were not all repaired" : null;
-    if ("leader" in condition) return groups.unled(condition.leader, condition.group);
-    if ("caught-up" in condition) return groups.lag(this.#cluster.in("running"));
+    const cluster = this.#cluster;
+    if ("calm" in condition) return cluster.isInStorm ? "its faults were not all repaired" : null;
     if ("idle" in condition) {
       const { underWay } = this.#calls;
       return underWay === 0 ? null : `${underWay} ${underWay === 1 ? "was" : "were"} under way`;
     }
-    if (this.#cluster.takeChanged()) this.#amiss = this.#unsettled();
-    return this.#amiss;
-  }
-
-  #unsettled(): string | null {
-    const condition = this.#condition;
-    if (!("settled" in condition)) return null;
-    return this.#cluster.unsettled(condition.settled === true ? null : condition.settled);
+    if (cluster.takeChanged() || this.#lacking === undefined)
+      this.#lacking = cluster.kind.missing(condition, cluster.in("running"));
+    return this.#lacking;
   }
 }

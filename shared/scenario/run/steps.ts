@@ -2,7 +2,8 @@
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { Scenario, Show, Step } from "../schema.ts";
-import { describeAction, describeCondition, formatDuration, describeStep } from "../describe.ts";
+import { describeAction, describeCondition, describeStep } from "../describe.ts";
+import { formatDuration } from "../phrases.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import { Watch } from "./conditions.ts";

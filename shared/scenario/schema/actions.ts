@@ -1,40 +1,14 @@
 /** The actions that a step can contain. */
 import { z } from "zod";
-import { broadcastOrders } from "../../store/broadcast/types.ts";
 import { duration, offset } from "../../text/duration.ts";
-import { comparisonSchema, leaderFaultSchemas, strongCallSchemas } from "../store/schema/actions.ts";
-import {
-  asked,
-  count,
-  key,
-  label,
-  link,
-  nodeId,
-  nodeIds,
-  one,
-  quorum,
-  requestToken,
-  virtualNodes,
-} from "./terms.ts";
+import { kindFormat } from "../kinds.ts";
+import { caller, count, key, label, link, nodeId, nodeIds, oneOf } from "./terms.ts";
 
-/**
- * The context of the request. When absent, everything that the node has seen; "blind" is an empty context. Any other
- * text is the name (`as`) of an earlier operation whose answer has the context.
- */
-const client = {
-  node: nodeId,
-  key,
-  client: z.string().optional(),
-  as: label.optional(),
-  context: z.string().optional(),
-  ...asked,
-};
-const write = {
-  ...client,
-  if: comparisonSchema.optional(),
-  token: requestToken
-    .optional()
-    .describe("The client's name for the write. A retry with the same name is not carried out twice."),
+const request = { node: caller.node, key, client: caller.client, as: caller.as };
+const manyKeys = {
+  node: caller.node,
+  keys: z.number().int().min(1).max(100_000),
+  prefix: z.string().max(1_000).default("key-"),
 };
 
 const ruleMatch = {
@@ -47,14 +21,13 @@ const ruleMatch = {
   to: nodeId.optional(),
   key: key.optional(),
 };
-/** A rule for chosen messages. It acts on the nth message that matches (or on every one), `times` times. */
 const ruleSchema = z.strictObject({
   do: z.enum(["drop", "delay", "duplicate", "hold"]),
   ...ruleMatch,
-  nth: z.number().int().min(1).optional(),
-  times: z.number().int().min(1).optional(),
+  nth: z.number().int().min(1).optional().describe("The first matching message that it acts on, from 1."),
+  times: z.number().int().min(1).optional().describe("On how many. By default one with nth, and otherwise all."),
   by: duration.optional().describe("For delay."),
-  name: label.optional(),
+  name: label.optional().describe("For end-rule."),
 });
 export type MessageRule = z.infer<typeof ruleSchema>;
 
@@ -97,118 +70,89 @@ const diskSchema = z.strictObject({
   rot: count.optional().describe("Flips a bit in this many stored values. The next start finds that."),
 });
 
-/** The actions by name. An action is an object with one field, its name. */
-export const actionSchemas = {
-  put: z.strictObject({ ...write, value: z.string() }),
-  get: z.strictObject(client),
-  delete: z.strictObject(write),
+/** The actions that the interpreter carries out itself, through clients or as several actions of the lab. */
+const playedActions = {
+  put: z.strictObject({ ...request, ...kindFormat.writeOptions, value: z.string() }).describe("Writes the value of a key."),
+  get: z.strictObject({ ...request, ...kindFormat.readOptions }).describe("Reads a key."),
+  delete: z.strictObject({ ...request, ...kindFormat.writeOptions }).describe("Deletes a key."),
   call: z
     .strictObject({
-      node: nodeId,
-      request: z.object({ kind: z.string().min(1) }).catchall(z.json()),
-      client: z.string().optional(),
-      as: label.optional(),
+      ...caller,
+      request: z.object({ kind: z.string().min(1) }).catchall(z.json()).describe('The request, which "kind" names.'),
     })
-    .describe("Sends a request that this kind of node defines, and waits for its answer."),
+    .describe("Sends a request that this kind of node defines."),
   fill: z
-    .strictObject({
-      node: nodeId,
-      keys: z.number().int().min(1).max(100_000),
-      prefix: z.string().max(1_000).default("key-"),
-      value: z.string().default("value"),
-    })
+    .strictObject({ ...manyKeys, value: z.string().default("value") })
     .describe("Writes this many keys, several at the same time: prefix and a number from 1."),
   "get-all": z
-    .strictObject({
-      node: nodeId,
-      keys: z.number().int().min(1).max(100_000),
-      prefix: z.string().max(1_000).default("key-"),
-      client: z.string().optional(),
-      ...asked,
-    })
+    .strictObject({ ...manyKeys, client: caller.client, ...kindFormat.requestOptions })
     .describe(
       "Reads this many keys, one after the other: prefix and a number from 1. Each read is tried up to three times.",
     ),
-  compare: z
-    .strictObject({ node: nodeId, with: nodeId })
-    .describe("The two nodes compare their Merkle trees now, and repair differences."),
-  local: z.strictObject({ node: nodeId, text: z.string() }),
-  tell: z.strictObject({ node: nodeId, to: nodeId, text: z.string() }),
-  broadcast: z.strictObject({
-    node: nodeId,
-    text: z.string(),
-    order: z.enum(broadcastOrders).default("unordered"),
-  }),
-  mint: z.strictObject({ node: nodeId, client: z.string().optional(), as: label.optional() }),
-  ...strongCallSchemas,
-  ...leaderFaultSchemas,
-  kill: nodeId,
-  pause: nodeId,
-  resume: nodeId,
-  stop: nodeId,
-  restart,
-  add: nodeId,
-  remove: nodeId,
-  wipe: nodeId,
+  flap: z
+    .strictObject({ from: nodeId, to: nodeId, up: duration, down: duration })
+    .describe("Cuts and heals the links between these two nodes in turn, until a heal."),
+  snapshot: label.describe("Saves the present state of every node under a name, for expectations and old-disk."),
+  ...kindFormat.actions,
+} as const;
+
+/** The actions that the world carries out, and records on the lab's lane. */
+export const labActions = {
+  kill: nodeId.describe("Ends the process of the node at once, as SIGKILL does."),
+  pause: nodeId.describe("Freezes the process of the node, as SIGSTOP does."),
+  resume: nodeId.describe("Lets a paused node continue."),
+  stop: nodeId.describe("Asks the node to end gracefully, and waits until it has."),
+  restart: restart.describe('Starts the node again, and kills it first if it runs. "clock: lose" empties its clock store.'),
+  add: nodeId.describe("Starts a new node, which joins the cluster."),
+  remove: nodeId.describe("Takes the node out of the cluster, with its disk."),
+  wipe: nodeId.describe("Empties the disk of a node that is down."),
   "old-disk": z
     .strictObject({ node: nodeId, of: label })
     .describe("Restores the disk as it was at this snapshot. The node must be down."),
   partition: z
     .strictObject({
       groups: z.array(nodeIds).min(2),
-      partial: z
-        .boolean()
-        .optional()
-        .describe("A node may be in several groups, and reaches the nodes of each."),
+      partial: z.boolean().optional().describe("A node may be in several groups, and reaches the nodes of each."),
     })
     .describe("Every link between nodes of different groups is cut, both ways."),
-  isolate: nodeId,
-  cut: z.strictObject({ from: nodeId, to: nodeId }).describe("One direction only."),
-  flap: z
-    .strictObject({ from: nodeId, to: nodeId, up: duration, down: duration })
-    .describe("Cuts and heals the links between these two nodes in turn, until a heal."),
+  isolate: nodeId.describe("Cuts every link of the node, both ways."),
+  cut: z.strictObject({ from: nodeId, to: nodeId }).describe("Cuts one link in one direction."),
   heal: z
     .enum(["cuts", "all"])
     .describe(
       '"cuts": every cut and flap ends. "all": link settings and rules end too, and clogged links are released.',
     ),
-  link: z.strictObject({ from: nodeId.optional(), to: nodeId.optional(), ...link }),
-  clog: z.strictObject({ from: nodeId, to: nodeId }).describe("Messages on this link wait until heal."),
-  rule: ruleSchema,
+  link: z
+    .strictObject({ from: nodeId.optional(), to: nodeId.optional(), ...link })
+    .describe("Changes the settings of links. Without from or to, those from or to any node."),
+  clog: z.strictObject({ from: nodeId, to: nodeId }).describe("Messages on this link wait until everything is healed."),
+  rule: ruleSchema.describe("Drops, delays, duplicates or holds back the messages that match."),
   "end-rule": label.describe("Ends the rules with this name. Messages that they held arrive now."),
-  /** Sets the node's wall clock wrong by this much from now on, with an optional drift. */
-  clock: z.strictObject({
-    node: nodeId,
-    offset,
-    drift: z.number().min(-1e6).max(1e6).default(0).describe("parts per million"),
-  }),
-  disk: diskSchema,
-  settings: z
+  clock: z
     .strictObject({
-      node: nodeId.optional().describe("Only this one. By default, all."),
-      ...quorum,
-      virtualNodes,
+      node: nodeId,
+      offset,
+      drift: z.number().min(-1e6).max(1e6).default(0).describe("In parts per million."),
     })
-    .describe("Settings that apply from the next start of the nodes on."),
-  snapshot: label.describe("Saves the present state of every node under a name that expectations use."),
-  note: z.string().min(1).max(1_000),
+    .describe("Sets the node's wall clock wrong by this much from now on."),
+  disk: diskSchema.describe("Makes the disk of the node slow, full or faulty."),
+  note: z.string().min(1).max(1_000).describe("Writes a text on the lab's lane."),
+  ...kindFormat.labActions,
 } as const;
+
+/** The actions by name. In a file, an action is an object with one field, its name. */
+export const actionSchemas = { ...playedActions, ...labActions } as const;
 
 type ActionSchemas = typeof actionSchemas;
 export type ActionName = keyof ActionSchemas;
 /** An action as the interpreter uses it: `{ name: "put", … }` with its validated value. */
-export type Action = {
-  readonly [Name in ActionName]: { readonly name: Name; readonly value: z.infer<ActionSchemas[Name]> };
-}[ActionName];
+export type Action<Names extends ActionName = ActionName> = {
+  readonly [Name in Names]: { readonly name: Name; readonly value: z.infer<ActionSchemas[Name]> };
+}[Names];
+export type DataAction = Action<"put" | "get" | "delete">;
+export type KindAction = Action<keyof typeof kindFormat.actions>;
 
-export const actionSchema = z
-  .union(
-    Object.entries(actionSchemas).map(([name, schema]) => one(name, schema)) as unknown as [
-      z.ZodType,
-      z.ZodType,
-    ],
-  )
-  .transform((written) => {
-    const [name, value] = Object.entries(written as Record<string, unknown>)[0]!;
-    return { name, value } as unknown as Action;
-  });
+export const actionSchema = oneOf<Record<string, z.ZodType>>(actionSchemas).transform((written) => {
+  const [name, value] = Object.entries(written)[0]!;
+  return { name, value } as Action;
+}) as z.ZodType<Action>;

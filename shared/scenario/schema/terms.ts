@@ -1,7 +1,6 @@
-/** Schemas that several parts of a scenario use: names, quorums, settings of links, and matches for events. */
+/** Schemas that several parts of a scenario use: names, numbers, settings of links, and matches for events. */
 import { z } from "zod";
 import { isNodeId, type NodeId } from "../../ids.ts";
-import { consistencies } from "../../store/replication/session.ts";
 import { duration } from "../../text/duration.ts";
 import { eventTypes, operations } from "../../trace/event.ts";
 
@@ -28,25 +27,35 @@ const latency = z.union([
 
 export type Latency = z.infer<typeof latency>;
 
-/** Settings of an ordered link. Absent ones do not change. */
-export const link = {
-  latency: latency.nullable().optional(),
-  loss: share.optional(),
-  duplicate: share.optional(),
-  reorder: share.optional(),
-  blocked: z.boolean().optional(),
+/** Who sends a request, and to which node. */
+export const caller = {
+  node: nodeId.describe("The node that is asked."),
+  client: z.string().optional().describe("The client, which has one request under way. By default, one for each node."),
+  as: label.optional().describe("A name for the operation, for expectations and later actions."),
 };
 
-/** Chooses events of the trace. `text` is detail.text. `about` and `status` are fields of "member" events. */
+/** The exact number of matches, or a range. Without any of them, at least one. */
+export const numbers = { count: count.optional(), "at-least": count.optional(), "at-most": count.optional() };
+
+/** Settings of an ordered link. Absent ones do not change. */
+export const link = {
+  latency: latency.nullable().optional().describe("A duration, { min, max } or { mean }. Null: no delay."),
+  loss: share.optional().describe("The share of messages that are lost."),
+  duplicate: share.optional().describe("The share of messages that arrive twice."),
+  reorder: share.optional().describe("The share of messages that are overtaken."),
+  blocked: z.boolean().optional().describe("Whether the link is cut."),
+};
+
+/** Chooses events of the trace. */
 export const eventMatchSchema = z.strictObject({
-  node: nodeId.optional(),
+  node: nodeId.optional().describe('The node of the event, or "lab".'),
   type: z.enum(eventTypes).optional(),
   op: z.enum(operations).optional(),
-  name: z.string().optional(),
-  peer: nodeId.optional(),
+  name: z.string().optional().describe("The name of the event or of its message."),
+  peer: nodeId.optional().describe("The node at the other end of a message."),
   key: key.optional(),
-  text: z.string().optional(),
-  about: nodeId.optional(),
+  text: z.string().optional().describe('The detail "text".'),
+  about: nodeId.optional().describe('The node that a "member" event is about.'),
   status: z.enum(["alive", "suspect", "dead", "left"]).optional(),
   detail: z
     .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
@@ -77,31 +86,12 @@ export const labelsSchema = z.record(
   ]),
 );
 
-export const quorum = {
-  n: z.number().int().min(1).optional(),
-  r: z.number().int().min(1).optional(),
-  w: z.number().int().min(1).optional(),
-};
-export const virtualNodes = z.number().int().min(1).max(1_000).optional();
-export const consistency = z.enum(consistencies);
-/** Options of a data operation that differ from the cluster's settings. */
-export const asked = {
-  ...quorum,
-  sloppy: z.boolean().optional().describe("Whether copies on stand-ins count for this operation."),
-  consistency: consistency
-    .optional()
-    .describe(
-      '"causal": the answer includes everything that the client has read or written, on any node. "strong": the operation is linearizable.',
-    ),
-};
-/** The name that a client gives to a request. */
-export const requestToken = z
-  .string()
-  .regex(/^[\x21-\x7e]{1,100}$/, "must be 1 to 100 visible ASCII characters");
+type OneOf<Values> = { [Name in keyof Values]: Record<Name, Values[Name]> }[keyof Values];
 
-/** An object with only this field. */
-export const one = <Name extends string, Schema extends z.ZodType>(
-  name: Name,
-  schema: Schema,
-): z.ZodObject<Record<Name, Schema>, z.core.$strict> =>
-  z.strictObject({ [name]: schema } as Record<Name, Schema>);
+/** An object with one field, which is one of these. */
+export const oneOf = <Schemas extends Record<string, z.ZodType>>(
+  schemas: Schemas,
+): z.ZodType<
+  OneOf<{ -readonly [Name in keyof Schemas]: z.output<Schemas[Name]> }>,
+  OneOf<{ -readonly [Name in keyof Schemas]: z.input<Schemas[Name]> }>
+> => z.union(Object.entries(schemas).map(([name, schema]) => z.strictObject({ [name]: schema }))) as never;

@@ -1,10 +1,139 @@
-/** Turns the actions on Raft groups into requests to a node, or into plain faults. */
+/**
+ * Carries out the store's actions, and adds its options to puts, gets and deletes.
+ *
+ * A client keeps its session from one causal request to the next, on any node. A retry with the same token is exactly
+ * the same request, with the session of the first attempt. If the client has made other requests since, it keeps the
+ * newer session.
+ */
+import { emptyClock } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
-import type { Steering } from "../run.types.ts";
-import type { Action } from "../schema.ts";
+import type { Act } from "../../store/broadcast/types.ts";
+import type { KindActs } from "../dialect.ts";
+import type { CallAnswer, DataRequest } from "../run.types.ts";
+import type { Acts, Done } from "../run/acts.ts";
+import type { Made, Wanted } from "../run/calls.ts";
+import type { Action, DataAction, KindAction, Scenario } from "../schema.ts";
+import type { RaftGroups } from "./raft-groups.ts";
+import type { ClientSession, Steering, StoreOptions } from "./requests.ts";
 import type { LeaderFaultName } from "./schema/actions.ts";
+import { isStrong } from "./strong.ts";
+import { listsAppended, listsRead } from "./transactions.ts";
 
-export function steeringOf({ name: kind, value }: Extract<Action, { readonly name: Steering["kind"] }>): {
+type Options = Partial<Action<"delete">["value"]>;
+
+export class StoreActs implements KindActs {
+  readonly #acts: Acts;
+  readonly #cluster: Scenario["cluster"];
+  readonly #groups: RaftGroups;
+  /** The session of each client. */
+  readonly #sessions = new Map<string, ClientSession>();
+  /** By client, key and token: the session of the first attempt, if it had one. */
+  readonly #firstSessions = new Map<string, ClientSession | undefined>();
+
+  constructor(acts: Acts, cluster: Scenario["cluster"], groups: RaftGroups) {
+    [this.#acts, this.#cluster, this.#groups] = [acts, cluster, groups];
+  }
+
+  perform(action: KindAction, done: Done, client: string | undefined): void {
+    const acts = this.#acts;
+    switch (action.name) {
+      case "mint":
+        return acts.ask({ client, ...action.value }, done, () => ({ request: { kind: "act", act: { kind: "mint" } } }));
+      case "local":
+      case "tell":
+      case "broadcast": {
+        const { node, ...others } = action.value;
+        const act = { kind: action.name, ...others } as Act;
+        return acts.ask({ node, client }, done, () => ({ request: { kind: "act", act } }));
+      }
+      case "transaction": {
+        const { node, client: own = client, as, token, ...body } = action.value;
+        const request = { kind: "transaction", body, ...(token !== undefined && { token }) } as const;
+        return acts.ask({ node, client: own, as }, done, () => ({ request }));
+      }
+      case "append":
+        return this.#append({ client, ...action.value }, done);
+      case "kill-leader":
+      case "pause-leader":
+      case "isolate-leader":
+        return this.#hitLeader(action, done);
+      default: {
+        const { node, order } = steeringOf(action);
+        const who = { client: `operator-${node}`, ...action.value, node };
+        return acts.ask(who, done, () => ({ request: { kind: "steer", order } }));
+      }
+    }
+  }
+
+  withOptions(plain: DataRequest, { value }: DataAction, client: string): Made | string {
+    const { consistency, token, if: condition }: Options = value;
+    // Nodes refuse these options for strong keys. Without them, the same steps can be played under every consistency.
+    const { context, n, r, w, sloppy }: Options = isStrong(value, this.#cluster) ? {} : value;
+    const found = this.#fromEarlierAnswers(condition, context);
+    if (typeof found === "string") return found;
+    const { basis, ...earlier } = found;
+    const session = consistency === "causal" ? this.#sessionOf(client, plain.key, token) : undefined;
+    const request = {
+      ...plain,
+      ...earlier,
+      quorum: { ...(n && { n }), ...(r && { r }), ...(w && { w }) },
+      ...(sloppy !== undefined && { sloppy }),
+      ...(consistency !== undefined && { consistency }),
+      ...(token !== undefined && { token }),
+      ...(session !== undefined && { session }),
+    };
+    const answered = (answer: CallAnswer) => {
+      const isNewest = session === this.#sessions.get(client);
+      if (answer.ok && answer.session !== undefined && isNewest) this.#sessions.set(client, answer.session);
+    };
+    return { request, basis, answered };
+  }
+
+  /** The condition or the context of a request. Returns a clause when the answer that it names is missing. */
+  #fromEarlierAnswers(condition: Options["if"], context: string | undefined): (StoreOptions & Pick<Made, "basis">) | string {
+    const { calls } = this.#acts;
+    if (condition !== undefined) {
+      if (!("read" in condition)) return { expected: condition };
+      const answer = calls.answered(condition.read)?.answer;
+      if (answer?.ok !== true) return `there is no answer named "${condition.read}" whose value it could expect`;
+      return { expected: { value: answer.values[0] ?? null } };
+    }
+    if (context === undefined) return {};
+    if (context === "blind") return { context: emptyClock };
+    const basis = calls.answered(context);
+    if (basis?.answer?.ok !== true || basis.answer.context === undefined)
+      return `there is no answer named "${context}" whose context it could use`;
+    return { context: basis.answer.context, basis: basis.call.id };
+  }
+
+  #sessionOf(client: string, key: string, token: string | undefined): ClientSession | undefined {
+    if (token === undefined) return this.#sessions.get(client);
+    const name = JSON.stringify([client, key, token]);
+    if (!this.#firstSessions.has(name)) this.#firstSessions.set(name, this.#sessions.get(client));
+    return this.#firstSessions.get(name);
+  }
+
+  #append({ keys, value, as, ...who }: Action<"append">["value"], done: Done): void {
+    const write: Wanted["returned"] = (_, answer) => {
+      if (answer?.ok !== true) return done();
+      this.#acts.ask({ ...who, as }, done, () => ({ request: listsAppended(answer.transaction!, value) }));
+    };
+    this.#acts.ask(who, write, () => ({ request: listsRead(keys) }));
+  }
+
+  #hitLeader({ name, value }: Action<LeaderFaultName>, done: Done): void {
+    const acts = this.#acts;
+    const leader = this.#groups.leaderOf(value.group);
+    if (leader === undefined) return done(`Raft group ${value.group ?? 0} has no leader now.`);
+    const [begin, end] = leaderFaults[name](leader.node);
+    acts.perform(begin, (error) => {
+      if (error !== undefined || value.for === undefined) done(error);
+      else acts.timers.set(acts.timers.now + value.for, () => acts.perform(end, done));
+    });
+  }
+}
+
+function steeringOf({ name: kind, value }: Action<Steering["kind"]>): {
   node: NodeId;
   order: Steering;
 } {
@@ -17,7 +146,7 @@ export function steeringOf({ name: kind, value }: Extract<Action, { readonly nam
   };
 }
 
-export const leaderFaults: Readonly<
+const leaderFaults: Readonly<
   Record<LeaderFaultName, (leader: NodeId) => readonly [begin: Action, end: Action]>
 > = {
   "kill-leader": (node) => [

@@ -10,7 +10,8 @@ import { asPlainOperations, isTransaction, stepsOf } from "../../checks/transact
 import type { History } from "../../checks/types.ts";
 import type { TransactionStep, Transaction, TransactionResult } from "../../store/strong/operations.ts";
 import type { Json } from "../../trace/event.ts";
-import type { CallRecord, TransactionRequest } from "../run.types.ts";
+import type { CallRecord } from "../run.types.ts";
+import type { TransactionRequest } from "./requests.ts";
 import type { TransactionBody } from "./schema/actions.ts";
 
 function stepOf(step: NonNullable<TransactionBody["success"]>[number]): TransactionStep {

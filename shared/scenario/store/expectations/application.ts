@@ -11,6 +11,7 @@
  */
 import { asMessageId, type NodeId } from "../../../ids.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
+import { memoise } from "../../../memoise.ts";
 import { Causality } from "../../../trace/causality.ts";
 import { number, numbers, text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -142,3 +143,5 @@ function sentTo(
   }
   return sent;
 }
+
+export const applicationIn = memoise((trace: History) => new Application(trace));

@@ -6,9 +6,10 @@
  */
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { broadcastOf, type Application, type Broadcast, type Delivery } from "./application.ts";
+import { applicationIn, broadcastOf, type Application, type Broadcast, type Delivery } from "./application.ts";
 import { amountOf, counted, rangeOf, verdictOn } from "../../expectations/ranges.ts";
-import { result, type Judge, type Subject } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
+import type { Judge, Subject } from "./subject.ts";
 
 const proofMax = 100;
 
@@ -21,7 +22,7 @@ export const judgeDeliveryViolations: Judge<"delivery-violations"> = ({ of, orde
   const range = rangeOf(numbers);
   const among = order === undefined ? "" : ` among broadcasts sent "${order}"`;
   const words = `${amountOf(range, "delivery", "deliveries")} out of ${of === "fifo" ? "FIFO" : of} order${among}`;
-  const { application } = subject;
+  const application = applicationIn(subject.history);
   const [twice] = application.ambiguous;
   if (twice !== undefined) {
     return result(words, "unknown", `Broadcast ${twice} was sent twice, so its order has no meaning.`);
@@ -49,8 +50,9 @@ export const judgeDeliveryViolations: Judge<"delivery-violations"> = ({ of, orde
 function early(
   deliveries: ReadonlyMap<NodeId, readonly Delivery[]>,
   of: "fifo" | "causal",
-  { application, limits }: Subject,
+  { history, limits }: Subject,
 ): readonly Violation[] | null {
+  const application = applicationIn(history);
   const mustFollow = of === "fifo" ? isEarlierOfSame : isCauseOf(application);
   const violations: Violation[] = [];
   for (const [node, list] of deliveries) {
@@ -91,8 +93,9 @@ function awaitedBy(node: NodeId, list: readonly Delivery[], { broadcasts, sentTo
 /** Pairs of broadcasts that two nodes delivered in opposite orders. Each pair occurs once. */
 function totalViolations(
   deliveries: ReadonlyMap<NodeId, readonly Delivery[]>,
-  { application, limits }: Subject,
+  { history, limits }: Subject,
 ): readonly Violation[] | null {
+  const application = applicationIn(history);
   const found = new Map<string, Violation>();
   const lists = [...deliveries];
   for (const [index, [node, list]] of lists.entries()) {

@@ -2,7 +2,6 @@
  * Expectations that are judged by checkers: for the histories of clients, the final states, and the trace of
  * membership.
  */
-import { checkModel } from "../../../checks/check-model.ts";
 import { checkConvergence } from "../../../checks/convergence.ts";
 import { checkBeliefs } from "../../../checks/invariants/beliefs.ts";
 import {
@@ -10,64 +9,38 @@ import {
   checkCompleteness,
   type MembershipBounds,
 } from "../../../checks/invariants/membership.ts";
-import type { Verdict } from "../../../checks/types.ts";
 import { checkUniqueIds } from "../../../checks/unique-ids.ts";
 import { type Dot, formatDot } from "../../../clock/dotted.ts";
 import type { Key } from "../../../ids.ts";
 import { text, texts } from "../../../trace/detail.ts";
-import { historyOf } from "../../history.ts";
+import { storeHistoryOf } from "../history.ts";
 import { quorumOf } from "../quorum.ts";
-import type { CallRecord, ExpectationResult } from "../../run.types.ts";
+import type { CallRecord, ExpectationResult, NodeView } from "../../run.types.ts";
 import { isStrongCall } from "../strong.ts";
 import { hasUnjudgedComparison, keyByKey } from "../transactions.ts";
+import { judgeHistory } from "../../expectations/clients.ts";
 import { counted } from "../../expectations/ranges.ts";
 import { commonRing } from "./replicas.ts";
-import { result, type Judge, type Subject } from "../../expectations/subject.ts";
+import { asResult, result } from "../../expectations/subject.ts";
+import { type Judge, membershipOf, type Subject } from "./subject.ts";
 
-/** Converts the verdict of a checker to the result of an expectation. */
-export function asResult(
-  words: string,
-  verdict: Verdict,
-  subject: Subject,
-  wanted: "valid" | "invalid" = "valid",
-): ExpectationResult {
-  const { counterExample, summary } = verdict;
-  const found = [summary, ...(counterExample?.why ?? [])].join(" ");
-  const outcome =
-    verdict.verdict === "unknown" ? "unknown" : verdict.verdict === wanted ? "holds" : "violated";
-  const proof = (counterExample?.events ?? []).flatMap((event) => subject.idOf(event) ?? []);
-  return result(words, outcome, found, proof);
-}
-
-const isData = ({ call: { request } }: CallRecord) => request.kind === "data";
 const isMint = ({ call: { request } }: CallRecord) => request.kind === "act" && request.act.kind === "mint";
 
-export const judgeCheck: Judge<"check"> = ({ model, is, only }, subject) => {
-  const words = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;
-  const isOfLists = model === "list-append";
+/** Transactions count key by key, except for the model of lists. */
+export function judgeStoreHistory(value: Parameters<Judge<"check">>[0], subject: Subject<NodeView>): ExpectationResult {
+  const isOfLists = value.model === "list-append";
   const calls = subject.record.calls.filter((call) => {
     const { request } = call.call;
     if (request.kind === "transaction") return (request.isOfLists ?? false) === isOfLists;
-    return isData(call) && !isOfLists && (!only || isStrongCall(call, subject.scenario.cluster));
+    return request.kind === "data" && !isOfLists && (!value.only || isStrongCall(call, subject.scenario.cluster));
   });
-  if (isOfLists && calls.length === 0)
-    return result(words, "unknown", `This model checks the action "append", and no client used it.`);
-  if (!calls.some((call) => call.outcome === "ok")) {
-    return result(words, "unknown", "No operation of a client succeeded, so there is nothing to check.");
-  }
-  try {
-    const history = historyOf({ ...subject.record, calls });
-    const verdict = checkModel(model, isOfLists ? history : keyByKey(history), subject.limits);
-    const judged = asResult(words, verdict, subject, is);
-    const unjudged = isOfLists ? 0 : calls.filter(hasUnjudgedComparison).length;
-    if (unjudged === 0) return judged;
-    const left = `The condition of ${counted(unjudged, "transaction")} was not judged: only comparisons that held, of keys that were then written, are.`;
-    return { ...judged, found: `${judged.found} ${left}` };
-  } catch (error) {
-    // The checker has thrown because the model does not understand an operation of this history.
-    return result(words, "unknown", (error as Error).message);
-  }
-};
+  if (isOfLists) return judgeHistory(value, subject, calls, storeHistoryOf);
+  const judged = judgeHistory(value, subject, calls, (record) => keyByKey(storeHistoryOf(record)));
+  const unjudged = calls.filter(hasUnjudgedComparison).length;
+  if (unjudged === 0) return judged;
+  const left = `The condition of ${counted(unjudged, "transaction")} was not judged: only comparisons that held, of keys that were then written, are.`;
+  return { ...judged, found: `${judged.found} ${left}` };
+}
 
 export const judgeUniqueIds: Judge<"unique-ids"> = (areUnique, subject) => {
   const words = areUnique ? "no id is handed out twice" : "an id is handed out twice";
@@ -75,7 +48,7 @@ export const judgeUniqueIds: Judge<"unique-ids"> = (areUnique, subject) => {
   if (!calls.some((call) => call.outcome === "ok")) {
     return result(words, "unknown", "No id was handed out.");
   }
-  const verdict = checkUniqueIds(historyOf({ ...subject.record, calls }));
+  const verdict = checkUniqueIds(storeHistoryOf({ ...subject.record, calls }));
   const judged = asResult(words, verdict, subject, areUnique ? "valid" : "invalid");
   const twice = verdict.counterExample?.operations[0]?.output;
   if (twice === undefined) return { ...judged, proof: [] };
@@ -135,7 +108,7 @@ function boundsOf(subject: Subject): MembershipBounds {
     suspicionMaxTimeoutMult,
     gossipInterval,
     retransmitMult,
-  } = subject.membership;
+  } = membershipOf(subject);
   const n = subject.record.nodes.length;
   const probing = (2 * n - 1) * probeInterval;
   const suspicion = suspicionMult * Math.max(1, Math.log10(n)) * probeInterval * suspicionMaxTimeoutMult;

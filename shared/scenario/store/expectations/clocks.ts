@@ -1,9 +1,10 @@
 /** Expectations about the three clocks of the application: what each says about order, and what it does not. */
 import { format, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { lamportOf, vectorOf, wallOf } from "./application.ts";
+import { applicationIn, lamportOf, vectorOf, wallOf } from "./application.ts";
 import { amountOf, counted, isSingular, rangeOf, verdictOn } from "../../expectations/ranges.ts";
-import { result, type Judge, type Subject } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
+import type { Judge, Subject } from "./subject.ts";
 
 const sumOf = (clock: VectorClock) => Object.values(clock).reduce((sum, counter) => sum + counter, 0);
 
@@ -74,7 +75,7 @@ export const judgeSortedBy: Judge<"sorted-by"> = ({ clock, reversals }, subject)
   const pairs = pairsWhere(
     subject,
     keysOf[clock],
-    (earlier, later) => subject.application.causality.relation(later.id, earlier.id) === "before",
+    (earlier, later) => applicationIn(subject.history).causality.relation(later.id, earlier.id) === "before",
   );
   if (typeof pairs === "string") return result(words, "unknown", pairs);
   const found = `${counted(pairs.count, "pair")} of ${counted(pairs.examined, "pair")} of events.`;
@@ -87,7 +88,7 @@ export const judgeLamportWithoutCause: Judge<"lamport-without-cause"> = (numbers
   const pairs = pairsWhere(
     subject,
     lamportOf,
-    (lower, higher) => subject.application.causality.relation(lower.id, higher.id) === "concurrent",
+    (lower, higher) => applicationIn(subject.history).causality.relation(lower.id, higher.id) === "concurrent",
   );
   if (typeof pairs === "string") return result(words, "unknown", pairs);
   const found = `${counted(pairs.count, "pair")} of ${counted(pairs.examined, "pair")} of events.`;
@@ -106,12 +107,12 @@ interface Pairs {
  * Returns a sentence when events have no key, or when it takes too long.
  */
 function pairsWhere(
-  { application: { events }, limits }: Subject,
+  { history, limits }: Subject,
   keyOf: (event: RecordedEvent) => number | null,
   isMeant: (smaller: RecordedEvent, larger: RecordedEvent) => boolean,
 ): Pairs | string {
   const keyed: { event: RecordedEvent; key: number }[] = [];
-  for (const event of events) {
+  for (const event of applicationIn(history).events) {
     const key = keyOf(event);
     if (key === null) return `Event ${event.id} (${event.name} on ${event.node}) bears no such stamp.`;
     keyed.push({ event, key });

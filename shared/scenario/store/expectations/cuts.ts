@@ -7,7 +7,8 @@ import { cutsIn, epochOfCut } from "../../../trace/store/cuts.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { counted } from "../../expectations/ranges.ts";
-import { type Judge, result } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
+import type { Judge } from "./subject.ts";
 
 const words = "no message is sent after the cut of a snapshot and received before it";
 /** After these acts of the lab, a node cannot know that it has cut. */

@@ -12,8 +12,8 @@ import type { Operation } from "../../../checks/types.ts";
 import { did, sentence } from "../../../checks/describe.ts";
 import { emptyClock, merge } from "../../../clock/vector-clock.ts";
 import { isStrongCall } from "../strong.ts";
-import { judgeCheck } from "./checkers.ts";
-import type { Subject } from "../../expectations/subject.ts";
+import { judgeStoreHistory } from "./checkers.ts";
+import type { Subject } from "./subject.ts";
 import { operationsIn } from "./explained-reads.ts";
 import { accessesOf } from "./writes.ts";
 
@@ -87,7 +87,7 @@ function usedAgain(accesses: readonly Access[]): Doubt[] {
 
 /** The context of a strong read is an index of the log, which rises also after a recovery that lost writes. */
 function ofStrongKeys(subject: Subject): Doubt[] {
-  const { verdict, found } = judgeCheck({ model: "kv", is: "valid", only: "strong" }, subject);
+  const { verdict, found } = judgeStoreHistory({ model: "kv", is: "valid", only: "strong" }, subject);
   if (verdict !== "violated") return [];
   return [{ isLoss: false, found: `The versions of strong keys cannot be believed. ${found}`, proof: [] }];
 }

@@ -2,7 +2,8 @@
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { counted, rangeOf, verdictOn } from "../../expectations/ranges.ts";
-import { result, type Judge } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
+import type { Judge } from "./subject.ts";
 
 const numberIn = (event: RecordedEvent, name: string) => {
   const value = event.detail?.[name];

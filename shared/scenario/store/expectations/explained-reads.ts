@@ -16,14 +16,15 @@ import type { Operation } from "../../../checks/types.ts";
 import type { Key } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { behaviourOf, Strategies } from "../../../store/replication/strategies/behaviours.ts";
-import { historyOf } from "../../history.ts";
-import type { CallRecord, StoreView } from "../../run.types.ts";
+import { storeHistoryOf } from "../history.ts";
+import type { CallRecord } from "../../run.types.ts";
+import type { StoreView } from "../requests.ts";
 import { labLane } from "../../../trace/event.ts";
 import { quorumOf } from "../quorum.ts";
 import { isStrongCall } from "../strong.ts";
-import { asResult } from "./checkers.ts";
 import { lostKeys } from "./lost-keys.ts";
-import { type Judge, result, type Subject } from "../../expectations/subject.ts";
+import { asResult, result } from "../../expectations/subject.ts";
+import type { Judge, Subject } from "./subject.ts";
 
 const words = "what clients read can be explained by what clients were told";
 
@@ -46,7 +47,7 @@ export function operationsIn({ record, scenario, running }: Subject): RunOperati
   const calls = record.calls
     .filter((call) => call.call.request.kind === "data" && !isStrongCall(call, scenario.cluster))
     .sort((a, b) => a.invoked - b.invoked);
-  const operations = historyOf({ calls, events: record.events });
+  const operations = storeHistoryOf({ calls, events: record.events });
   const callOf = new Map(operations.map((operation, index) => [operation.id, calls[index]!] as const));
   const byKey = Map.groupBy(oneWritePerToken(operations), ({ key }) => key as Key);
   const keys = [...byKey].flatMap(([key, ofKey]) => {

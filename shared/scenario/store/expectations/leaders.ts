@@ -1,9 +1,9 @@
-/** Expectations about the progress of Raft groups: leaders, terms, and the time until writes go on. */
+/** Expectations about the progress of Raft groups: their leaders, terms and logs. */
 import { raftEventOf, RaftGroups } from "../raft-groups.ts";
-import { formatDuration, ofGroup } from "../../describe.ts";
+import { ofGroup } from "../describe.ts";
 import { amountOf, rangeOf, verdictOn } from "../../expectations/ranges.ts";
-import { byTime, type Judge, result, type Subject } from "../../expectations/subject.ts";
-import { isWrite } from "./writes.ts";
+import { byTime, result } from "../../expectations/subject.ts";
+import type { Judge, Subject } from "./subject.ts";
 
 /** A world stops its nodes after the run. So only the nodes that did not run at its last look count as ended. */
 function groupsAtEnd({ scenario, record, running }: Subject): RaftGroups {
@@ -51,21 +51,3 @@ export const judgeNewTerms: Judge<"new-terms"> = (value, subject) => {
   return result(words, verdictOn(range, highest - before), found, rises);
 };
 
-export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) => {
-  const words = `a new write is acknowledged within ${formatDuration(within)} after "${after}"`;
-  const since = subject.labelled(after);
-  if ("found" in since) return result(words, since.verdict, since.found);
-  const writes = subject.record.calls.filter(isWrite);
-  const askedAt = new Map(
-    writes.flatMap(({ call, answer }) => (answer?.ok ? [[answer.request, call.node] as const] : [])),
-  );
-  const later = subject.inTime.filter(
-    (event) => askedAt.get(event.request) === event.node && byTime(event, since) > 0,
-  );
-  const begun = new Set(later.filter(({ name }) => name === "request").map(({ request }) => request));
-  const reply = later.find(({ name, request }) => name === "reply" && begun.has(request));
-  if (reply === undefined) return result(words, "violated", "No later write was acknowledged.", [since]);
-  const took = reply.at - since.at;
-  const found = `${reply.node} acknowledged one after ${formatDuration(Math.round(took))}.`;
-  return result(words, took <= within ? "holds" : "violated", found, [since, reply]);
-};

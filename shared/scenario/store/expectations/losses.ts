@@ -7,11 +7,12 @@ import { checkFreshReads, staleReads } from "../../../checks/invariants/fresh-re
 import type { Operation, Verdict } from "../../../checks/types.ts";
 import { did } from "../../../checks/describe.ts";
 import type { ExpectationResult } from "../../run.types.ts";
-import { asResult } from "./checkers.ts";
 import { doubtsOf, type Readers } from "./doubts.ts";
 import { amountOf, counted, isSingular, type Range, rangeOf, verdictOn } from "../../expectations/ranges.ts";
-import { result, type Judge, type Subject } from "../../expectations/subject.ts";
-import { accessesOf, isWrite, writtenVersions } from "./writes.ts";
+import { isWrite } from "../../expectations/clients.ts";
+import { asResult, result } from "../../expectations/subject.ts";
+import type { Judge, Subject } from "./subject.ts";
+import { accessesOf, writtenVersions } from "./writes.ts";
 
 const ofKey = (key: string | undefined) => (key === undefined ? "" : ` of key ${key}`);
 const isOf = (key: string | undefined) => (operation: Operation) =>

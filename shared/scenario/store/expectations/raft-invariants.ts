@@ -10,9 +10,9 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { RaftEventDetails } from "../../../trace/store/raft-names.ts";
 import { type RaftEvent, raftEventOf } from "../raft-groups.ts";
 import type { Scenario } from "../../schema.ts";
-import { asResult } from "./checkers.ts";
 import { counted } from "../../expectations/ranges.ts";
-import { type Judge, result } from "../../expectations/subject.ts";
+import { asResult, result } from "../../expectations/subject.ts";
+import type { Judge } from "./subject.ts";
 
 type Source = Pick<RaftFact, "node" | "event">;
 

@@ -3,10 +3,12 @@ import { absentKey } from "../../../clock/dotted.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import { moduloOwner, Ring } from "../../../store/ring/ring.ts";
 import { behaviourOf, Strategies } from "../../../store/replication/strategies/behaviours.ts";
-import type { NodeView, StoreView } from "../../run.types.ts";
+import type { NodeView } from "../../run.types.ts";
+import type { StoreView } from "../requests.ts";
 import { listed } from "../../../text/listed.ts";
 import { quoted } from "../../expectations/describe-operations.ts";
-import { result, type Judge } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
+import type { Judge } from "./subject.ts";
 
 export const judgeState: Judge<"state"> = ({ node, key, values }, { running, scenario }) => {
   const wanted = [...values].sort();

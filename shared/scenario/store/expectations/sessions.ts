@@ -9,10 +9,10 @@
 import { oneWritePerToken } from "../../../checks/attempts.ts";
 import { checkSession } from "../../../checks/session.ts";
 import { Strategies } from "../../../store/replication/strategies/behaviours.ts";
-import { historyOf } from "../../history.ts";
+import { storeHistoryOf } from "../history.ts";
 import type { CallRecord } from "../../run.types.ts";
-import { asResult } from "./checkers.ts";
-import { type Judge, result } from "../../expectations/subject.ts";
+import { asResult, result } from "../../expectations/subject.ts";
+import type { Judge } from "./subject.ts";
 
 const words = "who asks for causal consistency is never shown less than it has seen or done";
 
@@ -29,7 +29,7 @@ export const judgeCausalSessions: Judge<"causal-sessions"> = (_, subject) => {
     return result(words, "unknown", "No causal request succeeded.");
   }
   const left = leftBehind(record.calls.filter(isCausal));
-  const history = historyOf({ calls, events: record.events }).flatMap((operation, index) => {
+  const history = storeHistoryOf({ calls, events: record.events }).flatMap((operation, index) => {
     const call = calls[index]!;
     if (isCausal(call) && !left.has(call)) return operation;
     const { process } = operation;

@@ -11,7 +11,8 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { tellerOf } from "../../../trace/store/news.ts";
 import { listed } from "../../../text/listed.ts";
 import { counted } from "../../expectations/ranges.ts";
-import { byTime, result, type Judge, type Subject } from "../../expectations/subject.ts";
+import { byTime, result } from "../../expectations/subject.ts";
+import { type Judge, membershipOf, type Subject } from "./subject.ts";
 import { isBelief, statusOf } from "./views.ts";
 
 export const judgeSpread: Judge<"spread"> = (value, subject) => {
@@ -33,7 +34,7 @@ export const judgeSpread: Judge<"spread"> = (value, subject) => {
   const deaf = listeners.filter((node) => !first.has(node));
   const arrivals = [...first.values()].filter(({ node }) => node === about || listeners.includes(node));
   if (deaf.length > 0) return result(words, "violated", `It never reached ${listed(deaf)}.`, arrivals);
-  const interval = subject.membership.gossipInterval;
+  const interval = membershipOf(subject).gossipInterval;
   const took = (arrivals.at(-1)!.at - begin.at) / interval;
   const sizes = generations(arrivals, subject);
   const found = `It reached ${counted(listeners.length, "node")} in ${took.toFixed(1)} rounds of ${interval} ms, generation by generation ${sizes.join(", ")}.`;

@@ -9,10 +9,11 @@ import type { Operation } from "../../../checks/types.ts";
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { Key } from "../../../ids.ts";
 import { behaviourOf, Strategies } from "../../../store/replication/strategies/behaviours.ts";
-import { historyOf } from "../../history.ts";
+import { storeHistoryOf } from "../history.ts";
 import type { CallRecord } from "../../run.types.ts";
-import { type Judge, result } from "../../expectations/subject.ts";
-import { isWrite } from "./writes.ts";
+import { isWrite } from "../../expectations/clients.ts";
+import { result } from "../../expectations/subject.ts";
+import type { Judge } from "./subject.ts";
 
 /** Whether another write of the key may have taken effect after this one began. */
 const mayReplace = (other: Operation, write: Operation) =>
@@ -22,7 +23,7 @@ export const judgeLatestValues: Judge<"latest-values"> = (_, subject) => {
   const words = "the last value written to a key is still there";
   if (subject.running.length === 0) return result(words, "unknown", "No node was running at the end.");
   const calls: CallRecord[] = subject.record.calls.filter(isWrite).sort((a, b) => a.invoked - b.invoked);
-  const byKey = Map.groupBy(historyOf({ ...subject.record, calls }), ({ key }) => key);
+  const byKey = Map.groupBy(storeHistoryOf({ ...subject.record, calls }), ({ key }) => key);
   const strategies = new Strategies(subject.scenario.cluster.replication?.conflicts ?? {});
   let looked = 0;
   for (const [key, writes] of byKey) {

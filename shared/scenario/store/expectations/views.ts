@@ -2,7 +2,8 @@
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { listed } from "../../../text/listed.ts";
-import { byTime, result, type Judge } from "../../expectations/subject.ts";
+import { byTime, result } from "../../expectations/subject.ts";
+import type { Judge } from "./subject.ts";
 
 export const isBelief = (event: RecordedEvent, about: string) =>
   event.name === "member" && event.type === "local" && text(event.detail?.["about"]) === about;

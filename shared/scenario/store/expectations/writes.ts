@@ -14,18 +14,17 @@ import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock
 import type { NodeId } from "../../../ids.ts";
 import { text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { historyOf } from "../../history.ts";
+import { storeHistoryOf } from "../history.ts";
 import type { CallRecord, RunRecord } from "../../run.types.ts";
-import type { Subject } from "../../expectations/subject.ts";
-
-export const isWrite = ({ call: { request } }: CallRecord) => request.kind === "data" && request.op !== "get";
+import { isWrite } from "../../expectations/clients.ts";
+import type { Subject } from "./subject.ts";
 
 /** The data operations that were answered, with the context of the answer, in the order of invocation. */
 export function accessesOf(record: Pick<RunRecord, "calls" | "events">): Access[] {
   const calls = record.calls
     .filter(({ call, outcome }) => call.request.kind === "data" && outcome === "ok")
     .sort((a, b) => a.invoked - b.invoked);
-  const operations = historyOf({ ...record, calls });
+  const operations = storeHistoryOf({ ...record, calls });
   return calls.flatMap(({ answer }, index): Access[] => {
     if (!answer?.ok) return [];
     const dot = isWrite(calls[index]!) ? (answer.dots?.[0] ?? null) : null;
@@ -39,7 +38,7 @@ export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
   const traced = tracedWrites(subject);
   /** The answer to a repeated write shows the present state of the key, not the state of the first attempt. */
   const overwroteFirst = (dot: string | undefined) => traced.find((write) => write.dot === dot)?.overwrote;
-  const requested = historyOf({ calls, events: record.events }).map((operation, index): WrittenVersion => {
+  const requested = storeHistoryOf({ calls, events: record.events }).map((operation, index): WrittenVersion => {
     const { call, answer } = calls[index]!;
     const context = call.request.kind === "data" ? call.request.context : undefined;
     const answered = answer?.ok === true ? answer : null;

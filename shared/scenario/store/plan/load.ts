@@ -1,21 +1,19 @@
 /**
- * The load of a scenario: operations at random times, on average `rate` per second (a Poisson process).
- *
- * Every value is written only once, so a read shows which write it found. Values fit the strategy of their key: for a
- * counter or a set, a write adds something and ignores the present value.
+ * The store's operations in a load, with their quorums, contexts and retries. Values fit the strategy of their key: for
+ * a counter or a set, a write adds something and ignores the present value.
  */
 import { withoutAbsent } from "../../../fields.ts";
-import type { Key, TimeMs } from "../../../ids.ts";
+import type { Key } from "../../../ids.ts";
 import { Strategies } from "../../../store/replication/strategies/behaviours.ts";
 import type { ConflictStrategy } from "../../../store/replication/settings.ts";
 import type { Quorum } from "../../../store/replication/types.ts";
 import { quorumOf } from "../quorum.ts";
-import type { Action, Plan, Scenario } from "../../schema.ts";
+import type { Action, DataAction, Scenario } from "../../schema.ts";
 import { isStrong } from "../strong.ts";
 import type { Draw } from "../../plan/draw.ts";
+import type { LoadWriter } from "../../plan/load.ts";
 
 type Load = NonNullable<Scenario["load"]>;
-type DataAction = Extract<Action, { readonly name: "put" | "get" | "delete" }>;
 
 /** Average time after which a write with a token is repeated, and the largest number of repetitions. */
 const retryMeanMs = 2_000;
@@ -23,45 +21,19 @@ const retriesMax = 3;
 /** The lists of a key are its neighbours, so they are in one Raft group. */
 const listEndings = ["-a", "-b", "-c"];
 
-/** The operations in the order of their times, except for retries. */
-export function loadOf(scenario: Scenario, draw: Draw): Plan["operations"] {
+export function storeLoad(scenario: Scenario, draw: Draw): LoadWriter {
   const load = scenario.load!;
-  const { clients, rate, keys, prefixes, mix, stick } = load;
-  const { nodes } = scenario.cluster;
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
   const askedFor = asks(load, scenario, draw);
-  const written = new Map<number, number>();
-  const operations: Plan["operations"] = [];
-  const meanMs = 1_000 / rate;
-  for (let at = draw.exponential(meanMs); at < load.for; at += draw.exponential(meanMs)) {
-    const client = draw.below(clients) + 1;
-    const anyNode = () => (stick ? nodes[(client - 1) % nodes.length]! : draw.one(nodes));
-    const node = anyNode();
-    const name = draw.weighted({ ...mix, cas: mix.cas ?? 0, append: mix.append ?? 0 });
-    const prefix = prefixes.length === 1 ? prefixes[0]! : draw.one(prefixes);
-    const index = draw.below(keys);
-    const key = `${prefix}${index + 1}`;
-    const perform = (action: Action, when = at) =>
-      operations.push({ at: tenths(when), client: `c${client}`, do: action });
-    if (name === "mint") {
-      perform({ name, value: { node } });
-      continue;
-    }
+  return ({ name, node, key, index, at, anyNode, nextValue, perform }) => {
+    if (name === "mint") return perform({ name, value: { node } });
     const strategy = strategies.of(key as Key);
     const where = { node, key, ...askedFor((name === "put" || name === "cas") && addsTo(strategy)) };
-    if (name === "get") {
-      perform({ name, value: where });
-      continue;
-    }
-    const number = (written.get(client) ?? 0) + (name !== "delete" || isNamed(load) ? 1 : 0);
-    written.set(client, number);
-    const label = `c${client}-${number}`;
+    if (name === "get") return perform({ name, value: where });
+    const label = name !== "delete" || isNamed(load) ? nextValue() : "";
     if (name === "append") {
-      perform({
-        name,
-        value: { node, keys: draw.two(listEndings).map((ending) => key + ending), value: label },
-      });
-      continue;
+      const keys = draw.two(listEndings).map((ending) => key + ending);
+      return perform({ name, value: { node, keys, value: label } });
     }
     const isOfRaft = isStrong(where, scenario.cluster);
     const isCompared = name === "cas" && isOfRaft;
@@ -82,15 +54,14 @@ export function loadOf(scenario: Scenario, draw: Draw): Plan["operations"] {
         ? { name, value: { ...where, ...extra } }
         : { name: "put", value: { ...where, ...extra, ...valueFor(strategy, label, draw) } };
     perform(action);
-    if (!isRetried) continue;
+    if (!isRetried) return;
     let again = at;
     for (let left = draw.between(1, retriesMax); left > 0; left -= 1) {
       again += draw.exponential(retryMeanMs);
       if (again >= load.for) break;
       perform({ ...action, value: { ...action.value, node: anyNode() } } as Action, again);
     }
-  }
-  return operations;
+  };
 }
 
 /** Draws no random number when the share is 0, so that plans from before this option do not change. */
@@ -145,6 +116,3 @@ function valueFor(strategy: ConflictStrategy, label: string, draw: Draw) {
   if (strategy === "set") return { value: JSON.stringify([label]), context: "blind" };
   return { value: label };
 }
-
-/** Rounds to a tenth of a millisecond, which is short in a file and exact when it is read back. */
-const tenths = (ms: TimeMs) => Math.round(ms * 10) / 10;

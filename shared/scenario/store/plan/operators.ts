@@ -5,38 +5,20 @@
 import type { NodeId } from "../../../ids.ts";
 import { asksForRaft } from "../../../store/replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
-import type { Action, FaultKind, Scenario } from "../../schema.ts";
+import type { Action, KindFault, Scenario } from "../../schema.ts";
 import type { Draw } from "../../plan/draw.ts";
 import type { Fault } from "../../plan/storm.ts";
+import { moveMs, restart, ringFault, ringRestMs, stopTogether } from "../../plan/stops.ts";
+import type { RaftFault } from "./raft.ts";
 
-/** Time for a leave. A node can only come back after it has left. */
-const moveMs = 3_000;
-/** Pause between two changes of the ring. */
-const ringRestMs = 2_000;
 /** Long enough for a leave whose batches are each delayed by seconds. */
 const slowMoveMs = 8_000;
 const joinersMax = 3;
 const virtualNodesChosen = [20, 50, 150] as const;
 
-export type OperatorFault = Extract<
-  FaultKind,
-  | "join"
-  | "leave"
-  | "stop"
-  | "stop-all"
-  | "stop-several"
-  | "slow-leave"
-  | "lose-disk"
-  | "lose-owners"
-  | "replace"
-  | "lose-node"
-  | "rot"
-  | "settings"
->;
-
 /** `nodes`: all nodes that were not lost for good. Returns null when there are too few. */
 export function operatorFault(
-  kind: OperatorFault,
+  kind: Exclude<KindFault, RaftFault>,
   nodes: readonly NodeId[],
   cluster: Scenario["cluster"],
   draw: Draw,
@@ -58,15 +40,6 @@ export function operatorFault(
         isLoss,
       };
     }
-    case "stop": {
-      const node = draw.one(nodes);
-      return ringFault(node, { name: "stop", value: node }, restart(node));
-    }
-    case "stop-all":
-      return stopTogether(draw.shuffled(nodes), []);
-    case "stop-several":
-      if (nodes.length < 3) return null;
-      return stopTogether(draw.shuffled(nodes).slice(0, draw.between(2, nodes.length - 1)), []);
     case "slow-leave": {
       const node = draw.one(nodes);
       const name = "slow handover";
@@ -108,8 +81,6 @@ export function operatorFault(
   }
 }
 
-const restart = (node: NodeId): Action => ({ name: "restart", value: { node, clock: "keep" } });
-
 const restartEmpty = (node: NodeId): Action[] => [{ name: "wipe", value: node }, restart(node)];
 
 /** An acknowledged write is on `w` disks, so one of these must remain. */
@@ -126,16 +97,6 @@ function otherSettings({ nodes: all }: Scenario["cluster"], nodes: readonly Node
   return { n, r: majority, w: majority, virtualNodes: draw.one(virtualNodesChosen) };
 }
 
-/** The nodes are stopped gracefully at the same moment, and started again. */
-const stopTogether = (nodes: readonly NodeId[], meanwhile: readonly Action[]): Fault => ({
-  places: ["ring", "network", ...nodes.map((node) => `process ${node}`)],
-  rest: ringRestMs,
-  least: moveMs,
-  isAway: true,
-  begin: nodes.map((node) => ({ name: "stop", value: node })),
-  end: [...meanwhile, ...nodes.map(restart)],
-});
-
 /** Some nodes die and lose their disks. More may be lost only after the others have made new copies. */
 const disksLost = (nodes: readonly NodeId[], end: (node: NodeId) => readonly Action[]): Fault => ({
   places: ["ring", "network", ...nodes.map((node) => `process ${node}`)],
@@ -145,14 +106,4 @@ const disksLost = (nodes: readonly NodeId[], end: (node: NodeId) => readonly Act
   isLoss: true,
   begin: nodes.map((node) => ({ name: "kill", value: node })),
   end: nodes.flatMap(end),
-});
-
-/** One change of the ring at a time, followed by a pause in which its keys can move. */
-const ringFault = (node: NodeId, begin: Action, end: Action): Fault => ({
-  places: ["ring", `process ${node}`],
-  rest: ringRestMs,
-  least: moveMs,
-  isAway: true,
-  begin: [begin],
-  end: [end],
 });

@@ -2,11 +2,12 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { strongSettingsOf } from "../../../store/replication/strong-settings.ts";
 import type { Scenario } from "../../schema.ts";
-import type { LeaderFaultName } from "../schema/actions.ts";
 import type { Draw } from "../../plan/draw.ts";
 import type { Fault } from "../../plan/storm.ts";
 
-export type RaftFault = LeaderFaultName | "transfer" | "voters" | "campaign" | "recover";
+const raftFaults = ["kill-leader", "pause-leader", "isolate-leader", "transfer", "voters", "campaign", "recover"] as const;
+export type RaftFault = (typeof raftFaults)[number];
+export const isRaftFault = (kind: string): kind is RaftFault => raftFaults.includes(kind as RaftFault);
 
 /** With fewer voters, one lost disk would end the group. */
 const votersMin = 3;

@@ -1,7 +1,34 @@
-/** The actions for strong keys and for the Raft groups behind them. */
+/** The store's actions, and the options that it adds to puts, gets and deletes. */
 import { z } from "zod";
+import { broadcastOrders } from "../../../store/broadcast/types.ts";
+import { consistencies } from "../../../store/replication/session.ts";
 import { duration } from "../../../text/duration.ts";
-import { key, label, nodeId, nodeIds, requestToken } from "../../schema/terms.ts";
+import { caller, key, label, nodeId, nodeIds } from "../../schema/terms.ts";
+
+export const quorum = {
+  n: z.number().int().min(1).optional().describe("The number of replicas of a key."),
+  r: z.number().int().min(1).optional().describe("The number of replicas that must answer a read."),
+  w: z.number().int().min(1).optional().describe("The number of replicas that must store a write."),
+};
+export const virtualNodes = z.number().int().min(1).max(1_000).optional();
+
+/** Options of a request that differ from the cluster's settings. */
+export const requestOptions = {
+  ...quorum,
+  sloppy: z.boolean().optional().describe("Whether copies on stand-ins count for this operation."),
+  consistency: z
+    .enum(consistencies)
+    .optional()
+    .describe(
+      '"causal": the answer includes everything that the client has read or written, on any node. "strong": the operation is linearizable, and leaves out n, r, w, sloppy and context.',
+    ),
+};
+
+const token = z
+  .string()
+  .regex(/^[\x21-\x7e]{1,100}$/, "must be 1 to 100 visible ASCII characters")
+  .optional()
+  .describe("The client's name for the write. A retry with the same name is not carried out twice.");
 
 export const group = z.int().min(0).max(15).optional().describe("The number of the Raft group (0).");
 
@@ -11,7 +38,7 @@ export const someNode = z.union([nodeId, nodeIds]);
 const value = z.string().nullable().describe("Null: the key has no value.");
 const version = z.int().min(0).describe("0: the key has no value.");
 
-export const comparisonSchema = z
+const comparisonSchema = z
   .union([
     z.strictObject({ value }),
     z.strictObject({ version }),
@@ -20,6 +47,17 @@ export const comparisonSchema = z
     }),
   ])
   .describe("Compare-and-set: the write is carried out only when the strong key is like this.");
+
+export const readOptions = {
+  context: z
+    .string()
+    .optional()
+    .describe(
+      'The name of an earlier operation whose context is sent, or "blind" for an empty one. By default, everything that the node has seen.',
+    ),
+  ...requestOptions,
+};
+export const writeOptions = { ...readOptions, if: comparisonSchema.optional(), token };
 
 const steps = z
   .array(
@@ -43,12 +81,25 @@ const transactionSchema = z.strictObject({
 /** A transaction as the HTTP API takes it. */
 export type TransactionBody = z.infer<typeof transactionSchema>;
 
-const caller = { node: nodeId, client: z.string().optional(), as: label.optional() };
+const leaderFault = z.strictObject({
+  group,
+  for: duration.optional().describe("Undoes the fault after this long. The action ends then."),
+});
 
-/** Requests to a node. A refusal is an answer, and does not end the run. */
-export const strongCallSchemas = {
+/** The actions that the interpreter turns into requests of clients, or into other actions. */
+export const storeActions = {
+  local: z
+    .strictObject({ node: nodeId, text: z.string() })
+    .describe("The application on the node has an event of its own."),
+  tell: z
+    .strictObject({ node: nodeId, to: nodeId, text: z.string() })
+    .describe("The application on the node sends a message to another one."),
+  broadcast: z
+    .strictObject({ node: nodeId, text: z.string(), order: z.enum(broadcastOrders).default("unordered") })
+    .describe("The application on the node sends a message to all, which deliver it in this order."),
+  mint: z.strictObject(caller).describe("Asks the node for an id that is meant to be unique."),
   transaction: z
-    .strictObject({ ...caller, ...transactionSchema.shape, token: requestToken.optional() })
+    .strictObject({ ...caller, ...transactionSchema.shape, token })
     .describe("If all comparisons hold, the steps of success are carried out, otherwise those of failure."),
   append: z
     .strictObject({
@@ -79,20 +130,19 @@ export const strongCallSchemas = {
   "cluster-snapshot": z
     .strictObject(caller)
     .describe("All nodes cut for a cluster snapshot. Real nodes also store their parts."),
+  "kill-leader": leaderFault.describe("Kills the node that leads the group at that moment."),
+  "pause-leader": leaderFault.describe("Pauses the node that leads the group at that moment."),
+  "isolate-leader": leaderFault.describe("Isolates the node that leads the group at that moment."),
 } as const;
 
-const leaderFault = z
-  .strictObject({
-    group,
-    for: duration.optional().describe("Undoes the fault after this long. The action ends then."),
-  })
-  .describe("Hits the node that leads the group at that moment.");
-
-export const leaderFaultSchemas = {
-  "kill-leader": leaderFault,
-  "pause-leader": leaderFault,
-  "isolate-leader": leaderFault,
+/** The actions that the world carries out. */
+export const storeLabActions = {
+  compare: z
+    .strictObject({ node: nodeId, with: nodeId })
+    .describe("The two nodes compare their Merkle trees now, and repair differences."),
+  settings: z
+    .strictObject({ node: nodeId.optional().describe("Only this one. By default, all."), ...quorum, virtualNodes })
+    .describe("Settings that apply from the next start of the nodes on."),
 } as const;
 
-export type StrongCallName = keyof typeof strongCallSchemas;
-export type LeaderFaultName = keyof typeof leaderFaultSchemas;
+export type LeaderFaultName = Extract<keyof typeof storeActions, `${string}-leader`>;

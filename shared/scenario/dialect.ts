@@ -1,0 +1,85 @@
+/**
+ * A dialect: what a kind of node adds to the checking, playing and judging of scenarios. Every part is optional. A kind
+ * without any has puts, gets, deletes and calls, the general faults and the general expectations.
+ *
+ * A dialect must not import ./kinds.ts or a module that does, except for types.
+ */
+import type { History } from "../checks/types.ts";
+import type { NodeId, TimeMs } from "../ids.ts";
+import type { Problem } from "../text/settings/problem.ts";
+import type { Causality } from "../trace/causality.ts";
+import type { Detail, RecordedEvent, TraceEvent } from "../trace/event.ts";
+import type { Judge, Subject } from "./expectations/subject.ts";
+import type { Request } from "./from-session/requests.ts";
+import type { KindRequest } from "./kinds.ts";
+import type { Names } from "./parse/names.ts";
+import type { Draw } from "./plan/draw.ts";
+import type { LoadWriter } from "./plan/load.ts";
+import type { Fault } from "./plan/storm.ts";
+import type { DataRequest, RunRecord } from "./run.types.ts";
+import type { Acts, Done } from "./run/acts.ts";
+import type { Made } from "./run/calls.ts";
+import type { Condition, DataAction, KindAction, KindCondition, KindFault, Scenario } from "./schema.ts";
+
+type Cluster = Scenario["cluster"];
+
+export interface Dialect {
+  /** The contradictions in its own settings, actions and expectations. */
+  problems?(scenario: Scenario, names: Names): Iterable<Problem>;
+  watch?(cluster: Cluster): KindWatch;
+  /** Replaces the plain operations of a load. */
+  load?(scenario: Scenario, draw: Draw): LoadWriter;
+  /** `mendMs`: how long lost copies take to be made again. */
+  storm?(cluster: Cluster, draw: Draw, mendMs: TimeMs): KindStorm;
+  /** Replaces the history of plain puts, gets and deletes. */
+  historyOf?(record: Pick<RunRecord, "calls" | "events">): History;
+  /** Replaces the judge of that history. */
+  readonly judgeCheck?: Judge<"check">;
+  /** The name under which the expectation "operations" finds a request. */
+  nameOf?(request: KindRequest): string;
+  /** The causal order for these two events, if it is not that of the whole trace. */
+  causalityOf?(subject: Subject, a: RecordedEvent, b: RecordedEvent): Causality | undefined;
+  recording?(cluster: Cluster): KindRecording;
+}
+
+/** Follows the nodes of one run by their events. The world feeds it until the run begins, and then the run does. */
+export interface KindWatch {
+  /** False while the events show that the run cannot begin yet. */
+  readonly isReady: boolean;
+  /** The run begins, and will wait for these conditions. */
+  start(conditions: readonly Condition[]): void;
+  /** Whether `see` uses such events of nodes. */
+  heeds(event: Pick<TraceEvent, "type" | "op" | "name">): boolean;
+  see(event: RecordedEvent): void;
+  /** The process of this node is about to end. */
+  forget(node: NodeId): void;
+  /** Null when the condition is true; otherwise a clause that says what is missing. */
+  missing(condition: KindCondition, running: readonly NodeId[]): string | null;
+  acts?(acts: Acts): KindActs;
+}
+
+export interface KindActs {
+  /** Adds the action's options to its request, when the client's turn has come. */
+  withOptions(request: DataRequest, action: DataAction, client: string): Made | string;
+  /** Like {@link Acts.perform}. */
+  perform(action: KindAction, done: Done, client: string | undefined): void;
+}
+
+/** Gets the faults of one storm in the order of their beginnings. */
+export interface KindStorm {
+  /** Null when there are too few nodes. */
+  faultOf(kind: KindFault, nodes: readonly NodeId[]): Fault | null;
+  allows(fault: Fault, at: TimeMs): boolean;
+  /** The fault is planned, and its nodes are back at `end`. */
+  note(fault: Fault, at: TimeMs, end: TimeMs): void;
+}
+
+/** Reads a recorded session that is saved as a scenario. */
+export interface KindRecording {
+  /** How often a node probes another one. */
+  readonly probeMs: TimeMs;
+  /** Whether the values of the key on a node follow from the recorded writes. */
+  hasPlainValues(key: string): boolean;
+  /** The options that a step must name. `recorded` is null in sessions that did not record options. */
+  optionsOf(request: Request, recorded: Detail | null): Detail;
+}

@@ -1,0 +1,116 @@
+/** Checks that a scenario fits its kind of node: the kind's own settings and requests, and the features in ../needs.ts. */
+import type { z } from "zod";
+import { kindNamed, kinds } from "../../kinds.ts";
+import { type Feature, featureNames, missingFeature } from "../../node/features.ts";
+import type { NodeKind } from "../../node/types.ts";
+import { listed } from "../../text/listed.ts";
+import { suggestion } from "../../text/names.ts";
+import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
+import { shaped } from "../../text/settings/shape.ts";
+import { normaliseSpelling } from "../../text/spelling.ts";
+import * as needs from "../needs.ts";
+import { type Action, type Expectation, type Scenario, scenarioSchema } from "../schema.ts";
+import { shotsOf } from "../slide-labels.ts";
+import { allActionsOf } from "./names.ts";
+
+/** A part of the file, and the features that it needs. `what` describes a value, and by default it is the field. */
+type Use = readonly [path: Path, needs: readonly Feature[], what?: string];
+type Table = Readonly<Record<string, readonly Feature[]>>;
+
+const clusterDefaults = scenarioSchema.shape.cluster.parse({ nodes: 1 });
+const loadDefaults = { ...scenarioSchema.shape.load.parse({ for: 0 })!, for: undefined };
+
+/** With the `source` of its file, the settings of the cluster that stand there count even if they are the defaults. */
+export function* featureProblems(scenario: Scenario, source?: unknown): Generator<Problem> {
+  const { kind: name } = scenario.cluster;
+  const known = kinds.map((each) => each.name);
+  if (name !== undefined && !known.includes(name)) {
+    const choice = suggestion(name, known) || `: choose ${listed(known, "or")}`;
+    yield { path: ["cluster", "kind"], message: `there is no kind of node "${name}"${choice}` };
+    return;
+  }
+  const kind = kindNamed(name);
+  yield* ownProblems(scenario, kind);
+  if (kind.features.length === Object.keys(featureNames).length) return;
+  for (const [path, needed, what = subjectOf(path)] of usesOf(scenario, writtenSettings(source))) {
+    const missing = missingFeature(kind.features, needed);
+    if (missing !== undefined)
+      yield { path, message: `${what} is not possible, because the kind "${kind.name}" has no ${featureNames[missing]}` };
+  }
+}
+
+function* ownProblems(scenario: Scenario, kind: NodeKind): Generator<Problem> {
+  const { settings } = scenario.cluster;
+  const path = ["cluster", "settings"];
+  if (kind !== kindNamed()) yield* shapeProblems(kind.settings, settings ?? {}, path, `the settings of the ${kind.name}`);
+  else if (settings !== undefined)
+    yield { path, message: `"settings" is for other kinds of node: those of the store stand directly under "cluster"` };
+  for (const { action, path: at } of allActionsOf(scenario)) {
+    if (action.name === "call")
+      yield* shapeProblems(kind.requests, action.value.request, [...at, "call", "request"], `the request to the ${kind.name}`);
+  }
+}
+
+/** The value reaches the node as it is written, so other spellings are refused too. */
+function shapeProblems(schema: z.ZodType, source: unknown, base: Path, whole: string): Problem[] {
+  if (schema.safeParse(source).success) return [];
+  const shape = shaped(schema, { source }, whole);
+  if ("problems" in shape) return shape.problems.map(({ path, message }) => ({ path: [...base, ...path], message }));
+  return [{ path: base, message: `${whole} must be spelled exactly: write ${JSON.stringify(shape.value)}` }];
+}
+
+function* usesOf(scenario: Scenario, written: readonly string[]): Generator<Use> {
+  const { cluster, load, storm, steps, label, expect } = scenario;
+  const unwritten = Object.entries(clusterDefaults).filter(([field]) => !written.includes(field));
+  yield* fieldUses(cluster, ["cluster"], needs.clusterNeeds, Object.fromEntries(unwritten));
+  if (load !== undefined) {
+    yield* fieldUses(load, ["load"], needs.loadNeeds, loadDefaults);
+    yield* fieldUses(load.mix, ["load", "mix"], needs.mixNeeds, loadDefaults.mix);
+  }
+  for (const [index, fault] of (storm?.faults ?? []).entries())
+    yield [["storm", "faults", index], needs.faultNeeds[fault], `the fault "${fault}"`];
+  for (const [index, { when = {}, show }] of steps.entries()) {
+    yield* fieldUses(when, ["steps", index, "when"], needs.conditionNeeds);
+    if (show !== undefined) yield [["steps", index, "show"], needs.panelNeeds[show.panel], `the view "${show.panel}"`];
+  }
+  for (const { action, path } of allActionsOf(scenario)) yield* actionUses(action, [...path, action.name]);
+  for (const [name, wanted] of Object.entries(label)) {
+    if ("action" in wanted && Object.hasOwn(needs.actionNeeds, wanted.action))
+      yield [["label", name, "action"], (needs.actionNeeds as Table)[wanted.action]!, `the action "${wanted.action}"`];
+  }
+  for (const [index, expectation] of expect.entries()) yield* expectationUses(expectation, ["expect", index]);
+  for (const { shot, path } of shotsOf(scenario)) yield* fieldUses(shot.picture ?? {}, [...path, "picture"], needs.figureNeeds);
+}
+
+/** The fields that differ from `usual`. */
+function* fieldUses(fields: object, path: Path, table: Table, usual: Readonly<Record<string, unknown>> = {}): Generator<Use> {
+  for (const [name, value] of Object.entries(fields))
+    if (value !== usual[name] && Object.hasOwn(table, name)) yield [[...path, name], table[name]!];
+}
+
+function* actionUses({ name, value }: Action, path: Path): Generator<Use> {
+  yield [path, needs.actionNeeds[name]];
+  if (name === "restart" && value.clock === "lose") yield [[...path, "clock"], needs.faultNeeds["lose-clock"]];
+  if (name === "put" || name === "get" || name === "delete" || name === "get-all")
+    yield* fieldUses(value, path, needs.requestNeeds);
+}
+
+/** An expectation about the results of an action needs what that action needs. */
+function* expectationUses(expectation: Expectation, path: Path): Generator<Use> {
+  yield* fieldUses(expectation, path, needs.expectationNeeds);
+  if ("operations" in expectation && expectation.operations.f !== undefined) {
+    const { f } = expectation.operations;
+    yield [[...path, "operations", "f"], needs.actionNeeds[f], `the operation "${f}"`];
+  }
+  if (!("check" in expectation)) return;
+  const { model, only } = expectation.check;
+  if (only !== undefined) yield [[...path, "check", "only"], needs.actionNeeds.transaction];
+  if (model === "list-append") yield [[...path, "check", "model"], needs.actionNeeds.append, `the model "${model}"`];
+}
+
+/** The fields of the cluster in the source of a file that has the shape of a scenario. */
+function writtenSettings(source: unknown): string[] {
+  if (source === undefined) return [];
+  const { cluster } = normaliseSpelling(scenarioSchema, source).source as { readonly cluster: object };
+  return Object.keys(cluster);
+}

@@ -1,0 +1,51 @@
+/** The history of a run of the store: put, get, delete and cas of a key, txn, and mint. */
+import type { History } from "../../checks/types.ts";
+import { historyOf, type Meaning, meaningOfData } from "../history.ts";
+import type { CallRecord, DataRequest, RunRecord } from "../run.types.ts";
+import type { TransactionRequest } from "./requests.ts";
+import { historySteps } from "./transactions.ts";
+
+/** The dot of a strong value is its version. */
+const raftDot = /^raft:(\d+)$/;
+
+/**
+ * Acts of the application (local, tell, broadcast) are left out, because they are not operations on an object. A write
+ * that is repeated with its token is in the history once for each attempt; checkers merge them.
+ */
+export const storeHistoryOf = (record: Pick<RunRecord, "calls" | "events">): History => historyOf(record, meaningOf);
+
+function meaningOf(record: CallRecord): Meaning | null {
+  const { call: { request }, outcome, answer } = record;
+  const token = "token" in request && { token: request.token };
+  if (request.kind === "data") return { ...ofData(request, record), ...token };
+  if (request.kind === "transaction") return { ...ofTransaction(request, record), ...token };
+  if (request.kind !== "act" || request.act.kind !== "mint") return null;
+  return { f: "mint", key: null, input: null, output: answer?.ok === true ? (answer.minted ?? null) : null, outcome };
+}
+
+function ofData({ op, value = null, expected }: DataRequest, record: CallRecord): Meaning {
+  const { answer } = record;
+  const version = answer?.ok === true && op !== "delete" ? raftDot.exec(answer.dots?.[0] ?? "")?.[1] : undefined;
+  const plain = { ...meaningOfData(record)!, ...(version !== undefined && { version: Number(version) }) };
+  if (expected === undefined) return plain;
+  const isMismatch = answer?.ok === false && answer.code === "compare_failed";
+  // A write that expects a version keeps its condition; see checks/conditions.
+  if ("version" in expected) return { ...plain, if: expected, ...(isMismatch && { isMismatch }) };
+  // A cas that found another value has read the key, so its answer is checked too.
+  return { ...plain, f: "cas", input: [expected.value, value], ...(isMismatch && { outcome: "ok", output: false }) };
+}
+
+function ofTransaction(request: TransactionRequest, { outcome, answer }: CallRecord): Meaning {
+  const result = answer?.ok === true ? answer.transaction : undefined;
+  const version = result?.results.find(({ value, version }) => value === undefined && version > 0)?.version;
+  const held = result?.succeeded === true ? request.body.compare : undefined;
+  return {
+    f: "txn",
+    key: null,
+    input: historySteps(request),
+    output: answer?.ok === true ? historySteps(request, result) : null,
+    outcome,
+    ...(version !== undefined && { version }),
+    ...(held !== undefined && { held }),
+  };
+}
