@@ -305,8 +305,6 @@ const storeImporters = [
   "renderer/ring",
   "renderer/shell/new-cluster/store",
   // Still to be freed from the store.
-  "shared/scenario",
-
   "shared/lab",
 
   "shared/contract",

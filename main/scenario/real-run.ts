@@ -67,7 +67,7 @@ export async function runScenario(options: RealRunOptions): Promise<RealRunResul
   try {
     const startedAt = performance.now();
     const world = new RealWorld({ ...options, scratch });
-    const run = new ScenarioRun(scenario, seed, world.groups);
+    const run = new ScenarioRun(scenario, seed, world.watch);
     let broken: string | null;
     let final: readonly NodeView[] = [];
     try {

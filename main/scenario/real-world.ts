@@ -12,7 +12,8 @@ import type {
   StepBegun,
 } from "../../shared/scenario/run.types.ts";
 import { quorumOf } from "../../shared/scenario/store/quorum.ts";
-import { RaftGroups } from "../../shared/scenario/store/raft-groups.ts";
+import type { KindWatch } from "../../shared/scenario/dialect.ts";
+import { watchOf } from "../../shared/scenario/kinds.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Cluster } from "../lab/cluster.ts";
@@ -47,7 +48,7 @@ export class RealWorld {
   /** Everything recorded so far. */
   readonly events: RecordedEvent[] = [];
   /** Sees the events until the run takes them over. */
-  readonly groups: RaftGroups;
+  readonly watch: KindWatch;
   onEvents: ((events: readonly RecordedEvent[]) => void) | null = null;
   /** Receives a sentence when the cluster or its recording has failed by itself. */
   onBroken: ((why: string) => void) | null = null;
@@ -58,13 +59,13 @@ export class RealWorld {
   readonly #disks: RealDisks;
   readonly #audience: Audience | undefined;
   #broken: string | null = null;
-  #onGroupsReady: (() => void) | null = null;
+  #onWatchReady: (() => void) | null = null;
   #onBrokenEarly: (() => void) | null = null;
 
   constructor({ scenario, workerEntry, version, scratch, audience }: RealWorldOptions) {
     this.#scenario = scenario;
     this.#audience = audience;
-    this.groups = new RaftGroups(scenario.cluster);
+    this.watch = watchOf(scenario.cluster);
     this.#dataDir = new DataDir(scratch);
     this.#sessions = new Sessions(this.#dataDir.sessions, version);
     this.#cluster = new Cluster({
@@ -92,18 +93,18 @@ export class RealWorld {
     const late = setTimeout(giveUp, readyMs);
     try {
       await Promise.race([this.#cluster.start(this.#scenario.cluster.nodes), givenUp]);
-      this.#onGroupsReady = resolve;
-      if (!this.groups.isReady && this.#nodes().every(({ status }) => status === "running")) await givenUp;
+      this.#onWatchReady = resolve;
+      if (!this.watch.isReady && this.#nodes().every(({ status }) => status === "running")) await givenUp;
     } finally {
       clearTimeout(late);
-      this.#onGroupsReady = null;
+      this.#onWatchReady = null;
       signal?.removeEventListener("abort", giveUp);
     }
     if (signal?.aborted === true) return "The run was cancelled.";
     const failed = this.#nodes().find(({ status }) => status === "failed");
     if (failed !== undefined) return `The cluster did not start: ${failed.state.error ?? failed.id}`;
     if (this.#broken !== null) return this.#broken;
-    return this.#cluster.isReady && this.groups.isReady
+    return this.#cluster.isReady && this.watch.isReady
       ? null
       : `The cluster was not ready after ${readyMs / 1000} s.`;
   }
@@ -182,8 +183,8 @@ export class RealWorld {
     for (const event of events) this.events.push(event);
     this.#audience?.onRecorded(this.#cluster.recorder.file.meta.id, events);
     if (this.onEvents !== null) return this.onEvents(events);
-    for (const event of events) this.groups.see(event);
-    if (this.#onGroupsReady !== null && this.groups.isReady && this.#cluster.isReady) this.#onGroupsReady();
+    for (const event of events) this.watch.see(event);
+    if (this.#onWatchReady !== null && this.watch.isReady && this.#cluster.isReady) this.#onWatchReady();
   }
 
   #fail(why: string): void {

@@ -7,7 +7,10 @@ import type { CallRecord, RunRecord } from "./run.types.ts";
 const nsPerMs = 1e6;
 
 /** What a checker must know of a call, beyond who made it and when. */
-export type Meaning = Pick<Operation, "f" | "key" | "input" | "output" | "outcome" | "token" | "if" | "isMismatch" | "version" | "held">;
+export type Meaning = Pick<
+  Operation,
+  "f" | "key" | "input" | "output" | "outcome" | "token" | "if" | "isMismatch" | "version" | "held"
+>;
 
 /** A get that found nothing has the answer null, and one that found concurrent values has a list. */
 export function meaningOfData({ call: { request }, outcome, answer }: CallRecord): Meaning | null {

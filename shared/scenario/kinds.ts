@@ -10,16 +10,33 @@ import type { RunRecord } from "./run.types.ts";
 import type { Scenario } from "./schema.ts";
 import { storeDialect } from "./store/dialect.ts";
 
-export { describeStoreAction as describeKindAction, describeStoreCondition as describeKindCondition, describeStoreOptions as describeKindOptions } from "./store/describe.ts";
+export {
+  describeStoreAction as describeKindAction,
+  describeStoreCondition as describeKindCondition,
+  describeStoreOptions as describeKindOptions,
+} from "./store/describe.ts";
 export { storeJudges as kindJudges } from "./store/expectations/judges.ts";
 export { storeFormat as kindFormat } from "./store/format.ts";
-export type { StoreAnswer as KindAnswer, StoreOptions as KindOptions, StoreRequest as KindRequest } from "./store/requests.ts";
+export type {
+  StoreAnswer as KindAnswer,
+  StoreOptions as KindOptions,
+  StoreRequest as KindRequest,
+} from "./store/requests.ts";
 
-export const dialectOf = ({ kind = "store" }: Pick<RunRecord, "kind">): Dialect => (kind === "store" ? storeDialect : {});
+export const dialectOf = ({ kind = "store" }: Pick<RunRecord, "kind">): Dialect =>
+  kind === "store" ? storeDialect : {};
 
-const idleWatch: KindWatch = { isReady: true, start() {}, heeds: () => false, see() {}, forget() {}, missing: () => null };
+const idleWatch: KindWatch = {
+  isReady: true,
+  start() {},
+  heeds: () => false,
+  see() {},
+  forget() {},
+  missing: () => null,
+};
 
-export const watchOf = (cluster: Scenario["cluster"]): KindWatch => dialectOf(cluster).watch?.(cluster) ?? idleWatch;
+export const watchOf = (cluster: Scenario["cluster"]): KindWatch =>
+  dialectOf(cluster).watch?.(cluster) ?? idleWatch;
 
 /** All operations of the clients of a run, for the checkers. */
 export const runHistory = (record: RunRecord): History => (dialectOf(record).historyOf ?? historyOf)(record);

@@ -3,7 +3,8 @@ import type { TimeMs } from "../ids.ts";
 
 const textMax = 60;
 
-export const quoted = (text: string): string => `"${text.length > textMax ? `${text.slice(0, textMax - 1)}…` : text}"`;
+export const quoted = (text: string): string =>
+  `"${text.length > textMax ? `${text.slice(0, textMax - 1)}…` : text}"`;
 
 /** 250 ms, 5 s, 24 h. */
 export function formatDuration(ms: TimeMs): string {

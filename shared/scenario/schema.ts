@@ -155,15 +155,17 @@ export const scenarioSchema = z.strictObject({
       .record(z.string(), z.json())
       .optional()
       .describe("The settings of a kind other than the store."),
-    nodes: z.union([
-      z
-        .number()
-        .int()
-        .min(1)
-        .max(1_000)
-        .transform((total) => Array.from({ length: total }, (_, i) => `node-${i + 1}` as NodeId)),
-      nodeIds,
-    ]).describe("The names of the nodes, or their number (node-1, node-2 …)."),
+    nodes: z
+      .union([
+        z
+          .number()
+          .int()
+          .min(1)
+          .max(1_000)
+          .transform((total) => Array.from({ length: total }, (_, i) => `node-${i + 1}` as NodeId)),
+        nodeIds,
+      ])
+      .describe("The names of the nodes, or their number (node-1, node-2 …)."),
     ...kindFormat.cluster,
     clocks: z
       .enum(["durable", "memory"])

@@ -14,17 +14,18 @@ interface LocatedShot extends Omit<UsedLabel, "name"> {
   readonly shot: ShotOptions;
 }
 
+const located = (shot: ShotOptions = {}, path: Path = [], change: number | null = null): LocatedShot => ({ shot, path, change });
+
 /** Everything in the file that says what a slide shows. */
 export function shotsOf({ picture, steps, proof, why = [], changes = [] }: Scenario): LocatedShot[] {
-  const one = (shot: ShotOptions = {}, path: Path = [], change: number | null = null) => ({ shot, path, change });
   return [
-    one({ picture }),
-    ...steps.map((step, index) => one(step, ["steps", index])),
-    one(proof, ["proof"]),
-    ...why.map((reason, index) => one(reason, ["why", index])),
+    located({ picture }),
+    ...steps.map((step, index) => located(step, ["steps", index])),
+    located(proof, ["proof"]),
+    ...why.map((reason, index) => located(reason, ["why", index])),
     ...changes.flatMap((change, index) => [
-      one(change.before, ["changes", index, "before"]),
-      one(change.proof, ["changes", index, "proof"], index),
+      located(change.before, ["changes", index, "before"]),
+      located(change.proof, ["changes", index, "proof"], index),
     ]),
   ];
 }

@@ -2,13 +2,13 @@
 import type { Latency } from "./schema/terms.ts";
 import { parseDuration } from "../text/duration.ts";
 import { type Action, type Scenario, type ScenarioSource, type Step } from "./schema.ts";
-import { type Tree, yamlOf } from "./write/yaml.ts";
+import { yamlOf } from "./write/yaml.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Returns the text of a file from which `parseScenario` reads the same scenario. */
 export function scenarioToYaml(scenario: Scenario): string {
-  return yamlOf(sourceOf(scenario) as unknown as Tree);
+  return yamlOf(sourceOf(scenario));
 }
 
 function sourceOf(scenario: Scenario): ScenarioSource {

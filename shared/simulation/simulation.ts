@@ -7,7 +7,8 @@
 import { createRarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import { judge, judgeEndedEarly, readsMessages } from "../scenario/expectations/judge.ts";
-import { isRaftEvent, RaftGroups } from "../scenario/store/raft-groups.ts";
+import type { KindWatch } from "../scenario/dialect.ts";
+import { watchOf } from "../scenario/kinds.ts";
 import { ScenarioRun } from "../scenario/run.ts";
 import type { RunInput, RunOutput } from "../scenario/run.types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
@@ -33,7 +34,7 @@ const keptEventsMax = 3_000_000;
 export class Simulation {
   readonly #options: SimulationOptions;
   readonly #world: World;
-  readonly #groups: RaftGroups;
+  readonly #watch: KindWatch;
   readonly #hash: TraceHash | null;
   readonly #reached: Record<string, number> = {};
   readonly #events: RecordedEvent[] = [];
@@ -57,7 +58,7 @@ export class Simulation {
   constructor(options: SimulationOptions) {
     const { scenario, seed, buggify, hasher = portableHasher() } = options;
     this.#options = options;
-    this.#groups = new RaftGroups(scenario.cluster);
+    this.#watch = watchOf(scenario.cluster);
     this.#keepsMessages = options.keepEvents !== "judged" || scenario.expect.some(readsMessages);
     this.#hash = hasher === null ? null : new TraceHash(hasher);
     const streams = new Streams(seed);
@@ -134,7 +135,7 @@ export class Simulation {
     const { time } = this.#world;
     const limitUs = readyLimitUs * Math.max(1, this.#options.scenario.cluster.nodes.length / 10);
     time.after(readyCheckUs, () => {
-      if (this.#groups.isReady && this.#world.isReady) this.#begin();
+      if (this.#watch.isReady && this.#world.isReady) this.#begin();
       else if (time.us < limitUs) this.#awaitReady();
       else this.#broken = `The cluster was not ready after ${limitUs / 1e6} s of virtual time.`;
     });
@@ -144,7 +145,7 @@ export class Simulation {
     const { scenario, seed } = this.#options;
     this.#readyUs = this.#world.time.us;
     this.#fresh = [];
-    this.#run = new ScenarioRun(scenario, seed, this.#groups);
+    this.#run = new ScenarioRun(scenario, seed, this.#watch);
     this.#feed({ kind: "tick" });
   }
 
@@ -222,8 +223,8 @@ export class Simulation {
     const batch: Batch = { id: this.#count + 1, node, life, seq, events };
     this.#count += events.length;
     this.#fresh.push(batch);
-    if (this.#run === null && events.some(isRaftEvent))
-      for (const event of recordedOf(batch)) this.#groups.see(event);
+    if (this.#run === null && events.some((event) => this.#watch.heeds(event)))
+      for (const event of recordedOf(batch)) this.#watch.see(event);
     this.#isNeeded ||= this.#run !== null && events.some((event) => this.#run!.heeds(event, node));
     const { keepEvents = true } = this.#options;
     const isWatched = this.#options.onEvents !== undefined;

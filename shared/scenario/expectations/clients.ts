@@ -57,7 +57,8 @@ export const judgeOperations: Judge<"operations"> = (value, { record, dialect })
     const isOutcome = isError && (outcome === undefined || call.outcome === outcome);
     const values = valuesOf(call);
     const isExact = exactly === undefined || (call.outcome === "ok" && areSame(values ?? [], exactly));
-    const isValue = isExact && hasFields(call, value.result) && (wanted === undefined || values?.includes(wanted) === true);
+    const isValue =
+      isExact && hasFields(call, value.result) && (wanted === undefined || values?.includes(wanted) === true);
     if (isOutcome && isValue) sure += 1;
     else if (isUnderWay && (isValue || values === null)) open += 1;
   }
@@ -67,7 +68,8 @@ export const judgeOperations: Judge<"operations"> = (value, { record, dialect })
   return result(describeOperations(value, range, kind), verdictOn(range, sure, open), found);
 };
 
-export const isWrite = ({ call: { request } }: CallRecord): boolean => request.kind === "data" && request.op !== "get";
+export const isWrite = ({ call: { request } }: CallRecord): boolean =>
+  request.kind === "data" && request.op !== "get";
 
 export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) => {
   const words = `a new write is acknowledged within ${formatDuration(within)} after "${after}"`;

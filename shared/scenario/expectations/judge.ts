@@ -15,7 +15,9 @@ import { judgeCheck, judgeNextWrite, judgeOperations } from "./clients.ts";
 import { judgeBefore, judgeConcurrent, judgeEvent, judgeOrder, judgePast } from "./order.ts";
 import { type JudgeEntry, result, Subject } from "./subject.ts";
 
-const generalJudges: { readonly [Name in Exclude<ExpectationName, keyof typeof kindJudges>]: JudgeEntry<Name> } = {
+const generalJudges: {
+  readonly [Name in Exclude<ExpectationName, keyof typeof kindJudges>]: JudgeEntry<Name>;
+} = {
   event: { judge: judgeEvent, reads: "messages" },
   order: { judge: judgeOrder, reads: "messages" },
   before: { judge: judgeBefore, reads: "messages" },
@@ -28,7 +30,9 @@ const generalJudges: { readonly [Name in Exclude<ExpectationName, keyof typeof k
 const judges = { ...generalJudges, ...kindJudges };
 
 /** The type of the table connects each name with its judge, but TypeScript cannot follow a name chosen at run time. */
-function entryOf(expectation: Expectation): JudgeEntry<never> & { readonly name: string; readonly value: never } {
+function entryOf(
+  expectation: Expectation,
+): JudgeEntry<never> & { readonly name: string; readonly value: never } {
   const [name, value] = Object.entries(expectation)[0] as [ExpectationName, never];
   return { ...(judges[name] as unknown as JudgeEntry<never>), name, value };
 }
@@ -47,7 +51,8 @@ export function judge(scenario: Scenario, record: RunRecord, limits: Limits): Ru
   const [lack] = featureProblems(scenario);
   const results = scenario.expect.map(entryOf).map(({ name, value, reads, judge: judgeOne }) => {
     if (lack !== undefined) return result(name, "unknown", sentence(lack.message));
-    if (record.events.length === 0 && reads !== "calls") return result(name, "unknown", "No events were kept.");
+    if (record.events.length === 0 && reads !== "calls")
+      return result(name, "unknown", "No events were kept.");
     return judgeOne(value, subject);
   });
   const has = (verdict: ExpectationResult["verdict"]) => results.some((one) => one.verdict === verdict);

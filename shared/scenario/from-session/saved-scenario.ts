@@ -187,7 +187,12 @@ function scenarioOf(parts: Parts, isPatient: boolean): Scenario {
   const { name, cluster, requests, keys, loadKeys, timed } = parts;
   const kind = dialectOf(cluster).recording?.(cluster);
   const events = untilClosing(parts.events);
-  const { steps, end, watch, endsSettled } = paced(timed, events, { cluster, keys, isPatient, probeMs: kind?.probeMs });
+  const { steps, end, watch, endsSettled } = paced(timed, events, {
+    cluster,
+    keys,
+    isPatient,
+    probeMs: kind?.probeMs,
+  });
   const isPlain = (key: string) => !loadKeys.has(key) && kind?.hasPlainValues(key) === true;
   // In a partition every node is dead for some other one. That is worth a line only when nothing else was seen.
   const hit = steps.flatMap((step) => step.do).filter(({ name: act }) => act === "kill" || act === "pause");

@@ -117,7 +117,9 @@ class Pauses {
 
   get #isSettled(): boolean {
     const watch = this.#watch;
-    return this.#network.partition === null && watch.kind.missing({ settled: true }, watch.in("running")) === null;
+    return (
+      this.#network.partition === null && watch.kind.missing({ settled: true }, watch.in("running")) === null
+    );
   }
 
   #wait(previous: TimedStep, step: TimedStep, { hasNoticed, hasTakenTime, hasExpired }: Use): Wait {

@@ -3,14 +3,25 @@ import type { Action, ActionName } from "../schema.ts";
 import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
 import type { Names } from "./names.ts";
 
-const onNode: ReadonlySet<string> = new Set<ActionName>(["kill", "pause", "resume", "stop", "remove", "wipe", "isolate"]);
+const onNode: ReadonlySet<string> = new Set<ActionName>([
+  "kill",
+  "pause",
+  "resume",
+  "stop",
+  "remove",
+  "wipe",
+  "isolate",
+]);
 
 /** The problems of one action, independent of its position. `path` is the path of the action. */
 export function actionProblems(action: Action, path: Path, names: Names): Problem[] {
   const { name, value } = action;
   const own = [...path, name];
   if (typeof value === "string") return onNode.has(name) ? names.unknownNodes([value], own) : [];
-  return [...names.inFields(value, ["node", "from", "to", "with", "nodes"], own), ...valueProblems(action, own, names)];
+  return [
+    ...names.inFields(value, ["node", "from", "to", "with", "nodes"], own),
+    ...valueProblems(action, own, names),
+  ];
 }
 
 function valueProblems(action: Action, path: Path, names: Names): Problem[] {

@@ -4,6 +4,7 @@ import { labActions } from "../schema/actions.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem } from "../../text/settings/problem.ts";
 import { isRecord } from "../../trace/detail.ts";
+import type { Json } from "../../trace/event.ts";
 import { type Names, undefinedName } from "./names.ts";
 
 /** The actions with an event of the same name on the lab's lane. */
@@ -30,11 +31,7 @@ export function* expectationProblems(scenario: Scenario, names: Names): Generato
   }
 }
 
-function* problemsOf(
-  expectation: Expectation,
-  base: Path,
-  names: Names,
-): Generator<Problem> {
+function* problemsOf(expectation: Expectation, base: Path, names: Names): Generator<Problem> {
   const [name] = Object.keys(expectation) as [string];
   const path = [...base, name];
   const at = (...parts: Path): Path => [...path, ...parts];
@@ -49,11 +46,13 @@ function* problemsOf(
     yield* names.unknownLabels([expectation.past.of], at("of"));
     yield* names.unknownLabels(expectation.past.is, at("is"));
   }
-  if ("operations" in expectation) yield* undefinedName("operation", expectation.operations.as, names.operations, at("as"));
+  if ("operations" in expectation)
+    yield* undefinedName("operation", expectation.operations.as, names.operations, at("as"));
   // These fields mean the same in all expectations.
-  const value: unknown = Object.values(expectation)[0];
+  const value = Object.values(expectation)[0] as Json;
   if (!isRecord(value) || "stamps" in expectation) return;
-  if (!("event" in expectation)) yield* names.inFields(value, ["node", "with", "about", "gained-only-by"], path);
+  if (!("event" in expectation))
+    yield* names.inFields(value, ["node", "with", "about", "gained-only-by"], path);
   yield* names.unknownLabels([value["after"] ?? []].flat() as string[], at("after"));
   yield* rangeProblems(value, path);
   for (const field of ["keys", "hashes", "reversals"]) yield* rangeProblems(value[field], at(field));

@@ -35,19 +35,31 @@ export function* featureProblems(scenario: Scenario, source?: unknown): Generato
   for (const [path, needed, what = subjectOf(path)] of usesOf(scenario, writtenSettings(source))) {
     const missing = missingFeature(kind.features, needed);
     if (missing !== undefined)
-      yield { path, message: `${what} is not possible, because the kind "${kind.name}" has no ${featureNames[missing]}` };
+      yield {
+        path,
+        message: `${what} is not possible, because the kind "${kind.name}" has no ${featureNames[missing]}`,
+      };
   }
 }
 
 function* ownProblems(scenario: Scenario, kind: NodeKind): Generator<Problem> {
   const { settings } = scenario.cluster;
   const path = ["cluster", "settings"];
-  if (kind !== kindNamed()) yield* shapeProblems(kind.settings, settings ?? {}, path, `the settings of the ${kind.name}`);
+  if (kind !== kindNamed())
+    yield* shapeProblems(kind.settings, settings ?? {}, path, `the settings of the ${kind.name}`);
   else if (settings !== undefined)
-    yield { path, message: `"settings" is for other kinds of node: those of the store stand directly under "cluster"` };
+    yield {
+      path,
+      message: `"settings" is for other kinds of node: those of the store stand directly under "cluster"`,
+    };
   for (const { action, path: at } of allActionsOf(scenario)) {
     if (action.name === "call")
-      yield* shapeProblems(kind.requests, action.value.request, [...at, "call", "request"], `the request to the ${kind.name}`);
+      yield* shapeProblems(
+        kind.requests,
+        action.value.request,
+        [...at, "call", "request"],
+        `the request to the ${kind.name}`,
+      );
   }
 }
 
@@ -55,7 +67,8 @@ function* ownProblems(scenario: Scenario, kind: NodeKind): Generator<Problem> {
 function shapeProblems(schema: z.ZodType, source: unknown, base: Path, whole: string): Problem[] {
   if (schema.safeParse(source).success) return [];
   const shape = shaped(schema, { source }, whole);
-  if ("problems" in shape) return shape.problems.map(({ path, message }) => ({ path: [...base, ...path], message }));
+  if ("problems" in shape)
+    return shape.problems.map(({ path, message }) => ({ path: [...base, ...path], message }));
   return [{ path: base, message: `${whole} must be spelled exactly: write ${JSON.stringify(shape.value)}` }];
 }
 
@@ -71,26 +84,38 @@ function* usesOf(scenario: Scenario, written: readonly string[]): Generator<Use>
     yield [["storm", "faults", index], needs.faultNeeds[fault], `the fault "${fault}"`];
   for (const [index, { when = {}, show }] of steps.entries()) {
     yield* fieldUses(when, ["steps", index, "when"], needs.conditionNeeds);
-    if (show !== undefined) yield [["steps", index, "show"], needs.panelNeeds[show.panel], `the view "${show.panel}"`];
+    if (show !== undefined)
+      yield [["steps", index, "show"], needs.panelNeeds[show.panel], `the view "${show.panel}"`];
   }
   for (const { action, path } of allActionsOf(scenario)) yield* actionUses(action, [...path, action.name]);
   for (const [name, wanted] of Object.entries(label)) {
     if ("action" in wanted && Object.hasOwn(needs.actionNeeds, wanted.action))
-      yield [["label", name, "action"], (needs.actionNeeds as Table)[wanted.action]!, `the action "${wanted.action}"`];
+      yield [
+        ["label", name, "action"],
+        (needs.actionNeeds as Table)[wanted.action]!,
+        `the action "${wanted.action}"`,
+      ];
   }
   for (const [index, expectation] of expect.entries()) yield* expectationUses(expectation, ["expect", index]);
-  for (const { shot, path } of shotsOf(scenario)) yield* fieldUses(shot.picture ?? {}, [...path, "picture"], needs.figureNeeds);
+  for (const { shot, path } of shotsOf(scenario))
+    yield* fieldUses(shot.picture ?? {}, [...path, "picture"], needs.figureNeeds);
 }
 
 /** The fields that differ from `usual`. */
-function* fieldUses(fields: object, path: Path, table: Table, usual: Readonly<Record<string, unknown>> = {}): Generator<Use> {
+function* fieldUses(
+  fields: object,
+  path: Path,
+  table: Table,
+  usual: Readonly<Record<string, unknown>> = {},
+): Generator<Use> {
   for (const [name, value] of Object.entries(fields))
     if (value !== usual[name] && Object.hasOwn(table, name)) yield [[...path, name], table[name]!];
 }
 
 function* actionUses({ name, value }: Action, path: Path): Generator<Use> {
   yield [path, needs.actionNeeds[name]];
-  if (name === "restart" && value.clock === "lose") yield [[...path, "clock"], needs.faultNeeds["lose-clock"]];
+  if (name === "restart" && value.clock === "lose")
+    yield [[...path, "clock"], needs.faultNeeds["lose-clock"]];
   if (name === "put" || name === "get" || name === "delete" || name === "get-all")
     yield* fieldUses(value, path, needs.requestNeeds);
 }
@@ -105,7 +130,8 @@ function* expectationUses(expectation: Expectation, path: Path): Generator<Use> 
   if (!("check" in expectation)) return;
   const { model, only } = expectation.check;
   if (only !== undefined) yield [[...path, "check", "only"], needs.actionNeeds.transaction];
-  if (model === "list-append") yield [[...path, "check", "model"], needs.actionNeeds.append, `the model "${model}"`];
+  if (model === "list-append")
+    yield [[...path, "check", "model"], needs.actionNeeds.append, `the model "${model}"`];
 }
 
 /** The fields of the cluster in the source of a file that has the shape of a scenario. */

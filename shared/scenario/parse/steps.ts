@@ -11,7 +11,9 @@ export function stepProblems(scenario: Scenario, names: Names): Problem[] {
   return [
     ...timeProblems(scenario.steps),
     ...scenario.steps.flatMap(({ when }, index) =>
-      when !== undefined && "event" in when ? names.inMatch(when.event, ["steps", index, "when", "event"]) : [],
+      when !== undefined && "event" in when
+        ? names.inMatch(when.event, ["steps", index, "when", "event"])
+        : [],
     ),
     ...orderProblems(scenario),
   ];

@@ -10,7 +10,11 @@ export const moveMs = 3_000;
 export const ringRestMs = 2_000;
 
 /** Returns null when there are too few nodes. */
-export function stopFault(kind: "stop" | "stop-all" | "stop-several", nodes: readonly NodeId[], draw: Draw): Fault | null {
+export function stopFault(
+  kind: "stop" | "stop-all" | "stop-several",
+  nodes: readonly NodeId[],
+  draw: Draw,
+): Fault | null {
   switch (kind) {
     case "stop": {
       const node = draw.one(nodes);

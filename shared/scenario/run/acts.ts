@@ -86,7 +86,11 @@ export class Acts {
   }
 
   /** Queues a request at its client. */
-  ask({ node, client = `client-${node}`, as }: Caller, returned: Wanted["returned"], make: Wanted["make"]): void {
+  ask(
+    { node, client = `client-${node}`, as }: Caller,
+    returned: Wanted["returned"],
+    make: Wanted["make"],
+  ): void {
     this.calls.ask({ client, node, as: as ?? null, make, returned }, this.timers.now);
   }
 
@@ -121,7 +125,11 @@ export class Acts {
     const { node, key, client = by ?? `client-${node}`, as } = action.value;
     const value = action.name === "put" && { value: action.value.value };
     const request: DataRequest = { kind: "data", op: action.name, key: key as Key, ...value };
-    this.ask({ node, client, as }, done, () => this.#kind?.withOptions(request, action, client) ?? { request });
+    this.ask(
+      { node, client, as },
+      done,
+      () => this.#kind?.withOptions(request, action, client) ?? { request },
+    );
   }
 
   /** Uses as many clients as are needed to have {@link fillAtOnce} requests under way. */
@@ -136,7 +144,10 @@ export class Acts {
   }
 
   /** Reads one key after the other, because a client has one request under way. */
-  #getAll({ node, keys, prefix, client = `client-${node}`, ...options }: Action<"get-all">["value"], done: Done): void {
+  #getAll(
+    { node, keys, prefix, client = `client-${node}`, ...options }: Action<"get-all">["value"],
+    done: Done,
+  ): void {
     const get = (index: number, tries: number) => {
       if (index > keys) return done();
       const value = { ...options, node, key: `${prefix}${index}`, client };

@@ -25,7 +25,12 @@ const ruleSchema = z.strictObject({
   do: z.enum(["drop", "delay", "duplicate", "hold"]),
   ...ruleMatch,
   nth: z.number().int().min(1).optional().describe("The first matching message that it acts on, from 1."),
-  times: z.number().int().min(1).optional().describe("On how many. By default one with nth, and otherwise all."),
+  times: z
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe("On how many. By default one with nth, and otherwise all."),
   by: duration.optional().describe("For delay."),
   name: label.optional().describe("For end-rule."),
 });
@@ -72,13 +77,18 @@ const diskSchema = z.strictObject({
 
 /** The actions that the interpreter carries out itself, through clients or as several actions of the lab. */
 const playedActions = {
-  put: z.strictObject({ ...request, ...kindFormat.writeOptions, value: z.string() }).describe("Writes the value of a key."),
+  put: z
+    .strictObject({ ...request, ...kindFormat.writeOptions, value: z.string() })
+    .describe("Writes the value of a key."),
   get: z.strictObject({ ...request, ...kindFormat.readOptions }).describe("Reads a key."),
   delete: z.strictObject({ ...request, ...kindFormat.writeOptions }).describe("Deletes a key."),
   call: z
     .strictObject({
       ...caller,
-      request: z.object({ kind: z.string().min(1) }).catchall(z.json()).describe('The request, which "kind" names.'),
+      request: z
+        .object({ kind: z.string().min(1) })
+        .catchall(z.json())
+        .describe('The request, which "kind" names.'),
     })
     .describe("Sends a request that this kind of node defines."),
   fill: z
@@ -92,7 +102,9 @@ const playedActions = {
   flap: z
     .strictObject({ from: nodeId, to: nodeId, up: duration, down: duration })
     .describe("Cuts and heals the links between these two nodes in turn, until a heal."),
-  snapshot: label.describe("Saves the present state of every node under a name, for expectations and old-disk."),
+  snapshot: label.describe(
+    "Saves the present state of every node under a name, for expectations and old-disk.",
+  ),
   ...kindFormat.actions,
 } as const;
 
@@ -102,7 +114,9 @@ export const labActions = {
   pause: nodeId.describe("Freezes the process of the node, as SIGSTOP does."),
   resume: nodeId.describe("Lets a paused node continue."),
   stop: nodeId.describe("Asks the node to end gracefully, and waits until it has."),
-  restart: restart.describe('Starts the node again, and kills it first if it runs. "clock: lose" empties its clock store.'),
+  restart: restart.describe(
+    'Starts the node again, and kills it first if it runs. "clock: lose" empties its clock store.',
+  ),
   add: nodeId.describe("Starts a new node, which joins the cluster."),
   remove: nodeId.describe("Takes the node out of the cluster, with its disk."),
   wipe: nodeId.describe("Empties the disk of a node that is down."),
@@ -112,7 +126,10 @@ export const labActions = {
   partition: z
     .strictObject({
       groups: z.array(nodeIds).min(2),
-      partial: z.boolean().optional().describe("A node may be in several groups, and reaches the nodes of each."),
+      partial: z
+        .boolean()
+        .optional()
+        .describe("A node may be in several groups, and reaches the nodes of each."),
     })
     .describe("Every link between nodes of different groups is cut, both ways."),
   isolate: nodeId.describe("Cuts every link of the node, both ways."),
@@ -125,7 +142,9 @@ export const labActions = {
   link: z
     .strictObject({ from: nodeId.optional(), to: nodeId.optional(), ...link })
     .describe("Changes the settings of links. Without from or to, those from or to any node."),
-  clog: z.strictObject({ from: nodeId, to: nodeId }).describe("Messages on this link wait until everything is healed."),
+  clog: z
+    .strictObject({ from: nodeId, to: nodeId })
+    .describe("Messages on this link wait until everything is healed."),
   rule: ruleSchema.describe("Drops, delays, duplicates or holds back the messages that match."),
   "end-rule": label.describe("Ends the rules with this name. Messages that they held arrive now."),
   clock: z

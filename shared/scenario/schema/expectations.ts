@@ -21,7 +21,9 @@ const modelNames = [
 const labels = z.array(label).min(2);
 
 export const expectationSchemas = {
-  event: z.strictObject({ ...eventMatchSchema.shape, ...numbers }).describe("The number of events that match."),
+  event: z
+    .strictObject({ ...eventMatchSchema.shape, ...numbers })
+    .describe("The number of events that match."),
   order: labels.describe("The labelled events happened in this order: on their node, or in true time."),
   before: labels.describe("Each labelled event happened before the next: a chain of messages leads there."),
   concurrent: labels.describe("No chain of messages leads from one of the labelled events to another."),
@@ -60,7 +62,9 @@ export const expectationSchemas = {
     ),
   "next-write": z
     .strictObject({ after: label, within: duration })
-    .describe("A write that begins after the labelled event is acknowledged within this time from that event."),
+    .describe(
+      "A write that begins after the labelled event is acknowledged within this time from that event.",
+    ),
   ...kindFormat.expectations,
 } as const;
 

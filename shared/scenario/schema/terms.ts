@@ -30,7 +30,10 @@ export type Latency = z.infer<typeof latency>;
 /** Who sends a request, and to which node. */
 export const caller = {
   node: nodeId.describe("The node that is asked."),
-  client: z.string().optional().describe("The client, which has one request under way. By default, one for each node."),
+  client: z
+    .string()
+    .optional()
+    .describe("The client, which has one request under way. By default, one for each node."),
   as: label.optional().describe("A name for the operation, for expectations and later actions."),
 };
 
@@ -85,6 +88,12 @@ export const labelsSchema = z.record(
     }),
   ]),
 );
+
+export const consistency = z.enum(["eventual", "causal", "strong"]);
+/** The name that a client gives to a request. */
+export const requestToken = z
+  .string()
+  .regex(/^[\x21-\x7e]{1,100}$/, "must be 1 to 100 visible ASCII characters");
 
 type OneOf<Values> = { [Name in keyof Values]: Record<Name, Values[Name]> }[keyof Values];
 

@@ -38,7 +38,9 @@ export class StoreActs implements KindActs {
     const acts = this.#acts;
     switch (action.name) {
       case "mint":
-        return acts.ask({ client, ...action.value }, done, () => ({ request: { kind: "act", act: { kind: "mint" } } }));
+        return acts.ask({ client, ...action.value }, done, () => ({
+          request: { kind: "act", act: { kind: "mint" } },
+        }));
       case "local":
       case "tell":
       case "broadcast": {
@@ -90,12 +92,16 @@ export class StoreActs implements KindActs {
   }
 
   /** The condition or the context of a request. Returns a clause when the answer that it names is missing. */
-  #fromEarlierAnswers(condition: Options["if"], context: string | undefined): (StoreOptions & Pick<Made, "basis">) | string {
+  #fromEarlierAnswers(
+    condition: Options["if"],
+    context: string | undefined,
+  ): (StoreOptions & Pick<Made, "basis">) | string {
     const { calls } = this.#acts;
     if (condition !== undefined) {
       if (!("read" in condition)) return { expected: condition };
       const answer = calls.answered(condition.read)?.answer;
-      if (answer?.ok !== true) return `there is no answer named "${condition.read}" whose value it could expect`;
+      if (answer?.ok !== true)
+        return `there is no answer named "${condition.read}" whose value it could expect`;
       return { expected: { value: answer.values[0] ?? null } };
     }
     if (context === undefined) return {};

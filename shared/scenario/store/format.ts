@@ -5,7 +5,17 @@ import { presets } from "../../store/membership/types.ts";
 import { settingsSchema } from "../../store/replication/settings.ts";
 import { duration } from "../../text/duration.ts";
 import { nodeIds, share } from "../schema/terms.ts";
-import { group, quorum, readOptions, requestOptions, someNode, storeActions, storeLabActions, virtualNodes, writeOptions } from "./schema/actions.ts";
+import {
+  group,
+  quorum,
+  readOptions,
+  requestOptions,
+  someNode,
+  storeActions,
+  storeLabActions,
+  virtualNodes,
+  writeOptions,
+} from "./schema/actions.ts";
 import { storeExpectations } from "./schema/expectations.ts";
 import { disksSchema } from "./schema/pictures/disks.ts";
 import { linksSchema } from "./schema/pictures/links.ts";
@@ -25,7 +35,10 @@ const cluster = {
 };
 
 const eachTime = <Schema extends z.ZodType>(schema: Schema, name: string) =>
-  z.union([schema, z.literal("any")]).optional().describe(`The ${name} of the requests. "any": a random one for each.`);
+  z
+    .union([schema, z.literal("any")])
+    .optional()
+    .describe(`The ${name} of the requests. "any": a random one for each.`);
 
 const load = {
   contexts: share
@@ -46,17 +59,25 @@ const load = {
 const weight = z.number().min(0);
 const mix = {
   mint: weight.default(0).describe("Asks for a unique id."),
-  cas: weight.optional().describe("Reads a strong key, and writes it if it still has that value. For other keys, a put."),
-  append: weight.optional().describe("Transactions that append to two strong keys of their own, such as k1-a and k1-c."),
+  cas: weight
+    .optional()
+    .describe("Reads a strong key, and writes it if it still has that value. For other keys, a put."),
+  append: weight
+    .optional()
+    .describe("Transactions that append to two strong keys of their own, such as k1-a and k1-c."),
 };
 
 const conditions = {
   settled: z
     .strictObject({ settled: z.union([z.literal(true), nodeIds]) })
-    .describe("Every running node sees exactly these nodes alive, and no keys move. With true: the running nodes."),
+    .describe(
+      "Every running node sees exactly these nodes alive, and no keys move. With true: the running nodes.",
+    ),
   leader: z
     .strictObject({ leader: z.union([z.literal(true), someNode]), group })
-    .describe("This node, one of these, or with true any node leads the group, and has committed an entry of its term."),
+    .describe(
+      "This node, one of these, or with true any node leads the group, and has committed an entry of its term.",
+    ),
   "caught-up": z
     .strictObject({ "caught-up": z.literal(true) })
     .describe("Every Raft group has a leader, and every running node has its whole log."),
@@ -95,5 +116,12 @@ export const storeFormat = {
   expectations: storeExpectations,
   /** The names under which the expectation "operations" finds its requests. */
   operations: ["mint", "transaction", "transfer", "voters", "campaign", "recover", "cluster-snapshot"],
-  figures: { links: linksSchema, logs: logsSchema, disks: disksSchema, merkle: merkleSchema, ring: ringSchema, spread: spreadSchema },
+  figures: {
+    links: linksSchema,
+    logs: logsSchema,
+    disks: disksSchema,
+    merkle: merkleSchema,
+    ring: ringSchema,
+    spread: spreadSchema,
+  },
 } as const;

@@ -12,27 +12,44 @@ const raftDot = /^raft:(\d+)$/;
  * Acts of the application (local, tell, broadcast) are left out, because they are not operations on an object. A write
  * that is repeated with its token is in the history once for each attempt; checkers merge them.
  */
-export const storeHistoryOf = (record: Pick<RunRecord, "calls" | "events">): History => historyOf(record, meaningOf);
+export const storeHistoryOf = (record: Pick<RunRecord, "calls" | "events">): History =>
+  historyOf(record, meaningOf);
 
 function meaningOf(record: CallRecord): Meaning | null {
-  const { call: { request }, outcome, answer } = record;
+  const {
+    call: { request },
+    outcome,
+    answer,
+  } = record;
   const token = "token" in request && { token: request.token };
   if (request.kind === "data") return { ...ofData(request, record), ...token };
   if (request.kind === "transaction") return { ...ofTransaction(request, record), ...token };
   if (request.kind !== "act" || request.act.kind !== "mint") return null;
-  return { f: "mint", key: null, input: null, output: answer?.ok === true ? (answer.minted ?? null) : null, outcome };
+  return {
+    f: "mint",
+    key: null,
+    input: null,
+    output: answer?.ok === true ? (answer.minted ?? null) : null,
+    outcome,
+  };
 }
 
-function ofData({ op, value = null, expected }: DataRequest, record: CallRecord): Meaning {
+function ofData({ op, value, expected }: DataRequest, record: CallRecord): Meaning {
   const { answer } = record;
-  const version = answer?.ok === true && op !== "delete" ? raftDot.exec(answer.dots?.[0] ?? "")?.[1] : undefined;
+  const version =
+    answer?.ok === true && op !== "delete" ? raftDot.exec(answer.dots?.[0] ?? "")?.[1] : undefined;
   const plain = { ...meaningOfData(record)!, ...(version !== undefined && { version: Number(version) }) };
   if (expected === undefined) return plain;
   const isMismatch = answer?.ok === false && answer.code === "compare_failed";
   // A write that expects a version keeps its condition; see checks/conditions.
   if ("version" in expected) return { ...plain, if: expected, ...(isMismatch && { isMismatch }) };
   // A cas that found another value has read the key, so its answer is checked too.
-  return { ...plain, f: "cas", input: [expected.value, value], ...(isMismatch && { outcome: "ok", output: false }) };
+  return {
+    ...plain,
+    f: "cas",
+    input: [expected.value, value ?? null],
+    ...(isMismatch && { outcome: "ok", output: false }),
+  };
 }
 
 function ofTransaction(request: TransactionRequest, { outcome, answer }: CallRecord): Meaning {

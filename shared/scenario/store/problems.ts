@@ -44,7 +44,10 @@ function* clusterProblems(cluster: Scenario["cluster"]): Generator<Problem> {
     };
   }
   yield* quorumProblems(cluster, nodes.length, ["cluster"]);
-  const message = problemOfSettings({ ...replicationDefaults, ...withoutAbsent(replication) }, requestTimeout);
+  const message = problemOfSettings(
+    { ...replicationDefaults, ...withoutAbsent(replication) },
+    requestTimeout,
+  );
   if (message !== null) yield { path: ["cluster", "replication"], message: message.replace(/\.$/, "") };
 }
 
@@ -110,7 +113,12 @@ function* groupProblems(owner: unknown, path: Path, { cluster }: Scenario): Gene
   if (group > last) yield { path: [...path, "group"], message };
 }
 
-function* conditionProblems(when: Condition, path: Path, scenario: Scenario, names: Names): Generator<Problem> {
+function* conditionProblems(
+  when: Condition,
+  path: Path,
+  scenario: Scenario,
+  names: Names,
+): Generator<Problem> {
   const { gossip, nodes } = scenario.cluster;
   if ("leader" in when && when.leader !== true) yield* names.inFields(when, ["leader"], path);
   yield* groupProblems(when, path, scenario);
@@ -149,7 +157,12 @@ function* requestProblems(scenario: Scenario): Generator<Problem> {
   }
 }
 
-function* expectationProblems(expectation: Expectation, path: Path, scenario: Scenario, names: Names): Generator<Problem> {
+function* expectationProblems(
+  expectation: Expectation,
+  path: Path,
+  scenario: Scenario,
+  names: Names,
+): Generator<Problem> {
   const at = (...parts: Path): Path => [...path, ...parts];
   if ("stamps" in expectation) {
     const { length } = scenario.cluster.nodes;
@@ -170,7 +183,8 @@ function* expectationProblems(expectation: Expectation, path: Path, scenario: Sc
     yield* undefinedName("snapshot", from, names.snapshots, at("from"));
     yield* undefinedName("snapshot", to, names.snapshots, at("to"));
     for (const [field, [low, high]] of Object.entries({ ring, modulo })) {
-      if (low > high) yield { path: at(field), message: `"${field}" goes from ${low} to ${high}, which is nothing` };
+      if (low > high)
+        yield { path: at(field), message: `"${field}" goes from ${low} to ${high}, which is nothing` };
     }
   }
   if ("leader" in expectation) yield* names.inFields(expectation.leader, ["is"], path);

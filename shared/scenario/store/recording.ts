@@ -17,7 +17,9 @@ export function storeRecording(cluster: Scenario["cluster"]): KindRecording {
     probeMs: membershipPresets[cluster.preset].probeInterval,
     hasPlainValues: (key) => strategies.of(key as Key) === "siblings",
     optionsOf: (request, recorded) =>
-      recorded === null ? guessedOptions(request, quorumOf(cluster)) : withoutUsual(recorded, request, cluster),
+      recorded === null
+        ? guessedOptions(request, quorumOf(cluster))
+        : withoutUsual(recorded, request, cluster),
   };
 }
 

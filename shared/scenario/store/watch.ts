@@ -27,7 +27,8 @@ export class StoreWatch implements KindWatch {
     if (!conditions.some((condition) => "settled" in condition)) return;
     const { nodes, gossip } = this.#cluster;
     this.#beliefs = new Beliefs();
-    for (const node of nodes) this.#beliefs.assume(node, gossip ? nodes.filter((other) => other !== node) : []);
+    for (const node of nodes)
+      this.#beliefs.assume(node, gossip ? nodes.filter((other) => other !== node) : []);
   }
 
   heeds(event: Pick<TraceEvent, "type" | "op" | "name">): boolean {

@@ -2,7 +2,8 @@
 import { formatDot } from "../../clock/dotted.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { RequestId } from "../../ids.ts";
-import { actAnswered, dataAnswered, strongAnswered } from "../../scenario/client-answers.ts";
+import { dataAnswered } from "../../scenario/client-answers.ts";
+import { actAnswered, strongAnswered } from "../../scenario/store/requests.ts";
 import type { CallAnswer, ClientCall } from "../../scenario/run.types.ts";
 import { quorumOf } from "../../scenario/store/quorum.ts";
 import { transactionOf } from "../../scenario/store/transactions.ts";

@@ -4,7 +4,7 @@ import { checkModel } from "../../../shared/checks/check-model.ts";
 import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import { historyOf } from "../../../shared/scenario/history.ts";
+import { storeHistoryOf } from "../../../shared/scenario/store/history.ts";
 import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
 import { callOf, get, put } from "../scenario/expectations/record.ts";
 import { failed } from "../scenario/scripted-world.ts";
@@ -75,13 +75,13 @@ describe("a write repeated under its token", () => {
       callOf("A", again),
       callOf("A", get("lamp"), { values: ["blue"] }),
     ];
-    expect(verdictOf(historyOf({ calls, events: [] }))).toBe("valid");
+    expect(verdictOf(storeHistoryOf({ calls, events: [] }))).toBe("valid");
     const late = [
       callOf("A", again, { answer: failed(false), outcome: "unknown" }),
       callOf("A", again),
       callOf("A", get("lamp"), { values: [] }),
     ];
-    expect(verdictOf(historyOf({ calls: late, events: [] }))).toBe("invalid");
+    expect(verdictOf(storeHistoryOf({ calls: late, events: [] }))).toBe("invalid");
   });
 });
 

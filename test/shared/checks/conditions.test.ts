@@ -6,7 +6,7 @@ import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { asKey, asRequestId } from "../../../shared/ids.ts";
 import type { Expected } from "../../../shared/store/replication/types.ts";
-import { historyOf } from "../../../shared/scenario/history.ts";
+import { storeHistoryOf } from "../../../shared/scenario/store/history.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { CallRecord } from "../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
@@ -115,7 +115,7 @@ describe("a write that expects a version", () => {
     ],
     ["two values had the version", "unknown", [write("ann", 5), write("eve", 5), write("bob", 6, at(5))]],
   ])("%s: %s", (_, verdict, calls) => {
-    const history = historyOf({ calls, events: [] });
+    const history = storeHistoryOf({ calls, events: [] });
     for (const each of [history, readFile(historyToJsonLines(history))]) {
       const found = checkModel("kv", each, limits);
       expect(found.verdict, found.summary).toBe(verdict);
@@ -124,7 +124,7 @@ describe("a write that expects a version", () => {
   });
 
   it("is not judged by a model without compare-and-set", () => {
-    const history = historyOf({
+    const history = storeHistoryOf({
       calls: [write("ann", 5, at(0)), write("bob", 6, at(0)), read("bob", 6)],
       events: [],
     });
@@ -174,7 +174,7 @@ expect:
     const { record, verdict } = simulate({ scenario, seed: 1, version: "test", buggify: false });
     expect(verdict.verdict).toBe("holds");
     const history = sessionOf(record.events);
-    const versions = historyOf(record).map(({ version }) => version);
+    const versions = storeHistoryOf(record).map(({ version }) => version);
     expect(history.map(({ version }) => version)).toEqual(versions);
     expect(history).toMatchObject([
       { if: { version: 0 }, version: expect.any(Number) },

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { checkModel } from "../../../shared/checks/check-model.ts";
 import { asRequestId } from "../../../shared/ids.ts";
-import { historyOf } from "../../../shared/scenario/history.ts";
+import { storeHistoryOf } from "../../../shared/scenario/store/history.ts";
 import type { CallAnswer, CallRecord } from "../../../shared/scenario/run.types.ts";
 import { TraceBuilder } from "../trace/events.ts";
 import { callOf, get, mint, put } from "./expectations/record.ts";
@@ -19,7 +19,7 @@ describe("the history of calls", () => {
       callOf("A", put("k", "v"), { client: "one" }),
       callOf("B", get("k"), { client: "two", values: ["v"] }),
     ];
-    expect(historyOf({ calls: calls.toReversed(), events: [] })).toMatchObject([
+    expect(storeHistoryOf({ calls: calls.toReversed(), events: [] })).toMatchObject([
       { id: 0, process: "one", f: "put", key: "k", input: "v", output: null, outcome: "ok", node: "A" },
       { id: 1, process: "two", f: "get", key: "k", input: null, output: "v", outcome: "ok", node: "B" },
     ]);
@@ -27,7 +27,7 @@ describe("the history of calls", () => {
 
   it("answers null for nothing, a list for concurrent values", () => {
     const outputs = [[], ["v"], ["v", "w"]].map(
-      (values) => historyOf({ calls: [callOf("A", get("k"), { values })], events: [] })[0]!.output,
+      (values) => storeHistoryOf({ calls: [callOf("A", get("k"), { values })], events: [] })[0]!.output,
     );
     expect(outputs).toEqual([null, "v", ["v", "w"]]);
   });
@@ -41,7 +41,7 @@ describe("the history of calls", () => {
       returned: Infinity,
       returnedAt: null,
     });
-    const [a, b, c] = historyOf({ calls: [lost, refused, open], events: [] });
+    const [a, b, c] = storeHistoryOf({ calls: [lost, refused, open], events: [] });
     expect(a).toMatchObject({ outcome: "unknown", returned: Infinity, returnedNs: lost.returnedAt! * 1e6 });
     expect(b).toMatchObject({ outcome: "fail", returned: refused.returned });
     expect(c).toMatchObject({ outcome: "unknown", returned: Infinity, returnedNs: null, output: null });
@@ -54,7 +54,7 @@ describe("the history of calls", () => {
       callOf("A", mint, { minted: "A:1" }),
       callOf("B", mint, { minted: "A:1" }),
     ];
-    const history = historyOf({ calls, events: [] });
+    const history = storeHistoryOf({ calls, events: [] });
     expect(history).toMatchObject([
       { id: 0, f: "mint", key: null, output: "A:1" },
       { id: 1, f: "mint", key: null, output: "A:1" },
@@ -71,7 +71,7 @@ describe("the history of calls", () => {
     trace.local("A", "reply", { op: "get", request: asRequestId("A-2") });
     const answer: CallAnswer = { ok: true, values: [], dots: [], context: {}, request };
     const calls = [callOf("A", get("k"), { answer }), callOf("A", get("k"))];
-    const [named, other] = historyOf({ calls, events: trace.events });
+    const [named, other] = storeHistoryOf({ calls, events: trace.events });
     const places = trace.events.map(({ node, life, seq }) => ({ node, life, seq }));
     expect(named!.events).toEqual([places[0], places[2]]);
     expect(other).not.toHaveProperty("events");
@@ -80,7 +80,7 @@ describe("the history of calls", () => {
   it("is judged by the checker of a key-value store", () => {
     const fresh = [callOf("A", put("k", "v")), callOf("B", get("k"), { values: ["v"] })];
     const stale = [callOf("A", put("k", "v")), callOf("B", get("k"), { values: [] })];
-    expect(checkModel("kv", historyOf({ calls: fresh, events: [] }), unlimited).verdict).toBe("valid");
-    expect(checkModel("kv", historyOf({ calls: stale, events: [] }), unlimited).verdict).toBe("invalid");
+    expect(checkModel("kv", storeHistoryOf({ calls: fresh, events: [] }), unlimited).verdict).toBe("valid");
+    expect(checkModel("kv", storeHistoryOf({ calls: stale, events: [] }), unlimited).verdict).toBe("invalid");
   });
 });

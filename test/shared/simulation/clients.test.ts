@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { nativeHasher } from "../../../main/scenario/native-hasher.ts";
 import { checkCausal } from "../../../shared/checks/causal.ts";
 import { checkSession } from "../../../shared/checks/session.ts";
-import { historyOf } from "../../../shared/scenario/history.ts";
+import { storeHistoryOf } from "../../../shared/scenario/store/history.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { RunRecord } from "../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
@@ -42,7 +42,7 @@ describe("a load of clients that go to any node", () => {
     seeds.map((seed) => {
       const { record, verdict } = play(roaming(consistency, strategy), seed);
       expect(verdict.broken).toBeNull();
-      return { record, history: historyOf(record) };
+      return { record, history: storeHistoryOf(record) };
     });
   it.each([
     ["siblings"],

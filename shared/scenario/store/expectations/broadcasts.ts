@@ -6,7 +6,13 @@
  */
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { applicationIn, broadcastOf, type Application, type Broadcast, type Delivery } from "./application.ts";
+import {
+  applicationIn,
+  broadcastOf,
+  type Application,
+  type Broadcast,
+  type Delivery,
+} from "./application.ts";
 import { amountOf, counted, rangeOf, verdictOn } from "../../expectations/ranges.ts";
 import { result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";

@@ -27,12 +27,17 @@ import { type Judge, membershipOf, type Subject } from "./subject.ts";
 const isMint = ({ call: { request } }: CallRecord) => request.kind === "act" && request.act.kind === "mint";
 
 /** Transactions count key by key, except for the model of lists. */
-export function judgeStoreHistory(value: Parameters<Judge<"check">>[0], subject: Subject<NodeView>): ExpectationResult {
+export function judgeStoreHistory(
+  value: Parameters<Judge<"check">>[0],
+  subject: Subject<NodeView>,
+): ExpectationResult {
   const isOfLists = value.model === "list-append";
   const calls = subject.record.calls.filter((call) => {
     const { request } = call.call;
     if (request.kind === "transaction") return (request.isOfLists ?? false) === isOfLists;
-    return request.kind === "data" && !isOfLists && (!value.only || isStrongCall(call, subject.scenario.cluster));
+    return (
+      request.kind === "data" && !isOfLists && (!value.only || isStrongCall(call, subject.scenario.cluster))
+    );
   });
   if (isOfLists) return judgeHistory(value, subject, calls, storeHistoryOf);
   const judged = judgeHistory(value, subject, calls, (record) => keyByKey(storeHistoryOf(record)));

@@ -88,7 +88,8 @@ export const judgeLamportWithoutCause: Judge<"lamport-without-cause"> = (numbers
   const pairs = pairsWhere(
     subject,
     lamportOf,
-    (lower, higher) => applicationIn(subject.history).causality.relation(lower.id, higher.id) === "concurrent",
+    (lower, higher) =>
+      applicationIn(subject.history).causality.relation(lower.id, higher.id) === "concurrent",
   );
   if (typeof pairs === "string") return result(words, "unknown", pairs);
   const found = `${counted(pairs.count, "pair")} of ${counted(pairs.examined, "pair")} of events.`;

@@ -50,4 +50,3 @@ export const judgeNewTerms: Judge<"new-terms"> = (value, subject) => {
     highest === before ? `The term stayed ${before}.` : `The term rose from ${before} to ${highest}.`;
   return result(words, verdictOn(range, highest - before), found, rises);
 };
-

@@ -15,7 +15,7 @@ import type { NodeId } from "../../../ids.ts";
 import { text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { storeHistoryOf } from "../history.ts";
-import type { CallRecord, RunRecord } from "../../run.types.ts";
+import type { RunRecord } from "../../run.types.ts";
 import { isWrite } from "../../expectations/clients.ts";
 import type { Subject } from "./subject.ts";
 
@@ -38,13 +38,15 @@ export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
   const traced = tracedWrites(subject);
   /** The answer to a repeated write shows the present state of the key, not the state of the first attempt. */
   const overwroteFirst = (dot: string | undefined) => traced.find((write) => write.dot === dot)?.overwrote;
-  const requested = storeHistoryOf({ calls, events: record.events }).map((operation, index): WrittenVersion => {
-    const { call, answer } = calls[index]!;
-    const context = call.request.kind === "data" ? call.request.context : undefined;
-    const answered = answer?.ok === true ? answer : null;
-    const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
-    return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
-  });
+  const requested = storeHistoryOf({ calls, events: record.events }).map(
+    (operation, index): WrittenVersion => {
+      const { call, answer } = calls[index]!;
+      const context = call.request.kind === "data" ? call.request.context : undefined;
+      const answered = answer?.ok === true ? answer : null;
+      const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
+      return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
+    },
+  );
   const known = new Set(requested.map(({ dot }) => dot));
   // It is not known which of the unanswered writes had their own context. So for their keys, none of these writes
   // explains a missing version.

@@ -5,7 +5,15 @@ import type { Scenario } from "../../schema.ts";
 import type { Draw } from "../../plan/draw.ts";
 import type { Fault } from "../../plan/storm.ts";
 
-const raftFaults = ["kill-leader", "pause-leader", "isolate-leader", "transfer", "voters", "campaign", "recover"] as const;
+const raftFaults = [
+  "kill-leader",
+  "pause-leader",
+  "isolate-leader",
+  "transfer",
+  "voters",
+  "campaign",
+  "recover",
+] as const;
 export type RaftFault = (typeof raftFaults)[number];
 export const isRaftFault = (kind: string): kind is RaftFault => raftFaults.includes(kind as RaftFault);
 

@@ -1,9 +1,8 @@
 /** The store's actions, and the options that it adds to puts, gets and deletes. */
 import { z } from "zod";
 import { broadcastOrders } from "../../../store/broadcast/types.ts";
-import { consistencies } from "../../../store/replication/session.ts";
 import { duration } from "../../../text/duration.ts";
-import { caller, key, label, nodeId, nodeIds } from "../../schema/terms.ts";
+import { caller, consistency, key, label, nodeId, nodeIds, requestToken } from "../../schema/terms.ts";
 
 export const quorum = {
   n: z.number().int().min(1).optional().describe("The number of replicas of a key."),
@@ -16,17 +15,14 @@ export const virtualNodes = z.number().int().min(1).max(1_000).optional();
 export const requestOptions = {
   ...quorum,
   sloppy: z.boolean().optional().describe("Whether copies on stand-ins count for this operation."),
-  consistency: z
-    .enum(consistencies)
+  consistency: consistency
     .optional()
     .describe(
       '"causal": the answer includes everything that the client has read or written, on any node. "strong": the operation is linearizable, and leaves out n, r, w, sloppy and context.',
     ),
 };
 
-const token = z
-  .string()
-  .regex(/^[\x21-\x7e]{1,100}$/, "must be 1 to 100 visible ASCII characters")
+const token = requestToken
   .optional()
   .describe("The client's name for the write. A retry with the same name is not carried out twice.");
 
@@ -141,7 +137,11 @@ export const storeLabActions = {
     .strictObject({ node: nodeId, with: nodeId })
     .describe("The two nodes compare their Merkle trees now, and repair differences."),
   settings: z
-    .strictObject({ node: nodeId.optional().describe("Only this one. By default, all."), ...quorum, virtualNodes })
+    .strictObject({
+      node: nodeId.optional().describe("Only this one. By default, all."),
+      ...quorum,
+      virtualNodes,
+    })
     .describe("Settings that apply from the next start of the nodes on."),
 } as const;
 

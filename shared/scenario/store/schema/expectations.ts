@@ -17,12 +17,17 @@ export const storeExpectations = {
     .describe("The first event has a smaller wall-clock stamp than the second, whichever happened first."),
   "sorted-by": z
     .strictObject({ clock: z.enum(["wall", "lamport", "vector"]), reversals: range })
-    .describe("How often cause and effect are reversed when the application's events are sorted by this clock."),
+    .describe(
+      "How often cause and effect are reversed when the application's events are sorted by this clock.",
+    ),
   "lamport-without-cause": range.describe("The number of concurrent pairs of events with L(a) < L(b)."),
   "delivery-violations": z
     .strictObject({
       of: z.enum(["fifo", "causal", "total"]),
-      order: z.enum(broadcastOrders).optional().describe("Only broadcasts that were sent with this order count."),
+      order: z
+        .enum(broadcastOrders)
+        .optional()
+        .describe("Only broadcasts that were sent with this order count."),
       ...numbers,
     })
     .describe("The number of deliveries that break this order on any node."),
@@ -35,12 +40,16 @@ export const storeExpectations = {
     .describe(
       "Election safety, log matching, leader completeness and state machine safety. They are also broken when a node forgets a vote or an acknowledged entry although its disk lost nothing.",
     ),
-  leader: z.strictObject({ is: someNode, group }).describe("At the end, this node or one of these leads the group."),
+  leader: z
+    .strictObject({ is: someNode, group })
+    .describe("At the end, this node or one of these leads the group."),
   "new-terms": z
     .strictObject({ after: label, group, ...numbers })
     .describe("How far the highest term of the group rises after the labelled event."),
   "caught-up": yes("At the end, every Raft group has a leader, and every running node has its whole log."),
-  "consistent-cuts": yes("There is a cluster snapshot, and no message is sent after a cut and received before it."),
+  "consistent-cuts": yes(
+    "There is a cluster snapshot, and no message is sent after a cut and received before it.",
+  ),
   "no-lost-writes": yes(
     "At the end, each acknowledged write is on a running node, or was replaced by a write that had seen it.",
   ),
@@ -50,12 +59,18 @@ export const storeExpectations = {
     .describe(
       'The answers that clients got explain all that they read, and all that the nodes hold at the end. It does not trust dots or contexts. "unless-lost" leaves out keys with a write whose disks were all wiped or removed, if the cluster has reported that loss.',
     ),
-  "causal-sessions": yes("A causal read includes all that its client has read or written, and what came before that."),
-  "fresh-reads": yes("A read has seen each write that was acknowledged before it began: the promise of R + W > N."),
+  "causal-sessions": yes(
+    "A causal read includes all that its client has read or written, and what came before that.",
+  ),
+  "fresh-reads": yes(
+    "A read has seen each write that was acknowledged before it began: the promise of R + W > N.",
+  ),
   "lost-writes": ofKey.describe(
     "The number of acknowledged writes that are gone, although no write that had seen them replaced them.",
   ),
-  "stale-reads": ofKey.describe("The number of reads that missed a write that was acknowledged before they began."),
+  "stale-reads": ofKey.describe(
+    "The number of reads that missed a write that was acknowledged before they began.",
+  ),
   exchange: z
     .strictObject({
       node: nodeId.optional(),

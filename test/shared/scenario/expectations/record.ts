@@ -6,10 +6,10 @@ import { judge } from "../../../../shared/scenario/expectations/judge.ts";
 import type {
   CallRecord,
   ExpectationResult,
-  StoreView,
   RunRecord,
   RunVerdict,
 } from "../../../../shared/scenario/run.types.ts";
+import type { StoreView } from "../../../../shared/scenario/store/requests.ts";
 import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { TraceBuilder } from "../../trace/events.ts";

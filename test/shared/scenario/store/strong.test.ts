@@ -1,7 +1,7 @@
 /** The parts of the scenario language for strong keys and Raft, played in the simulator. */
 import { expect, it } from "vitest";
 import { judge } from "../../../../shared/scenario/expectations/judge.ts";
-import { historyOf } from "../../../../shared/scenario/history.ts";
+import { storeHistoryOf } from "../../../../shared/scenario/store/history.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { expand } from "../../../../shared/scenario/plan.ts";
 import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
@@ -41,7 +41,7 @@ it("writes a failed comparison and the steps of a transaction into the history",
   const { record } = played(
     "put: { node: A, key: a, value: x, if: { value: y } }, append: { node: A, keys: [b], value: z }",
   );
-  expect(historyOf(record)).toMatchObject([
+  expect(storeHistoryOf(record)).toMatchObject([
     { f: "cas", input: ["y", "x"], outcome: "ok", output: false },
     { f: "txn", output: [["r", "b", []]] },
     { f: "txn", output: [["append", "b", "z"]] },

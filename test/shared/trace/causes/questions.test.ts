@@ -6,7 +6,7 @@ import { momentOf } from "../../../../shared/trace/causes/moment.ts";
 import { faultsAt } from "../../../../shared/trace/faults.ts";
 import { explainCheck, explainVerdict } from "../../../../shared/trace/causes/verdict.ts";
 import { finish } from "../../../../shared/trace/causes/work.ts";
-import { historyOf } from "../../../../shared/scenario/history.ts";
+import { storeHistoryOf } from "../../../../shared/scenario/store/history.ts";
 import { keyStoryOf } from "../../../../shared/trace/store/causes/key-story.ts";
 import { partsOf } from "../../../../shared/trace/store/copies.ts";
 import { recorded } from "../events.ts";
@@ -55,7 +55,7 @@ describe("a stale read", () => {
     const calls = run.record.calls
       .filter(({ outcome }) => outcome === "ok")
       .sort((a, b) => a.invoked - b.invoked);
-    const replies = historyOf({ ...run.record, calls }).map(({ events }) => events?.[1]);
+    const replies = storeHistoryOf({ ...run.record, calls }).map(({ events }) => events?.[1]);
     const seen = found(run, "stale read").flatMap(({ event }) => {
       const story = keyStoryOf(run.inquiry, event.key!);
       const [writer, counter] = partsOf(story.missedBy(story.readOf(event)!)!.write.dot);
