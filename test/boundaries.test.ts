@@ -59,15 +59,15 @@ const allowed: Record<string, readonly string[]> = {
   "shared/trace/causes": ["shared/trace", "shared/checks"],
   "shared/trace/store": ["shared/trace", "shared/store"],
   "shared/checks": ["shared/trace"],
-  "shared/scenario": ["shared/node", "shared/kinds.ts", "shared/store", "shared/trace", "shared/checks"],
-  "shared/scenario/from-session": [
+  "shared/scenario": ["shared/node", "shared/kinds.ts", "shared/trace", "shared/checks"],
+  "shared/scenario/store": [
     "shared/node",
     "shared/store",
     "shared/trace",
+    "shared/checks",
     "shared/scenario",
-    "shared/simulation",
-    "shared/contract",
   ],
+  "shared/scenario/from-session": ["shared/trace", "shared/scenario", "shared/simulation", "shared/contract"],
   "shared/simulation": [
     "shared/node",
     "shared/kinds.ts",
@@ -109,9 +109,8 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/pictures/story": ["shared/trace"],
   "shared/pictures/sketch": ["shared/trace", "shared/contract"],
+  "shared/pictures/slides/store": ["shared/store", "shared/trace", "shared/scenario", "shared/pictures"],
   "shared/pictures/slides": [
-    "shared/node",
-    "shared/store",
     "shared/trace",
     "shared/scenario",
     "shared/simulation",
@@ -296,6 +295,7 @@ const storeImporters = [
   "shared/kinds.ts",
   "shared/trace/store",
   "shared/scenario/store",
+  "shared/pictures/slides/store",
   "shared/lab/store",
   "shared/simulation/store",
   "main/storage/store",
@@ -308,8 +308,6 @@ const storeImporters = [
   "shared/lab",
 
   "shared/contract",
-
-  "shared/pictures/slides/store",
 
   "main/lab",
 
@@ -414,5 +412,16 @@ describe("imports", () => {
       ({ file, target }) => isIn(target, "shared/store") && !places.some((place) => isIn(file, place)),
     );
     expect(listed(wrong)).toEqual([]);
+  });
+
+  it.each([
+    ["shared/scenario", "kinds.ts"],
+    ["shared/pictures/slides", "figures.ts"],
+  ])("%s reaches its folder of the store only in %s", (area, place) => {
+    const own = `${area}/store`;
+    const reaching = imports.filter(
+      ({ file, target }) => isIn(file, area) && !isIn(file, own) && isIn(target, own),
+    );
+    expect([...new Set(reaching.map(({ file }) => file))]).toEqual([`${area}/${place}`]);
   });
 });

@@ -27,7 +27,7 @@ export function changed(parsed: ParsedText, file: string, index: number): Scenar
     proof,
     label: { ...(source["label"] as Container), ...(label as Container) },
   });
-  const shape = shaped(scenarioSchema, { ...parsed, source, writtenAt: () => null }, "the scenario");
+  const shape = parseBySchema(scenarioSchema, { ...parsed, source, writtenAt: () => null }, "the scenario");
   const problems: readonly Problem[] =
     "problems" in shape ? shape.problems : runProblems(shape.value, source);
   if ("problems" in shape || problems.length > 0) throw refusal(`with this change, ${problems[0]!.message}`);

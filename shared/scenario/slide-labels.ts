@@ -14,7 +14,11 @@ interface LocatedShot extends Omit<UsedLabel, "name"> {
   readonly shot: ShotOptions;
 }
 
-const located = (shot: ShotOptions = {}, path: Path = [], change: number | null = null): LocatedShot => ({ shot, path, change });
+const located = (shot: ShotOptions = {}, path: Path = [], change: number | null = null): LocatedShot => ({
+  shot,
+  path,
+  change,
+});
 
 /** Everything in the file that says what a slide shows. */
 export function shotsOf({ picture, steps, proof, why = [], changes = [] }: Scenario): LocatedShot[] {

@@ -1,6 +1,6 @@
 /** Checks whether single actions are possible. */
 import type { Action, ActionName } from "../schema.ts";
-import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
+import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
 import type { Names } from "./names.ts";
 
 const onNode: ReadonlySet<string> = new Set<ActionName>([

@@ -5,8 +5,8 @@ import { type Feature, featureNames, missingFeature } from "../../node/features.
 import type { NodeKind } from "../../node/types.ts";
 import { listed } from "../../text/listed.ts";
 import { suggestion } from "../../text/names.ts";
-import { type Path, type Problem, subjectOf } from "../../text/settings/problem.ts";
-import { shaped } from "../../text/settings/shape.ts";
+import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
+import { parseBySchema } from "../../text/settings/shape.ts";
 import { normaliseSpelling } from "../../text/spelling.ts";
 import * as needs from "../needs.ts";
 import { type Action, type Expectation, type Scenario, scenarioSchema } from "../schema.ts";
@@ -32,7 +32,7 @@ export function* featureProblems(scenario: Scenario, source?: unknown): Generato
   const kind = kindNamed(name);
   yield* ownProblems(scenario, kind);
   if (kind.features.length === Object.keys(featureNames).length) return;
-  for (const [path, needed, what = subjectOf(path)] of usesOf(scenario, writtenSettings(source))) {
+  for (const [path, needed, what = describeValue(path)] of usesOf(scenario, writtenSettings(source))) {
     const missing = missingFeature(kind.features, needed);
     if (missing !== undefined)
       yield {
@@ -66,7 +66,7 @@ function* ownProblems(scenario: Scenario, kind: NodeKind): Generator<Problem> {
 /** The value reaches the node as it is written, so other spellings are refused too. */
 function shapeProblems(schema: z.ZodType, source: unknown, base: Path, whole: string): Problem[] {
   if (schema.safeParse(source).success) return [];
-  const shape = shaped(schema, { source }, whole);
+  const shape = parseBySchema(schema, { source }, whole);
   if ("problems" in shape)
     return shape.problems.map(({ path, message }) => ({ path: [...base, ...path], message }));
   return [{ path: base, message: `${whole} must be spelled exactly: write ${JSON.stringify(shape.value)}` }];

@@ -14,7 +14,8 @@ export function yamlOf(source: object): string {
       node.flow = parents.some(({ flow }) => flow) || !isOutline(node, parents);
       // The library pads both kinds of brackets or neither, and people write "{ nodes: [A, B] }".
       if (isSeq(node))
-        node.toString = (...rest) => YAMLSeq.prototype.toString.apply(node, rest).replace(/^\[ (.*) \]$/, "[$1]");
+        node.toString = (...rest) =>
+          YAMLSeq.prototype.toString.apply(node, rest).replace(/^\[ (.*) \]$/, "[$1]");
     },
   });
   return document.toString({ lineWidth });
