@@ -21,7 +21,7 @@ import { DataDir } from "../lab/data-dir.ts";
 import type { ManagedNode } from "../lab/processes/managed-node.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import type { ClusterSettings } from "../lab/processes/supervisor.ts";
-import { askNode, notRunning, viewOf } from "./real-clients.ts";
+import { askNode, notRunning, viewOf } from "../lab/store/scenario-calls.ts";
 import { RealDisks } from "./real-disks.ts";
 import { carryOut } from "./real-faults.ts";
 

@@ -7,7 +7,7 @@ import type { LabState, Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Network } from "../network/network.ts";
 import { Pacer } from "../pacer.ts";
-import { Stamps } from "../store/stamps.ts";
+import { Stamps } from "../contexts.ts";
 import { Tempo } from "../tempo.ts";
 import type { LabCluster, LabRecorder } from "../types.ts";
 import { UndoStack } from "../undo.ts";
@@ -20,7 +20,7 @@ import { World } from "../../simulation/world.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
 import { SimulatedNodeClient } from "../store/simulated/client.ts";
 import { SimulatedFaults } from "./faults.ts";
-import type { SimulatedSettings } from "./settings.ts";
+import type { SimulatedSettings } from "./kinds.ts";
 import { SimulatedSupervisor } from "./supervisor.ts";
 import { Waits } from "./waits.ts";
 

@@ -15,7 +15,7 @@ import {
 import type { LabFaults, LabNode, LabRecorder, StoreChange } from "../types.ts";
 import type { FaultAction } from "../../scenario/run.types.ts";
 import type { World } from "../../simulation/world.ts";
-import { nodeName, noStorage } from "./settings.ts";
+import { nodeName, noStorage } from "./kinds.ts";
 import type { SimulatedSupervisor } from "./supervisor.ts";
 import type { Waits } from "./waits.ts";
 

@@ -18,7 +18,7 @@ import type { Caller, SimulatedHost } from "../../../simulation/host.ts";
 import { nodeOfMember } from "../../../store/strong/charter.ts";
 import { ClientSessions } from "./client-sessions.ts";
 import type { SimulatedParts } from "../../simulated/faults.ts";
-import type { SimulatedSettings } from "../../simulated/settings.ts";
+import type { SimulatedSettings } from "../../simulated/kinds.ts";
 import { replicaOf } from "../../../simulation/store/adapter.ts";
 
 /** Longer than a strong request in slow motion may take, so that its own answer arrives. */

@@ -1,15 +1,15 @@
 /** The clients of a run on real processes: they use the node's HTTP API, and interpret its answers and failures. */
 import { z } from "zod";
-import { LabError } from "../../shared/contract/errors.ts";
-import type { CallAnswer, ClientCall } from "../../shared/scenario/run.types.ts";
-import type { StoreView } from "../../shared/scenario/store/requests.ts";
-import { type Key, type NodeId, asKey, asNodeId, asRequestId } from "../../shared/ids.ts";
-import type { KeyState } from "../../shared/clock/dotted.ts";
-import type { MemberStatus } from "../../shared/trace/names.ts";
-import { callAnswered, dataAnswered, failed, harmless } from "../../shared/scenario/client-answers.ts";
-import { actAnswered, strongAnswered } from "../../shared/scenario/store/requests.ts";
-import { answerSchema, dataExchange } from "../lab/store/data.ts";
-import { errorSchema, exchange, type Exchange, type HttpTarget } from "../lab/http.ts";
+import { LabError } from "../../../shared/contract/errors.ts";
+import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
+import type { StoreView } from "../../../shared/scenario/store/requests.ts";
+import { type Key, type NodeId, asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
+import type { KeyState } from "../../../shared/clock/dotted.ts";
+import type { MemberStatus } from "../../../shared/trace/names.ts";
+import { callAnswered, dataAnswered, failed, harmless } from "../../../shared/scenario/client-answers.ts";
+import { actAnswered, strongAnswered } from "../../../shared/scenario/store/requests.ts";
+import { answerSchema, dataExchange } from "./data.ts";
+import { errorSchema, exchange, type Exchange, type HttpTarget } from "../http.ts";
 
 const clock = z.record(z.string(), z.number());
 const actSchema = z.object({

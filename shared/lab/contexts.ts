@@ -5,8 +5,8 @@
  * another cluster. It would make future writes count as already read, and they would disappear without a sibling. A
  * single node cannot detect this, because others may be ahead of what it has heard. The lab hears all nodes.
  */
-import { LabError } from "../../contract/errors.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import { LabError } from "../contract/errors.ts";
+import type { RecordedEvent } from "../trace/event.ts";
 
 export class Stamps {
   readonly #highest = new Map<string, number>();
