@@ -78,19 +78,12 @@ const allowed: Record<string, readonly string[]> = {
     "shared/lab/network",
   ],
   "shared/simulation/store": ["shared/store", "shared/trace", "shared/scenario", "shared/simulation"],
-  "shared/contract": ["shared/node", "shared/store", "shared/trace", "shared/scenario"],
-  "shared/lab": [
-    "shared/node",
-    "shared/kinds.ts",
-    "shared/store",
-    "shared/trace",
-    "shared/scenario",
-    "shared/contract",
-  ],
+  "shared/contract": ["shared/node", "shared/trace", "shared/scenario"],
+  "shared/lab": ["shared/node", "shared/kinds.ts", "shared/trace", "shared/scenario", "shared/contract"],
+  "shared/lab/store": ["shared/node", "shared/store", "shared/trace", "shared/contract", "shared/lab"],
   "shared/lab/simulated": [
     "shared/node",
     "shared/kinds.ts",
-    "shared/store",
     "shared/trace",
     "shared/scenario",
     "shared/simulation",
@@ -178,7 +171,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/web",
     "package.json",
   ],
-  "main/client": ["shared", "main/lab/data-dir.ts", "main/web"],
+  "main/client": ["shared", "main/lab/backends.ts", "main/lab/data-dir.ts", "main/web"],
   "main/cli": [
     "shared",
     "main/sessions",
@@ -304,18 +297,6 @@ const storeImporters = [
   "main/cli/store",
   "renderer/ring",
   "renderer/shell/new-cluster/store",
-  // Still to be freed from the store.
-  "shared/lab",
-
-  "shared/contract",
-
-  "main/lab",
-
-  "main/speed",
-
-  "main/cli/lab.ts",
-
-  "main/electron",
 ];
 
 /**

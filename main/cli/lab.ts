@@ -6,7 +6,13 @@ import { platform } from "node:os";
 import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { LabError } from "../../shared/contract/errors.ts";
-import { type ClockStoreKind, clockStoreKinds, type Pace, paces } from "../../shared/contract/state.ts";
+import {
+  type ClockStoreKind,
+  clockStoreKinds,
+  type Pace,
+  paces,
+  presets,
+} from "../../shared/contract/state.ts";
 import {
   logKinds,
   recoveryModes,
@@ -16,8 +22,6 @@ import {
   syncPolicies,
 } from "../../shared/contract/storage.ts";
 import { bytesOf } from "../../shared/contract/tidy.ts";
-import { type Preset, presets } from "../../shared/store/membership/types.ts";
-import { parseMergeFile } from "../../shared/store/replication/settings.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { clusterFlags, terminalFlag } from "../electron/flag-names.ts";
 import {
@@ -28,9 +32,11 @@ import {
   quitElectron,
 } from "../electron/locate.ts";
 import { connect } from "../client/main.ts";
+import { clusterConsistencies, parseMergeFile } from "../lab/backends.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { type Lab, openLab } from "../lab/lab.ts";
 import { type CallLab, openFiles } from "../sessions/open-files.ts";
+import { listKinds, settingsFlagSchema } from "../../shared/lab/kinds.ts";
 import { startLoadSchema } from "../../shared/lab/load.ts";
 import { usualLoad } from "../../shared/lab/pacer.ts";
 import { studio } from "../studio/studio.ts";
@@ -42,16 +48,15 @@ import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../web
 import { serveLab, usualPort } from "../web/serve.ts";
 import { sessionFileOf } from "./session-path.ts";
 import { typedPath } from "./arguments.ts";
-import {
-  type ClusterConsistency,
-  clusterConsistencies,
-} from "../../shared/store/replication/strong-settings.ts";
 import { wholeNumber } from "./typed-values.ts";
 
 interface LabOptions extends StorageSettings {
   nodes: number;
-  preset: Preset;
-  consistency: ClusterConsistency;
+  kind: string;
+  settings?: Record<string, unknown>;
+  /** Undefined unless it was typed, because only the store takes it. */
+  preset: (typeof presets)[number] | undefined;
+  consistency: string;
   dataDir: string;
   port?: number;
   open: boolean;
@@ -83,6 +88,13 @@ function loadRate(text: string): number {
   return rate;
 }
 
+function settingsObject(text: string): Record<string, unknown> {
+  const settings = settingsFlagSchema.safeParse(text).data;
+  if (settings === undefined)
+    throw new InvalidArgumentError('It takes a JSON object, like {"writeBack":false}.');
+  return settings;
+}
+
 /** Parses one more "name=file"; the path is relative to the current folder. */
 function mergeFile(text: string, before: Readonly<Record<string, string>>) {
   const file = parseMergeFile(text);
@@ -98,10 +110,19 @@ export function labCommand(version: string): Command {
     .description("Open the lab with a running cluster, or with recordings")
     .argument(
       "[files...]",
-      "session files or folders of runs to open; no cluster starts then, unless --nodes, --preset, --consistency or --resume is given",
+      "session files or folders of runs to open; no cluster starts then, unless --nodes, --kind, --preset, --consistency or --resume is given",
       (text, before?: string[]) => [...(before ?? []), resolve(sessionFileOf(typedPath(text)))],
     )
     .option("--nodes <count>", "nodes to start with", wholeNumber(1, 32), 5)
+    .addOption(
+      kindOption(
+        "--kind",
+        "of the nodes",
+        listKinds().map(({ name }) => name),
+        "store",
+      ),
+    )
+    .option("--settings <json>", "settings of a kind other than the store", settingsObject)
     .addOption(
       new Option(
         "--preset <name>",
@@ -123,7 +144,7 @@ export function labCommand(version: string): Command {
       new Option(
         "--resume [cluster]",
         "go on with the last cluster, its nodes, data and settings, or with the one named",
-      ).conflicts(["nodes", "preset", "consistency", "clockStore", ...storageNames]),
+      ).conflicts(["nodes", "kind", "settings", "preset", "consistency", "clockStore", ...storageNames]),
     )
     .option(
       "--port <port>",
@@ -167,7 +188,8 @@ export function labCommand(version: string): Command {
     )
     .action(async (files: string[], options: LabOptions, command: Command) => {
       const isGiven = (name: string) => command.getOptionValueSource(name) === "cli";
-      const flags = { ...options, files, hasCluster: files.length === 0 || clusterFlags.some(isGiven) };
+      const hasCluster = files.length === 0 || clusterFlags.some(isGiven);
+      const flags = { ...options, preset: isGiven("preset") ? options.preset : undefined, files, hasCluster };
       if (flags.host === "desktop" && flags.port !== undefined) {
         command.error("error: --port is for the browser: leave it out, or choose --host browser", {
           exitCode: 2,
@@ -226,7 +248,7 @@ async function showLabThere(address: string, flags: LabFlags, command: Command):
   if (flags.open && hasDesktop()) await openInBrowser(url);
 }
 
-/** Tells of each file that cannot be opened. Rejects with LabError when that is true of all. */
+/** Reports each file that cannot be opened. Rejects with LabError when that is true of all. */
 async function sessionsOf(files: readonly string[], call: CallLab) {
   const { sessions, problems } = await openFiles(call, files);
   if (problems.length > 0 && sessions.length === 0) throw new LabError("bad_input", problems.join("\n"));
@@ -269,7 +291,9 @@ function progressBar(share: number): string {
 function runDesktop(flags: LabFlags): Promise<number> {
   const cluster = [
     `--nodes=${flags.nodes}`,
-    `--preset=${flags.preset}`,
+    `--kind=${flags.kind}`,
+    ...(flags.settings === undefined ? [] : [`--settings=${JSON.stringify(flags.settings)}`]),
+    ...(flags.preset === undefined ? [] : [`--preset=${flags.preset}`]),
     `--consistency=${flags.consistency}`,
   ];
   const child = launchElectron([
@@ -310,6 +334,8 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
   const lab = openLab({
     dataDir: flags.dataDir,
     nodes: flags.nodes,
+    kind: flags.kind,
+    settings: flags.settings,
     preset: flags.preset,
     consistency: flags.consistency,
     pace: paceOf(flags),
@@ -349,8 +375,8 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     server = await serveLab({ lab, host: "browser", dataDir: flags.dataDir, rendererDir, port: flags.port });
     const url = addressShowing(server.url, sessions);
     print(
-      `${await clusterInWords(lab)} Sessions are kept in ${join(flags.dataDir, "sessions")}. Ctrl+C ends the lab.`,
-      ...(await roomInWords(lab)),
+      `${await describeCluster(lab)} Sessions are kept in ${join(flags.dataDir, "sessions")}. Ctrl+C ends the lab.`,
+      ...(await describeDiskUse(lab)),
       ...(isClosedToBrowsers(flags.port) ? [closedPort] : []),
       url,
     );
@@ -362,7 +388,7 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
 }
 
 /** The number of running nodes, and why the others do not run. */
-async function clusterInWords(lab: Lab): Promise<string> {
+async function describeCluster(lab: Lab): Promise<string> {
   const { nodes } = await lab.connect().call("lab.state", {});
   if (nodes.length === 0) return "No cluster is running: the window can start one.";
   const failures = nodes.filter((node) => node.status !== "running");
@@ -375,7 +401,7 @@ async function clusterInWords(lab: Lab): Promise<string> {
 }
 
 /** The space that earlier labs take, if it is worth a line. */
-async function roomInWords(lab: Lab): Promise<string[]> {
+async function describeDiskUse(lab: Lab): Promise<string[]> {
   const { clusters } = await lab.connect().call("cluster.list", {});
   const { sessions } = await lab.connect().call("session.list", {});
   const bytes = bytesOf(clusters) + bytesOf(sessions);

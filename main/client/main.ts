@@ -15,6 +15,7 @@ import type {
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { connectToLab } from "../web/connect.ts";
 import { runningLab } from "../web/running.ts";
+import type { ReplicationParams } from "../lab/backends.ts";
 
 export { LabError } from "../../shared/contract/errors.ts";
 
@@ -59,4 +60,13 @@ export type Params<Name extends CommandName> =
     : [params: CommandParams[Name]];
 
 /** The parameters of each command. */
-export type CommandParams = { [Name in CommandName]: z.input<(typeof commandSchemas)[Name]> };
+export type CommandParams = {
+  [Name in CommandName]: Name extends "cluster.new"
+    ? // The contract leaves the fields of `replication` to the store, but programs get their types.
+      {
+        [Field in keyof z.input<(typeof commandSchemas)["cluster.new"]>]: Field extends "replication"
+          ? ReplicationParams[Field]
+          : z.input<(typeof commandSchemas)["cluster.new"]>[Field];
+      }
+    : z.input<(typeof commandSchemas)[Name]>;
+};

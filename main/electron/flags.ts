@@ -3,37 +3,17 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
-import { type ClockStoreKind, clockStoreKinds, type Pace, paces } from "../../shared/contract/state.ts";
-import {
-  storageDefaults,
-  type StorageSettings,
-  storageSettingsSchema,
-} from "../../shared/contract/storage.ts";
+import { clockStoreKinds, paces, presets } from "../../shared/contract/state.ts";
+import { storageDefaults, storageSettingsSchema } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
+import { settingsFlagSchema } from "../../shared/lab/kinds.ts";
 import { startLoadSchema } from "../../shared/lab/load.ts";
-import { type Preset, presets } from "../../shared/store/membership/types.ts";
-import { parseMergeFile } from "../../shared/store/replication/settings.ts";
-import {
-  type ClusterConsistency,
-  clusterConsistencies,
-} from "../../shared/store/replication/strong-settings.ts";
 import { userPath } from "../files/path.ts";
+import { clusterConsistencies, parseMergeFile } from "../lab/backends.ts";
+import type { LabOptions } from "../lab/lab.ts";
 import { clusterFlags, terminalFlag } from "./flag-names.ts";
 
-export interface DesktopFlags {
-  readonly nodes: number;
-  readonly preset: Preset;
-  readonly pace: Pace;
-  /** Of the load that starts with a cluster; 0 for none. */
-  readonly opsPerSecond: number;
-  readonly consistency?: ClusterConsistency;
-  readonly dataDir: string;
-  /** Paths of the merge functions, by name. */
-  readonly merges: Readonly<Record<string, string>>;
-  readonly clockStore: ClockStoreKind;
-  readonly storage: StorageSettings;
-  /** The cluster to resume; true for the last one. */
-  readonly resume?: string | true;
+export interface DesktopFlags extends Omit<LabOptions, "workerEntry" | "version"> {
   /** Whether a flag asks for a cluster, which then starts beside any files that are opened. */
   readonly namesCluster: boolean;
   readonly hasOwnDataDir: boolean;
@@ -42,7 +22,9 @@ export interface DesktopFlags {
 
 const flagsSchema = storageSettingsSchema.partial().extend({
   nodes: z.coerce.number().int().min(1).max(32).default(5),
-  preset: z.enum(presets).default("lab"),
+  kind: z.string().optional(),
+  settings: settingsFlagSchema.optional(),
+  preset: z.enum(presets).optional(),
   consistency: z.enum(clusterConsistencies).optional(),
   pace: z.enum(paces).default("slow"),
   load: startLoadSchema.default(0),
@@ -64,21 +46,12 @@ const flagsSchema = storageSettingsSchema.partial().extend({
 });
 
 export function readFlags(args: string[], defaultDataDir: string): DesktopFlags {
-  const options = {
-    nodes: { type: "string" },
-    preset: { type: "string" },
-    consistency: { type: "string" },
-    pace: { type: "string" },
-    load: { type: "string" },
-    "data-dir": { type: "string" },
-    merge: { type: "string", multiple: true },
-    "clock-store": { type: "string" },
-    log: { type: "string" },
-    snapshots: { type: "string" },
-    sync: { type: "string" },
-    recovery: { type: "string" },
-    resume: { type: "string" },
-  } as const;
+  const options = Object.fromEntries(
+    Object.keys(flagsSchema.shape).map((name) => [
+      name,
+      { type: "string", multiple: name === "merge" } as const,
+    ]),
+  );
   // Not strict, because Chromium's own switches are among the arguments.
   const { values } = parseArgs({ args, options, strict: false, allowPositionals: true });
   const parsed = flagsSchema.safeParse(values);
@@ -89,30 +62,17 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
       `--${where} has a value the lab does not know: see lightcone lab --help.`,
     );
   }
-  const {
-    nodes,
-    preset,
-    pace,
-    load,
-    "data-dir": dataDir,
-    "clock-store": clockStore,
-    consistency,
-    merge,
-    resume,
-    ...given
-  } = parsed.data;
-  const merges = Object.fromEntries(merge.map(({ name, path }) => [name, resolve(userPath(path))]));
+  const { load, "data-dir": dataDir, "clock-store": clockStore, merge, ...others } = parsed.data;
+  const { log, snapshots, sync, recovery, nodes, pace, ...cluster } = others;
   return {
+    ...withoutAbsent(cluster),
     nodes,
-    preset,
     pace,
     opsPerSecond: load,
     dataDir: resolve(userPath(dataDir ?? defaultDataDir)),
-    ...(consistency !== undefined && { consistency }),
-    merges,
+    merges: Object.fromEntries(merge.map(({ name, path }) => [name, resolve(userPath(path))])),
     clockStore,
-    storage: { ...storageDefaults, ...withoutAbsent(given) },
-    ...(resume !== undefined && { resume }),
+    storage: { ...storageDefaults, ...withoutAbsent({ log, snapshots, sync, recovery }) },
     namesCluster: clusterFlags.some((name) => name in values),
     hasOwnDataDir: dataDir !== undefined,
     isFromTerminal: args.includes(terminalFlag),

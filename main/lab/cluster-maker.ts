@@ -8,25 +8,15 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { virtualNodes } from "../../shared/lab/store/settings.ts";
-import type { Preset } from "../../shared/store/membership/types.ts";
-import type { ReplicationSettings } from "../../shared/store/replication/settings.ts";
-import type { Quorum } from "../../shared/store/replication/types.ts";
 import { Cluster, type ClusterOptions } from "./cluster.ts";
 import type { ClusterRecord, Roster } from "./cluster-record.ts";
 import type { Clusters } from "./clusters.ts";
 import type { DataDir } from "./data-dir.ts";
 import { newSessionId, type Sessions } from "../sessions/sessions.ts";
 import { newSecret } from "./processes/supervisor.ts";
-
-export interface WantedCluster {
-  readonly nodes: number;
-  readonly preset: Preset;
-  readonly quorum: Quorum;
-  readonly replication?: Partial<ReplicationSettings>;
-  readonly clockStore?: ClockStoreKind | undefined;
-  readonly storage?: Partial<StorageSettings>;
-}
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import { type KindSettings, kindSettingsFor } from "../../shared/lab/kinds.ts";
+import type { NodeBackend } from "./backend.ts";
 
 /** A cluster that is ready to start, and the nodes that it is to have. */
 export interface Prepared {
@@ -39,10 +29,11 @@ export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond"
   readonly pace: () => Pace;
   readonly dataDir: DataDir;
   readonly sessions: Sessions;
-  readonly workerEntry: string;
+  readonly backendFor: (settings: KindSettings) => NodeBackend;
   /** For clusters that do not set it themselves. */
   readonly clockStore: ClockStoreKind;
   readonly storage: Partial<StorageSettings>;
+  /** Merge functions for every cluster of the store. */
   readonly merges: Readonly<Record<string, string>>;
   readonly onRecorded: (session: string, events: Parameters<ClusterOptions["onRecorded"]>[0]) => void;
 }
@@ -56,19 +47,15 @@ export class ClusterMaker {
     this.#clusters = options.dataDir.clusters;
   }
 
-  async prepareNew(wanted: WantedCluster): Promise<Prepared> {
-    const { nodes, preset, quorum, replication = {}, storage } = wanted;
-    const clockStore = wanted.clockStore ?? this.#options.clockStore;
+  /** Rejects with LabError. */
+  async prepareNew(params: CommandParams<"cluster.new">): Promise<Prepared> {
+    const { nodes, clockStore = this.#options.clockStore, storage = {} } = params;
     const name = `cluster-${newSessionId()}`;
     const begunAt = Date.now();
     const settings = {
-      preset,
-      quorum,
-      virtualNodes,
+      ...this.#withMerges(kindSettingsFor(params)),
       clockStore,
-      storage: { ...this.#options.storage, ...storage },
-      replication,
-      merges: { ...this.#options.merges },
+      storage: { ...this.#options.storage, ...withoutAbsent(storage) },
       secret: newSecret(),
     };
     const roster = { nodes: [], removed: [], lastNumber: 0 };
@@ -118,25 +105,24 @@ export class ClusterMaker {
   }
 
   #make(record: ClusterRecord): Cluster {
-    const { workerEntry, merges, onRecorded, pace, ...options } = this.#options;
-    const { replication, storage, ...settings } = record.settings;
+    const { backendFor, onRecorded, pace, ...options } = this.#options;
+    const { clockStore, storage, secret } = record.settings;
     const cluster: Cluster = new Cluster({
       ...options,
       pace: pace(),
-      settings: {
-        ...settings,
-        name: record.name,
-        storage: withoutAbsent(storage),
-        ...(Object.keys(replication).length > 0 && { replication: withoutAbsent(replication) }),
-        merges: { ...settings.merges, ...merges },
-        workerEntry,
-      },
+      settings: { name: record.name, clockStore, storage: withoutAbsent(storage), secret },
+      backend: backendFor(this.#withMerges(record.settings)),
       title: titleOf(record),
       onRoster: (roster) => this.#noting(() => this.#clusters.noteRoster(record.name, roster)),
       onRenewed: (before, after) => this.#noting(() => this.#clusters.sessionCopied(before, after)),
       onRecorded: (events) => onRecorded(cluster.recorder.file.meta.id, events),
     });
     return cluster;
+  }
+
+  #withMerges(settings: KindSettings): KindSettings {
+    if (settings.kind !== undefined) return settings;
+    return { ...settings, merges: { ...settings.merges, ...this.#options.merges } };
   }
 
   /** The cluster works without this note, but a later lab would not know of the change. */

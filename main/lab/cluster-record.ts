@@ -8,13 +8,13 @@ import { join } from "node:path";
 import { z } from "zod";
 import { clockStoreKinds, nodeIdSchema } from "../../shared/contract/state.ts";
 import { storageSettingsSchema } from "../../shared/contract/storage.ts";
-import { presets } from "../../shared/store/membership/types.ts";
-import { settingsSchema } from "../../shared/store/replication/settings.ts";
+import { kindSettingsSchema } from "../../shared/lab/kinds.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { readWhole, replaceWhole } from "../storage/disk/whole-file.ts";
 
 const recordName = "cluster.json";
-const format = 1;
+/** Format 2 names a kind of node. A cluster of the store is written in format 1, which earlier versions can resume. */
+const formatMax = 2;
 
 const whole = z.number().int().min(0);
 
@@ -43,19 +43,14 @@ const recordSchema = z.object({
   startedAt: z.number(),
   /** Ids of its recordings, oldest first. */
   sessions: z.array(z.string()),
-  settings: z.object({
-    preset: z.enum(presets),
-    quorum: z.object({ n: whole, r: whole, w: whole }),
-    virtualNodes: whole,
-    clockStore: z.enum(clockStoreKinds),
-    storage: storageSettingsSchema.partial(),
-    replication: settingsSchema,
-    merges: z.record(z.string(), z.string()),
-    /**
-     * The secret with which its nodes authenticate each other, and which seals the contexts and sessions of clients.
-     */
-    secret: z.string(),
-  }),
+  settings: z
+    .object({
+      clockStore: z.enum(clockStoreKinds),
+      storage: storageSettingsSchema.partial(),
+      /** The secret with which its nodes authenticate each other, and which seals the contexts of clients. */
+      secret: z.string(),
+    })
+    .and(kindSettingsSchema),
   roster: rosterSchema,
   /** Its deletion has begun, so it must not be started any more. */
   isDeleted: z.boolean().default(false),
@@ -64,6 +59,7 @@ export type ClusterRecord = z.infer<typeof recordSchema>;
 
 /** Durable on return. */
 export function writeRecord(folder: string, record: ClusterRecord): void {
+  const format = record.settings.kind === undefined ? 1 : formatMax;
   const text = `${JSON.stringify({ format, ...record }, null, 2)}\n`;
   replaceWhole(new RealDisk(), join(folder, recordName), Buffer.from(text));
 }
@@ -75,7 +71,7 @@ export function readRecord(folder: string): ClusterRecord | string | null {
   if (!disk.exists(path)) return null;
   try {
     const found = JSON.parse(Buffer.from(readWhole(disk, path)).toString()) as { format?: unknown };
-    if (typeof found.format === "number" && found.format > format)
+    if (typeof found.format === "number" && found.format > formatMax)
       return "A newer Lightcone has made it: resume it with that one.";
     return recordSchema.parse(found);
   } catch {

@@ -2,38 +2,36 @@
  * One cluster and its session, from the first process to the last event. `cluster.new` and `cluster.resume` end one and
  * begin another. The data of its nodes stays when it ends.
  *
- * This class connects the parts of a cluster. Once a second it looks for processes that were paused from outside,
- * records the proof that faults work, and refreshes the counts.
+ * This class connects the parts of a cluster. Once a second it polls for processes that were paused from outside,
+ * records the effect of faults, and refreshes the counts.
  */
 import { setTimeout as wait } from "node:timers/promises";
 import { type LabState, type Pace, restingLink } from "../../shared/contract/state.ts";
 import { LinkTable } from "../../shared/lab/network/link-table.ts";
 import { Network } from "../../shared/lab/network/network.ts";
 import { Pacer } from "../../shared/lab/pacer.ts";
-import { Readiness } from "../../shared/lab/store/readiness.ts";
 import { RuleTable } from "../../shared/lab/network/rule-table.ts";
-import { Stamps } from "../../shared/lab/contexts.ts";
+import { ContextCheck } from "../../shared/lab/contexts.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import type { LabCluster } from "../../shared/lab/types.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
-import { membershipWith } from "../../shared/store/membership/settings.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { readTraceAfter } from "../storage/trace-blobs.ts";
 import type { Roster } from "./cluster-record.ts";
 import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disks/faults.ts";
 import { NodeFaults } from "./faults.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
-import { HttpNodeClient } from "./store/backend.ts";
 import { Recorder } from "../sessions/recorder.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { type ClusterSettings, Supervisor } from "./processes/supervisor.ts";
+import type { NodeBackend } from "./backend.ts";
 
 const beatMs = 1_000;
 /** A cluster that is not ready by then is shown as it is: somebody may want to see why. */
 const usualReadyMs = 10_000;
 export interface ClusterOptions {
   readonly settings: ClusterSettings;
+  readonly backend: NodeBackend;
   readonly dataDir: DataDir;
   readonly sessions: Sessions;
   /** Operations per second of the load. When absent, the usual load of the pace; when 0, none. */
@@ -55,13 +53,13 @@ export interface ClusterOptions {
 
 export class Cluster implements LabCluster {
   readonly settings: ClusterSettings;
+  readonly backend: NodeBackend;
   readonly supervisor: Supervisor;
   readonly faults: NodeFaults;
   readonly disks: DiskFaults;
   readonly network: Network;
   readonly recorder: Recorder;
   readonly tempo: Tempo;
-  readonly client = new HttpNodeClient((node) => this.supervisor.get(node));
   readonly undo = new UndoStack();
   readonly #pacer: Pacer;
   /** Shows a message to the people who watch the lab. */
@@ -69,16 +67,15 @@ export class Cluster implements LabCluster {
   readonly #options: ClusterOptions;
   readonly #links: LinkTable;
   readonly #rules = new RuleTable();
-  readonly #lookingAt = new Set<ManagedNode>();
-  readonly #readiness: Readiness;
-  readonly #stamps = new Stamps();
+  readonly #polling = new Set<ManagedNode>();
+  readonly #contexts = new ContextCheck();
   /** Called when something changes while `start` waits for the cluster to be ready or closed. */
   #onProgress: (() => void) | null = null;
   #beat: NodeJS.Timeout | null = null;
   #isClosed = false;
 
   constructor(options: ClusterOptions) {
-    const { settings, dataDir, sessions } = options;
+    const { settings, backend, dataDir, sessions } = options;
     const onChange = () => {
       this.#onProgress?.();
       options.onChange();
@@ -86,21 +83,21 @@ export class Cluster implements LabCluster {
     this.#options = options;
     this.notify = options.onNotice;
     this.settings = settings;
+    this.backend = backend;
     this.#pacer = new Pacer({
-      membership: membershipWith(settings.preset, settings.membership),
+      timers: backend.kind.timers,
       nodes: () => this.supervisor.all().map(({ id }) => id),
-      tell: (node, message) => this.supervisor.get(node).send(message),
-      isTold: () => this.supervisor.fence(),
+      send: (node, message) => this.supervisor.get(node).send(message),
+      fence: () => this.supervisor.fence(),
       wait,
     });
-    this.#readiness = new Readiness(settings.gossip ?? true);
     this.#links = new LinkTable({ ...restingLink, ...settings.link });
     const { title = `Cluster of ${new Date().toLocaleString("en-GB", { timeZoneName: "short" })}` } = options;
     this.recorder = new Recorder({
       file: sessions.begin(title),
       onRecorded: (events) => {
-        this.#readiness.observe(events);
-        this.#stamps.observe(events);
+        backend.observe(events);
+        this.#contexts.observe(events);
         options.onRecorded(events);
         this.#onProgress?.();
       },
@@ -118,16 +115,17 @@ export class Cluster implements LabCluster {
     });
     this.supervisor = new Supervisor({
       settings,
+      backend,
       links: this.#links,
       rules: this.#rules,
       recorder: this.recorder,
-      onSpawned: () => this.#pacer.tellAll(),
+      onSpawned: () => this.#pacer.sendToAll(),
       dataDirOf: (node) => dataDir.node(settings.name, node),
       onChange,
       onRoster: options.onRoster ?? (() => undefined),
       onUnexpectedEnd: (sentence, isBroken) => options.onNotice(isBroken ? "info" : "warning", sentence),
     });
-    this.faults = new NodeFaults(this.supervisor, this.recorder, (node) => this.network.recordLinks(node));
+    this.faults = new NodeFaults(this);
     this.disks = new DiskFaults(this.supervisor, this.recorder);
     this.network = new Network({
       links: this.#links,
@@ -142,7 +140,7 @@ export class Cluster implements LabCluster {
       pacer: this.#pacer,
       recorder: this.recorder,
       supervisor: this.supervisor,
-      client: this.client,
+      backend,
       random: Math.random,
       every(ms, beat) {
         const timer = setInterval(beat, ms);
@@ -152,9 +150,8 @@ export class Cluster implements LabCluster {
     });
   }
 
-  /** True when every running node serves, sees the others alive, and has its place in the ring. */
   get isReady(): boolean {
-    return this.#readiness.isReady(this.supervisor.all());
+    return this.backend.isReady(this.supervisor.all());
   }
 
   /**
@@ -174,11 +171,10 @@ export class Cluster implements LabCluster {
   }
 
   state(version: string): Omit<LabState, "studio"> {
-    const { name, preset, quorum, virtualNodes } = this.settings;
     return {
       version,
       pace: this.tempo.pace,
-      cluster: { name, preset, ...quorum, virtualNodes },
+      cluster: { ...this.backend.kind.state, name: this.settings.name },
       nodes: this.supervisor.list(),
       links: this.#links.list(),
       partition: this.#links.partition,
@@ -193,15 +189,12 @@ export class Cluster implements LabCluster {
    * in the middle.
    */
   #introduce(): void {
-    const { name, preset, quorum, virtualNodes, replication, clockStore, storage = {} } = this.settings;
+    const { name, clockStore, storage = {} } = this.settings;
     const nodes = this.supervisor.all();
     this.recorder.lab("cluster", {
       name,
-      preset,
-      ...quorum,
-      virtualNodes,
+      ...this.backend.kind.recorded,
       nodes: nodes.map((node) => node.id),
-      ...(replication !== undefined && { replication }),
       clockStore,
       ...(Object.keys(storage).length > 0 && { storage }),
     });
@@ -221,11 +214,11 @@ export class Cluster implements LabCluster {
 
   /** Rejects with LabError when the context belongs to another cluster. */
   async expectKnown(context: Readonly<Record<string, number>>): Promise<void> {
-    if (this.#stamps.aheadIn(context) === null) return;
+    if (this.#contexts.aheadIn(context) === null) return;
     // An answer of a moment ago may not have been recorded yet.
     await this.supervisor.fence();
     this.recorder.flush();
-    if (this.recorder.file.trouble === null) this.#stamps.expectReached(context);
+    if (this.recorder.file.trouble === null) this.#contexts.expectReached(context);
   }
 
   async #untilReady(): Promise<void> {
@@ -247,7 +240,7 @@ export class Cluster implements LabCluster {
     if (this.#beat !== null) clearInterval(this.#beat);
     this.#beat = null;
     this.tempo.close();
-    this.client.close();
+    this.backend.close();
     await this.supervisor.close();
     await this.recorder.close();
     this.#options.sessions.end(this.recorder.file);
@@ -255,7 +248,7 @@ export class Cluster implements LabCluster {
 
   #onBeat(): void {
     this.network.recordEffect();
-    for (const node of this.supervisor.all()) void this.#lookAt(node);
+    for (const node of this.supervisor.all()) void this.#pollPauseState(node);
     this.#options.onChange();
   }
 
@@ -263,11 +256,11 @@ export class Cluster implements LabCluster {
    * Checks whether the process was stopped or continued from outside. If an act on the node is under way, this waits
    * for its end.
    */
-  async #lookAt(node: ManagedNode): Promise<void> {
-    if (this.#lookingAt.has(node)) return;
-    this.#lookingAt.add(node);
+  async #pollPauseState(node: ManagedNode): Promise<void> {
+    if (this.#polling.has(node)) return;
+    this.#polling.add(node);
     const seen = await node.inTurn(() => node.pollPauseState());
-    this.#lookingAt.delete(node);
+    this.#polling.delete(node);
     if (seen === null || node.pid === null || this.#beat === null) return;
     const name = seen === "paused" ? "pause" : "resume";
     this.recorder.lab(name, { node: node.id, pid: node.pid, expected: false });
@@ -275,7 +268,7 @@ export class Cluster implements LabCluster {
 
   #readTrace(node: string, life: number, after: number) {
     try {
-      return readTraceAfter(this.#options.dataDir.node(this.settings.name, node), life, after);
+      return this.backend.readTrace(this.#options.dataDir.node(this.settings.name, node), life, after);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       this.#options.onNotice(

@@ -5,11 +5,11 @@ import type { LabState } from "../../shared/contract/state.ts";
 import { asKey } from "../../shared/ids.ts";
 import { clusterHandlers } from "../../shared/lab/commands.ts";
 import { userPath } from "../files/path.ts";
+import { backendHandlers } from "./backends.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Clusters } from "./clusters.ts";
 import { diskHandlers } from "./disks/commands.ts";
 import type { Sessions } from "../sessions/sessions.ts";
-import { snapshotHandlers } from "./store/snapshots/commands.ts";
 import type { Studio } from "./studio.ts";
 import type { SqlQueries } from "../sessions/sql/queries.ts";
 import type { Transfers } from "./transfers.ts";
@@ -38,7 +38,7 @@ export function createHandlers(context: CommandContext): Handlers {
     ...diskHandlers(context),
     ...sessionHandlers(context),
     ...afterCheck(context, readingHandlers(context)),
-    ...snapshotHandlers(context),
+    ...backendHandlers(context),
     ...sqlHandlers(context),
     ...context.transfers.handlers,
     ...context.studio.handlers,
@@ -48,8 +48,6 @@ export function createHandlers(context: CommandContext): Handlers {
 function labHandlers({ clusters, state, newCluster, resumeCluster }: CommandContext) {
   return {
     "lab.state": () => state(),
-    "kind.list": () => ({ kinds: [] }),
-    "node.call": () => ({ result: null }),
     "cluster.new": async (params) => {
       await newCluster(params);
       return done;

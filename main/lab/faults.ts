@@ -16,19 +16,17 @@ import {
 import type { LabFaults, StoreChange } from "../../shared/lab/types.ts";
 import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
-import { loseClock, wipe } from "./disks/node-files.ts";
-import type { Recorder } from "../sessions/recorder.ts";
-import type { Supervisor } from "./processes/supervisor.ts";
+import type { Cluster } from "./cluster.ts";
 
 export class NodeFaults implements LabFaults {
-  readonly #supervisor: Supervisor;
-  readonly #recorder: Recorder;
-  readonly #recordLinks: (node: string) => void;
+  readonly #supervisor: Cluster["supervisor"];
+  readonly #recorder: Cluster["recorder"];
+  readonly #cluster: Cluster;
 
-  constructor(supervisor: Supervisor, recorder: Recorder, recordLinks: (node: string) => void) {
-    this.#supervisor = supervisor;
-    this.#recorder = recorder;
-    this.#recordLinks = recordLinks;
+  constructor(cluster: Cluster) {
+    this.#supervisor = cluster.supervisor;
+    this.#recorder = cluster.recorder;
+    this.#cluster = cluster;
   }
 
   /** Does not wait for other acts on the node, so that a node that hangs while stopping can still be killed. */
@@ -80,7 +78,7 @@ export class NodeFaults implements LabFaults {
         clock,
         ...(!isDeepStrictEqual(before, storage) && { storage }),
       });
-      if (clock === "lose") loseClock(id, node.dataDir);
+      if (clock === "lose") this.#cluster.backend.erase(node, "clock");
       await this.#supervisor.start(node);
     });
   }
@@ -90,9 +88,9 @@ export class NodeFaults implements LabFaults {
     const [node] = await this.#supervisor.addNodes(name === undefined ? 1 : [name]);
     if (node === undefined) throw new LabError("internal", "No node was made.");
     // An earlier node of that name may have left data, which must not be used by this one.
-    if (name !== undefined) wipe(node.dataDir);
+    if (name !== undefined) this.#cluster.backend.erase(node, "all");
     this.#recorder.lab("node-added", { node: node.id, address: node.address });
-    this.#recordLinks(node.id);
+    this.#cluster.network.recordLinks(node.id);
     await node.inTurn(() => this.#supervisor.start(node));
     return node.id;
   }
@@ -106,7 +104,7 @@ export class NodeFaults implements LabFaults {
       this.#recorder.lab("node-removed", { node: id });
       this.#supervisor.forget(id);
       // Nodes that did not leave by themselves cannot announce that they will not return.
-      this.#supervisor.tellAll({ kind: "evict", node: id });
+      this.#supervisor.sendToAll({ kind: "evict", node: id });
     });
   }
 
@@ -114,7 +112,7 @@ export class NodeFaults implements LabFaults {
     return this.#inTurn(id, async (node) => {
       checkWipe(node);
       this.#recorder.lab("wipe", { node: id });
-      wipe(node.dataDir);
+      this.#cluster.backend.erase(node, "all");
     });
   }
 

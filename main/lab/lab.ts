@@ -26,11 +26,11 @@ import {
   withoutCluster,
 } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
-import { withoutAbsent } from "../../shared/fields.ts";
-import { quorumFor } from "../../shared/lab/store/settings.ts";
-import type { Preset } from "../../shared/store/membership/types.ts";
-import type { Quorum } from "../../shared/store/replication/types.ts";
+import { type KindSettings, kindSettingsFor } from "../../shared/lab/kinds.ts";
+import { checkCommand } from "../../shared/lab/needs.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { NodeBackend } from "./backend.ts";
+import { backendFor } from "./backends.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
 import { createHandlers } from "./commands.ts";
@@ -40,23 +40,25 @@ import { Sessions } from "../sessions/sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "../sessions/sql/queries.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
-import type { ClusterConsistency } from "../../shared/store/replication/strong-settings.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 
-export interface LabOptions {
+/** `nodes`, `kind`, `settings` and `preset` are those of the first cluster. */
+export interface LabOptions extends Pick<
+  CommandParams<"cluster.new">,
+  "nodes" | "kind" | "settings" | "preset"
+> {
   /** Holds the clusters' data and the recorded sessions, for one lab at a time. It is made if it does not exist. */
   readonly dataDir: string;
-  readonly nodes: number;
-  readonly preset: Preset;
-  readonly quorum?: Partial<Quorum>;
   /** Of the first cluster; eventual when absent. */
-  readonly consistency?: ClusterConsistency;
+  readonly consistency?: string | undefined;
   /** Operations per second of a light load. When absent, the usual load of the pace; when 0, none. */
   readonly opsPerSecond?: number | undefined;
   /** Pace until somebody changes it; real speed when absent. */
   readonly pace?: Pace;
   /** The node program: worker.js of a build, or main/worker/main.ts. */
   readonly workerEntry: string;
+  /** Makes the backend of each cluster. When absent, its nodes are processes of the node program. */
+  readonly backendFor?: (settings: KindSettings) => NodeBackend;
   /** Version of Lightcone, shown to people and written into sessions. */
   readonly version: string;
   readonly clockStore?: ClockStoreKind;
@@ -90,19 +92,30 @@ export interface Lab {
 const statePushMs = 100;
 
 /** These commands do not need the cluster, so they do not wait for its start. */
-const besideCluster = /^(lab|session|events|annotations|sql|transfer|scenario|hunt|speed)\./;
+const besideCluster = /^(lab|kind|session|events|annotations|sql|transfer|scenario|hunt|speed)\./;
 
 /** Opens a lab without a cluster. It has its recordings, scenarios and hunts. Throws LabError. */
 export function openLab(options: LabOptions): Lab {
   loadSqlite();
-  const quorum = quorumFor(options.nodes, options.quorum ?? {});
+  // Wrong settings are refused before anything is written.
+  kindSettingsFor(firstCluster(options));
   if (!existsSync(options.workerEntry)) {
     throw new LabError(
       "bad_input",
       `The node program ${options.workerEntry} is missing: build Lightcone again.`,
     );
   }
-  return new RunningLab(options, quorum);
+  return new RunningLab(options);
+}
+
+function firstCluster({
+  nodes,
+  kind,
+  settings,
+  preset,
+  consistency = "eventual",
+}: LabOptions): CommandParams<"cluster.new"> {
+  return { nodes, kind, settings, preset, replication: consistency === "eventual" ? {} : { consistency } };
 }
 
 /** Opens a lab and starts its first cluster. Rejects with LabError; nothing runs then. */
@@ -119,7 +132,6 @@ export async function startLab(options: LabOptions): Promise<Lab> {
 
 class RunningLab implements Lab {
   readonly #options: LabOptions;
-  readonly #firstQuorum: Quorum;
   readonly #dataDir: DataDir;
   readonly #sessions: Sessions;
   readonly #maker: ClusterMaker;
@@ -138,9 +150,8 @@ class RunningLab implements Lab {
   #pushTimer: NodeJS.Timeout | null = null;
   #pushedAt = 0;
 
-  constructor(options: LabOptions, firstQuorum: Quorum) {
+  constructor(options: LabOptions) {
     this.#options = options;
-    this.#firstQuorum = firstQuorum;
     this.#dataDir = new DataDir(options.dataDir);
     this.#sessions = new Sessions(this.#dataDir.sessions, options.version);
     const onRecorded = (session: string, events: RecordedEvent[]) =>
@@ -148,7 +159,7 @@ class RunningLab implements Lab {
     this.#maker = new ClusterMaker({
       dataDir: this.#dataDir,
       sessions: this.#sessions,
-      workerEntry: options.workerEntry,
+      backendFor: options.backendFor ?? ((settings) => backendFor(settings, options.workerEntry)),
       opsPerSecond: options.opsPerSecond,
       pace: () => this.#cluster?.tempo.pace ?? options.pace ?? "real",
       clockStore: options.clockStore ?? "sqlite",
@@ -168,7 +179,7 @@ class RunningLab implements Lab {
       sessions: this.#sessions,
       state: () => this.#state(),
       clusters: this.#dataDir.clusters,
-      newCluster: (params) => this.#newCluster(params),
+      newCluster: (params) => this.#replaceCluster(() => this.#maker.prepareNew(params)),
       resumeCluster: (name) => this.#resumeCluster(name),
       studio: this.#studio,
       queries: this.#queries,
@@ -178,11 +189,10 @@ class RunningLab implements Lab {
   }
 
   begin(): Promise<void> {
-    const { nodes, preset, resume, consistency } = this.#options;
-    const replication = consistency === "strong" ? { consistency } : {};
+    const { resume } = this.#options;
     const begun = this.#replaceCluster(() =>
       resume === undefined
-        ? this.#maker.prepareNew({ nodes, preset, quorum: this.#firstQuorum, replication })
+        ? this.#maker.prepareNew(firstCluster(this.#options))
         : this.#maker.prepareEarlier(resume === true ? undefined : resume),
     );
     this.#beginning = Promise.allSettled([begun]).then(() => (this.#beginning = null));
@@ -202,6 +212,7 @@ class RunningLab implements Lab {
       throw new LabError("bad_input", `There is no command "${name}".`);
     }
     const params = paramsOf(name as CommandName, rawParams);
+    if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName);
     const handler = this.#handlers[name as CommandName] as (params: unknown) => unknown;
     try {
       const result = await handler(params);
@@ -237,21 +248,6 @@ class RunningLab implements Lab {
     for (const disconnect of this.#disconnects) disconnect();
     this.#sessions.close();
     this.#dataDir.close();
-  }
-
-  async #newCluster(params: CommandParams<"cluster.new">): Promise<void> {
-    const { nodes, preset = "lab", replication = {}, storage = {}, clockStore, ...wanted } = params;
-    const quorum = quorumFor(nodes, wanted);
-    await this.#replaceCluster(() =>
-      this.#maker.prepareNew({
-        nodes,
-        preset,
-        quorum,
-        replication: withoutAbsent(replication),
-        clockStore,
-        storage: withoutAbsent(storage),
-      }),
-    );
   }
 
   async #resumeCluster(name: string): Promise<void> {

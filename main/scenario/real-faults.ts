@@ -1,11 +1,8 @@
 /** Carries out the acts of a scenario on real processes and their network. */
 import { LabError } from "../../shared/contract/errors.ts";
-import { withoutAbsent } from "../../shared/fields.ts";
 import type { FaultAction } from "../../shared/scenario/run.types.ts";
 import type { Cluster } from "../lab/cluster.ts";
 import type { RealDisks } from "./real-disks.ts";
-
-type SettingsChange = Extract<FaultAction, { readonly name: "settings" }>["value"];
 
 /** A scenario goes on after a failed leave, which its trace shows. */
 function unlessLeaveFailed(error: unknown): void {
@@ -43,13 +40,8 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
     case "clock":
       return faults.setClock(action.value.node, action.value.offset, action.value.drift);
     case "settings":
-      return changeSettings(action.value);
-    case "compare": {
-      const { node, with: peer } = action.value;
-      recorder.lab("compare", { node, with: peer });
-      await cluster.client.compare(node, supervisor.get(peer).id);
-      return undefined;
-    }
+    case "compare":
+      return cluster.backend.act(action, cluster);
     case "note":
       return recorder.lab("note", { text: action.value });
     default:
@@ -57,10 +49,4 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
   }
   // Waits until the nodes have the new settings, so that a client's next request cannot overtake them.
   return supervisor.fence();
-
-  function changeSettings({ node, n, r, w, virtualNodes }: SettingsChange): void {
-    const id = node === undefined ? null : supervisor.get(node).id;
-    recorder.lab("settings", withoutAbsent(action.value as SettingsChange));
-    supervisor.startWith(id, { quorum: withoutAbsent({ n, r, w }), ...withoutAbsent({ virtualNodes }) });
-  }
 }

@@ -75,7 +75,7 @@ export async function runScenario(options: RealRunOptions): Promise<RealRunResul
       broken = await world.start(signal);
       if (broken === null) {
         await new Player(run, world, options).play(signal);
-        // A run that was broken off could not take its final look by itself.
+        // A run that was broken off could not observe its final state by itself.
         if (run.broken !== null) final = await world.observeLast();
       }
     } finally {

@@ -11,7 +11,6 @@ import type {
   NodeView,
   StepBegun,
 } from "../../shared/scenario/run.types.ts";
-import { quorumOf } from "../../shared/scenario/store/quorum.ts";
 import type { KindWatch } from "../../shared/scenario/dialect.ts";
 import { watchOf } from "../../shared/scenario/kinds.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
@@ -21,9 +20,10 @@ import { DataDir } from "../lab/data-dir.ts";
 import type { ManagedNode } from "../lab/processes/managed-node.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import type { ClusterSettings } from "../lab/processes/supervisor.ts";
-import { askNode, notRunning, viewOf } from "../lab/store/scenario-calls.ts";
 import { RealDisks } from "./real-disks.ts";
 import { carryOut } from "./real-faults.ts";
+import { failed, harmless } from "../../shared/scenario/client-answers.ts";
+import { backendFor, kindSettingsOf } from "../lab/backends.ts";
 
 /** Watches a run while it is being recorded. */
 export interface Audience {
@@ -69,7 +69,8 @@ export class RealWorld {
     this.#dataDir = new DataDir(scratch);
     this.#sessions = new Sessions(this.#dataDir.sessions, version);
     this.#cluster = new Cluster({
-      settings: settingsOf(scenario, workerEntry, scratch),
+      settings: settingsOf(scenario, scratch),
+      backend: backendFor(kindSettingsOf(scenario.cluster), workerEntry),
       dataDir: this.#dataDir,
       sessions: this.#sessions,
       opsPerSecond: 0,
@@ -101,17 +102,25 @@ export class RealWorld {
       signal?.removeEventListener("abort", giveUp);
     }
     if (signal?.aborted === true) return "The run was cancelled.";
-    const failed = this.#nodes().find(({ status }) => status === "failed");
-    if (failed !== undefined) return `The cluster did not start: ${failed.state.error ?? failed.id}`;
+    const first = this.#nodes().find(({ status }) => status === "failed");
+    if (first !== undefined) return `The cluster did not start: ${first.state.error ?? first.id}`;
     if (this.#broken !== null) return this.#broken;
     return this.#cluster.isReady && this.watch.isReady
       ? null
       : `The cluster was not ready after ${readyMs / 1000} s.`;
   }
 
-  call(call: ClientCall): Promise<CallAnswer> {
-    const { supervisor } = this.#cluster;
-    return askNode(supervisor.has(call.node) ? supervisor.get(call.node) : null, call);
+  /** Always resolves. */
+  async call(call: ClientCall): Promise<CallAnswer> {
+    const { supervisor, backend } = this.#cluster;
+    if (!supervisor.has(call.node))
+      return failed("unreachable", `There is no node "${call.node}" here.`, true);
+    try {
+      return harmless(call, await backend.ask(call.node, call.request));
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      return harmless(call, failed(error.code, error.message, error.definite));
+    }
   }
 
   /** Returns null when the act has taken effect, otherwise a sentence that says why it is not possible. */
@@ -146,9 +155,7 @@ export class RealWorld {
     const views = await Promise.allSettled(nodes.map((node) => this.#viewOf(node)));
     await this.#cluster.supervisor.fence();
     this.#cluster.recorder.flush();
-    return views.map((view, index) =>
-      view.status === "fulfilled" ? view.value : this.#absent(nodes[index]!),
-    );
+    return views.map((view, index) => (view.status === "fulfilled" ? view.value : absent(nodes[index]!)));
   }
 
   /** Ends every process. */
@@ -161,18 +168,14 @@ export class RealWorld {
   }
 
   async #viewOf(node: ManagedNode): Promise<NodeView> {
-    if (node.status !== "running") return this.#absent(node);
+    if (node.status !== "running") return absent(node);
     try {
-      return await viewOf(node);
+      return { ...(await this.#cluster.backend.view(node.id)), node: asNodeId(node.id), running: true };
     } catch (error) {
       // The node may have ended in between.
-      if (node.status !== "running") return this.#absent(node);
+      if (node.status !== "running") return absent(node);
       throw error;
     }
-  }
-
-  #absent({ id }: ManagedNode): NodeView {
-    return notRunning(asNodeId(id), this.#scenario.cluster.virtualNodes);
   }
 
   #nodes(): ManagedNode[] {
@@ -194,22 +197,15 @@ export class RealWorld {
   }
 }
 
-function settingsOf({ cluster, network }: Scenario, workerEntry: string, scratch: string): ClusterSettings {
-  const { preset, virtualNodes, gossip, membership, requestTimeout, replication, clocks } = cluster;
+const absent = ({ id }: ManagedNode): NodeView => ({ node: asNodeId(id), running: false });
+
+function settingsOf({ cluster, network = {} }: Scenario, scratch: string): ClusterSettings {
   const { clocks: clockStore = "sqlite", ...storage } = cluster.storage ?? {};
   return {
     name: "scenario",
-    preset,
-    quorum: quorumOf(cluster),
-    virtualNodes,
-    clockStore: clocks === "durable" ? clockStore : "memory",
+    clockStore: cluster.clocks === "durable" ? clockStore : "memory",
     storage: withoutAbsent(storage),
-    workerEntry,
-    gossip,
-    ...(membership !== undefined && { membership: withoutAbsent(membership) }),
-    ...(replication !== undefined && { replication: withoutAbsent(replication) }),
-    requestTimeoutMs: Math.max(1, Math.round(requestTimeout)),
     scratch,
-    link: Object.fromEntries(Object.entries(network ?? {}).filter(([, value]) => value !== undefined)),
+    link: withoutAbsent(network),
   };
 }

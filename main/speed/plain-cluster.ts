@@ -6,7 +6,6 @@ import { spawn } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
-import { ackLevels } from "../../shared/store/replication/quorum.ts";
 import { assertInstalled, nodeProgram } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { Guard } from "../lab/processes/guard.ts";
@@ -29,7 +28,7 @@ export async function withPlainCluster(
   const guard = new Guard(folder);
   const ended = new AbortController();
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1", LIGHTCONE_SECRET: newSecret() };
-  const quorum = ackLevels.quorum(copiesIn(count));
+  const quorum = Math.floor(copiesIn(count) / 2) + 1;
   const nodes = ports.map((port, index) => {
     const id = `node-${index + 1}`;
     const flags = {

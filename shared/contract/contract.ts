@@ -6,7 +6,6 @@
  */
 import { z } from "zod";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
-import { settingsSchema } from "../store/replication/settings.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
 import type { Source } from "./source.ts";
@@ -108,7 +107,7 @@ export const commandSchemas = {
     r: z.number().int().min(1).optional(),
     w: z.number().int().min(1).optional(),
     /** Settings of replication that differ from the defaults. Times are in milliseconds. */
-    replication: settingsSchema.optional(),
+    replication: z.record(z.string(), z.unknown()).optional(),
     clockStore: z.enum(clockStoreKinds).optional(),
     /** How every node stores its data. For absent fields, the settings with which the lab was started are used. */
     storage: storageSettingsSchema.partial().optional(),

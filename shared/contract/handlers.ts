@@ -11,12 +11,15 @@ export type Handlers = {
   ) => CommandResults[Name] | Promise<CommandResults[Name]>;
 };
 
-/** Invalid parameters are read once more as people write settings: `LAN` means `lan`. Throws LabError. */
-export function paramsOf(command: CommandName, raw: unknown): unknown {
-  const schema: z.ZodType = commandSchemas[command];
+/** Throws LabError. */
+export const paramsOf = (command: CommandName, raw: unknown): unknown =>
+  parsedOrRefused<unknown>(commandSchemas[command], raw, `the parameters of ${command}`);
+
+/** An invalid value is read once more as people write settings: `LAN` means `lan`. Throws LabError about `whole`. */
+export function parsedOrRefused<Value>(schema: z.ZodType<Value>, raw: unknown, whole: string): Value {
   const parsed = schema.safeParse(raw);
   if (parsed.success) return parsed.data;
-  const shape = parseBySchema(schema, { source: raw }, `the parameters of ${command}`);
+  const shape = parseBySchema(schema, { source: raw }, whole);
   if ("value" in shape) return shape.value;
   const sentences = shape.problems.map(({ message }) => sentence(message.replace(/^the /, "The ")));
   throw new LabError("bad_input", sentences.join(" "));

@@ -7,6 +7,7 @@ type Group = CommandName extends infer Name ? (Name extends `${infer Head}.${str
 /** By the name of a command, or by the part before its dot. */
 const features: Partial<Record<CommandName | Group, Feature>> = {
   data: "keys",
+  load: "keys",
   merkle: "ring",
   raft: "raft",
   snapshot: "ring",

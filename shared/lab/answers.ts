@@ -35,3 +35,20 @@ export function shownBeside(
     shown.length === versions.length && versions.every(({ value }, index) => value === shown[index]);
   return areSame ? {} : { shown };
 }
+
+/** The answer of a kind that has keys, but neither dots nor a ring. */
+export const plainAnswer = (
+  node: string,
+  key: string,
+  values: readonly string[],
+  latencyMs: number,
+): DataAnswer => ({
+  key,
+  values: values.map((value) => ({ value, dot: "" })),
+  context: {},
+  coordinator: node,
+  replicas: [],
+  successful: [],
+  failed: [],
+  latencyMs,
+});

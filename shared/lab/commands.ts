@@ -1,10 +1,10 @@
 /** The handlers of the commands that work on any running cluster, real or simulated. */
-import { LabError } from "../contract/errors.ts";
-import type { Handlers } from "../contract/handlers.ts";
-import { allowComparison, makeDiffer } from "./store/differ.ts";
+import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
+import { kindHandlers, listKinds } from "./kinds.ts";
+import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
+import { runningNode } from "./node-checks.ts";
 import { nodeHandlers } from "./node-commands.ts";
-import { raftHandlers } from "./store/raft-commands.ts";
 import type { DataRequest, LabCluster } from "./types.ts";
 
 const done: Record<string, never> = {};
@@ -14,9 +14,10 @@ export function clusterHandlers(cluster: () => LabCluster) {
   const faults = { ...nodeHandlers(cluster), ...networkHandlers(cluster) };
   return {
     ...faults,
-    ...raftHandlers(cluster, faults),
+    ...kindHandlers(cluster, faults),
     ...tempoHandlers(cluster),
     ...dataHandlers(cluster),
+    "kind.list": () => ({ kinds: listKinds() }),
     note: ({ text }) => {
       cluster().recorder.lab("note", { text });
       return done;
@@ -65,28 +66,20 @@ function tempoHandlers(cluster: () => LabCluster) {
 }
 
 function dataHandlers(cluster: () => LabCluster) {
-  const running = (node: string) => {
-    const target = cluster().supervisor.get(node);
-    if (target.pid === null) {
-      throw new LabError("wrong_state", `${node} is not running (${target.status}): choose another node.`);
-    }
-    return target.id;
-  };
   const send = async (node: string, request: DataRequest) => {
     const { context } = request;
+    checkOptions(cluster().backend, request);
     if (typeof context === "object") await cluster().expectKnown(context);
-    return cluster().client.data(running(node), request);
+    return cluster().backend.data(runningNode(cluster(), node), request);
   };
   return {
     "data.put": ({ node, ...request }) => send(node, { op: "put", ...request }),
     "data.get": ({ node, ...request }) => send(node, { op: "get", ...request }),
     "data.delete": ({ node, ...request }) => send(node, { op: "delete", ...request }),
-    "merkle.compare": async ({ from, to }) => {
-      if (from === to) throw new LabError("bad_input", "A node is compared with another one: choose two.");
-      const [asker, peer] = [running(from), cluster().supervisor.get(to).id];
-      await allowComparison(cluster(), [from, to]);
-      return cluster().client.compare(asker, peer);
+    "node.call": async ({ node, request }) => {
+      const { backend } = cluster();
+      const checked = parsedOrRefused(backend.kind.requests, request, "the request");
+      return { result: (await backend.call(runningNode(cluster(), node), checked)) ?? null };
     },
-    "merkle.differ": ({ from, to }) => makeDiffer(cluster(), from, to),
   } satisfies Partial<Handlers>;
 }

@@ -8,7 +8,7 @@
 import { LabError } from "../contract/errors.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 
-export class Stamps {
+export class ContextCheck {
   readonly #highest = new Map<string, number>();
 
   observe(events: readonly RecordedEvent[]): void {

@@ -8,11 +8,11 @@
 import { z } from "zod";
 import { commandSchemas } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
-import type { DataRequest, LabSupervisor, NodeClient } from "./types.ts";
+import type { DataRequest, LabBackend, LabSupervisor } from "./types.ts";
 
 const baskets = ["cart", "profile", "score", "lamp"];
 const people = ["ada", "alan", "barbara", "edsger", "grace"];
-const words = ["tea", "bread", "apples", "rice", "lemons", "honey", "coffee", "pears"];
+const goods = ["tea", "bread", "apples", "rice", "lemons", "honey", "coffee", "pears"];
 /** Puts, gets and deletes in every ten operations. */
 const mix: readonly DataRequest["op"][] = [
   "put",
@@ -47,7 +47,7 @@ export interface LoadState {
 
 export interface LoadOptions {
   readonly supervisor: Pick<LabSupervisor, "all">;
-  readonly client: Pick<NodeClient, "data">;
+  readonly backend: LabBackend;
   /** Returns random numbers in [0, 1). */
   readonly random: () => number;
   /** Calls `beat` at this interval, until the returned function is called. */
@@ -88,7 +88,7 @@ export class Load {
   }
 
   async #operate(): Promise<void> {
-    const { supervisor, client, random } = this.#options;
+    const { supervisor, backend, random } = this.#options;
     const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)]!;
     const targets = supervisor.all().filter(({ status }) => status === "running");
     if (targets.length === 0 || this.#inFlight >= inFlightMax) return;
@@ -96,8 +96,8 @@ export class Load {
     const key = `${pick(baskets)}:${pick(people)}`;
     this.#inFlight += 1;
     try {
-      const value = `${1 + Math.floor(random() * 9)} ${pick(words)}`;
-      await client.data(pick(targets).id, { op, key, isLoad: true, ...(op === "put" && { value }) });
+      const value = `${1 + Math.floor(random() * 9)} ${pick(goods)}`;
+      await backend.data(pick(targets).id, { op, key, isLoad: true, ...(op === "put" && { value }) });
       this.#ok += 1;
     } catch (error) {
       if (!(error instanceof LabError)) throw error;

@@ -1,12 +1,19 @@
 /** When an act on a node is possible. Each function throws LabError with the sentence that refuses it. */
 import { LabError } from "../contract/errors.ts";
-import type { LabNode } from "./types.ts";
+import type { LabCluster, LabNode } from "./types.ts";
 
 export function nodeIn<Node>(nodes: ReadonlyMap<string, Node>, id: string): Node {
   const node = nodes.get(id);
   if (node !== undefined) return node;
   const names = [...nodes.keys()].join(", ");
   throw new LabError("unknown_node", `There is no node "${id}" here: the nodes are ${names}.`);
+}
+
+/** The node to which a request is sent. */
+export function runningNode({ supervisor }: LabCluster, node: string): string {
+  const { id, pid, status } = supervisor.get(node);
+  if (pid !== null) return id;
+  throw new LabError("wrong_state", `${id} is not running (${status}): choose another node.`);
 }
 
 export function pidOf({ id, pid, status }: LabNode): number {

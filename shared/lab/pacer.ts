@@ -11,20 +11,21 @@
  * another.
  */
 import type { Pace } from "../contract/state.ts";
-import { slowMembership } from "../store/membership/presets.ts";
-import type { MembershipConfig } from "../store/membership/types.ts";
 import type { Travel } from "./network/link.ts";
 
-export type PaceMessage =
-  /** Slow motion: how long messages travel, apart from faults. Null switches it off. */
-  | { readonly kind: "travel"; readonly travel: Travel | null }
-  /** Gives membership other periods, and makes comparisons of replicas rarer by this factor. */
-  | {
-      readonly kind: "retime";
-      readonly membership: MembershipConfig;
-      readonly rarity: number;
-      readonly roundTrip?: number;
-    };
+/** Gives a node other periods and time-outs. Its kind defines the other fields. */
+interface Retime {
+  readonly kind: "retime";
+}
+
+/** `travel`: how long messages travel in slow motion, apart from faults. Null switches that off. */
+export type PaceMessage = { readonly kind: "travel"; readonly travel: Travel | null } | Retime;
+
+/** The timers of a kind of node at each pace. */
+export interface PaceTimers extends Readonly<Record<Pace, Retime>> {
+  /** How long a timer that was started at real speed may still run. */
+  readonly settleMs: number;
+}
 
 const firstMs = 260;
 /** Added for each lane between two nodes, for this many lanes at most. */
@@ -35,7 +36,7 @@ const lanesMax = 5;
  */
 const laterMs = 40;
 /** The longest travel time of a message in slow motion, with some reserve. */
-const underWayMs = 800;
+export const travelMsMax = 800;
 
 /**
  * Messages to nodes that are farther apart on the timeline take longer, but not in proportion. So no two arrows from
@@ -51,32 +52,22 @@ export function travelFrom(node: string, nodes: readonly string[]): Travel {
   };
 }
 
-/** Comparisons are rarer too: otherwise the one write to follow would be hard to find among them. */
-const slow: PaceMessage = {
-  kind: "retime",
-  membership: slowMembership,
-  rarity: 4,
-  roundTrip: 2 * underWayMs,
-};
-
 /** The usual load in operations per second. In slow motion one write can be followed before the next begins. */
 export const usualLoad: Readonly<Record<Pace, number>> = { slow: 0.5, real: 4 };
 
 export interface PacerOptions {
-  /** Settings of membership at real speed. */
-  readonly membership: MembershipConfig;
+  readonly timers: PaceTimers | null;
   /** The nodes of the cluster in the order of their lanes. */
   readonly nodes: () => readonly string[];
-  readonly tell: (node: string, message: PaceMessage) => void;
-  /** Resolves when every node follows what it was told. */
-  readonly isTold: () => Promise<void>;
+  readonly send: (node: string, message: PaceMessage) => void;
+  /** Resolves when every node follows all earlier messages. */
+  readonly fence: () => Promise<void>;
   readonly wait: (ms: number) => Promise<void>;
 }
 
 export class Pacer {
   readonly #options: PacerOptions;
-  /** Whether failure detection allows for slow messages. */
-  #isPatient = false;
+  #hasSlowTimers = false;
   #isSlow = false;
   /** Changes are made one after the other. */
   #changing: Promise<void> = Promise.resolve();
@@ -92,33 +83,32 @@ export class Pacer {
   }
 
   /** Call it when a node has started, or when nodes were added or removed. */
-  tellAll(): void {
-    const { nodes, tell, membership } = this.#options;
+  sendToAll(): void {
+    const { nodes, send, timers } = this.#options;
     const all = nodes();
     for (const node of all) {
-      tell(node, this.#isPatient ? slow : { kind: "retime", membership, rarity: 1 });
-      tell(node, { kind: "travel", travel: this.#isSlow ? travelFrom(node, all) : null });
+      if (timers !== null) send(node, this.#hasSlowTimers ? timers.slow : timers.real);
+      send(node, { kind: "travel", travel: this.#isSlow ? travelFrom(node, all) : null });
     }
   }
 
   async #slowDown(): Promise<void> {
     if (this.#isSlow) return;
-    this.#isPatient = true;
-    this.tellAll();
-    await this.#options.isTold();
-    // Probes that are under way still have the short time-out.
-    await this.#options.wait(this.#options.membership.probeInterval);
+    this.#hasSlowTimers = true;
+    this.sendToAll();
+    await this.#options.fence();
+    await this.#options.wait(this.#options.timers?.settleMs ?? 0);
     this.#isSlow = true;
-    this.tellAll();
+    this.sendToAll();
   }
 
   async #speedUp(): Promise<void> {
     if (!this.#isSlow) return;
     this.#isSlow = false;
-    this.tellAll();
-    await this.#options.isTold();
-    await this.#options.wait(underWayMs);
-    this.#isPatient = false;
-    this.tellAll();
+    this.sendToAll();
+    await this.#options.fence();
+    await this.#options.wait(travelMsMax);
+    this.#hasSlowTimers = false;
+    this.sendToAll();
   }
 }

@@ -39,7 +39,8 @@ export class Tempo {
   async begin(): Promise<void> {
     if (this.#pace === "slow") await this.#keepPace();
     const { opsPerSecond = usualLoad[this.#pace] } = this.#options;
-    if (opsPerSecond > 0 && !this.#isClosed) this.setLoad(true, opsPerSecond);
+    const hasKeys = this.#options.backend.kind.state.features.includes("keys");
+    if (hasKeys && opsPerSecond > 0 && !this.#isClosed) this.setLoad(true, opsPerSecond);
   }
 
   setLoad(running: boolean, opsPerSecond: number): void {

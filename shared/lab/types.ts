@@ -2,12 +2,15 @@
  * A cluster as the commands of the contract see it. `main/lab` has one of real processes, and `shared/lab/simulated`
  * one on virtual time. The modules of this folder work on both.
  */
-import type { CommandResults, DataAnswer, LabEvents } from "../contract/contract.ts";
-import type { ClockStoreKind, NodeStatus } from "../contract/state.ts";
+import type { CommandParams, DataAnswer, LabEvents } from "../contract/contract.ts";
+import type { ClockStoreKind, LabState, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
-import type { Consistency, Expected, Quorum } from "../store/replication/types.ts";
+import type { Feature } from "../node/features.ts";
+import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../trace/names.ts";
+import type { Fault } from "./needs.ts";
 import type { Network } from "./network/network.ts";
+import type { PaceTimers } from "./pacer.ts";
 import type { Tempo } from "./tempo.ts";
 import type { UndoStack } from "./undo.ts";
 
@@ -32,7 +35,7 @@ export interface LabSupervisor {
   get(id: string): LabNode;
   /** Undefined for a node that does not belong to the cluster (any more). */
   statusOf(id: string): NodeStatus | undefined;
-  /** Resolves when the running nodes follow everything that they were told. */
+  /** Resolves when the running nodes follow all earlier messages. */
   fence(): Promise<void>;
 }
 
@@ -55,62 +58,41 @@ export interface LabFaults {
   wipe(id: string): Promise<void>;
 }
 
-export interface DataRequest {
+export interface DataRequest extends Omit<CommandParams<"data.delete">, "node"> {
   readonly op: "put" | "get" | "delete";
-  readonly key: string;
   readonly value?: string;
-  /** What the client has read: the plain context of an answer, or its sealed form. */
-  readonly context?: Readonly<Record<string, number>> | string | undefined;
-  readonly n?: number | undefined;
-  readonly r?: number | undefined;
-  readonly w?: number | undefined;
-  readonly sloppy?: boolean | undefined;
-  /** The client's own name for a write. A retry with the same name is not carried out twice. */
-  readonly token?: string | undefined;
-  readonly consistency?: Consistency | undefined;
-  /** For a causal request: the sealed session of the answer before. */
-  readonly session?: string | undefined;
-  /** For a strong request. */
-  readonly if?: Expected | undefined;
-  readonly forward?: boolean | undefined;
   /** Marks the request in the recording as one of the background load. */
   readonly isLoad?: boolean;
 }
 
-/** What one node knows of one Raft group. */
-export interface GroupStatus {
-  readonly role: string;
-  readonly term: number;
-  readonly voters: readonly string[];
-  readonly isPinned: boolean;
+/** The kind of a cluster's nodes, with its settings. */
+export interface LabKind {
+  readonly state: Omit<LabState["cluster"], "name"> & { kind: string; features: readonly Feature[] };
+  /** Its part of the event "cluster". */
+  readonly recorded: Omit<LabEventDetails["cluster"], "name" | "nodes">;
+  /** Checks the requests of `node.call`. */
+  readonly requests: NodeKind["requests"];
+  /** Null when its nodes need no other timers in slow motion. */
+  readonly timers: PaceTimers | null;
 }
 
-export type RaftOrder = { readonly group: number } & (
-  | { readonly kind: "transfer"; readonly to: string }
-  | { readonly kind: "voters"; readonly nodes: readonly string[] | null }
-  | { readonly kind: "campaign" }
-);
-
-/** What the lab asks its nodes, as their clients and operators would. Rejects with LabError. */
-export interface NodeClient {
+/** Reaches the nodes of one cluster, as their clients would. Requests reject with LabError. */
+export interface LabBackend {
+  readonly kind: LabKind;
+  /** The faults that it can cause. Commands that need another one are refused. */
+  readonly faults: readonly Fault[];
+  /** For a kind with the feature "keys". */
   data(node: string, request: DataRequest): Promise<DataAnswer>;
-  /** Resolves when the node has begun to compare its keys with those of the peer. */
-  compare(node: string, peer: string): Promise<CommandResults["merkle.compare"]>;
-  /** The number of keys in each Merkle tree. Empty while the trees are being built. */
-  keysByRange(node: string): Promise<ReadonlyMap<string, number>>;
-  /** Empty when the node does not answer. */
-  raftGroups(node: string): Promise<readonly GroupStatus[]>;
-  steer(node: string, order: RaftOrder): Promise<void>;
+  call(node: string, request: Tagged): Promise<unknown>;
 }
 
 export interface LabCluster {
-  readonly settings: { readonly quorum: Quorum; readonly virtualNodes: number };
+  readonly backend: LabBackend;
   readonly supervisor: LabSupervisor;
   readonly faults: LabFaults;
   readonly disks: { break(id: string, fault: LiveDiskFault): Promise<void> };
   readonly network: Network;
   readonly tempo: Tempo;
-  readonly client: NodeClient;
   readonly recorder: LabRecorder;
   readonly undo: UndoStack;
   /** Shows a message to the people who watch the lab. */

@@ -219,12 +219,17 @@ export interface LabEventDetails {
   /** First event of a session. */
   cluster: {
     name: string;
-    preset: string;
-    n: number;
-    r: number;
-    w: number;
-    virtualNodes: number;
     nodes: string[];
+    /** These three are absent for the store, which has every feature. */
+    kind?: string;
+    features?: readonly string[];
+    settings?: Record<string, unknown>;
+    /** These five are present only for the store. */
+    preset?: string;
+    n?: number;
+    r?: number;
+    w?: number;
+    virtualNodes?: number;
     /** Settings of replication that differ from the usual ones. */
     replication?: Record<string, unknown>;
     /** Present in labs since version 0.2.0, whose requests have `load` and `options`. */

@@ -1,11 +1,10 @@
 /** The commands for a node's storage: to look at it, and to break it on purpose. */
 import type { Handlers } from "../../../shared/contract/handlers.ts";
-import { LabError } from "../../../shared/contract/errors.ts";
-import { type NodeStorage, type StorageView, storageViewSchema } from "../../../shared/contract/storage.ts";
+import { type NodeStorage, storageViewSchema } from "../../../shared/contract/storage.ts";
 import type { Cluster } from "../cluster.ts";
 import type { CommandContext } from "../commands.ts";
 import { listCopies } from "./copies.ts";
-import { exchange, type HttpTarget } from "../http.ts";
+import { httpRequest, readBody } from "../http.ts";
 import { readRecords } from "./log-records.ts";
 import { readQuarantined, readStorage } from "./storage-files.ts";
 
@@ -52,16 +51,10 @@ export function diskHandlers({ cluster }: CommandContext) {
 /** A running node describes its storage itself. */
 async function storageOf({ supervisor }: Cluster, id: string): Promise<NodeStorage> {
   const node = supervisor.get(id);
-  const place = supervisor.placeOf(node);
+  const location = supervisor.locationOf(node);
   const copies = listCopies(node.dataDir);
-  if (node.status !== "running") return { ...readStorage(place), copies };
-  // Tables that were set aside belong to no store, so the node does not report them.
-  return { ...(await askForStorage(node)), setAside: readQuarantined(place), copies };
-}
-
-async function askForStorage(node: HttpTarget): Promise<StorageView> {
-  const body = await exchange(node, { method: "GET", path: "/api/v1/storage" });
-  const view = storageViewSchema.safeParse(body);
-  if (view.success) return view.data;
-  throw new LabError("internal", `${node.id} told of its storage what this lab does not understand.`);
+  if (node.status !== "running") return { ...readStorage(location), copies };
+  const { body } = await httpRequest(node, { method: "GET", path: "/api/v1/storage" });
+  // Quarantined tables belong to no store, so the node does not report them.
+  return { ...readBody(id, body, storageViewSchema), setAside: readQuarantined(location), copies };
 }

@@ -49,7 +49,7 @@ export class DiskFaults {
    */
   rot(id: string, count: number): Promise<void> {
     return this.#inTurn(id, async (node) => {
-      for (const planned of planRot(this.#supervisor.placeOf(node), count)) planned.make();
+      for (const planned of planRot(this.#supervisor.locationOf(node), count)) planned.make();
     });
   }
 

@@ -39,21 +39,21 @@ type LogView = StorageView["log"];
 type SnapshotViews = StorageView["snapshots"];
 type ClockView = StorageView["clock"];
 
-export function readStorage(place: NodeStorageLocation): StorageView {
-  return withDatabase(place, (database, problem) => {
-    const snapshots = snapshotsOf(place, database);
+export function readStorage(location: NodeStorageLocation): StorageView {
+  return withDatabase(location, (database, problem) => {
+    const snapshots = snapshotsOf(location, database);
     const sound = snapshots.filter((one) => one.problem === null);
     const covered = Math.max(0, ...sound.map(({ position }) => position));
-    const log = logOf(place, database, problem, covered);
+    const log = logOf(location, database, problem, covered);
     return {
-      node: place.owner.node,
+      node: location.owner.node,
       source: "files",
-      dataDir: place.dataDir,
-      kinds: { ...place.storage, clocks: place.clockStore },
+      dataDir: location.dataDir,
+      kinds: { ...location.storage, clocks: location.clockStore },
       log: { ...log, replayFrom: covered },
       snapshots,
-      clock: clockOf(place, database),
-      setAside: quarantinedIn(place.dataDir, database),
+      clock: clockOf(location, database),
+      setAside: quarantinedIn(location.dataDir, database),
       faults: [],
       recovery: [],
       snapshotting: null,
@@ -62,8 +62,8 @@ export function readStorage(place: NodeStorageLocation): StorageView {
 }
 
 /** Files and tables that were set aside, newest first. */
-export const readQuarantined = (place: NodeStorageLocation): StorageView["setAside"] =>
-  withDatabase(place, (database) => quarantinedIn(place.dataDir, database));
+export const readQuarantined = (location: NodeStorageLocation): StorageView["setAside"] =>
+  withDatabase(location, (database) => quarantinedIn(location.dataDir, database));
 
 /** `database` is null when it does not exist or cannot be read; in the second case `problem` says why. */
 function withDatabase<Result>(

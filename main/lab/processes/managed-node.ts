@@ -11,9 +11,9 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import type { ClockStoreKind, NodeState, NodeStatus } from "../../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../../shared/contract/storage.ts";
 import { withDiskFault } from "../../../shared/lab/disk-faults.ts";
-import { pidToStop } from "../../../shared/lab/node-checks.ts";
+import { pidOf, pidToPause, pidToResume, pidToStop } from "../../../shared/lab/node-checks.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
-import type { NodeCommand, NodeExit, NodeProcess, ProcessHost } from "./process-host.ts";
+import type { NodeExit, NodeListener, NodeProcess, NodeSetup } from "../backend.ts";
 import { loopback } from "./ports.ts";
 
 /** A starting node that is silent for this long has failed. */
@@ -23,17 +23,8 @@ const killMs = 5_000;
 /** A node whose event loop does not react for this long is not waited for. */
 const fenceMs = 2_000;
 
-export interface NodeSetup {
-  readonly id: string;
-  readonly port: number;
-  readonly dataDir: string;
-  readonly clockStore: ClockStoreKind;
-  readonly storage: StorageSettings;
-}
-
 /** Callbacks for everything that happens to a node. */
 export interface NodeOwner {
-  readonly host: ProcessHost;
   onSpawned(node: ManagedNode): void;
   onMessage(node: ManagedNode, message: NodeToLab): void;
   onReady(node: ManagedNode, life: number, pid: number): void;
@@ -42,7 +33,7 @@ export interface NodeOwner {
   onChange(): void;
 }
 
-export class ManagedNode {
+export class ManagedNode implements NodeSetup {
   readonly id: string;
   readonly port: number;
   readonly address: string;
@@ -59,7 +50,7 @@ export class ManagedNode {
   #process: NodeProcess | null = null;
   #intent: "kill" | "stop" | null = null;
   #lastFailure: string | null = null;
-  #heardAt = 0;
+  #lastMessageAt = 0;
   #ended: Promise<void> = Promise.resolve();
   #readyOrEnded: (() => void) | null = null;
   #queue: Promise<unknown> = Promise.resolve();
@@ -67,13 +58,13 @@ export class ManagedNode {
   #fences = 0;
   readonly #fenced = new Map<number, () => void>();
 
-  constructor(place: NodeSetup, owner: NodeOwner) {
-    this.id = place.id;
-    this.port = place.port;
-    this.address = `${loopback}:${place.port}`;
-    this.dataDir = place.dataDir;
-    this.clockStore = place.clockStore;
-    this.storage = place.storage;
+  constructor(setup: NodeSetup, owner: NodeOwner) {
+    this.id = setup.id;
+    this.port = setup.port;
+    this.address = `${loopback}:${setup.port}`;
+    this.dataDir = setup.dataDir;
+    this.clockStore = setup.clockStore;
+    this.storage = setup.storage;
     this.#owner = owner;
   }
 
@@ -130,7 +121,7 @@ export class ManagedNode {
   }
 
   /** Resolves when the node serves; rejects with the node's own message when it does not. */
-  async start(command: NodeCommand): Promise<void> {
+  async start(spawn: (listener: NodeListener) => NodeProcess): Promise<void> {
     if (this.#process !== null) throw new LabError("wrong_state", `${this.id} is running already.`);
     this.#intent = null;
     this.#lastFailure = null;
@@ -141,16 +132,15 @@ export class ManagedNode {
     this.#ended = promise;
     const readyOrEnded = new Promise<void>((resolve) => (this.#readyOrEnded = resolve));
     this.#setStatus("starting");
-    this.#process = this.#owner.host.start(
-      command,
-      (message) => this.#onMessage(message),
-      (exit) => {
+    this.#process = spawn({
+      onMessage: (message) => this.#onMessage(message),
+      onExit: (exit) => {
         this.#onExit(exit);
         ended();
       },
-    );
+    });
     this.#owner.onSpawned(this);
-    if (!(await this.#whileHeard(startMs, readyOrEnded))) {
+    if (!(await this.#waitUnlessSilent(startMs, readyOrEnded))) {
       this.#lastFailure ??= `${this.id} was not ready within ${startMs / 1000} s.`;
       this.#process?.signal("SIGKILL");
       await within(killMs, this.#ended);
@@ -161,9 +151,9 @@ export class ManagedNode {
   }
 
   /** Waits for `done`; returns false after a silence of `ms`. Reading a large log, or a leave, may take long. */
-  async #whileHeard(ms: number, done: Promise<void>): Promise<boolean> {
-    this.#heardAt = performance.now();
-    for (let left = ms; left > 0; left = ms - (performance.now() - this.#heardAt)) {
+  async #waitUnlessSilent(ms: number, done: Promise<void>): Promise<boolean> {
+    this.#lastMessageAt = performance.now();
+    for (let left = ms; left > 0; left = ms - (performance.now() - this.#lastMessageAt)) {
       if (await within(left, done)) return true;
     }
     return false;
@@ -181,20 +171,18 @@ export class ManagedNode {
    * time, so `ms` limits only its silence. Rejects with the node's own message when the leave fails.
    */
   async stop(leave: boolean, ms = stopMs): Promise<void> {
-    this.#running();
     pidToStop(this);
     this.#intent = "stop";
     this.#setStatus("stopping");
     this.send({ kind: "stop", leave });
     if (!leave) return this.#mustEnd(ms);
-    if (!(await this.#whileHeard(ms, this.#ended))) throw this.#notEnded(ms);
+    if (!(await this.#waitUnlessSilent(ms, this.#ended))) throw this.#notEnded(ms);
     if (this.#error !== null) throw new LabError("node_failed", this.#error);
   }
 
   async pause(): Promise<void> {
     const process = this.#running();
-    if (this.#status !== "running")
-      throw new LabError("wrong_state", `${this.id} is ${this.#status}, not running.`);
+    pidToPause(this);
     await process.freeze();
     if (this.#process === process) this.#setStatus("paused");
   }
@@ -222,12 +210,12 @@ export class ManagedNode {
 
   async resume(): Promise<void> {
     const process = this.#running();
-    if (this.#status !== "paused") throw new LabError("wrong_state", `${this.id} is not paused.`);
+    pidToResume(this);
     await process.thaw();
     if (this.#process === process) this.#setStatus("running");
   }
 
-  /** Whether somebody else has stopped or continued the process since the last look; null when nothing has changed. */
+  /** Whether somebody else has stopped or continued the process since the last poll; null when nothing has changed. */
   async pollPauseState(): Promise<"paused" | "running" | null> {
     const process = this.#process;
     if (process === null || (this.#status !== "running" && this.#status !== "paused")) return null;
@@ -244,10 +232,8 @@ export class ManagedNode {
   }
 
   #running(): NodeProcess {
-    if (this.#process === null) {
-      throw new LabError("wrong_state", `${this.id} is not running (${this.#status}): restart it first.`);
-    }
-    return this.#process;
+    pidOf(this);
+    return this.#process!;
   }
 
   async #mustEnd(ms: number): Promise<void> {
@@ -263,7 +249,7 @@ export class ManagedNode {
   }
 
   #onMessage(message: NodeToLab): void {
-    this.#heardAt = performance.now();
+    this.#lastMessageAt = performance.now();
     if (message.kind === "ready") {
       this.life = message.life;
       if (this.#status === "starting") this.#setStatus("running");

@@ -22,39 +22,13 @@ import { nodeProgram, problemOfInstallation } from "../../files/installation.ts"
 import { withoutNotices } from "../../terminal/notices.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import { encodeFrame, FrameDecoder, FrameError } from "../../worker/peers/frames.ts";
+import type { NodeListener, NodeProcess } from "../backend.ts";
 
-export interface NodeCommand {
+interface NodeCommand {
   /** The worker's entry file. */
   readonly entry: string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-}
-
-export interface NodeExit {
-  readonly code: number | null;
-  readonly signal: string | null;
-  /** The reason for the end, as far as standard error shows it; otherwise "". */
-  readonly stderrTail: string;
-}
-
-export interface NodeProcess {
-  readonly pid: number | null;
-  send(message: LabToNode): void;
-  signal(signal: "SIGKILL" | "SIGTERM"): void;
-  /** Pauses the process until `thaw`. Resolves when it is paused. */
-  freeze(): Promise<void>;
-  thaw(): Promise<void>;
-  /** Null where the system cannot tell this cheaply. */
-  isFrozen(): Promise<boolean | null>;
-}
-
-export interface ProcessHost {
-  /** `onExit` is called once, after the last message of the process. */
-  start(
-    command: NodeCommand,
-    onMessage: (message: NodeToLab) => void,
-    onExit: (exit: NodeExit) => void,
-  ): NodeProcess;
 }
 
 const controlFd = 3;
@@ -62,77 +36,76 @@ const stderrCharsMax = 4096;
 const freezeMs = 5_000;
 
 /** `platform` is this machine's; a test may pass another. */
-export const childProcessHost = (platform: string = process.platform): ProcessHost => ({
-  start(command, onMessage, onExit) {
-    const hasSignals = platform !== "win32";
-    const child = spawnNode(command, platform);
-    if (child instanceof Promise) {
-      void child.then((stderrTail) => onExit({ code: null, signal: null, stderrTail }));
-      return noProcess;
-    }
-    let paused: (() => void) | undefined;
-    let stderr = "";
-    child.stderr?.setEncoding("utf8");
-    child.stderr?.on(
-      "data",
-      (text: string) => (stderr = withoutNotices(stderr + text).slice(-stderrCharsMax)),
-    );
+export function startProcess(
+  command: NodeCommand,
+  listener: NodeListener,
+  platform: string = process.platform,
+): NodeProcess {
+  const hasSignals = platform !== "win32";
+  const child = spawnNode(command, platform);
+  if (child instanceof Promise) {
+    void child.then((stderrTail) => listener.onExit({ code: null, signal: null, stderrTail }));
+    return noProcess;
+  }
+  let paused: (() => void) | undefined;
+  let stderr = "";
+  child.stderr?.setEncoding("utf8");
+  child.stderr?.on("data", (text: string) => (stderr = withoutNotices(stderr + text).slice(-stderrCharsMax)));
 
-    child.once("close", (code, signal) => {
-      paused?.();
-      const stderrTail = reasonIn(stderr);
-      // A node that ends with code 1 by itself prints a reason.
-      const wasKilled = !hasSignals && code === 1 && signal === null && stderrTail === "";
-      onExit(wasKilled ? { code: null, signal: "SIGKILL", stderrTail } : { code, signal, stderrTail });
-    });
-    child.once("error", (error) => (stderr += `\n${error.message}`));
+  child.once("close", (code, signal) => {
+    paused?.();
+    const stderrTail = reasonIn(stderr);
+    // A node that ends with code 1 by itself prints a reason.
+    const wasKilled = !hasSignals && code === 1 && signal === null && stderrTail === "";
+    listener.onExit(wasKilled ? { code: null, signal: "SIGKILL", stderrTail } : { code, signal, stderrTail });
+  });
+  child.once("error", (error) => (stderr += `\n${error.message}`));
 
-    const line = child.stdio[controlFd] as Duplex | null | undefined;
-    const frames = new FrameDecoder();
-    line?.on("data", (bytes: Buffer) => {
-      try {
-        for (const frame of frames.push(bytes)) {
-          const message = frame as NodeToLab;
-          if (message.kind === "frozen") paused?.();
-          else onMessage(message);
-        }
-      } catch (error) {
-        if (!(error instanceof FrameError)) throw error;
-        stderr += `\n${error.message}`;
-        line.destroy();
-        child.kill("SIGKILL");
+  const line = child.stdio[controlFd] as Duplex | null | undefined;
+  const frames = new FrameDecoder();
+  line?.on("data", (bytes: Buffer) => {
+    try {
+      for (const frame of frames.push(bytes)) {
+        const message = frame as NodeToLab;
+        if (message.kind === "frozen") paused?.();
+        else listener.onMessage(message);
       }
-    });
-    // When this connection breaks, the process is ending, and its exit is reported separately.
-    line?.on("error", () => undefined);
+    } catch (error) {
+      if (!(error instanceof FrameError)) throw error;
+      stderr += `\n${error.message}`;
+      line.destroy();
+      child.kill("SIGKILL");
+    }
+  });
+  // When this connection breaks, the process is ending, and its exit is reported separately.
+  line?.on("error", () => undefined);
 
-    const send = (message: LabToNode) => {
-      if (line?.writable === true) line.write(encodeFrame(message));
-    };
-    const pid = child.pid ?? null;
-    return {
-      pid,
-      send,
-      signal: (signal) => void child.kill(signal),
-      async freeze() {
-        if (hasSignals) {
-          child.kill("SIGSTOP");
-          await untilFrozen(pid, true);
-          return;
-        }
-        const hasPaused = new Promise<void>((resolve) => (paused = resolve));
-        send({ kind: "freeze" });
-        await Promise.race([hasPaused, wait(freezeMs, undefined, { ref: false })]);
-      },
-      async thaw() {
-        if (!hasSignals) return send({ kind: "thaw" });
-        child.kill("SIGCONT");
-        await untilFrozen(pid, false);
-      },
-      isFrozen: () => isFrozen(pid),
-    };
-  },
-});
+  const send = (message: LabToNode) => {
+    if (line?.writable === true) line.write(encodeFrame(message));
+  };
+  const pid = child.pid ?? null;
+  return {
+    pid,
+    send,
+    signal: (signal) => void child.kill(signal),
+    async freeze() {
+      if (hasSignals) {
+        child.kill("SIGSTOP");
+        await untilFrozen(pid, true);
+        return;
+      }
+      const hasPaused = new Promise<void>((resolve) => (paused = resolve));
+      send({ kind: "freeze" });
+      await Promise.race([hasPaused, wait(freezeMs, undefined, { ref: false })]);
+    },
+    async thaw() {
+      if (!hasSignals) return send({ kind: "thaw" });
+      child.kill("SIGCONT");
+      await untilFrozen(pid, false);
+    },
+    isFrozen: () => isFrozen(pid),
+  };
+}
 
 /** The process; or, when there is none, a promise of the reason. The system reports some failures at once, others later. */
 function spawnNode({ entry, args, env }: NodeCommand, platform: string): ChildProcess | Promise<string> {

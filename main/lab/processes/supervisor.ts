@@ -1,9 +1,8 @@
 /**
  * Manages the processes of a cluster: starts them, talks to them, and ends them.
  *
- * All nodes are started at once. Each gets the addresses of all others as seeds, so the first one that is up is found
- * by the next, and five nodes form a cluster in the time that one takes to start. Ports are chosen once and kept over
- * restarts, because the other nodes know a node by its address.
+ * All nodes are started at once, each with the addresses of all others. Ports are chosen once and kept over restarts,
+ * because the other nodes know a node by its address.
  *
  * A node gets its link settings when its process is created, so that they are waiting for it, and again when it serves.
  * So no message can cross a partition while a node starts.
@@ -19,41 +18,23 @@ import {
 import { storageDefaults, type StorageSettings } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { nodeIn } from "../../../shared/lab/node-checks.ts";
-import type { MembershipConfig, Preset } from "../../../shared/store/membership/types.ts";
-import type { ReplicationSettings } from "../../../shared/store/replication/settings.ts";
-import type { Quorum } from "../../../shared/store/replication/types.ts";
-import { sharedTime } from "../../time.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { Roster } from "../cluster-record.ts";
 import { Guard } from "./guard.ts";
 import type { LinkTable } from "../../../shared/lab/network/link-table.ts";
-import { ManagedNode, type NodeOwner, type NodeSetup } from "./managed-node.ts";
-import { newestLife } from "../disks/node-files.ts";
-import { type ReservedPort, reservePorts, reservePortsAgain, loopback } from "./ports.ts";
+import { ManagedNode, type NodeOwner } from "./managed-node.ts";
+import { type ReservedPort, reservePorts, reservePortsAgain } from "./ports.ts";
 import { problemOfFolders } from "../../files/folder-names.ts";
-import { childProcessHost, type NodeCommand, type NodeExit } from "./process-host.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import type { RuleTable } from "../../../shared/lab/network/rule-table.ts";
 import type { NodeStorageLocation } from "../disks/storage-files.ts";
+import type { NodeBackend, NodeExit, NodeSetup } from "../backend.ts";
 
 export interface ClusterSettings {
   readonly name: string;
-  readonly preset: Preset;
-  readonly quorum: Quorum;
-  readonly virtualNodes: number;
   readonly clockStore: ClockStoreKind;
   /** Settings that differ from the usual ones. */
   readonly storage?: Partial<StorageSettings>;
-  readonly workerEntry: string;
-  /** Settings that only scenarios change; each has its usual value when absent. */
-  readonly gossip?: boolean;
-  /** Single values of the preset. */
-  readonly membership?: Partial<MembershipConfig>;
-  readonly requestTimeoutMs?: number;
-  /** Settings of replication that differ from the usual ones. */
-  readonly replication?: Partial<ReplicationSettings>;
-  /** Files of the custom merge functions, by name. */
-  readonly merges?: Readonly<Record<string, string>>;
   /** Secret with which nodes authenticate each other; a new one when absent. */
   readonly secret?: string;
   /** A folder that is useless after this process was killed, and is deleted then. */
@@ -64,6 +45,7 @@ export interface ClusterSettings {
 
 export interface SupervisorOptions {
   readonly settings: ClusterSettings;
+  readonly backend: NodeBackend;
   readonly links: LinkTable;
   readonly rules: RuleTable;
   readonly recorder: Recorder;
@@ -83,11 +65,6 @@ export interface SupervisorOptions {
 /** How long a node may flush when the whole cluster ends. */
 const closeMs = 1_500;
 
-interface Change {
-  readonly quorum: Partial<Quorum>;
-  readonly virtualNodes?: number;
-}
-
 interface Wall {
   readonly offset: number;
   readonly driftPpm: number;
@@ -98,7 +75,6 @@ interface Wall {
 export const newSecret = () => randomBytes(24).toString("base64url");
 
 export class Supervisor implements NodeOwner {
-  readonly host = childProcessHost();
   readonly #options: SupervisorOptions;
   readonly #nodes = new Map<string, ManagedNode>();
   /** Ports of the nodes, kept while they are down. */
@@ -107,8 +83,6 @@ export class Supervisor implements NodeOwner {
   readonly #secret: string;
   /** Wrong wall clocks, which stay wrong over restarts. */
   readonly #walls = new Map<string, Wall>();
-  /** Settings that replace the cluster's own when a node starts: by node id, or null for all nodes. */
-  readonly #changes = new Map<string | null, Change>();
   /** Number of the last node that was made. Numbers are not used twice. */
   #number = 0;
   #removed: readonly string[] = [];
@@ -146,7 +120,7 @@ export class Supervisor implements NodeOwner {
   }
 
   /** Where and how the node stores its data. */
-  placeOf({ id, dataDir, pid, storage, clockStore }: ManagedNode): NodeStorageLocation {
+  locationOf({ id, dataDir, pid, storage, clockStore }: ManagedNode): NodeStorageLocation {
     const owner = { node: asNodeId(id), cluster: this.#options.settings.name };
     return { dataDir, isRunning: pid !== null, owner, storage, clockStore };
   }
@@ -164,7 +138,7 @@ export class Supervisor implements NodeOwner {
     const ports = await reservePorts(names.length);
     const { clockStore } = this.#options.settings;
     const storage = { ...storageDefaults, ...this.#options.settings.storage };
-    return this.#place(
+    return this.#add(
       names.map((id) => ({ id, clockStore, storage })),
       ports,
     );
@@ -174,10 +148,10 @@ export class Supervisor implements NodeOwner {
   async restoreNodes({ nodes, removed, lastNumber }: Roster): Promise<ManagedNode[]> {
     this.#number = lastNumber;
     this.#removed = removed;
-    return this.#place(nodes, await reservePortsAgain(nodes.map(({ port }) => port)));
+    return this.#add(nodes, await reservePortsAgain(nodes.map(({ port }) => port)));
   }
 
-  #place(
+  #add(
     wanted: readonly Pick<NodeSetup, "id" | "clockStore" | "storage">[],
     ports: readonly ReservedPort[],
   ): ManagedNode[] {
@@ -206,13 +180,21 @@ export class Supervisor implements NodeOwner {
     if (this.#isClosed) {
       throw new LabError("wrong_state", `${node.id} was not started: its cluster has ended.`);
     }
-    this.#tellRoster();
-    await node.start(this.#commandFor(node));
+    this.#reportRoster();
+    const launch = {
+      node,
+      diskFaults: node.lastingFaults,
+      peers: this.all().filter((other) => other !== node),
+      cluster: this.#options.settings.name,
+      secret: this.#secret,
+      hasServed: this.#hasServed,
+    };
+    await node.start((listener) => this.#options.backend.start(launch, listener));
     this.#hasServed = true;
   }
 
   /** Sends a message to every running node. */
-  tellAll(message: LabToNode): void {
+  sendToAll(message: LabToNode): void {
     for (const node of this.#nodes.values()) node.send(message);
   }
 
@@ -267,7 +249,7 @@ export class Supervisor implements NodeOwner {
   onReady(node: ManagedNode, life: number, pid: number): void {
     const { id, clockStore } = node;
     this.#sendLinksOf(node);
-    // Nodes that were down when another node was taken out are told now.
+    // Nodes that were down when another node was evicted learn of it now.
     for (const gone of this.#removed) if (!this.#nodes.has(gone)) node.send({ kind: "evict", node: gone });
     this.#options.recorder.lab("node-started", { node: id, pid, life, clockStore });
   }
@@ -279,8 +261,8 @@ export class Supervisor implements NodeOwner {
   }
 
   onExit(node: ManagedNode, exit: NodeExit, expected: boolean): void {
-    const { recorder } = this.#options;
-    const life = node.life ?? newestLife(node.dataDir);
+    const { recorder, backend } = this.#options;
+    const life = node.life ?? backend.newestLife(node.dataDir);
     if (life !== null) recorder.catchUp(node.id, life);
     recorder.lab("exited", { node: node.id, code: exit.code, signal: exit.signal, expected });
     if (!expected) this.#options.onUnexpectedEnd(sentenceOf(node, exit), node.diskFaults.length > 0);
@@ -291,20 +273,13 @@ export class Supervisor implements NodeOwner {
     this.#options.onChange();
   }
 
-  /** The settings apply from the next start of the nodes on. `id` null means all nodes. */
-  startWith(id: string | null, change: Change): void {
-    const { quorum, ...others } = this.#changes.get(id) ?? { quorum: {} };
-    if (id === null) this.#changes.clear();
-    this.#changes.set(id, { ...others, ...change, quorum: { ...quorum, ...change.quorum } });
-  }
-
   #nodesChanged(): void {
-    this.#tellRoster();
+    this.#reportRoster();
     this.#options.links.setNodes([...this.#nodes.keys()]);
     this.#options.onChange();
   }
 
-  #tellRoster(): void {
+  #reportRoster(): void {
     const nodes = this.all().map(({ id, port, clockStore, storage }) => ({ id, port, clockStore, storage }));
     const roster: Roster = { nodes, removed: [...this.#removed], lastNumber: this.#number };
     const text = JSON.stringify(roster);
@@ -332,49 +307,7 @@ export class Supervisor implements NodeOwner {
   #watch(): void {
     this.#guard.watch(this.all().flatMap((node) => node.pid ?? []));
   }
-
-  #commandFor(node: ManagedNode): NodeCommand {
-    const { name, preset, workerEntry, ...rare } = this.#options.settings;
-    const changes = [this.#changes.get(null), this.#changes.get(node.id)];
-    const quorum = Object.assign({}, rare.quorum, ...changes.map((change) => change?.quorum)) as Quorum;
-    const virtualNodes =
-      changes.findLast((change) => change?.virtualNodes)?.virtualNodes ?? rare.virtualNodes;
-    const { gossip = true, membership, requestTimeoutMs, replication, merges = {} } = rare;
-    const seeds = this.all().filter((other) => other !== node);
-    return {
-      entry: workerEntry,
-      args: [
-        `--node-id=${node.id}`,
-        `--host=${loopback}`,
-        `--port=${node.port}`,
-        `--data-dir=${node.dataDir}`,
-        ...seeds.map((seed) => `--seed-node=${seed.address}`),
-        ...(this.#hasServed ? ["--existing-cluster"] : []),
-        `--preset=${preset}`,
-        `--n=${quorum.n}`,
-        `--r=${quorum.r}`,
-        `--w=${quorum.w}`,
-        `--virtual-nodes=${virtualNodes}`,
-        `--clock-store=${node.clockStore}`,
-        ...storageFlags(node.storage),
-        ...node.lastingFaults.map((fault) => `--disk-fault=${JSON.stringify(fault)}`),
-        `--cluster=${name}`,
-        `--gossip=${gossip}`,
-        ...(quorum.r + quorum.w > quorum.n ? [] : ["--allow-stale-reads"]),
-        ...(membership === undefined ? [] : [`--membership=${JSON.stringify(membership)}`]),
-        ...(replication === undefined ? [] : [`--replication=${JSON.stringify(replication)}`]),
-        ...Object.entries(merges).map(([name, path]) => `--merge=${name}=${path}`),
-        ...(requestTimeoutMs === undefined ? [] : [`--request-timeout=${requestTimeoutMs}`]),
-      ],
-      env: { ...sharedTime, LIGHTCONE_SECRET: this.#secret },
-    };
-  }
 }
-
-const storageFlags = (storage: StorageSettings) =>
-  (Object.keys(storageDefaults) as (keyof StorageSettings)[])
-    .filter((name) => storage[name] !== storageDefaults[name])
-    .map((name) => `--${name}=${storage[name]}`);
 
 function sentenceOf({ id }: ManagedNode, { code, signal, stderrTail }: NodeExit): string {
   if (signal !== null) return `${id} was ended by ${signal} from outside the lab.`;

@@ -1,15 +1,13 @@
-/** The clients of a run on real processes: they use the node's HTTP API, and interpret its answers and failures. */
+/** The requests of a scenario's clients in the store's HTTP API, and what its answers mean. */
 import { z } from "zod";
-import { LabError } from "../../../shared/contract/errors.ts";
 import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
-import type { StoreView } from "../../../shared/scenario/store/requests.ts";
-import { type Key, type NodeId, asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
+import { type Key, asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import type { KeyState } from "../../../shared/clock/dotted.ts";
 import type { MemberStatus } from "../../../shared/trace/names.ts";
-import { callAnswered, dataAnswered, failed, harmless } from "../../../shared/scenario/client-answers.ts";
-import { actAnswered, strongAnswered } from "../../../shared/scenario/store/requests.ts";
-import { answerSchema, dataExchange } from "./data.ts";
-import { errorSchema, exchange, type Exchange, type HttpTarget } from "../http.ts";
+import { dataAnswered } from "../../../shared/scenario/client-answers.ts";
+import { actAnswered, type StoreView, strongAnswered } from "../../../shared/scenario/store/requests.ts";
+import { answerSchema, storeDataRequest } from "./data.ts";
+import type { HttpRequest } from "../http.ts";
 
 const clock = z.record(z.string(), z.number());
 const actSchema = z.object({
@@ -25,20 +23,9 @@ const transactionSchema = z.object({
 });
 const steeredSchema = z.union([z.object({ groups: z.array(z.unknown()) }), z.object({ id: z.string() })]);
 
-/** Always resolves. `target` is null when the node does not exist. */
-export async function askNode(target: HttpTarget | null, call: ClientCall): Promise<CallAnswer> {
-  if (target === null) return failed("unreachable", `There is no node "${call.node}" here.`, true);
-  try {
-    const body = await exchange(target, exchangeOf(call.request));
-    return harmless(call, readAnswer(call, body));
-  } catch (error) {
-    if (!(error instanceof LabError)) throw error;
-    return harmless(call, failed(error.code, error.message, error.definite));
-  }
-}
+type StoreCall = Exclude<ClientCall["request"], { readonly kind: "call" }>;
 
-function exchangeOf(request: ClientCall["request"]): Exchange {
-  if (request.kind === "call") return { method: "POST", path: "/api/v1/request", body: request.request };
+export function storeHttpOf(request: StoreCall): HttpRequest {
   if (request.kind === "act") return { method: "POST", path: "/api/v1/act", body: request.act };
   if (request.kind === "transaction") {
     const headers = request.token === undefined ? {} : { "Idempotency-Key": request.token };
@@ -53,25 +40,14 @@ function exchangeOf(request: ClientCall["request"]): Exchange {
     };
   }
   const { kind: _, quorum, session, expected, ...asked } = request;
-  const plain = dataExchange({ ...asked, ...quorum, ...(typeof session === "string" && { session }) });
+  const plain = storeDataRequest({ ...asked, ...quorum, ...(typeof session === "string" && { session }) });
   return expected === undefined ? plain : { ...plain, body: { value: asked.value, if: expected } };
 }
 
-function readAnswer({ request, node }: ClientCall, body: unknown): CallAnswer {
-  const answer = readSuccess(request, body);
-  if (answer !== null) return answer;
-  const refusal = errorSchema.safeParse(body);
-  if (!refusal.success) return failed("internal", `${node} answered something that is not an answer.`, false);
-  const { code, message, definite } = refusal.data.error;
-  return failed(code, message, definite);
-}
-
-function readSuccess(request: ClientCall["request"], body: unknown): CallAnswer | null {
+export function storeAnswerOf(request: StoreCall, body: unknown): CallAnswer | null {
   switch (request.kind) {
     case "data":
       return readData(body, request.op);
-    case "call":
-      return errorSchema.safeParse(body).success ? null : callAnswered(body);
     case "act":
       return readAct(body);
     case "steer":
@@ -135,17 +111,16 @@ const keysSchema = z.object({
 });
 const keysLimit = 10_000;
 
-/** The state that a running node shows. Rejects with LabError when the node does not answer. */
-export async function viewOf(target: HttpTarget): Promise<StoreView> {
-  const get = (path: string) => exchange(target, { method: "GET", path });
+/** The state of a running node. `get` resolves with the body of its answer. */
+export async function viewOf(
+  get: (path: string) => Promise<unknown>,
+): Promise<Omit<StoreView, "node" | "running">> {
   const [members, ring, keys] = await Promise.all([
     get("/gossip/members").then((body) => membersSchema.parse(body)),
     get("/api/v1/ring").then((body) => ringSchema.parse(body)),
     allKeys(get),
   ]);
   return {
-    node: asNodeId(target.id),
-    running: true,
     members: Object.values(members.cluster_members).map(({ node_id: node, status, incarnation }) => ({
       node,
       status,
@@ -167,13 +142,3 @@ async function allKeys(get: (path: string) => Promise<unknown>): Promise<(readon
   }
   return all;
 }
-
-/** The state of a node that is not running. */
-export const notRunning = (node: NodeId, virtualNodes: number): StoreView => ({
-  node,
-  running: false,
-  members: [],
-  ring: [],
-  virtualNodes,
-  keys: [],
-});

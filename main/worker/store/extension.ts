@@ -26,6 +26,7 @@ import { serviceOf, type StoreHost } from "./service.ts";
 import { ClusterSnapshots } from "./snapshots/service.ts";
 import { SubscriptionFeed } from "./subscription-feed.ts";
 import { subscribePath } from "./subscription-query.ts";
+import type { StoreCommand } from "../../../shared/store/replica/types.ts";
 
 interface StoreParts {
   readonly options: StoreOptions;
@@ -111,7 +112,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
       oneWay.reached(peer, at, now());
       host.command({ kind: "answered", address: at, node: peer });
     },
-    retime: (message) => host.command(message),
+    retime: (message) => host.command(message as StoreCommand),
     close() {
       clearInterval(polling);
       notices.endWindows(Infinity);

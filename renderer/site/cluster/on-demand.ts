@@ -31,7 +31,12 @@ export function addClusterOnDemand(lab: SiteLab): void {
     isStarting = false;
   }
 
-  lab.add({ handlers: { "cluster.new": async (params) => (await load()).handlers["cluster.new"]!(params) } });
+  lab.add({
+    handlers: {
+      "kind.list": async (params) => (await load()).handlers["kind.list"]!(params),
+      "cluster.new": async (params) => (await load()).handlers["cluster.new"]!(params),
+    },
+  });
   labStore.subscribe((state, before) => {
     // The window may only be passing through the lab on its way to a recording.
     if (showsCluster(state) && !showsCluster(before)) setTimeout(() => void startFirst());

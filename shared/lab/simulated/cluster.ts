@@ -7,18 +7,16 @@ import type { LabState, Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Network } from "../network/network.ts";
 import { Pacer } from "../pacer.ts";
-import { Stamps } from "../contexts.ts";
+import { ContextCheck } from "../contexts.ts";
 import { Tempo } from "../tempo.ts";
-import type { LabCluster, LabRecorder } from "../types.ts";
+import type { LabBackend, LabCluster, LabRecorder } from "../types.ts";
 import { UndoStack } from "../undo.ts";
-import { membershipWith } from "../../store/membership/settings.ts";
 import { noRarePaths } from "../../buggify.ts";
 import { type Batch, recordedOf } from "../../simulation/recorded.ts";
 import { Streams } from "../../simulation/streams.ts";
 import { usOf } from "../../simulation/virtual-time.ts";
 import { World } from "../../simulation/world.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
-import { SimulatedNodeClient } from "../store/simulated/client.ts";
 import { SimulatedFaults } from "./faults.ts";
 import type { SimulatedSettings } from "./kinds.ts";
 import { SimulatedSupervisor } from "./supervisor.ts";
@@ -50,14 +48,14 @@ export class SimulatedCluster implements LabCluster {
   readonly disks: SimulatedFaults;
   readonly network: Network;
   readonly tempo: Tempo;
-  readonly client: SimulatedNodeClient;
+  readonly backend: LabBackend;
   readonly undo = new UndoStack();
   readonly recorder: LabRecorder = { lab: (name, detail) => this.#world.lab(name, detail as Detail) };
   readonly #options: SimulatedClusterOptions;
   readonly #world: World;
   readonly #waits: Waits;
   readonly #pacer: Pacer;
-  readonly #stamps = new Stamps();
+  readonly #contexts = new ContextCheck();
   #untaken: RecordedEvent[] = [];
   #count = 0;
 
@@ -88,13 +86,13 @@ export class SimulatedCluster implements LabCluster {
     this.settings = settings;
     this.supervisor = supervisor;
     this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes.length);
-    this.client = new SimulatedNodeClient(parts, settings);
+    this.backend = settings.backend(parts);
     this.network = world.networkFaults;
     this.#pacer = new Pacer({
-      membership: membershipWith(settings.world.preset, undefined),
+      timers: this.backend.kind.timers,
       nodes: () => supervisor.all().map(({ id }) => id),
-      tell: (node, message) => supervisor.tell(node, message),
-      isTold: () => supervisor.fence(),
+      send: (node, message) => supervisor.send(node, message),
+      fence: () => supervisor.fence(),
       wait: waits.sleep,
     });
     this.tempo = new Tempo({
@@ -103,7 +101,7 @@ export class SimulatedCluster implements LabCluster {
       pacer: this.#pacer,
       recorder,
       supervisor,
-      client: this.client,
+      backend: this.backend,
       random: streams.open("load"),
       every: waits.every,
       onChange,
@@ -137,12 +135,11 @@ export class SimulatedCluster implements LabCluster {
   }
 
   state(): ClusterState {
-    const { name, quorum, virtualNodes, world } = this.settings;
     const { supervisor, tempo } = this;
     return {
       isSimulated: true,
       pace: tempo.pace,
-      cluster: { name, preset: world.preset, ...quorum, virtualNodes },
+      cluster: { ...this.backend.kind.state, name: this.settings.name },
       nodes: supervisor.all().map(({ state }) => state),
       links: this.#world.links.list(),
       partition: this.network.partition,
@@ -154,7 +151,7 @@ export class SimulatedCluster implements LabCluster {
   readonly notify: LabCluster["notify"] = (level, text) => this.#options.onNotice({ level, text });
 
   async expectKnown(context: Readonly<Record<string, number>>): Promise<void> {
-    this.#stamps.expectReached(context);
+    this.#contexts.expectReached(context);
   }
 
   /** Commands that are under way are rejected. */
@@ -166,7 +163,7 @@ export class SimulatedCluster implements LabCluster {
   #record(batch: Batch): void {
     const events = recordedOf(batch);
     this.#count += events.length;
-    this.#stamps.observe(events);
+    this.#contexts.observe(events);
     for (const event of events) this.#untaken.push(event);
     // Each change of a node's status is an event of the lab.
     if (batch.node === labLane) this.#options.onChange();
@@ -174,7 +171,7 @@ export class SimulatedCluster implements LabCluster {
 
   #started(node: NodeId, life: number): void {
     this.supervisor.started(node, life);
-    this.#pacer.tellAll();
+    this.#pacer.sendToAll();
   }
 
   #ended(node: NodeId, diskProblem: string | null): void {

@@ -1,7 +1,7 @@
 /** Faults of simulated nodes and their disks. The world carries them out and records them, as it does for scenarios. */
 import { LabError } from "../../contract/errors.ts";
 import type { LiveDiskFault } from "../../contract/storage.ts";
-import type { NodeId } from "../../ids.ts";
+import { asNodeId, type NodeId } from "../../ids.ts";
 import { recordDiskFault } from "../disk-faults.ts";
 import {
   checkRemove,
@@ -15,7 +15,6 @@ import {
 import type { LabFaults, LabNode, LabRecorder, StoreChange } from "../types.ts";
 import type { FaultAction } from "../../scenario/run.types.ts";
 import type { World } from "../../simulation/world.ts";
-import { nodeName, noStorage } from "./kinds.ts";
 import type { SimulatedSupervisor } from "./supervisor.ts";
 import type { Waits } from "./waits.ts";
 
@@ -25,6 +24,14 @@ export interface SimulatedParts {
   readonly recorder: LabRecorder;
   readonly waits: Waits;
 }
+
+export const nodeName = (number: number) => asNodeId(`node-${number}`);
+
+export const noStorage = (): LabError =>
+  new LabError(
+    "refused",
+    "A simulated node has no files, so its storage cannot be chosen: install Lightcone on your computer for that.",
+  );
 
 export class SimulatedFaults implements LabFaults {
   readonly #parts: SimulatedParts;

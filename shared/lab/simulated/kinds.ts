@@ -1,51 +1,40 @@
-/** Turns the parameters of `cluster.new` into the settings of a simulated world, and refuses what it cannot do. */
+/** Puts the kinds together for a simulated cluster: the settings of its world, and its backend. */
 import type { CommandParams } from "../../contract/contract.ts";
-import { LabError } from "../../contract/errors.ts";
 import { withoutAbsent } from "../../fields.ts";
-import { asNodeId } from "../../ids.ts";
-import { quorumFor, virtualNodes } from "../store/settings.ts";
-import { problemOfSettings, replicationDefaults } from "../../store/replication/settings.ts";
-import type { Quorum } from "../../store/replication/types.ts";
 import type { Scenario } from "../../scenario/schema.ts";
+import { kindSettingsFor, labKindOf } from "../kinds.ts";
+import { SimulatedStoreBackend, storeWorld } from "../store/simulated/backend.ts";
+import type { LabBackend } from "../types.ts";
+import { SimulatedBackend } from "./backend.ts";
+import { nodeName, noStorage, type SimulatedParts } from "./faults.ts";
 
 export interface SimulatedSettings {
   readonly name: string;
-  readonly quorum: Quorum;
-  readonly virtualNodes: number;
   readonly world: Scenario["cluster"];
+  backend(parts: SimulatedParts): LabBackend;
 }
 
-/** As for a real node. */
-const requestTimeoutMs = 2_000;
+/** A scenario has these for every kind. The time-out is that of a real node. */
+const defaults = {
+  preset: "lab",
+  virtualNodes: 150,
+  gossip: true,
+  requestTimeout: 2_000,
+  clocks: "durable",
+} as const;
 
-export const nodeName = (number: number) => asNodeId(`node-${number}`);
-
-export const noStorage = (): LabError =>
-  new LabError(
-    "refused",
-    "A simulated node has no files, so its storage cannot be chosen: install Lightcone on your computer for that.",
-  );
-
-/** Throws LabError. */
+/** Throws LabError for what a simulated cluster cannot do. */
 export function settingsOf(name: string, params: CommandParams<"cluster.new">): SimulatedSettings {
-  const { nodes, preset = "lab", replication = {}, storage = {}, clockStore, ...wanted } = params;
-  const quorum = quorumFor(nodes, wanted);
-  if (clockStore !== undefined || Object.keys(withoutAbsent(storage)).length > 0) throw noStorage();
-  const custom = Object.values(replication.conflicts ?? {}).find((each) => each.startsWith("custom:"));
-  if (custom !== undefined)
-    throw new LabError("refused", `A simulated cluster cannot run ${custom}: choose a built-in strategy.`);
-  const changed = withoutAbsent(replication);
-  const problem = problemOfSettings({ ...replicationDefaults, ...changed }, requestTimeoutMs);
-  if (problem !== null) throw new LabError("bad_input", problem);
-  const world: Scenario["cluster"] = {
-    nodes: Array.from({ length: nodes }, (_, index) => nodeName(index + 1)),
-    preset,
-    ...quorum,
-    virtualNodes,
-    gossip: true,
-    requestTimeout: requestTimeoutMs,
-    clocks: "durable",
-    ...(Object.keys(changed).length > 0 && { replication: changed }),
+  const { nodes, storage = {}, clockStore } = params;
+  const settings = kindSettingsFor(params);
+  if (Object.keys(withoutAbsent({ ...storage, clockStore })).length > 0) throw noStorage();
+  const kind = labKindOf(settings);
+  const world = { ...defaults, nodes: Array.from({ length: nodes }, (_, index) => nodeName(index + 1)) };
+  if (settings.kind !== undefined)
+    return { name, world: { ...world, ...settings }, backend: (parts) => new SimulatedBackend(kind, parts) };
+  return {
+    name,
+    world: storeWorld(world, settings),
+    backend: (parts) => new SimulatedStoreBackend(kind, parts, name, settings),
   };
-  return { name, quorum, virtualNodes, world };
 }

@@ -6,12 +6,13 @@
  * 2. Call `advance` again and again, and let promises go on between two calls. Commands end only while time passes.
  * 3. Call `flush` now and then, and keep the events. The lab forgets each one when it has passed it on.
  */
-import type { CommandParams, LabEvents } from "../../contract/contract.ts";
+import type { CommandName, CommandParams, LabEvents } from "../../contract/contract.ts";
 import { LabError } from "../../contract/errors.ts";
 import type { Handlers } from "../../contract/handlers.ts";
 import type { Pace } from "../../contract/state.ts";
 import type { TimeMs } from "../../ids.ts";
 import { clusterHandlers } from "../commands.ts";
+import { checkCommand } from "../needs.ts";
 import { Streams } from "../../simulation/streams.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type ClusterState, SimulatedCluster } from "./cluster.ts";
@@ -107,12 +108,13 @@ export class SimulatedLab {
     return this.#cluster;
   }
 
-  /** Commands wait while a cluster forms, because the window shows its nodes already. */
+  /** Commands wait while a cluster forms, because the window shows its nodes already. Then they are checked. */
   #afterStart(handlers: Partial<Handlers>): Partial<Handlers> {
     const waiting = Object.entries(handlers).map(([name, handler]) => [
       name,
       async (params: never) => {
         while (this.#starting !== null) await this.#starting;
+        if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName);
         return handler(params);
       },
     ]);

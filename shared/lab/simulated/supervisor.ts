@@ -105,7 +105,7 @@ export class SimulatedSupervisor implements LabSupervisor {
       this.#world.links.count(from, { [to]: { ...counts } });
   }
 
-  tell(id: string, message: PaceMessage): void {
+  send(id: string, message: PaceMessage): void {
     const { id: from, machine } = this.get(id);
     if (message.kind === "retime") return machine.process?.command(message);
     for (const { id: to } of this.all())

@@ -10,7 +10,7 @@ import { keepingApart, keptApartName } from "../../trace/store/divergence/kept-a
 import { asKey, asNodeId } from "../../ids.ts";
 import { leafMax } from "../../store/merkle/tree.ts";
 import { Ring } from "../../store/ring/ring.ts";
-import type { LabCluster, NodeClient } from "../types.ts";
+import type { StoreCluster, StoreOperator } from "./types.ts";
 
 /** Enough for the range of the key to have branches. */
 const keysInRange = leafMax + 8;
@@ -25,10 +25,10 @@ interface Candidate {
   readonly range: string;
 }
 
-const busy = new WeakSet<LabCluster>();
+const busy = new WeakSet<StoreCluster>();
 
 /** Resolves when `from` holds a newer value of the key than `to`; rejects with LabError. */
-export async function makeDiffer(cluster: LabCluster, from: string, to: string): Promise<{ key: string }> {
+export async function makeDiffer(cluster: StoreCluster, from: string, to: string): Promise<{ key: string }> {
   checkPair(cluster, from, to);
   if (busy.has(cluster))
     throw new LabError("wrong_state", "Two nodes are being made to differ: wait until that is done.");
@@ -41,7 +41,7 @@ export async function makeDiffer(cluster: LabCluster, from: string, to: string):
       throw new LabError("wrong_state", message);
     }
     await release(cluster);
-    await fill(cluster.client, from, chosen, candidates);
+    await fill(cluster.backend, from, chosen, candidates);
     await leaveOut(cluster, from, to, chosen);
     return { key: chosen.key };
   } finally {
@@ -50,25 +50,25 @@ export async function makeDiffer(cluster: LabCluster, from: string, to: string):
 }
 
 /** Ends the rules of `makeDiffer` if they keep comparisons away from one of these nodes. */
-export async function allowComparison(cluster: LabCluster, nodes: readonly string[]): Promise<void> {
+export async function allowComparison(cluster: StoreCluster, nodes: readonly string[]): Promise<void> {
   const rules = cluster.network.rulesNamed(keptApartName);
   if (rules.some(({ to }) => to !== undefined && nodes.includes(to))) await release(cluster);
 }
 
-async function release({ network, supervisor }: LabCluster): Promise<void> {
+async function release({ network, supervisor }: StoreCluster): Promise<void> {
   if (network.rulesNamed(keptApartName).length === 0) return;
   network.endRule(keptApartName);
   await supervisor.fence();
 }
 
-function checkPair(cluster: LabCluster, from: string, to: string): void {
+function checkPair(cluster: StoreCluster, from: string, to: string): void {
   if (from === to) throw new LabError("bad_input", "A node cannot differ from itself: choose two.");
   for (const { id, status } of [from, to].map((node) => cluster.supervisor.get(node))) {
     if (status === "running") continue;
     const help = status === "paused" ? "resume it" : "restart it";
     throw new LabError("wrong_state", `${id} is ${status}: ${help}, or choose another node.`);
   }
-  if (cluster.settings.quorum.n < 2) {
+  if (cluster.backend.kind.state.n < 2) {
     const message =
       "With N = 1 each key has one replica, so no two can differ: start a cluster with a larger N.";
     throw new LabError("wrong_state", message);
@@ -77,24 +77,25 @@ function checkPair(cluster: LabCluster, from: string, to: string): void {
     throw new LabError("wrong_state", `The network is cut between ${from} and ${to}: heal it first.`);
 }
 
-const canTalk = ({ network }: LabCluster, a: string, b: string) =>
+const canTalk = ({ network }: StoreCluster, a: string, b: string) =>
   a === b || (!network.settings(a, b).blocked && !network.settings(b, a).blocked);
 
 /** Keys that both nodes own and that `from` can write to all their owners: enough of them to fill one range. */
-function candidatesOf(cluster: LabCluster, from: string, to: string): Candidate[] {
-  const { supervisor, settings } = cluster;
+function candidatesOf(cluster: StoreCluster, from: string, to: string): Candidate[] {
+  const { supervisor } = cluster;
+  const { n, virtualNodes } = cluster.backend.kind.state;
   // A node that was stopped has left the ring.
   const members = supervisor.all().filter(({ status }) => status !== "stopped");
   const ring = Ring.of(
     members.map(({ id }) => asNodeId(id)),
-    settings.virtualNodes,
+    virtualNodes,
   );
   const isInReach = (node: string) => supervisor.statusOf(node) === "running" && canTalk(cluster, from, node);
   const found: Candidate[] = [];
   let first: Candidate | undefined;
   for (let number = 1, inRange = 0; number <= triedMax && inRange < keysInRange; number++) {
     const key = `demo-${number}`;
-    const owners: readonly string[] = ring.owners(asKey(key), settings.quorum.n);
+    const owners: readonly string[] = ring.owners(asKey(key), n);
     if (!owners.includes(from) || !owners.includes(to) || !owners.every(isInReach)) continue;
     const candidate = { key, owners, range: owners.toSorted().join(",") };
     found.push(candidate);
@@ -106,13 +107,13 @@ function candidatesOf(cluster: LabCluster, from: string, to: string): Candidate[
 
 /** Writes the old value of the chosen key to all its owners, and other keys where the trees have too few. */
 async function fill(
-  client: NodeClient,
+  backend: StoreOperator,
   node: string,
   chosen: Candidate,
   candidates: readonly Candidate[],
 ): Promise<void> {
   // A node whose trees are being built does not list them. Writing the keys again does no harm.
-  const counts = await client.keysByRange(node);
+  const counts = await backend.keysByRange(node);
   const countIn = (name: string) => counts.get(name) ?? 0;
   const others = candidates.filter((each) => each !== chosen);
   const beside = others.filter(({ range }) => range === chosen.range).slice(0, keysInRange - 1);
@@ -122,14 +123,14 @@ async function fill(
     ...elsewhere.filter(({ range }) => countIn(range) === 0),
   ];
   const [answer] = await Promise.all(
-    [chosen, ...missing].map(({ key, owners }) => put(client, node, key, "bread", owners.length)),
+    [chosen, ...missing].map(({ key, owners }) => put(backend, node, key, "bread", owners.length)),
   );
   if (answer!.replicas.join() !== chosen.owners.join())
     throw new LabError("wrong_state", "A node is joining or leaving: try again when the keys have moved.");
 }
 
 async function leaveOut(
-  cluster: LabCluster,
+  cluster: StoreCluster,
   from: string,
   to: string,
   { key, owners }: Candidate,
@@ -139,7 +140,7 @@ async function leaveOut(
   for (const rule of rules) network.addRule(rule);
   try {
     await supervisor.fence();
-    await put(cluster.client, from, key, "milk", owners.length - 1);
+    await put(cluster.backend, from, key, "milk", owners.length - 1);
   } catch (error) {
     await release(cluster);
     throw error;
@@ -153,5 +154,5 @@ async function leaveOut(
 }
 
 /** Writes to the first `n` owners, and waits for all of them. */
-const put = (client: NodeClient, node: string, key: string, value: string, n: number) =>
-  client.data(node, { op: "put", key, value, n, r: 1, w: n, sloppy: false, consistency: "eventual" });
+const put = (backend: StoreOperator, node: string, key: string, value: string, n: number) =>
+  backend.data(node, { op: "put", key, value, n, r: 1, w: n, sloppy: false, consistency: "eventual" });

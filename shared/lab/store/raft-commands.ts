@@ -2,16 +2,16 @@
 import { LabError } from "../../contract/errors.ts";
 import type { Handlers } from "../../contract/handlers.ts";
 import type { RaftResults } from "../../contract/raft.ts";
-import type { GroupStatus, LabCluster, RaftOrder } from "../types.ts";
+import type { GroupStatus, StoreCluster, RaftOrder } from "./types.ts";
 
 type Leader = GroupStatus & { readonly node: string };
 
 /** The running node that leads the highest term. A node that does not answer counts as one that does not lead. */
-async function findLeader({ supervisor, client }: LabCluster, group: number): Promise<Leader | undefined> {
+async function findLeader({ supervisor, backend }: StoreCluster, group: number): Promise<Leader | undefined> {
   const running = supervisor.all().filter(({ status }) => status === "running");
   const answers = await Promise.all(
     running.map(async ({ id: node }) =>
-      (await client.raftGroups(node)).map((status) => ({ ...status, node })),
+      (await backend.raftGroups(node)).map((status) => ({ ...status, node })),
     ),
   );
   const count = Math.max(0, ...answers.map(({ length }) => length));
@@ -23,7 +23,7 @@ async function findLeader({ supervisor, client }: LabCluster, group: number): Pr
     .sort((a, b) => b.term - a.term)[0];
 }
 
-async function leaderOf(cluster: LabCluster, group: number): Promise<Leader> {
+async function leaderOf(cluster: StoreCluster, group: number): Promise<Leader> {
   const leader = await findLeader(cluster, group);
   if (leader !== undefined) return leader;
   throw new LabError(
@@ -33,17 +33,16 @@ async function leaderOf(cluster: LabCluster, group: number): Promise<Leader> {
 }
 
 /** Sends an order to the leader, and returns the leader as it was before. */
-async function orderLeader(cluster: LabCluster, order: RaftOrder): Promise<Leader> {
+async function orderLeader(cluster: StoreCluster, order: RaftOrder): Promise<Leader> {
   const leader = await leaderOf(cluster, order.group);
-  await cluster.client.steer(leader.node, order);
+  await cluster.backend.steer(leader.node, order);
   return leader;
 }
 
 const named = ({ node, term }: Leader) => ({ node, term });
 
-/** `faults`: the handlers that kill and cut, with their undo. */
 export function raftHandlers(
-  cluster: () => LabCluster,
+  cluster: () => StoreCluster,
   faults: Pick<Handlers, "node.kill" | "partition.make">,
 ): Pick<Handlers, keyof RaftResults> {
   return {
@@ -68,7 +67,7 @@ export function raftHandlers(
       const target = cluster().supervisor.get(node);
       if (target.status !== "running")
         throw new LabError("wrong_state", `${node} is ${target.status}, so it cannot start an election.`);
-      await cluster().client.steer(node, { kind: "campaign", group });
+      await cluster().backend.steer(node, { kind: "campaign", group });
       return {};
     },
     "raft.voters": async ({ group = 0, nodes }) => {

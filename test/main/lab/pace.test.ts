@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Pacer, travelFrom } from "../../../shared/lab/pacer.ts";
 import { restingLink } from "../../../shared/contract/state.ts";
-import { membershipPresets } from "../../../shared/store/membership/presets.ts";
 import { text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
@@ -28,17 +27,17 @@ describe("the way of a message in slow motion", () => {
 });
 
 it("messages are slow only while every node has the patience for it", async () => {
-  const { lab } = membershipPresets;
+  const timers = { real: { kind: "retime" }, slow: { kind: "retime" }, settleMs: 0 } as const;
   const steps: string[] = [];
   const pacer = new Pacer({
-    membership: lab,
+    timers,
     nodes: () => ["a"],
-    tell(_node, message) {
-      if (message.kind === "retime") steps.push(message.membership === lab ? "usual" : "patient");
+    send(_node, message) {
+      if (message.kind === "retime") steps.push(message === timers.real ? "usual" : "patient");
       if (message.kind === "travel") steps.push(message.travel === null ? "fast" : "slow");
     },
     wait: () => Promise.resolve(),
-    async isTold() {
+    async fence() {
       await Promise.resolve();
       steps.push("in force");
     },

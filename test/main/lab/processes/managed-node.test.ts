@@ -1,7 +1,7 @@
 /** How long the lab waits for a node that starts. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ManagedNode } from "../../../../main/lab/processes/managed-node.ts";
-import type { ProcessHost } from "../../../../main/lab/processes/process-host.ts";
+import type { NodeListener, NodeProcess } from "../../../../main/lab/backend.ts";
 import type { NodeToLab } from "../../../../main/worker/control.ts";
 import { storageDefaults } from "../../../../shared/contract/storage.ts";
 
@@ -9,19 +9,17 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function starting() {
-  let tell: ((message: NodeToLab) => void) | undefined;
-  const host: ProcessHost = {
-    start(_command, onMessage, onExit) {
-      tell = onMessage;
-      return {
-        pid: 1,
-        send: () => {},
-        signal: (signal) => onExit({ code: null, signal, stderrTail: "" }),
-        freeze: async () => {},
-        thaw: async () => {},
-        isFrozen: async () => false,
-      };
-    },
+  let send: ((message: NodeToLab) => void) | undefined;
+  const spawn = ({ onMessage, onExit }: NodeListener): NodeProcess => {
+    send = onMessage;
+    return {
+      pid: 1,
+      send: () => {},
+      signal: (signal) => onExit({ code: null, signal, stderrTail: "" }),
+      freeze: async () => {},
+      thaw: async () => {},
+      isFrozen: async () => false,
+    };
   };
   const place = {
     id: "node-1",
@@ -31,18 +29,17 @@ function starting() {
     storage: storageDefaults,
   } as const;
   const node = new ManagedNode(place, {
-    host,
     onSpawned: () => {},
     onMessage: () => {},
     onReady: () => {},
     onExit: () => {},
     onChange: () => {},
   });
-  const end = node.start({ entry: "", args: [], env: {} }).then(
+  const end = node.start(spawn).then(
     () => "ready",
     (error: Error) => error.message,
   );
-  return { node, end, tell: (message: NodeToLab) => tell?.(message) };
+  return { node, end, send: (message: NodeToLab) => send?.(message) };
 }
 
 it("is over after a long silence", async () => {
@@ -54,12 +51,12 @@ it("is over after a long silence", async () => {
 });
 
 it("goes on as long as the node says that it is at work", async () => {
-  const { node, end, tell } = starting();
+  const { node, end, send } = starting();
   for (let second = 0; second < 60; second++) {
     await vi.advanceTimersByTimeAsync(1_000);
-    tell({ kind: "starting" });
+    send({ kind: "starting" });
   }
   expect(node.status).toBe("starting");
-  tell({ kind: "ready", life: 1, pid: 1 });
+  send({ kind: "ready", life: 1, pid: 1 });
   expect(await end).toBe("ready");
 });

@@ -3,12 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
-import {
-  childProcessHost,
-  isStopped,
-  type NodeExit,
-  type NodeProcess,
-} from "../../../../main/lab/processes/process-host.ts";
+import { startProcess, isStopped } from "../../../../main/lab/processes/process-host.ts";
+import type { NodeExit, NodeProcess } from "../../../../main/lab/backend.ts";
 import type { NodeToLab } from "../../../../main/worker/control.ts";
 import { workerEntry } from "../../../entries.ts";
 import { eventually } from "../running-lab.ts";
@@ -20,10 +16,10 @@ afterEach(() => running?.signal("SIGKILL"));
 function start(platform: string, entry: string, args: readonly string[] = []) {
   const messages: NodeToLab[] = [];
   const { promise: exit, resolve } = Promise.withResolvers<NodeExit>();
-  const process = childProcessHost(platform).start(
+  const process = startProcess(
     { entry, args, env: {} },
-    (message) => void messages.push(message),
-    resolve,
+    { onMessage: (message) => void messages.push(message), onExit: resolve },
+    platform,
   );
   running = process;
   return { process, messages, exit };

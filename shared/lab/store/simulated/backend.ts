@@ -1,53 +1,68 @@
-/** What the lab asks its simulated nodes. Requests are checked and answered as by the HTTP API of a real node. */
+/** The store's options and operator's requests in a simulated cluster, checked and answered as by its HTTP API. */
 import { formatDot, liveVersions } from "../../../clock/dotted.ts";
 import type { CommandResults, DataAnswer } from "../../../contract/contract.ts";
 import { LabError } from "../../../contract/errors.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import type { Key } from "../../../ids.ts";
 import { refusalOf, shownBeside } from "../../answers.ts";
-import type { DataRequest, GroupStatus, NodeClient, RaftOrder } from "../../types.ts";
 import type { DataRequest as NodeRequest } from "../../../store/replica/types.ts";
 import type { Replica } from "../../../store/replica/replica.ts";
 import { keyProblem, valueProblem } from "../../../node/key-problems.ts";
 import { optionsProblem } from "../../../store/replication/request-problems.ts";
 import { valuesShown } from "../../../store/replication/shown.ts";
 import { isStrongKey } from "../../../store/replication/strong-settings.ts";
-import type { OperationOutcome } from "../../../store/replication/types.ts";
-import type { CallOutcome } from "../../../store/tables/runtime.ts";
-import type { Caller, SimulatedHost } from "../../../simulation/host.ts";
+import type { OperationResult } from "../../../store/replication/types.ts";
 import { nodeOfMember } from "../../../store/strong/charter.ts";
 import { ClientSessions } from "./client-sessions.ts";
 import type { SimulatedParts } from "../../simulated/faults.ts";
-import type { SimulatedSettings } from "../../simulated/kinds.ts";
+import type { Scenario } from "../../../scenario/schema.ts";
+import { problemOfSettings, replicationDefaults } from "../../../store/replication/settings.ts";
+import { SimulatedBackend } from "../../simulated/backend.ts";
+import type { DataRequest, LabKind } from "../../types.ts";
+import type { StoreSettings } from "../settings.ts";
+import type { GroupStatus, RaftOrder, StoreOperator } from "../types.ts";
 import { replicaOf } from "../../../simulation/store/adapter.ts";
 
-/** Longer than a strong request in slow motion may take, so that its own answer arrives. */
-const answerUs = 10_000_000;
+/** Adds the store's settings to a world. Throws LabError for those that a simulated cluster cannot have. */
+export function storeWorld(world: Scenario["cluster"], settings: StoreSettings): Scenario["cluster"] {
+  const { preset, quorum, virtualNodes, replication } = settings;
+  const custom = Object.values(replication.conflicts ?? {}).find((each) => each.startsWith("custom:"));
+  if (custom !== undefined)
+    throw new LabError("refused", `A simulated cluster cannot run ${custom}: choose a built-in strategy.`);
+  const problem = problemOfSettings(
+    { ...replicationDefaults, ...withoutAbsent(replication) },
+    world.requestTimeout,
+  );
+  if (problem !== null) throw new LabError("bad_input", problem);
+  return {
+    ...world,
+    preset,
+    ...quorum,
+    virtualNodes,
+    ...(Object.keys(replication).length > 0 && { replication }),
+  };
+}
 
-export class SimulatedNodeClient implements NodeClient {
-  readonly #parts: SimulatedParts;
+export class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
   readonly #sessions: ClientSessions;
   readonly #isStrong: (key: Key) => boolean;
   #comparisons = 0;
 
-  constructor(parts: SimulatedParts, { name, world }: SimulatedSettings) {
-    this.#parts = parts;
-    this.#sessions = new ClientSessions(name);
-    this.#isStrong = (key) => isStrongKey(world.replication?.consistency ?? "eventual", key);
+  constructor(kind: LabKind, parts: SimulatedParts, cluster: string, { replication }: StoreSettings) {
+    super(kind, parts);
+    this.#sessions = new ClientSessions(cluster);
+    this.#isStrong = (key) => isStrongKey(replication.consistency ?? "eventual", key);
   }
 
-  async data(node: string, asked: DataRequest): Promise<DataAnswer> {
-    const request = this.#requestOf(asked);
-    const { outcome, ms } = await this.#ask<OperationOutcome>(node, request.op === "get", (host, caller) =>
-      host.request({ kind: "data", ...request }, caller),
-    );
-    if (!outcome.ok) throw refusalOf(outcome.error);
-    const { key, state, coordinator, replicas, successful, failed, session, repeated, raft } = outcome.result;
+  override async data(node: string, asked: DataRequest): Promise<DataAnswer> {
+    const request = { kind: "data", ...this.#requestOf(asked) };
+    const { result, ms } = await this.ask<OperationResult>(node, request, request.op === "get");
+    const { key, state, coordinator, replicas, successful, failed, session, repeated, raft } = result;
     const values = liveVersions(state).map(({ value, dot }) => ({ value: value!, dot: formatDot(dot) }));
     return {
       key,
       values,
-      ...shownBeside(values, valuesShown(outcome.result)),
+      ...shownBeside(values, valuesShown(result)),
       context: state.context,
       coordinator,
       replicas,
@@ -59,7 +74,7 @@ export class SimulatedNodeClient implements NodeClient {
   }
 
   async compare(id: string, other: string): Promise<CommandResults["merkle.compare"]> {
-    const { supervisor } = this.#parts;
+    const { supervisor } = this.parts;
     const { status, machine } = supervisor.get(id);
     if (status !== "running") throw new LabError("wrong_state", `${id} is ${status}: choose another node.`);
     const host = machine.process!;
@@ -88,14 +103,12 @@ export class SimulatedNodeClient implements NodeClient {
   }
 
   async steer(node: string, order: RaftOrder): Promise<void> {
-    const { outcome } = await this.#ask<CallOutcome>(node, false, (host, caller) =>
-      host.request({ kind: "strong", asked: order }, caller),
-    );
-    if (!outcome.ok) throw refusalOf(outcome.error);
+    const request = { kind: "strong", asked: order };
+    await this.ask(node, request, false);
   }
 
   #replicaOf(node: string): Replica | undefined {
-    const { process } = this.#parts.supervisor.get(node).machine;
+    const { process } = this.parts.supervisor.get(node).machine;
     return process === null ? undefined : replicaOf(process);
   }
 
@@ -135,23 +148,5 @@ export class SimulatedNodeClient implements NodeClient {
       keyProblem(key) ?? valueProblem(given.value ?? "") ?? optionsProblem(request, this.#isStrong);
     if (problem !== null) throw refusalOf(problem);
     return request;
-  }
-
-  /** `isHarmless`: the request changes nothing, whether it is answered or not. */
-  #ask<Outcome>(
-    node: string,
-    isHarmless: boolean,
-    send: (host: SimulatedHost, caller: Caller<Outcome>) => void,
-  ): Promise<{ readonly outcome: Outcome; readonly ms: number }> {
-    const { world, supervisor, waits } = this.#parts;
-    const begunUs = world.time.us;
-    return waits.until((resolve, reject) =>
-      world.clients.visit<Outcome>(supervisor.get(node).id, {
-        send,
-        timeoutUs: answerUs,
-        answered: (outcome) => resolve({ outcome, ms: (world.time.us - begunUs) / 1_000 }),
-        failed: (code, message, definite) => reject(new LabError(code, message, definite || isHarmless)),
-      }),
-    );
   }
 }

@@ -1,0 +1,76 @@
+/** Puts the kinds of node together for the lab: the store has settings and commands of its own, and all others are alike. */
+import { z } from "zod";
+import type { CommandParams } from "../contract/contract.ts";
+import { LabError } from "../contract/errors.ts";
+import { parsedOrRefused } from "../contract/handlers.ts";
+import { type KindInfo, withoutCluster } from "../contract/state.ts";
+import { withoutAbsent } from "../fields.ts";
+import { kindNamed, kinds } from "../kinds.ts";
+import type { NodeKind } from "../node/types.ts";
+import { messageOf } from "../text/phrases.ts";
+import { storeHandlers } from "./store/commands.ts";
+import { storeLabKind, storeSettingsFor, storeSettingsSchema } from "./store/settings.ts";
+import type { LabKind } from "./types.ts";
+import { parseJson } from "../text/json.ts";
+
+/** The handlers of the commands that only some kinds have. */
+export const kindHandlers = storeHandlers;
+
+export const kindSettingsSchema = z.union([
+  z.object({ kind: z.string(), settings: z.record(z.string(), z.json()) }),
+  storeSettingsSchema,
+]);
+/** The kind of a cluster's nodes with its settings, as `cluster.json` keeps them. Without `kind`, it is the store. */
+export type KindSettings = z.infer<typeof kindSettingsSchema>;
+
+/** The flag `--settings`. */
+export const settingsFlagSchema = z.string().transform(parseJson).pipe(z.record(z.string(), z.unknown()));
+
+/** Throws LabError when the parameters do not fit the kind. */
+export function kindSettingsFor(params: CommandParams<"cluster.new">): KindSettings {
+  const { kind = "store", settings = {}, preset, n, r, w, replication = {} } = params;
+  const { settings: schema } = nodeKind(kind);
+  if (kind === "store") {
+    if (Object.keys(settings).length === 0) return storeSettingsFor(params);
+    throw new LabError("bad_input", 'The store takes no "settings": use preset, n, r, w and replication.');
+  }
+  const [foreign] = Object.keys({ ...withoutAbsent({ preset, n, r, w }), ...replication });
+  if (foreign !== undefined)
+    throw new LabError("bad_input", `"${foreign}" is a setting of the store: leave it out for a ${kind}.`);
+  return kindSettingsSchema.parse({
+    kind,
+    settings: parsedOrRefused(schema, settings, `the settings of a ${kind}`),
+  });
+}
+
+export function labKindOf(given: KindSettings): LabKind {
+  const { name: kind, features, requests } = nodeKind(given.kind ?? "store");
+  if (given.kind === undefined) return { ...storeLabKind(given, features), requests };
+  const recorded = { kind, features, settings: given.settings };
+  return { state: { ...withoutCluster.cluster, ...recorded }, recorded, requests, timers: null };
+}
+
+export const listKinds = (): KindInfo[] =>
+  kinds.map(({ name, about, features, settings }) => ({
+    name,
+    about,
+    features,
+    settings: name === "store" ? [] : fieldsOf(settings),
+  }));
+
+function fieldsOf(settings: z.ZodType): KindInfo["settings"] {
+  const { properties = {} } = z.toJSONSchema(settings, { io: "input" });
+  return Object.entries(properties as Record<string, z.core.JSONSchema.JSONSchema>).map(([name, field]) => ({
+    name,
+    about: field.description ?? "",
+    default: field.default ?? null,
+  }));
+}
+
+function nodeKind(name: string): NodeKind {
+  try {
+    return kindNamed(name);
+  } catch (error) {
+    throw new LabError("bad_input", messageOf(error));
+  }
+}

@@ -1,0 +1,57 @@
+/** Reaches the nodes of a simulated world. Requests are checked and answered as by the HTTP API of a real node. */
+import type { DataAnswer } from "../../contract/contract.ts";
+import { LabError } from "../../contract/errors.ts";
+import { withoutAbsent } from "../../fields.ts";
+import type { KeyResult, Outcome, Tagged } from "../../node/types.ts";
+import { plainAnswer, refusalOf } from "../answers.ts";
+import { allFaults } from "../needs.ts";
+import type { DataRequest, LabBackend, LabKind } from "../types.ts";
+import type { SimulatedParts } from "./faults.ts";
+import { keyProblem, valueProblem } from "../../node/key-problems.ts";
+
+/** Longer than a strong request in slow motion may take, so that its own answer arrives. */
+const answerUs = 10_000_000;
+
+export class SimulatedBackend implements LabBackend {
+  readonly kind: LabKind;
+  readonly faults = allFaults;
+  protected readonly parts: SimulatedParts;
+
+  constructor(kind: LabKind, parts: SimulatedParts) {
+    this.kind = kind;
+    this.parts = parts;
+  }
+
+  async data(node: string, { op, key, value, isLoad }: DataRequest): Promise<DataAnswer> {
+    const problem = keyProblem(key) ?? valueProblem(value ?? "");
+    if (problem !== null) throw refusalOf(problem);
+    const request = { kind: "data", op, key, ...withoutAbsent({ value, isLoad }) };
+    const { result, ms } = await this.ask<KeyResult>(node, request, op === "get");
+    return plainAnswer(node, key, result.values, ms);
+  }
+
+  async call(node: string, request: Tagged): Promise<unknown> {
+    return (await this.ask(node, request, false)).result;
+  }
+
+  /** `isHarmless`: the request changes nothing, whether it is answered or not. */
+  protected ask<Result>(
+    node: string,
+    request: Tagged,
+    isHarmless: boolean,
+  ): Promise<{ readonly result: Result; readonly ms: number }> {
+    const { world, supervisor, waits } = this.parts;
+    const begunUs = world.time.us;
+    return waits.until((resolve, reject) =>
+      world.clients.visit<Outcome<Result>>(supervisor.get(node).id, {
+        send: (host, caller) => host.request(request, caller),
+        timeoutUs: answerUs,
+        answered(outcome) {
+          if (outcome.ok) resolve({ result: outcome.result, ms: (world.time.us - begunUs) / 1_000 });
+          else reject(refusalOf(outcome.error));
+        },
+        failed: (code, message, definite) => reject(new LabError(code, message, definite || isHarmless)),
+      }),
+    );
+  }
+}
