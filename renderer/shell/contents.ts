@@ -18,7 +18,9 @@ export interface Contents extends Readonly<Record<Feature, boolean>> {
   /** Keys are placed on a ring and repaired by Merkle trees, unless all of them are strong. */
   readonly usesRing: boolean;
   readonly usesRaft: boolean;
+  /** A cluster without these features shows its keys, or else its events, in the place of the ring. */
   readonly lacksRing: boolean;
+  readonly lacksKeys: boolean;
 }
 
 /** Of the whole session, so that views do not come and go with the cursor. */
@@ -40,6 +42,7 @@ export function contentsOf(state: LabStore): Contents {
     usesRing: has.ring && !isAllStrong,
     usesRaft: model.raft.members.length > 0,
     lacksRing: cluster && !has.ring,
+    lacksKeys: cluster && !has.keys,
   };
 }
 

@@ -52,7 +52,7 @@ const events: View = {
   title: "Events",
   named: "the events",
   keywords: "list table",
-  usual: { when: "lacksRing", rank: 6 },
+  usual: { when: "lacksKeys", rank: 6 },
   parts: [
     { id: "log", title: "Log", named: "the log of events", keywords: "list table", Content: EventLog },
     {

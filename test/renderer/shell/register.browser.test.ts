@@ -1,0 +1,83 @@
+/** A kind of node that is not the store, in the window: live over real processes, and as a recording. */
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { useRealWindow } from "./real-window.ts";
+import { fillWrite, liveSign } from "./ways.ts";
+
+const ofStore = /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove|its disk|storage|quorum|sibling/i;
+
+describe("the register in the window", () => {
+  const real = useRealWindow();
+  const { button, panel, complaints } = real;
+  const inTimeline = (text: string) => panel("timeline").locator("text", { hasText: text }).first();
+  const viewsInSight = () =>
+    real.page.locator("[data-enlarges]").evaluateAll((all) => all.map((each) => each.dataset["enlarges"]));
+
+  it("shows a recording with the values of its nodes, and explains a stale read", async () => {
+    const file = new URL("../../shared/trace/kinds/stale-register.yaml", import.meta.url);
+    await real.running.call("scenario.open", { name: "r.yaml", content: readFileSync(file, "base64") });
+    await real.running.call("scenario.record", { scenario: "r.yaml", seed: 1 });
+    await real.goTo("Recordings");
+    await real.page.getByRole("button", { name: /^Open A register/ }).click();
+    await real.page.getByText("Register · 3 nodes · writeBack off").waitFor();
+    await panel("keys")
+      .getByRole("row", { name: /^B.*old.*behind/ })
+      .waitFor();
+    expect(await viewsInSight()).toEqual(["cluster", "keys"]);
+    await inTimeline("read: old").click();
+    await button("Why is this read stale?").click();
+    await panel("why").getByText("A had given a client “new” before this read began").waitFor();
+    expect(complaints).toEqual([]);
+  });
+
+  it("starts one from the dialog, writes and reads in a partition, and offers nothing of the store", async () => {
+    const { page, running } = real;
+    await real.command("New cluster");
+    const dialog = page.getByRole("dialog", { name: "New cluster" });
+    await dialog.getByLabel("Kind of node").selectOption("register");
+    await dialog.getByLabel("requestTimeout").fill("4000");
+    expect(await dialog.getByLabel("N, copies").count()).toBe(0);
+    await button("Start the cluster").click();
+    await dialog.waitFor({ state: "detached" });
+    expect((await running.call("lab.state", {})).cluster).toMatchObject({
+      kind: "register",
+      settings: { requestTimeout: 4_000 },
+    });
+    await running.call("partition.make", { kind: "isolate", node: "node-3" });
+
+    const form = await fillWrite(page, "cart", "milk");
+    expect(await form.innerText()).not.toMatch(/copies to wait for|More/);
+    await page.keyboard.press("Enter");
+    await inTimeline("write milk: ok").waitFor();
+    await inTimeline("WRITE milk").waitFor();
+    await panel("keys")
+      .getByRole("row", { name: /^node-3.*nothing.*behind/ })
+      .waitFor();
+    await button("Read").click();
+    await button("Read through node-1").click();
+    await inTimeline("read: milk").waitFor();
+    expect(await viewsInSight()).toEqual(["cluster", "keys"]);
+
+    await liveSign(page).click();
+    expect(await page.getByRole("menu").innerText()).not.toMatch(ofStore);
+    await page.keyboard.press("Escape");
+    await real.command("Select node-1");
+    await page.keyboard.press("ControlOrMeta+Shift+P");
+    const commands = await page.getByRole("dialog").getByRole("option").allInnerTexts();
+    expect(commands.length).toBeGreaterThan(30);
+    expect(commands.filter((title) => ofStore.test(title))).toEqual([]);
+    expect(complaints).toEqual([]);
+  });
+
+  it("runs the cards that need only keys", async () => {
+    const { page, running } = real;
+    await running.call("cluster.new", { nodes: 3, kind: "register" });
+    await page.getByText("Register · 3 nodes").waitFor();
+    await button("Write a value and follow it").click();
+    for (const step of ["Read it elsewhere", "Next card", "Write through one node", "Kill it"])
+      await button(step).click();
+    await button("Start it without its clock").click();
+    await button("Go on to the lessons").waitFor();
+    expect(complaints).toEqual([]);
+  });
+});

@@ -1,0 +1,123 @@
+/** What the session model, the story and the explanations make of a kind of node that is not the store. */
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { nativeHasher } from "../../../../main/scenario/native-hasher.ts";
+import { asKey } from "../../../../shared/ids.ts";
+import { choose } from "../../../../shared/pictures/story/choose.ts";
+import { storyOf } from "../../../../shared/pictures/story/story.ts";
+import { scenarioSchema } from "../../../../shared/scenario/schema.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { Inquiry } from "../../../../shared/trace/causes/explanation.ts";
+import { questionsAbout } from "../../../../shared/trace/causes/questions.ts";
+import { clusterIn } from "../../../../shared/trace/cluster.ts";
+import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
+import { History } from "../../../../shared/trace/history.ts";
+import { Keyframes } from "../../../../shared/trace/keyframes.ts";
+import { copiesAt } from "../../../../shared/trace/kinds/readers.ts";
+import { modelAt } from "../../../../shared/trace/model.ts";
+import { sentenceOf } from "../../../../shared/trace/sentences.ts";
+import { versionOrder } from "../../../../shared/trace/versions.ts";
+import { recorded, TraceBuilder } from "../events.ts";
+
+function played(change: (source: string) => string = (source) => source) {
+  const source = readFileSync(new URL("stale-register.yaml", import.meta.url), "utf8");
+  const scenario = scenarioSchema.parse(parse(change(source)));
+  const { record } = simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: nativeHasher() });
+  const { history, causality } = recorded(record.events);
+  const replies = history.all.filter(({ name }) => name === "reply");
+  return { history, questions: replies.map((each) => questionsAbout(new Inquiry(history, causality), each)) };
+}
+
+const x = asKey("x");
+
+describe("a session of the register", () => {
+  const { history, questions } = played();
+
+  it("has its kind and features, and nothing of the store", () => {
+    const model = modelAt(history, null);
+    expect(model.cluster).toMatchObject({ kind: "register", features: ["keys"] });
+    expect(model.replication).toBeNull();
+    expect(model.operations).toMatchObject({ put: { ok: 1, failed: 1 }, get: { ok: 2, failed: 0 } });
+  });
+
+  it("is the same for a reader that begins at a keyframe", () => {
+    const keyframes = new Keyframes({ delayMs: 10 });
+    keyframes.take(history.all);
+    const { start, events } = JSON.parse(JSON.stringify(keyframes.newest())) as ReturnType<
+      Keyframes["newest"]
+    >;
+    const late = new History(start.opening);
+    late.append(events, start.keyframe);
+    expect(late.size).toBeLessThan(history.size / 2);
+    expect(clusterIn(late)).toEqual(clusterIn(history));
+    expect(modelAt(late, null)).toEqual(modelAt(history, null));
+  });
+
+  it("says which version each node has, and which nodes are behind", () => {
+    const { copies, writes } = copiesAt(history, x, null);
+    expect(
+      copies.map(({ node, versions, missing }) => [node, writes.get(versions[0]!.dot)!.value, missing]),
+    ).toEqual([
+      ["A", "new", []],
+      ["B", "old", ["2:A"]],
+      ["C", "old", ["2:A"]],
+    ]);
+  });
+
+  it("is a story with values on lanes, requests as bars, and messages by their names", () => {
+    const { bands, bars, arrows, stubs } = storyOf(history, choose(history, { keys: [x] }));
+    expect(bands.map(({ node, values }) => `${node} ${values[0]!.text}`)).toEqual([
+      "A old",
+      "A new",
+      "B old",
+      "C old",
+    ]);
+    expect(bars.map(({ text }) => text)).toEqual([
+      "write old: ok",
+      "write new: timed out",
+      "read: new",
+      "read: old",
+    ]);
+    expect(new Set(arrows.map(({ label }) => label))).toEqual(
+      new Set(["READ", "READ_REPLY", "READ_REPLY old", "WRITE old", "WRITE_ACK"]),
+    );
+    expect(stubs.map(({ label, fate }) => `${label} ${fate}`)).toEqual(["WRITE lost", "READ cut"]);
+  });
+
+  it("has sentences that name the versions", () => {
+    const sentences = history.all.map((event) => sentenceOf(event, history));
+    expect(sentences).toContain("A stored “new” (version 2:A) for x.");
+    expect(sentences).toContain("A sent WRITE for key x to B. It carries “old” (version 1:A).");
+  });
+
+  it("explains the write that failed and the read that is stale", () => {
+    const kinds = questions.map((each) => each.map(({ kind }) => kind));
+    expect(kinds).toEqual([[], ["failed request"], ["origin"], ["stale read", "origin"]]);
+    expect(JSON.stringify(questions[1]![0]!.explain().sentences)).toContain("a message rule dropped it");
+    expect(questions[3]![0]!.explain().answer).toMatch(/^A had given a client “new” before this read began/);
+  });
+
+  it("calls no read stale that returns the newest value", () => {
+    const { questions: fresh } = played((source) => source.replace("message: WRITE,", "message: WRITE_ACK,"));
+    expect(fresh.flat().map(({ kind }) => kind)).toEqual(["origin", "origin"]);
+  });
+});
+
+it("orders versions by their counters, and then as the register breaks ties", () => {
+  expect(["10:A", "2:node-9", "2:node-10"].toSorted(versionOrder)).toEqual(["2:node-10", "2:node-9", "10:A"]);
+});
+
+it.each([
+  [{}, false],
+  [{ kind: "ring-election", features: ["unknown"] }, true],
+])("in the cluster %j, a message of no request counts as data and is drawn: %s", (detail, isData) => {
+  const trace = new TraceBuilder();
+  trace.lab("cluster", { nodes: ["A", "B"], ...detail });
+  const send = trace.send("A", "B", "m", { op: "internal", name: "TOPOLOGY" });
+  trace.receive("B", "m");
+  const { history } = recorded(trace.events);
+  expect(carriesDataIn(history)(send)).toBe(isData);
+  expect(storyOf(history, choose(history, { keys: [] })).arrows).toHaveLength(Number(isData));
+  expect(clusterIn(history).features.length > 0).toBe(!isData);
+});
