@@ -3,7 +3,7 @@
  * saved with that step. So the answer leaves only when they are durable, and a client that got an answer finds its
  * change after any crash.
  *
- * These rows belong to the node that was called. Calls on the replicated tables go through ./strong-front.
+ * These rows belong to the node that was called. Calls on the replicated tables go through ./strong-requests.
  */
 import type { NodeId, RequestId } from "../../ids.ts";
 import type { Call } from "../tables/runtime.ts";

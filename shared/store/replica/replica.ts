@@ -35,7 +35,7 @@ import { isStrongMessage } from "../strong/types.ts";
 import type { Detail } from "../../trace/event.ts";
 import type { Destination, Envelope, NodeCore } from "../../node/types.ts";
 import { internal } from "../../node/outbox.ts";
-import { RequestOptions } from "./asked-detail.ts";
+import { RequestOptions } from "./request-options.ts";
 import { hasRoomFor } from "./admission.ts";
 import { aboutMessage, receivedDetail, startDetail } from "./describe.ts";
 import {
@@ -50,7 +50,7 @@ import { Leave } from "./leave.ts";
 import { StoreOutbox } from "./outbox.ts";
 import { Parts } from "./parts.ts";
 import { isAboutRecords, type Obstacle, Readiness } from "./readiness.ts";
-import { StrongFront } from "./strong-front.ts";
+import { StrongFront } from "./strong-requests.ts";
 import type {
   Input,
   MessageBody,

@@ -28,7 +28,7 @@ import { raftRow } from "../strong/rows.ts";
 import { StrongStore } from "../strong/store.ts";
 import type { StrongEffects, StrongRequest } from "../strong/types.ts";
 import { addsData, callAddsData } from "./admission.ts";
-import { shortened } from "./asked-detail.ts";
+import { shortened } from "./request-options.ts";
 import type { Calls } from "./calls.ts";
 import type { StoreOutbox } from "./outbox.ts";
 import type { Parts } from "./parts.ts";
