@@ -181,8 +181,6 @@ export interface Disk {
   readonly clock: VectorClock | null;
   /** The newest `operations` of earlier lives, oldest first. */
   readonly operations: readonly unknown[];
-  /** When the newest of this data was made durable, by the clock of inputs. Absent when not known. */
-  readonly at?: TimeMs;
 }
 
 export interface NodeKind<Settings = unknown, Body = Tagged, Request = Tagged, Command = Tagged> {

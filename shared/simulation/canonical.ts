@@ -10,6 +10,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { TraceEvent } from "../trace/event.ts";
+import type { Emitted } from "../node/types.ts";
 
 /** Calculates SHA-256 from pieces. A host may have a faster one than the portable one here. */
 export interface Hasher {
@@ -30,9 +31,9 @@ export function portableHasher(): Hasher {
 /** The line of one event without its line end. */
 export function canonicalLine(event: TraceEvent): string {
   const { node, life, seq, at, type, op, name, clock, message, peer, key, request, detail } = event;
-  const place = `${JSON.stringify(node)},${life},${seq},${at},"${type}","${op}",${JSON.stringify(name)}`;
+  const head = `${JSON.stringify(node)},${life},${seq},${at},"${type}","${op}",${JSON.stringify(name)}`;
   const about = [message, peer, key, request, detail].map((field) => JSON.stringify(field ?? null));
-  return `[${place},${clock === null ? "null" : clockText(clock)},${about.join(",")}]`;
+  return `[${head},${clock === null ? "null" : clockText(clock)},${about.join(",")}]`;
 }
 
 /** The entries sorted by node name. */
@@ -40,8 +41,6 @@ function clockText(clock: VectorClock): string {
   const nodes = Object.keys(clock).sort();
   return `{${nodes.map((node) => `${JSON.stringify(node)}:${clock[node]}`).join(",")}}`;
 }
-
-type Placeless = Omit<TraceEvent, "node" | "life" | "seq">;
 
 /**
  * Calculates the hash of a trace, event by event. The result is the same as for its lines, but the lines are not
@@ -59,16 +58,16 @@ export class TraceHash {
     this.#hasher = hasher;
   }
 
-  add(node: string, life: number, firstSeq: number, events: readonly Placeless[]): void {
+  add(node: string, life: number, firstSeq: number, events: readonly Emitted[]): void {
     const lines = this.#lines;
-    const place = `[${JSON.stringify(node)},${life},`;
+    const head = `[${JSON.stringify(node)},${life},`;
     let seq = firstSeq;
     for (const event of events) {
       if (event.at !== this.#at) {
         this.#at = event.at;
         this.#atText = String(event.at);
       }
-      lines.text(place);
+      lines.text(head);
       lines.count(seq);
       lines.text(",");
       lines.text(this.#atText);
@@ -149,14 +148,14 @@ class LineWriter {
     if (this.#length + length > bufferBytes) this.flush();
     if (length > bufferBytes) return this.#full(utf8ToBytes(text));
     const bytes = this.#bytes;
-    let place = this.#length;
+    let offset = this.#length;
     for (let i = 0; i < length; i += 1) {
       const code = text.charCodeAt(i);
       if (code > deleteCode) return this.#wide(text);
-      bytes[place] = code;
-      place += 1;
+      bytes[offset] = code;
+      offset += 1;
     }
-    this.#length = place;
+    this.#length = offset;
   }
 
   /** Writes a text as JSON. Ids, names and most keys need no escapes. */
@@ -165,18 +164,18 @@ class LineWriter {
     if (this.#length + length + 2 > bufferBytes) this.flush();
     if (length + 2 > bufferBytes) return this.text(JSON.stringify(text));
     const bytes = this.#bytes;
-    let place = this.#length;
-    bytes[place] = quote;
+    let offset = this.#length;
+    bytes[offset] = quote;
     for (let i = 0; i < length; i += 1) {
       const code = text.charCodeAt(i);
       if (code >= deleteCode || code < space || code === quote || code === backslash) {
         return this.text(JSON.stringify(text));
       }
-      place += 1;
-      bytes[place] = code;
+      offset += 1;
+      bytes[offset] = code;
     }
-    bytes[place + 1] = quote;
-    this.#length = place + 2;
+    bytes[offset + 1] = quote;
+    this.#length = offset + 2;
   }
 
   /** Writes a comma and then the text as JSON, or null. */

@@ -15,7 +15,7 @@
  * ./disk-recovery.
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
-import type { Key, TimeMs } from "../ids.ts";
+import type { Key } from "../ids.ts";
 import { Tables } from "../node/tables/tables.ts";
 import type { Mutation } from "../node/tables/types.ts";
 import type { Disk, NodeOutput } from "../node/types.ts";
@@ -25,8 +25,6 @@ import { type DiskLayout, recovered, type Recovery } from "./disk-recovery.ts";
 interface Content {
   life: number;
   clock: VectorClock | null;
-  /** Time of the newest stored event. */
-  at: TimeMs | null;
   tables: Tables;
   operations: unknown[];
   /** Keys whose stored value has a flipped bit. */
@@ -39,7 +37,6 @@ export type DiskImage = Readonly<Content>;
 const empty = (): Content => ({
   life: 0,
   clock: null,
-  at: null,
   tables: new Tables(),
   operations: [],
   damaged: new Set(),
@@ -135,8 +132,7 @@ export class SimulatedDisk {
   /** Writes the mutations of a turn, and flushes them if `flush` is true. */
   commit(outputs: readonly NodeOutput[], clock: VectorClock, flush: boolean): void {
     this.#content.clock = clock;
-    for (const { mutations, operations, events } of outputs) {
-      if (events.length > 0) this.#content.at = events[events.length - 1]!.at;
+    for (const { mutations, operations } of outputs) {
       if (mutations.length > 0) this.#keep(mutations, flush);
       for (const item of operations) this.#unflushed.push(item);
     }
@@ -193,7 +189,6 @@ export class SimulatedDisk {
     const disk = {
       tables: content.tables,
       clock: keepsClock ? content.clock : null,
-      ...(content.at === null ? {} : { at: content.at }),
       operations: [...content.operations, ...this.#unflushed].slice(-operationsMax),
     };
     return { disk, lines, isChanged };

@@ -89,7 +89,7 @@ export function minimise(options: MinimiseOptions): Minimised {
     before,
     after: sizesOf(scenario),
     tried: search.tried,
-    isMinimal: !search.isSpent,
+    isMinimal: !search.isExhausted,
   };
 }
 
@@ -97,7 +97,7 @@ export function minimise(options: MinimiseOptions): Minimised {
  * True for an expectation that something happens. With fewer nodes or actions, it would not happen with any core. So
  * only faults are removed for such an expectation.
  */
-function isDemand(expectation: Expectation): boolean {
+function expectsProgress(expectation: Expectation): boolean {
   if ("next-write" in expectation || "leader" in expectation) return true;
   const range =
     "event" in expectation ? expectation.event : "operations" in expectation ? expectation.operations : null;
@@ -108,7 +108,7 @@ function isDemand(expectation: Expectation): boolean {
 
 class Search {
   tried = 0;
-  isSpent = false;
+  isExhausted = false;
   #smallest: Sizes;
   #hasProgressed = false;
   readonly #options: MinimiseOptions;
@@ -122,15 +122,15 @@ class Search {
   isFailing(candidate: Scenario): boolean {
     if (semanticProblems(candidate).length > 0) return false;
     const options = this.#options;
-    if (this.tried >= options.budget) this.isSpent = true;
-    if (this.isSpent) return false;
+    if (this.tried >= options.budget) this.isExhausted = true;
+    if (this.isExhausted) return false;
     this.tried += 1;
     const isFailing = options.fails(candidate);
     if (isFailing) {
       this.#hasProgressed = true;
       this.#smallest = sizesOf(candidate);
     }
-    if (options.goOn && !options.goOn(this.tried, this.#smallest)) this.isSpent = true;
+    if (options.goOn && !options.goOn(this.tried, this.#smallest)) this.isExhausted = true;
     return isFailing;
   }
 
@@ -141,12 +141,12 @@ class Search {
       this.#hasProgressed = false;
       smallest = this.#withoutSettings(smallest);
       smallest = this.#withFewerFaults(smallest);
-      if (whole.expect.some(isDemand)) continue;
+      if (whole.expect.some(expectsProgress)) continue;
       smallest = this.#withFewerOperations(smallest);
       smallest = this.#withFewerSteps(smallest);
       smallest = this.#withShorterSteps(smallest);
       smallest = this.#withFewerNodes(smallest);
-    } while (this.#hasProgressed && !this.isSpent);
+    } while (this.#hasProgressed && !this.isExhausted);
     return smallest;
   }
 
@@ -237,14 +237,14 @@ export function ddmin<Item>(
 function withoutNode(scenario: Scenario, node: NodeId): Scenario | null {
   const nodes = scenario.cluster.nodes.filter((other) => other !== node);
   if (nodes.length === 0) return null;
-  const names = (value: unknown): boolean =>
-    value === node || (Array.isArray(value) && value.some(names)) || isObjectNaming(value, names);
-  if (names(scenario.expect) || names(scenario.label) || names(scenario.steps)) return null;
+  const mentions = (value: unknown): boolean =>
+    value === node || (Array.isArray(value) && value.some(mentions)) || isObjectMentioning(value, mentions);
+  if (mentions(scenario.expect) || mentions(scenario.label) || mentions(scenario.steps)) return null;
   const { n } = scenario.cluster;
   if (n !== undefined && n > nodes.length) return null;
   const { faults, operations } = scenario.planned ?? { faults: [], operations: [] };
   const kept = <Item extends { readonly do: Action }>(items: readonly Item[]) =>
-    items.filter((item) => !names(item.do.value));
+    items.filter((item) => !mentions(item.do.value));
   return {
     ...scenario,
     cluster: { ...scenario.cluster, nodes },
@@ -279,6 +279,6 @@ function withSides(
   return faults;
 }
 
-function isObjectNaming(value: unknown, names: (value: unknown) => boolean): boolean {
-  return typeof value === "object" && value !== null && Object.values(value).some(names);
+function isObjectMentioning(value: unknown, mentions: (value: unknown) => boolean): boolean {
+  return typeof value === "object" && value !== null && Object.values(value).some(mentions);
 }

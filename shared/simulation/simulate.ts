@@ -1,4 +1,4 @@
-/** Simulates a scenario from beginning to end. */
+/** Simulates a scenario from beginning to end. ./simulation does the same in steps, for callers that may cancel. */
 import { Simulation } from "./simulation.ts";
 import type { SimulationOptions, SimulationResult } from "./types.ts";
 

@@ -41,9 +41,3 @@ export interface SimulationResult {
   /** The rare paths and buggify points that were reached, with their counts. */
   readonly reached: Readonly<Record<string, number>>;
 }
-
-/**
- * `simulate(options)` in ./simulate.ts runs to the end. `Simulation` in ./simulation.ts does the same in steps:
- * `advance(ms)` continues for at most that much virtual time, and returns false when the run has ended. The window's
- * player and hunts that can be cancelled use it.
- */

@@ -83,7 +83,7 @@ export class Broadcast {
   }
 
   /** Handles a message to this node alone. Returns the stamp of the receipt, which is one event. */
-  told(fx: BroadcastEffects, message: Extract<BroadcastMessage, { kind: "TELL" }>): Stamp {
+  receiveTell(fx: BroadcastEffects, message: Extract<BroadcastMessage, { kind: "TELL" }>): Stamp {
     const stamp = this.#clocks.event(fx.wall, message.stamp);
     this.#keep(fx);
     return stamp;

@@ -84,12 +84,12 @@ function messageDetail(body: MessageBody): Detail | undefined {
     case "PING_REQ":
     case "NACK":
     case "GOSSIP":
-      return body.rumours.length === 0 ? undefined : { rumours: body.rumours.map(inWords) };
+      return body.rumours.length === 0 ? undefined : { rumours: body.rumours.map(describeClaim) };
     case "JOIN":
     case "JOIN_REPLY":
-      return { members: body.members.map(inWords) };
+      return { members: body.members.map(describeClaim) };
     case "TOPOLOGY":
-      return { epoch: body.epoch, records: body.records.map(inRing) };
+      return { epoch: body.epoch, records: body.records.map(describeRecord) };
     case "ORDER":
       return { origin: body.origin, number: body.number, position: body.position };
     case "REPLICATE":
@@ -122,8 +122,8 @@ function messageDetail(body: MessageBody): Detail | undefined {
   }
 }
 
-const inRing = ({ node, phase, version }: TopologyRecord) => `${node} ${phase} ${version}`;
-const inWords = ({ node, status, incarnation }: Claim) => `${node} ${status} ${incarnation}`;
+const describeRecord = ({ node, phase, version }: TopologyRecord) => `${node} ${phase} ${version}`;
+const describeClaim = ({ node, status, incarnation }: Claim) => `${node} ${status} ${incarnation}`;
 
 export function replyDetail(outcome: OperationOutcome): Detail {
   if (!outcome.ok) return { ok: false, error: outcome.error.code, answered: outcome.error.successful };
@@ -131,13 +131,13 @@ export function replyDetail(outcome: OperationOutcome): Detail {
   const values = valuesShown(outcome.result);
   const siblings = values.length;
   if (op !== "get") return { ok: true, siblings, hash, answered, ...raft };
-  const told = values.map(tracedValue);
+  const traced = values.map(tracedValue);
   return {
     ok: true,
     siblings,
     hash,
     answered,
-    [values.every(isTracedWhole) ? "values" : "digests"]: told,
+    [values.every(isTracedWhole) ? "values" : "digests"]: traced,
     ...raft,
   };
 }

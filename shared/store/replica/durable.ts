@@ -1,7 +1,7 @@
 /**
  * Converts the data that the core wants to keep to mutations of tables, and back.
  *
- * The core uses log entries, hints, members and incarnations; a store uses rows. Only this module knows both. So each
+ * The core uses log entries, hints, members and incarnations; a host stores rows. Only this module knows both. So each
  * kind of log and snapshot, in a process or in the simulator, stores the same rows, and none of them knows the core.
  * Rows are the core's own objects, never copies.
  *
@@ -55,34 +55,30 @@ export function mutationOf(record: DurableRecord): Mutation {
       return self("writer", record.name);
     case "missed":
       return self("missed", asRow(record.state));
-    case "set-aside":
+    case "quarantine":
       return { module: "node", table: "self", key: "aside", row: record.upTo ?? undefined };
     case "rebuild-begun":
       return { ...rebuildMark, row: undefined };
   }
 }
 
-/**
- * The state with which the core starts. `at`: the time of the newest transaction, or of the snapshot without one.
- * `broadcast` is lost together with the clock.
- */
-export function restoredFrom({ tables, clock, operations, at }: Disk): Restored {
+/** The state with which the core starts. `broadcast` is lost together with the clock. */
+export function restoredFrom({ tables, clock, operations }: Disk): Restored {
   const own = <Value>(key: string, otherwise: Value) =>
     (tables.row("node", "self", key) ?? otherwise) as unknown as Value;
-  const aside = own<number | null>("aside", null);
+  const quarantinedUpTo = own<number | null>("aside", null);
   return {
     clock,
     incarnation: own<number>("incarnation", 0),
     members: own<readonly Claim[]>("members", []),
     topology: own<readonly TopologyRecord[]>("topology", []),
-    forgotten: forgottenIn(tables),
+    forgotten: purgedIn(tables),
     writer: own<NodeId | null>("writer", null),
     missed: own<MissedState | undefined>("missed", undefined),
-    keys: keysOf(tables, (index) => aside === null || index > aside),
-    ...(aside === null ? {} : { setAside: keysOf(tables, (index) => index <= aside) }),
+    keys: keysOf(tables, (index) => quarantinedUpTo === null || index > quarantinedUpTo),
+    ...(quarantinedUpTo === null ? {} : { quarantined: keysOf(tables, (index) => index <= quarantinedUpTo) }),
     hints: Array.from(tables.rows("kv", "hints"), ({ row }) => row as unknown as Hint),
     logIndex: tables.index,
-    ...(at === undefined ? {} : { at }),
     operations: operations as readonly OperationLogItem[],
     broadcast: clock === null ? null : own<BroadcastState | null>("broadcast", null),
     tables: tables.rowsBeside(["kv", "node"]),
@@ -90,7 +86,7 @@ export function restoredFrom({ tables, clock, operations, at }: Disk): Restored 
   };
 }
 
-function* forgottenIn(tables: Tables): Generator<readonly [Key, PurgedKey]> {
+function* purgedIn(tables: Tables): Generator<readonly [Key, PurgedKey]> {
   for (const { key, row } of tables.rows("kv", "forgotten")) yield [key as Key, row as unknown as PurgedKey];
 }
 
@@ -117,13 +113,4 @@ const self = (key: string, row: Row): Mutation => ({ module: "node", table: "sel
 const hintName = ({ target, key }: Pick<Hint, "target" | "key">) => `${target} ${key}`;
 
 /** States, hints and records are JSON values, because they are sent between nodes and stored in SQLite. */
-const asRow = (
-  value:
-    | KeyState
-    | PurgedKey
-    | Hint
-    | BroadcastState
-    | MissedState
-    | readonly Claim[]
-    | readonly TopologyRecord[],
-): Row => value as unknown as Row;
+const asRow = (value: object): Row => value as unknown as Row;

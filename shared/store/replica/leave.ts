@@ -2,10 +2,10 @@
  * The leave of a node: decides how long it goes on, and how it has ended.
  *
  * A leave has no time limit. It goes on while keys move anywhere in the cluster, because it may have to wait for other
- * owners and for other moves. To see that, the node asks all others once a second. It ends in one of three ways:
+ * owners and for other joins and leaves. To see that, the node asks all others once a second. It ends in one of three ways:
  *
  * - `left`: the new owners have the keys and know it. The node announces that it has left.
- * - `failed`: nothing has moved for a while, or nobody is in reach to take over. The node announces nothing, because
+ * - `failed`: nothing has moved for a while, or no reachable node can take over. The node announces nothing, because
  *   the others would go on without its keys and answer "not found". To them it is a node that is down.
  * - `stopped`: all other nodes have left or are leaving too, so there is nobody to wait for. The node keeps its place
  *   and its keys for the next start. A node without keys also stops like this instead of failing.
@@ -20,7 +20,7 @@ import type { StrongStore } from "../strong/store.ts";
 import { internal } from "../../node/outbox.ts";
 import type { Parts } from "./parts.ts";
 
-/** Time between two looks at the progress. Patience is counted in rounds, so a node's own pause does not use it up. */
+/** Time between two checks of the progress. A stall is counted in rounds, so a node's own pause does not count. */
 const roundTime: TimeMs = 1_000;
 /** A leave fails after this long without progress. */
 const stallTime: TimeMs = 10_000;
@@ -52,7 +52,7 @@ export class Leave {
   readonly #options: LeaveOptions;
   /** False for a node that was still joining: no read depends on it. */
   readonly #hadKeys: boolean;
-  /** The nodes that were in reach at some time during the leave. They are waited for when they fall silent. */
+  /** The nodes that were reachable at some time during the leave. They are waited for when they fall silent. */
   readonly #met = new Set<NodeId>();
   /** The number of keys that each other node has handed over in its life, as it last said. */
   readonly #handedOver = new Map<NodeId, number>();
@@ -85,7 +85,7 @@ export class Leave {
   get waitsFor(): readonly string[] {
     if (this.end !== null || this.#rounds === 0) return [];
     const { node } = this.#options;
-    const what = this.#hasArrived
+    const what = this.#isHandedOver
       ? "another node has its Raft vote and its hints"
       : "the others have its keys";
     return [`${node} is leaving, and ends when ${what}. If you end it sooner, keep its data folder.`];
@@ -94,7 +94,7 @@ export class Leave {
   /** What the operator must know if the process ends now; null when the others have all keys. */
   get advice(): string | null {
     const hints = this.#hints;
-    if (this.#hasArrived && hints === 0) return null;
+    if (this.#isHandedOver && hints === 0) return null;
     const { node, parts } = this.#options;
     const keys = `${this.#keysToSend} of its ${parts.store.all.size} keys`;
     const what = hints === 0 ? keys : `${keys} and ${hints} ${hints === 1 ? "hint" : "hints"}`;
@@ -103,9 +103,9 @@ export class Leave {
     return `${node} has not left the cluster: ${what} were not handed over${why}. Keep its data folder. Start it again and repeat the leave, or take it out if its copies may be lost.`;
   }
 
-  /** Begins the move, as soon as a node is in reach that can take over. Called in every step. */
+  /** Begins the decommission, as soon as a reachable node can take over. Called in every step. */
   begin(): void {
-    if (isStaying(this.#own)) this.#options.parts.moves.leave(this.#options.fx);
+    if (isStaying(this.#own)) this.#options.parts.rebalancer.leave(this.#options.fx);
   }
 
   acknowledged(from: NodeId, { of, handedOver }: Extract<TopologyMessage, { kind: "TOPOLOGY_ACK" }>): void {
@@ -116,7 +116,7 @@ export class Leave {
   /** Called at the end of every step. Sets `end` when the node may stop. */
   check(): void {
     const { parts, strong, fx } = this.#options;
-    for (const node of parts.topology.inReach) this.#met.add(node);
+    for (const node of parts.topology.reachable) this.#met.add(node);
     if (this.#own.phase === "left") this.#leftAt = Math.min(this.#leftAt, parts.records.epoch);
     if (fx.now >= this.#roundAt) this.#nextRound();
     if (this.#mustWait) {
@@ -125,7 +125,7 @@ export class Leave {
       return;
     }
     this.#closeAt = Math.min(this.#closeAt, fx.now + closingTime);
-    const isDone = parts.moves.isOut && parts.coordinator.isIdle && parts.hints.isDone && strong.mayStop;
+    const isDone = parts.rebalancer.isOut && parts.coordinator.isIdle && parts.hints.isDone && strong.mayStop;
     if (isDone || fx.now >= this.#closeAt) this.#finish();
   }
 
@@ -141,7 +141,7 @@ export class Leave {
       .map(({ node }) => node);
   }
 
-  get #hasArrived(): boolean {
+  get #isHandedOver(): boolean {
     const { node, phase, by } = this.#own;
     return !this.#hadKeys || (phase === "left" && (this.#isConfirmed || by !== node));
   }
@@ -151,23 +151,23 @@ export class Leave {
     const { parts } = this.#options;
     if (!this.#staying.some((node) => this.#met.has(node))) return false;
     // A node that is being refilled needs another one that has data to carry out its leave.
-    if (!this.#hasArrived) return hasData(this.#own) || !parts.moves.isOut || !isCounted(this.#own);
+    if (!this.#isHandedOver) return hasData(this.#own) || !parts.rebalancer.isOut || !isCounted(this.#own);
     return !parts.hints.isDone || this.#neededVotes.some(({ canMove }) => canMove);
   }
 
-  /** While all awaited nodes are in reach, a lost message gets the time to be sent again twice. */
+  /** While all awaited nodes are reachable, a lost message gets the time to be sent again twice. */
   get #hasStalled(): boolean {
     const { parts, requestTimeout } = this.#options;
     const stalled = this.#stalledRounds * roundTime;
     if (stalled < stallTime) return false;
     return (
-      stalled > 3 * requestTimeout || this.#awaited.some((node) => !parts.topology.inReach.includes(node))
+      stalled > 3 * requestTimeout || this.#awaited.some((node) => !parts.topology.reachable.includes(node))
     );
   }
 
   get #neededVotes(): ReturnType<typeof neededVotes> {
     const { parts, strong } = this.#options;
-    return neededVotes(strong, parts.topology.inReach, (node) => parts.records.hasPlace(node));
+    return neededVotes(strong, parts.topology.reachable, (node) => parts.records.hasPlace(node));
   }
 
   get #hints(): number {
@@ -183,7 +183,7 @@ export class Leave {
   /** The nodes that must still take keys or answer. */
   get #awaited(): readonly NodeId[] {
     const { node, parts } = this.#options;
-    const move = parts.moves.topology.moves.find(({ about }) => about === node);
+    const move = parts.rebalancer.topology.moves.find(({ about }) => about === node);
     const awaited = new Set([...parts.handover.receivers(node), ...(move?.waitingFor ?? [])]);
     awaited.delete(node);
     return awaited.size > 0 ? [...awaited].sort() : this.#staying;
@@ -199,11 +199,11 @@ export class Leave {
     const progress = [records.epoch, handover.sent, this.#fewestHints, ...this.#handedOver.values()].join();
     this.#stalledRounds = progress === this.#lastProgress ? this.#stalledRounds + 1 : 0;
     this.#lastProgress = progress;
-    if (this.#stalledRounds === 0 && !this.#hasArrived) {
+    if (this.#stalledRounds === 0 && !this.#isHandedOver) {
       const detail = { unsent: this.#keysToSend, keys: store.all.size, hints, waitingFor: this.#awaited };
       fx.local("leave-progress", internal, detail);
     }
-    for (const to of topology.inReach)
+    for (const to of topology.reachable)
       fx.send(
         to,
         { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.wireFields },

@@ -50,12 +50,12 @@ export class Parts {
   readonly placements: Placements;
   readonly handover: Handover;
   readonly seeds: Seeds;
-  readonly moves: Rebalancer;
+  readonly rebalancer: Rebalancer;
   readonly missed: MissedPurges;
-  readonly housekeeping: TombstonePurge;
+  readonly purge: TombstonePurge;
   readonly formerMembers: FormerMembers;
   readonly antiEntropy: AntiEntropy;
-  readonly #ofReplication: readonly ReplicationPart[];
+  readonly #replicationParts: readonly ReplicationPart[];
   readonly #byKind = new Map<string, ReplicationPart>();
 
   /** Throws a RangeError when the configuration is not valid. */
@@ -89,7 +89,7 @@ export class Parts {
     this.topology = new Topology(node);
     this.records = new Records(restored.topology);
     this.placements = new Placements(this.records, config.virtualNodes);
-    const view = viewOf(node, this.membership, this.records, this.placements, () => this.moves);
+    const view = viewOf(node, this.membership, this.records, this.placements, () => this.rebalancer);
     this.view = view;
     const common = { node, config: replication, view, store: this.store };
     this.hints = new HintedHandoff({ ...common, restored: restored.hints });
@@ -115,12 +115,16 @@ export class Parts {
     this.missed = missed;
     const ring = { ...common, address, records: this.records, placements: this.placements };
     this.handover = new Handover(ring);
-    const quarantine = new Quarantine({ ...common, hints: this.hints, restored: restored.setAside ?? null });
+    const quarantine = new Quarantine({
+      ...common,
+      hints: this.hints,
+      restored: restored.quarantined ?? null,
+    });
     const otherSeeds = config.gossip ? seeds.filter((seed) => seed !== address) : [];
     this.seeds = new Seeds(otherSeeds, this.records, (seed) =>
       out.send({ node: null, address: seed }, { kind: "PING", sequence: 0, rumours: [] }, aboutMembership),
     );
-    this.moves = new Rebalancer({
+    this.rebalancer = new Rebalancer({
       ...ring,
       handover: this.handover,
       quarantine,
@@ -133,23 +137,23 @@ export class Parts {
       hasServed,
       hasLost: restored.rebuild === true,
       hasForgotten: restored.rebuild === true || (restored.clock === null && hasServed),
-      audience: () => this.topology.inReach,
+      audience: () => this.topology.reachable,
     });
-    this.housekeeping = new TombstonePurge({ ...common, hasHint: (key) => this.hints.has(key), missed, now });
+    this.purge = new TombstonePurge({ ...common, hasHint: (key) => this.hints.has(key), missed, now });
     this.formerMembers = new FormerMembers({ ...common, stamps, now });
     // Its own random sequence, so that comparisons do not change the random numbers of membership.
     const random = createRandom(config.seed + 1);
     this.antiEntropy = new AntiEntropy({ ...common, life, random, now });
-    this.#ofReplication = [
+    this.#replicationParts = [
       this.coordinator,
       this.hints,
       this.handover,
-      this.moves,
-      this.housekeeping,
+      this.rebalancer,
+      this.purge,
       this.formerMembers,
       this.antiEntropy,
     ];
-    for (const part of this.#ofReplication) for (const kind of part.kinds) this.#byKind.set(kind, part);
+    for (const part of this.#replicationParts) for (const kind of part.kinds) this.#byKind.set(kind, part);
   }
 
   /** The part of replication that handles messages of this kind. */
@@ -166,15 +170,15 @@ export class Parts {
       this.coordinator.deadline ?? Infinity,
       this.hints.deadline ?? Infinity,
       this.handover.deadline ?? Infinity,
-      this.moves.deadline ?? Infinity,
-      this.housekeeping.deadline ?? Infinity,
+      this.rebalancer.deadline ?? Infinity,
+      this.purge.deadline ?? Infinity,
       this.formerMembers.deadline ?? Infinity,
       this.antiEntropy.deadline ?? Infinity,
     );
   }
 
   tick(fx: ReplicationEffects): void {
-    for (const part of this.#ofReplication) part.tick(fx);
+    for (const part of this.#replicationParts) part.tick(fx);
   }
 }
 

@@ -37,7 +37,7 @@ export class Readiness {
   readonly #parts: Parts;
   readonly #strong: StrongStore;
   /** The nodes whose records have arrived in this life. */
-  readonly #heard = new Set<NodeId>();
+  readonly #reachedBy = new Set<NodeId>();
   #expectsGroups: boolean;
   #isLeaving = false;
   /** The groups in which the node had its place when it was last found ready; null while it is not ready. */
@@ -60,11 +60,11 @@ export class Readiness {
     return this.#readyIn === null ? [...this.#findObstacles()] : [];
   }
 
-  /** Called when the records of `from` have been taken in. */
-  heard(from: NodeId, { epoch, hasGroups }: Records): void {
+  /** Called when the records of `from` have been merged. */
+  recordsReceived(from: NodeId, { epoch, hasGroups }: Records): void {
     if (hasGroups === true) this.#expectsGroups = true;
-    // A node that knows more sends that next, and it may be that this node has an old disk.
-    if (epoch <= this.#parts.records.epoch) this.#heard.add(from);
+    // A peer with a newer epoch sends its records next. They may show that this node's disk is old.
+    if (epoch <= this.#parts.records.epoch) this.#reachedBy.add(from);
   }
 
   leave(): void {
@@ -86,18 +86,18 @@ export class Readiness {
     return !this.#isLeaving && this.#parts.records.get(this.#config.node)?.phase === "serving";
   }
 
-  #isInReach(node: NodeId): boolean {
+  #isReachable(node: NodeId): boolean {
     return isReachable(this.#parts.view, this.#config.node, node);
   }
 
   *#findObstacles(): Generator<Obstacle> {
     if (this.#isLeaving) return yield { reason: "This node is leaving the cluster.", detail: "" };
     if (!this.#isServing) yield { reason: "This node does not have its keys yet.", detail: "" };
-    if (this.#config.gossip) yield* this.#ofReach();
-    yield* this.#ofVotes();
+    if (this.#config.gossip) yield* this.#reachObstacles();
+    yield* this.#voteObstacles();
   }
 
-  *#ofReach(): Generator<Obstacle> {
+  *#reachObstacles(): Generator<Obstacle> {
     const { node, address } = this.#config;
     const { records, topology, seeds } = this.#parts;
     // Empty nodes that reach only each other may have begun a cluster of their own.
@@ -108,9 +108,9 @@ export class Readiness {
       };
     }
     const counted = records.all.filter(isCounted).map((record) => record.node);
-    const isSilent = (other: NodeId): boolean => other !== node && !this.#heard.has(other);
-    const awaited = [...new Set([...topology.inReach, ...counted])].filter(
-      (other) => isSilent(other) && this.#isInReach(other),
+    const isSilent = (other: NodeId): boolean => other !== node && !this.#reachedBy.has(other);
+    const awaited = [...new Set([...topology.reachable, ...counted])].filter(
+      (other) => isSilent(other) && this.#isReachable(other),
     );
     const silent = counted.filter(isSilent);
     if (awaited.length > 0) {
@@ -126,7 +126,7 @@ export class Readiness {
     }
   }
 
-  *#ofVotes(): Generator<Obstacle> {
+  *#voteObstacles(): Generator<Obstacle> {
     const { groups, rival } = this.#strong;
     if (groups.length === 0 && this.#expectsGroups)
       yield { reason: "This node is not a member of the Raft groups yet.", detail: "" };

@@ -25,14 +25,14 @@ interface Recovered {
 /** The host must put the event into the node's lane. */
 export function recoveredEvent({ lines, ms, keys, strategies }: Recovered, at: TimeMs): Emitted {
   const known = new Strategies(strategies ?? {});
-  const told = [...keys].slice(0, keysMax);
-  const isConflict = ([key, { versions }]: (typeof told)[number]) =>
+  const traced = [...keys].slice(0, keysMax);
+  const isConflict = ([key, { versions }]: (typeof traced)[number]) =>
     versions.length > 1 && keepsSiblings(known.of(key));
-  const conflicts = told.filter(isConflict).map(([key]) => key);
+  const conflicts = traced.filter(isConflict).map(([key]) => key);
   const detail = {
     lines: [...lines],
     ms,
-    held: told.map(([key, { versions }]) => [key, ...versions.map(({ dot }) => formatDot(dot))]),
+    held: traced.map(([key, { versions }]) => [key, ...versions.map(({ dot }) => formatDot(dot))]),
     ...(conflicts.length > 0 && { conflicts }),
     ...(keys.size > keysMax && { more: keys.size - keysMax }),
   };

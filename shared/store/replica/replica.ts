@@ -50,7 +50,7 @@ import { Leave } from "./leave.ts";
 import { StoreOutbox } from "./outbox.ts";
 import { Parts } from "./parts.ts";
 import { isAboutRecords, type Obstacle, Readiness } from "./readiness.ts";
-import { StrongFront } from "./strong-requests.ts";
+import { StrongRequests } from "./strong-requests.ts";
 import type {
   Input,
   MessageBody,
@@ -78,7 +78,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   readonly #options: RequestOptions | null;
   readonly #parts: Parts;
   readonly #application: Broadcast;
-  readonly #front: StrongFront;
+  readonly #strong: StrongRequests;
   readonly #cutter: Cutter;
   readonly #readiness: Readiness;
   /** The saved rows of Raft, until the first step has used them. */
@@ -92,7 +92,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   /** Calculated when it is first read after a step, because only a step can change it. */
   #deadline: TimeMs | null | undefined;
   #membershipVersion = -1;
-  /** The revision of the ring's records that the other parts have already taken in. */
+  /** The revision of the ring's records that the other parts have already processed. */
   #revision = -1;
   /** The message that is being handled. An answer to a node that is not a member yet goes to its sender's address. */
   #envelope: Envelope | null = null;
@@ -114,13 +114,16 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
     const calls = new Calls(config, rows.get(false) ?? [], this.#out);
     const strong = strongEffects(config, this.#out, rare, this.#parts, (to) => this.#findDestination(to));
-    this.#front = new StrongFront(config, this.#out, this.#parts, calls, strong);
-    this.#readiness = new Readiness(config, this.#parts, this.#front.store);
+    this.#strong = new StrongRequests(config, this.#out, this.#parts, calls, strong);
+    this.#readiness = new Readiness(config, this.#parts, this.#strong.store);
     this.#raftRows = rows.get(true) ?? [];
-    this.#cutter = new Cutter(this.#raftRows, cutterEffects(node, this.#out, this.#parts, this.#front.store));
+    this.#cutter = new Cutter(
+      this.#raftRows,
+      cutterEffects(node, this.#out, this.#parts, this.#strong.store),
+    );
     const { coordinator, store, topology } = this.#parts;
     const destination = (to: NodeId) => this.#destination(to);
-    this.#replicationEffects = replicationEffects(this.#out, rare, destination, this.#front.store);
+    this.#replicationEffects = replicationEffects(this.#out, rare, destination, this.#strong.store);
     this.#membershipEffects = membershipEffects(this.#out, (gone) => {
       // A dead verdict does not say which messages arrived: a node that was only paused may have received them all.
       if (gone !== node) coordinator.unreachable(this.#replicationEffects, gone, []);
@@ -136,12 +139,12 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       if (this.#start) this.#begin(this.#start);
       const { incarnation } = this.#parts.membership;
       this.#handle(input);
-      const agreed = this.#front.store.groups[0]?.machine.snapshotEpoch ?? 0;
+      const agreed = this.#strong.store.groups[0]?.machine.snapshotEpoch ?? 0;
       if (agreed > this.#cutter.epoch) this.#cutter.cut(agreed, null, now);
       // A node refutes a claim about an incarnation it has had by raising its own by one. If others know a higher
       // incarnation, it is from a life on another disk, or on a later state of this one.
       if (this.#parts.membership.incarnation > incarnation + 1)
-        this.#parts.moves.forgot(this.#replicationEffects);
+        this.#parts.rebalancer.noteLostData(this.#replicationEffects);
       if (this.#parts.membership.version !== this.#membershipVersion) this.#membersChanged();
       this.#leave?.begin();
       while (this.#parts.records.revision !== this.#revision) this.#ringChanged();
@@ -212,9 +215,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
    */
   get waitsFor(): readonly string[] {
     return [
-      ...this.#parts.moves.waitsFor,
+      ...this.#parts.rebalancer.waitsFor,
       ...this.#parts.memory.waitsFor,
-      ...this.#front.store.waitsFor,
+      ...this.#strong.store.waitsFor,
       ...(this.#leave?.waitsFor ?? []),
     ];
   }
@@ -231,12 +234,12 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
 
   /** The state of every node on the ring, and the moves under way. */
   get topology(): TopologyView {
-    return this.#parts.moves.topology;
+    return this.#parts.rebalancer.topology;
   }
 
   /** True when no node is joining, leaving or being rebuilt, and all reachable nodes know it. */
   get isSettled(): boolean {
-    return this.#parts.moves.isSettled;
+    return this.#parts.rebalancer.isSettled;
   }
 
   get keys(): ReadonlyMap<Key, KeyState> {
@@ -245,12 +248,12 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
 
   /** The Raft groups as this node sees them. */
   get strong(): Pick<StrongStore, "charter" | "groups" | "rival"> {
-    return this.#front.store;
+    return this.#strong.store;
   }
 
   /** True when requests that name no consistency mean the replicated tables of a module, not the node's own. */
   get areTablesReplicated(): boolean {
-    return this.#front.areTablesReplicated;
+    return this.#strong.areTablesReplicated;
   }
 
   /** All known members, including this node, by node id. */
@@ -274,7 +277,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
 
   /** The key ranges of this node and their Merkle trees; null while they are being built. */
   get merkle(): KeyRanges | null {
-    this.#deadline = undefined; // A look may bring them up to date.
+    this.#deadline = undefined; // Reading them may bring them up to date.
     return this.#parts.antiEntropy.upToDateRanges;
   }
 
@@ -307,7 +310,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       gossip,
       this.#leave?.deadline ?? Infinity,
       deadline,
-      this.#front.store.deadline,
+      this.#strong.store.deadline,
     );
     return earliest === Infinity ? null : earliest;
   }
@@ -316,9 +319,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#start = null;
     this.#out.local("start", internal, detail);
     if (this.#config.gossip) this.#parts.membership.start(this.#out.now, this.#membershipEffects);
-    this.#parts.moves.begin(this.#replicationEffects);
+    this.#parts.rebalancer.begin(this.#replicationEffects);
     this.#membersChanged();
-    this.#front.begin(this.#raftRows.splice(0));
+    this.#strong.begin(this.#raftRows.splice(0));
   }
 
   #handle(input: Input): void {
@@ -328,7 +331,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "tick":
         if (gossip) this.#parts.membership.tick(now, this.#membershipEffects);
         this.#parts.tick(this.#replicationEffects);
-        this.#front.store.tick();
+        this.#strong.store.tick();
         this.#cutter.tick(now);
         break;
       case "message":
@@ -355,7 +358,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "evict":
         if (!gossip) break;
         this.#parts.membership.evict(now, input.node, this.#membershipEffects);
-        this.#parts.moves.evict(this.#replicationEffects, input.node);
+        this.#parts.rebalancer.evict(this.#replicationEffects, input.node);
         break;
       case "leave":
         this.#readiness.leave();
@@ -363,7 +366,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
           node: this.#config.node,
           requestTimeout: this.#config.replication.requestTimeout,
           parts: this.#parts,
-          strong: this.#front.store,
+          strong: this.#strong.store,
           fx: this.#replicationEffects,
         });
         break;
@@ -380,7 +383,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         // A request may be forwarded, so it must have only the fields that other nodes know.
         const { kind: _kind, isLoad: _isLoad, ...fields } = request;
         const asked = Object.assign(fields, { id });
-        if (this.#front.isStrong(asked)) return this.#front.request(asked);
+        if (this.#strong.isStrong(asked)) return this.#strong.request(asked);
         return this.#parts.coordinator.request(this.#replicationEffects, asked);
       }
       case "act": {
@@ -388,15 +391,15 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         return this.#out.answer(id, answer.ok ? { ok: true, result: answer } : { ok: false, error: answer });
       }
       case "call":
-        return this.#front.call(id, request);
+        return this.#strong.call(id, request);
       case "strong":
-        return this.#front.ask(id, request.asked, request.token);
+        return this.#strong.ask(id, request.asked, request.token);
     }
   }
 
   #command(command: StoreCommand): void {
     const { gossip } = this.#config;
-    const { antiEntropy, membership, memory, moves, seeds } = this.#parts;
+    const { antiEntropy, membership, memory, rebalancer, seeds } = this.#parts;
     switch (command.kind) {
       case "send": {
         const to = this.#findDestination(command.to);
@@ -409,7 +412,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "retime":
         membership.retime(command.membership);
         antiEntropy.rarity = command.rarity;
-        this.#front.store.allowFor(command.roundTrip ?? 0);
+        this.#strong.store.allowFor(command.roundTrip ?? 0);
         break;
       case "memory":
         memory.level = command.level;
@@ -419,7 +422,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         break;
       case "answered":
         seeds.answered(command.address, command.node);
-        moves.tick(this.#replicationEffects);
+        rebalancer.tick(this.#replicationEffects);
         break;
       case "namesake":
         if (gossip) membership.metNamesake(command.address, command.isOlder);
@@ -436,32 +439,32 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#parts.membership.heard(now, from);
     if (this.#parts.topology.destination(from) === undefined) this.#meetStranger(from, envelope.address);
     if (body.kind === "TELL") {
-      const stamp = this.#application.told(this.#applicationEffects, body);
+      const stamp = this.#application.receiveTell(this.#applicationEffects, body);
       this.#out.received(envelope, about, () => ({ text: body.text, ...stamp }));
       return;
     }
     this.#out.received(envelope, about, () => receivedDetail(body));
-    if (!hasRoomFor(this.#parts.memory, this.#front.modules, body)) return;
+    if (!hasRoomFor(this.#parts.memory, this.#strong.modules, body)) return;
     this.#envelope = envelope;
     const part = this.#parts.for(body.kind);
-    if (body.kind === "READ" && !this.#parts.moves.mayAnswer(body.epoch)) {
+    if (body.kind === "READ" && !this.#parts.rebalancer.mayAnswer(body.epoch)) {
       this.#rare.reached("a read not answered for want of data");
     } else if (this.#parts.missed.bringsOldKeys(from, body.kind)) {
       this.#rare.reached("old keys of a node that had left");
     } else if (part) {
       part.receive(fx, from, body as ReplicationMessage, about);
-      if (isAboutRecords(body)) this.#readiness.heard(from, body);
-      if (part === this.#parts.handover) this.#parts.moves.tick(fx);
+      if (isAboutRecords(body)) this.#readiness.recordsReceived(from, body);
+      if (part === this.#parts.handover) this.#parts.rebalancer.tick(fx);
       if (body.kind === "TOPOLOGY_ACK") this.#leave?.acknowledged(from, body);
     } else if (body.kind === "BROADCAST" || body.kind === "ORDER") {
       this.#application.receive(this.#applicationEffects, body);
     } else if (isStrongMessage(body)) {
-      this.#front.store.receive(from, body);
+      this.#strong.store.receive(from, body);
     } else if (this.#config.gossip && !isPartMessage(body)) {
       const sender = { node: from, address: envelope.address };
       this.#parts.membership.receive(now, sender, body as MembershipMessage, this.#membershipEffects);
       const { node, seeds } = this.#config;
-      if (from === node && body.kind === "JOIN" && seeds.length === 1) this.#parts.moves.metItself(fx);
+      if (from === node && body.kind === "JOIN" && seeds.length === 1) this.#parts.rebalancer.metItself(fx);
     }
     this.#envelope = null;
   }
@@ -470,9 +473,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   #membersChanged(): void {
     this.#membershipVersion = this.#parts.membership.version;
     const members = this.#parts.membership.members();
-    for (const node of this.#parts.topology.update(members)) this.#parts.moves.met(node);
+    for (const node of this.#parts.topology.update(members)) this.#parts.rebalancer.met(node);
     this.#parts.handover.tick(this.#replicationEffects);
-    this.#parts.moves.tick(this.#replicationEffects);
+    this.#parts.rebalancer.tick(this.#replicationEffects);
     this.#application.membersChanged(this.#applicationEffects);
     const changed = this.#parts.topology.takeChanged(members);
     if (changed) this.#out.record({ kind: "members", members: changed });
@@ -481,11 +484,11 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   /** The ring's records have changed. */
   #ringChanged(): void {
     this.#revision = this.#parts.records.revision;
-    this.#parts.housekeeping.ringChanged();
+    this.#parts.purge.ringChanged();
     this.#parts.formerMembers.ringChanged(this.#out.now);
     this.#parts.coordinator.placementChanged(this.#replicationEffects);
     this.#parts.handover.tick(this.#replicationEffects);
-    this.#parts.moves.tick(this.#replicationEffects);
+    this.#parts.rebalancer.tick(this.#replicationEffects);
   }
 
   /** The announcement is the node's last message. A node that still counts for quorums makes none. */

@@ -37,7 +37,7 @@ import type { ReplicaConfig, StrongAsk, TableCall } from "./types.ts";
 /** The row `own-tables`: whether the node's own rows were ever taken over, and the take-over that is not decided yet. */
 type OwnTables = { readonly wereTaken: boolean; readonly taking: string | null };
 
-export class StrongFront {
+export class StrongRequests {
   readonly store: StrongStore;
   readonly modules: readonly Module[];
   readonly #node: NodeId;

@@ -4,7 +4,7 @@
  *
  * This module knows who is present, not who counts for quorums. A dead node keeps its place in the ring, because
  * otherwise every crash would move keys that the next restart moves back. A new node gets its place step by step. Both
- * are handled by replication/moves.
+ * are handled by replication/rebalance.
  */
 import type { NodeId } from "../../ids.ts";
 import type { Membership } from "../membership/membership.ts";
@@ -18,7 +18,7 @@ import type { Destination } from "../../node/types.ts";
 export class Topology {
   readonly #node: NodeId;
   #present: readonly NodeId[];
-  #inReach: readonly NodeId[] = [];
+  #reachable: readonly NodeId[] = [];
   #destinations = new Map<NodeId, Destination>();
   /** The members that were last made durable, as text. */
   #kept = "";
@@ -34,8 +34,8 @@ export class Topology {
   }
 
   /** Members that are alive or suspected, without this node, by name. */
-  get inReach(): readonly NodeId[] {
-    return this.#inReach;
+  get reachable(): readonly NodeId[] {
+    return this.#reachable;
   }
 
   destination(node: NodeId): Destination | undefined {
@@ -46,11 +46,11 @@ export class Topology {
   update(members: readonly Member[]): NodeId[] {
     this.#destinations = new Map(members.map(({ node, address }) => [node, { node, address }]));
     this.#present = members.filter(({ status }) => status !== "left").map(({ node }) => node);
-    const before = new Set(this.#inReach);
-    this.#inReach = members
+    const before = new Set(this.#reachable);
+    this.#reachable = members
       .filter(({ node, status }) => node !== this.#node && (status === "alive" || status === "suspect"))
       .map(({ node }) => node);
-    return this.#inReach.filter((node) => !before.has(node));
+    return this.#reachable.filter((node) => !before.has(node));
   }
 
   /** The members to make durable. Null when no member joined, left or changed its address since the last call. */
@@ -79,15 +79,15 @@ export function viewOf(
   membership: Membership,
   records: Records,
   placements: Placements,
-  moves: () => Pick<Rebalancer, "behind" | "isWithoutCluster">,
+  rebalancer: () => Pick<Rebalancer, "behind" | "isWithoutCluster">,
 ): ClusterView {
   return {
     get ring() {
       return placements.everybody;
     },
     placement: (key, n) => placements.of(key, n),
-    behind: (_epoch, from) => moves().behind(from),
-    isWithoutCluster: () => moves().isWithoutCluster,
+    behind: (_epoch, from) => rebalancer().behind(from),
+    isWithoutCluster: () => rebalancer().isWithoutCluster,
     entering: () =>
       membership
         .members()

@@ -54,7 +54,7 @@ export type StrongAsk =
   | { readonly kind: "cluster-snapshot" }
   /** The election timer of this node runs out now. */
   | { readonly kind: "campaign"; readonly group: number }
-  /** Groups without a quorum in reach start again from their best copies. The result says what may be lost. */
+  /** Groups without a reachable quorum start again from their best copies. The result says what may be lost. */
   | { readonly kind: "recover"; readonly isDryRun?: true }
   /** This node's own rows move into the replicated tables. */
   | { readonly kind: "take-over" };
@@ -154,11 +154,11 @@ export interface Restored {
   readonly members: readonly Claim[];
   /** The state of every node on the ring. */
   readonly topology: readonly TopologyRecord[];
-  /** The keys whose deletion all members agreed to forget. */
+  /** The keys whose tombstones all members agreed to purge. */
   readonly forgotten?: Iterable<readonly [Key, PurgedKey]>;
-  /** The name under which the node writes. When null or absent, its own id. */
+  /** The node's actor: the name in its dots. When null or absent, its own id. */
   readonly writer?: NodeId | null;
-  /** For absent nodes: which deletions were forgotten without them. */
+  /** For absent nodes: which tombstones were purged without them. */
   readonly missed?: MissedState | undefined;
   readonly keys: Iterable<readonly [Key, KeyState]>;
   /** Writes that this node keeps for others. */
@@ -166,12 +166,10 @@ export interface Restored {
   readonly logIndex: number;
   /** The newest PUT, GET and DELETE operations of earlier lives, oldest first. */
   readonly operations: readonly OperationLogItem[];
-  /** Lost together with the clock: null whenever `clock` is null. Every host must ensure that. */
+  /** Lost together with the clock: null whenever `clock` is null. */
   readonly broadcast: BroadcastState | null;
-  /** When the newest of this data was made durable, by the clock of inputs. Absent when not known. */
-  readonly at?: TimeMs;
-  /** Keys that were set aside and do not count until the core says so; see replication/moves/set-aside. */
-  readonly setAside?: Iterable<readonly [Key, KeyState]>;
+  /** Keys that do not count until the core says so; see replication/rebalance/quarantine. */
+  readonly quarantined?: Iterable<readonly [Key, KeyState]>;
   /** Rows that reducers or Raft changed. Absent when there are none. */
   readonly tables?: Iterable<Mutation>;
   /**

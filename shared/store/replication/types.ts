@@ -182,7 +182,7 @@ export type ReplicationRecord =
    * Keys whose newest entry has at most this number are quarantined, until they are dropped. Null when no keys are
    * quarantined any more.
    */
-  | { readonly kind: "set-aside"; readonly upTo: number | null }
+  | { readonly kind: "quarantine"; readonly upTo: number | null }
   /** The writes of a key that all members agreed to purge. Null when they need not be remembered any more. */
   | { readonly kind: "forgotten"; readonly key: Key; readonly row: PurgedKey | null }
   /** The name under which this node writes from now on. */

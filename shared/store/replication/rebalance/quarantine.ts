@@ -63,7 +63,7 @@ export class Quarantine {
     this.#setDropping(false);
     if (this.#keys.size === 0) return;
     this.#isMarked = true;
-    fx.record({ kind: "set-aside", upTo: fx.logIndex });
+    fx.record({ kind: "quarantine", upTo: fx.logIndex });
     fx.rare.reached("what a node held was set aside");
     this.#trace(fx, "set aside");
   }
@@ -97,7 +97,7 @@ export class Quarantine {
     this.#keys.clear();
     this.#setDropping(false);
     this.#isMarked = false;
-    fx.record({ kind: "set-aside", upTo: null });
+    fx.record({ kind: "quarantine", upTo: null });
   }
 
   #setDropping(isDropping: boolean): void {

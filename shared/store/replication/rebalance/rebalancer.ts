@@ -191,7 +191,7 @@ export class Rebalancer implements ReplicationPart {
   }
 
   /** This node was started on an old copy of its disk. It keeps its keys, and gets the newer ones from the others. */
-  forgot(fx: ReplicationEffects): void {
+  noteLostData(fx: ReplicationEffects): void {
     this.#lostData.onLaterIncarnation(fx);
   }
 

@@ -57,7 +57,7 @@ export class Group {
     this.now += 100;
     this.#step(to, (application, fx) => {
       if (message.kind === "TELL") {
-        const stamp = application.told(fx, message);
+        const stamp = application.receiveTell(fx, message);
         this.noted.push({ node: to, name: "receives", detail: { text: message.text, ...stamp } });
       } else application.receive(fx, message);
     });

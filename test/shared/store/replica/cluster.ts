@@ -284,7 +284,7 @@ export class Cluster {
     const before = replica.clock;
     const output = replica.step(input, this.now);
     this.#check(node, before, output);
-    machine.disk = { ...stored(machine.disk, output, replica.clock), at: this.now };
+    machine.disk = stored(machine.disk, output, replica.clock);
     for (const event of output.events) this.happenings.push({ at: this.now, node, event });
     if (input.kind === "request" && input.request.kind !== "data") this.#calls.add(input.id);
     for (const { request, outcome } of output.replies) {
@@ -332,7 +332,7 @@ function stored(disk: Restored, { mutations, operations }: Output, clock: Vector
   const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));
   const forgotten = new Map(disk.forgotten);
   const own: Record<string, unknown> = {};
-  let aside = disk.setAside === undefined ? null : new Map(disk.setAside);
+  let aside = disk.quarantined === undefined ? null : new Map(disk.quarantined);
   let { logIndex } = disk;
   for (const mutation of mutations) {
     const { module, table, key, row, from } = mutation;
@@ -351,7 +351,7 @@ function stored(disk: Restored, { mutations, operations }: Output, clock: Vector
       aside = null;
     }
   }
-  const { setAside: _, ...before } = disk;
+  const { quarantined: _, ...before } = disk;
   return {
     ...before,
     ...own,
@@ -363,6 +363,6 @@ function stored(disk: Restored, { mutations, operations }: Output, clock: Vector
       operations.length > 0 ? [...disk.operations, ...(operations as OperationLogItem[])] : disk.operations,
     tables: [...rows.values()].filter(({ row }) => row !== undefined),
     forgotten,
-    ...(aside === null ? {} : { setAside: aside }),
+    ...(aside === null ? {} : { quarantined: aside }),
   };
 }

@@ -65,7 +65,7 @@ const plan = fc.oneof(
       fc.record({ context: fc.record({ "node-1": fc.nat(9) }), at: fc.nat(9), tick: fc.nat(2) }),
     ),
   }),
-  fc.constantFrom({ kind: "set-aside" as const }, { kind: "counts-again" as const }),
+  fc.constantFrom({ kind: "quarantine" as const }, { kind: "counts-again" as const }),
   fc.record({
     kind: fc.constant("broadcast" as const),
     state: fc.nat(9).map((sent): BroadcastState => ({ ...nothingSent, sent })),
@@ -85,12 +85,12 @@ const plan = fc.oneof(
 );
 const nothingSent = { vector: {}, lamport: 0, delivered: {}, ahead: {}, sent: 0, position: 0, ordered: 0 };
 
-const comparable = ({ keys, hints, tables = [], setAside, forgotten, ...rest }: Restored) => ({
+const comparable = ({ keys, hints, tables = [], quarantined, forgotten, ...rest }: Restored) => ({
   ...rest,
   missed: rest.missed ?? null,
   writer: rest.writer ?? null,
   forgotten: new Map(forgotten),
-  setAside: setAside === undefined ? null : new Map(setAside),
+  quarantined: quarantined === undefined ? null : new Map(quarantined),
   rebuild: rest.rebuild ?? false,
   keys: new Map(keys),
   hints: hints.toSorted((a, b) => (a.target + a.key < b.target + b.key ? -1 : 1)),
@@ -106,8 +106,8 @@ const mutationsOf = (saved: readonly Saved[]) =>
 function recordsOf(plans: readonly (typeof plan extends fc.Arbitrary<infer Plan> ? Plan : never)[]) {
   let index = 0;
   return plans.map((each): Saved => {
-    if (each.kind === "set-aside") return { kind: "set-aside", upTo: index };
-    if (each.kind === "counts-again") return { kind: "set-aside", upTo: null };
+    if (each.kind === "quarantine") return { kind: "quarantine", upTo: index };
+    if (each.kind === "counts-again") return { kind: "quarantine", upTo: null };
     if (each.kind !== "write") return each;
     const { key: name, state: now, op } = each as typeof each & { readonly op: "put" };
     index += 1;
@@ -173,7 +173,7 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
   const keys = new Map(disk.keys);
   const hints = new Map(disk.hints.map((hint) => [`${hint.target} ${hint.key}`, hint]));
   const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));
-  let aside = disk.setAside === undefined ? null : new Map(disk.setAside);
+  let aside = disk.quarantined === undefined ? null : new Map(disk.quarantined);
   let { incarnation, members, topology, logIndex, broadcast, rebuild = false, missed, writer = null } = disk;
   const forgotten = new Map(disk.forgotten);
   for (const record of records) {
@@ -196,11 +196,11 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
     else if (record.kind === "dropped") {
       keys.delete(record.key);
       aside?.delete(record.key);
-    } else if (record.kind === "set-aside" && record.upTo !== null) {
+    } else if (record.kind === "quarantine" && record.upTo !== null) {
       expect(record.upTo).toBe(logIndex);
       aside = new Map([...(aside ?? []), ...keys]);
       keys.clear();
-    } else if (record.kind === "set-aside") {
+    } else if (record.kind === "quarantine") {
       for (const [key, state] of aside ?? []) keys.set(key, state);
       aside = null;
     } else if (record.kind === "rebuild-begun") rebuild = false;
@@ -221,6 +221,6 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
     missed,
     writer,
     forgotten,
-    ...(aside === null ? {} : { setAside: aside }),
+    ...(aside === null ? {} : { quarantined: aside }),
   };
 }

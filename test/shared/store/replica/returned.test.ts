@@ -139,8 +139,8 @@ describe("what was deleted while a node was out of the cluster", () => {
         expect([...cluster.replica(node).keys.keys()], `${node}, ${pause} ms`).toEqual([names[3]]);
         expect(shown(cluster, node, names[3]!)).toEqual(["new"]);
       }
-      const { keys, setAside } = cluster.machines.get(asNodeId("node-4"))!.disk;
-      expect([Array.from(keys, ([key]) => key), setAside]).toEqual([[names[3]], undefined]);
+      const { keys, quarantined } = cluster.machines.get(asNodeId("node-4"))!.disk;
+      expect([Array.from(keys, ([key]) => key), quarantined]).toEqual([[names[3]], undefined]);
     }
   });
 });
