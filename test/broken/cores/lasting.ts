@@ -289,7 +289,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "what must be the same on all nodes is asked before two of them speak",
     edits: [
       {
-        file: "shared/store/replication/agreement.ts",
+        file: "shared/node/agreement.ts",
         find: "if (theirs === undefined || theirs === value) continue;",
         put: "if (flag.length > 0) continue;",
       },
