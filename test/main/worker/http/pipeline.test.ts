@@ -13,6 +13,7 @@ import { asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import { eventually, TestCluster, type TestNode } from "../cluster.ts";
 import { health, http, Wire } from "../peers/wire.ts";
 import type { Api } from "../../../../main/worker/http/router.ts";
+import { LiveFeed } from "../../../../main/worker/http/live-feed.ts";
 
 const put = (key: string, value = "v", headers = "") =>
   http("PUT", `/api/v1/data/${key}`, JSON.stringify({ value }), headers);
@@ -179,7 +180,7 @@ describe("the server, with short time limits and a store that only notes its req
       readiness: { obstacles: [], waitsFor: [] },
       data: (...given) => handleData(data, ...given),
       routes: {},
-      feeds: {},
+      feeds: { "/ws": new LiveFeed() },
     };
     serve(server, api, guard, {} as Peers);
     closeFastPath = addFastPath(server, service, guard);
