@@ -19,7 +19,7 @@ import { readSegments, type ReadableSegment } from "./segment-read.ts";
 import { makeSegment, segmentName } from "./segment-files.ts";
 import { headBytes, type SegmentHead } from "./segment-head.ts";
 import { SparseIndex } from "./sparse-index.ts";
-import { compacted, Holds, sameVersions, LogStatus } from "./log-state.ts";
+import { compacted, sameVersions, LogStatus } from "./log-state.ts";
 import type { Durability, LogOwner, TransactionLog } from "./transaction-log.ts";
 
 const sealBytes = recordBytesMin;
@@ -54,7 +54,6 @@ interface Chunk {
 export class FileLog implements TransactionLog {
   readonly #options: FileLogOptions;
   readonly #status: LogStatus;
-  readonly #holds = new Holds();
   readonly #writer = new RecordWriter();
   readonly #sealer = new RecordWriter();
   readonly #segments: ReadableSegment[];
@@ -148,10 +147,9 @@ export class FileLog implements TransactionLog {
 
   dropBefore(position: Position): Position {
     this.#status.assertOpen();
-    const limit = this.#holds.limit(position);
     try {
       this.#flushRemoval();
-      while (this.#segments.length > 1 && this.#segments[1]!.head.first <= limit) {
+      while (this.#segments.length > 1 && this.#segments[1]!.head.first <= position) {
         this.#options.disk.remove(this.#segments[0]!.path);
         this.#segments.shift();
         this.#isRemovalFlushed = false;
@@ -161,16 +159,6 @@ export class FileLog implements TransactionLog {
       throw this.#status.notDropped(error);
     }
     return this.first;
-  }
-
-  hold(name: string, after: Position): void {
-    this.#status.assertOpen();
-    this.#holds.hold(name, after);
-  }
-
-  release(name: string): void {
-    this.#status.assertOpen();
-    this.#holds.release(name);
   }
 
   close(): void {

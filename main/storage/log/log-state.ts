@@ -1,6 +1,6 @@
 /**
- * The state that every kind of log has besides its transactions: whether it is open, which readers hold it back, and
- * under which versions each transaction was written. It is in one place so that all kinds behave alike.
+ * The state that every kind of log has besides its transactions: whether it is open, and under which versions each
+ * transaction was written. It is in one place so that all kinds behave alike.
  */
 import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import { remedyFor } from "../refused-access.ts";
@@ -58,24 +58,6 @@ export class LogStatus {
       [],
       error,
     );
-  }
-}
-
-/** Readers for which the log must keep the transactions that they have not read yet. */
-export class Holds {
-  readonly #after = new Map<string, Position>();
-
-  hold(name: string, after: Position): void {
-    this.#after.set(name, after);
-  }
-
-  release(name: string): void {
-    this.#after.delete(name);
-  }
-
-  /** The first position that must stay when nobody else needs anything before `position`. */
-  limit(position: Position): Position {
-    return Math.min(position, ...[...this.#after.values()].map((after) => after + 1));
   }
 }
 

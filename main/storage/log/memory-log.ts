@@ -7,7 +7,7 @@ import type { Committed, Position, SchemaVersions, Transaction } from "../../../
 import { missingStart, refuseDamaged } from "./damage.ts";
 import { RecordReader } from "./record-read.ts";
 import { RecordWriter } from "./record.ts";
-import { compacted, Holds, sameVersions, LogStatus, VersionHistory } from "./log-state.ts";
+import { compacted, sameVersions, LogStatus, VersionHistory } from "./log-state.ts";
 import type {
   Durability,
   LogOwner,
@@ -49,7 +49,6 @@ class Memory {
 class MemoryLog implements TransactionLog {
   readonly #memory: Memory;
   readonly #status = new LogStatus("The log in memory");
-  readonly #holds = new Holds();
   readonly #writer = new RecordWriter();
 
   constructor(memory: Memory) {
@@ -107,22 +106,12 @@ class MemoryLog implements TransactionLog {
 
   dropBefore(position: Position): Position {
     this.#status.assertOpen();
-    const first = Math.min(this.#holds.limit(position), this.last + 1);
+    const first = Math.min(position, this.last + 1);
     for (const dropped of this.#memory.records.splice(0, Math.max(0, first - this.first))) {
       this.#memory.bytes -= dropped.length;
       this.#memory.first += 1;
     }
     return this.first;
-  }
-
-  hold(name: string, after: Position): void {
-    this.#status.assertOpen();
-    this.#holds.hold(name, after);
-  }
-
-  release(name: string): void {
-    this.#status.assertOpen();
-    this.#holds.release(name);
   }
 
   close(): void {

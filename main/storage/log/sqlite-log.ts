@@ -12,7 +12,7 @@ import Database from "better-sqlite3";
 import type { Committed, Position, SchemaVersions, Transaction } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
 import { RecordWriter, versionsRecord } from "./record.ts";
-import { compacted, Holds, sameVersions, LogStatus } from "./log-state.ts";
+import { compacted, sameVersions, LogStatus } from "./log-state.ts";
 import { readRows } from "./sqlite-rows.ts";
 import { prepareLog, type LogStatements, logTable } from "./sqlite-tables.ts";
 import type { Durability, TransactionLog } from "./transaction-log.ts";
@@ -39,7 +39,6 @@ export class SqliteLog implements TransactionLog {
   readonly #disk: Pick<Disk, "gate"> | null;
   readonly #statements: LogStatements;
   readonly #status: LogStatus;
-  readonly #holds = new Holds();
   readonly #writer = new RecordWriter();
   readonly #salt: number;
   #first: Position;
@@ -140,7 +139,7 @@ export class SqliteLog implements TransactionLog {
 
   dropBefore(position: Position): Position {
     this.#status.assertOpen();
-    const first = Math.min(this.#holds.limit(position), this.#last + 1);
+    const first = Math.min(position, this.#last + 1);
     if (first <= this.#first) return this.#first;
     let dropped = 0;
     const drop = () => {
@@ -154,16 +153,6 @@ export class SqliteLog implements TransactionLog {
     this.#first = first;
     if (this.#bytes !== null) this.#bytes -= dropped;
     return first;
-  }
-
-  hold(name: string, after: Position): void {
-    this.#status.assertOpen();
-    this.#holds.hold(name, after);
-  }
-
-  release(name: string): void {
-    this.#status.assertOpen();
-    this.#holds.release(name);
   }
 
   /** The database stays open: it belongs to the caller. */

@@ -49,16 +49,10 @@ export interface TransactionLog {
   /** Versions under which the next transaction would be read; null when none were ever recorded. */
   readonly versions: SchemaVersions | null;
   /**
-   * Call it when nobody needs the transactions before this position any more. Drops only whole segments, and none that
-   * a reader holds. Returns the new `first`. Throws LogError "io" when something could not be dropped: the log goes on,
-   * and the call may be repeated.
+   * Call it when nobody needs the transactions before this position any more. Drops only whole segments. Returns the
+   * new `first`. Throws LogError "io" when something could not be dropped: the log goes on, and the call may be repeated.
    */
   dropBefore(position: Position): Position;
-  /**
-   * Keeps everything after this position until `release`, whatever `dropBefore` says: for a reader that lags behind.
-   */
-  hold(name: string, after: Position): void;
-  release(name: string): void;
   /** Any later call fails with "closed". Closing twice does no harm. */
   close(): void;
 }

@@ -20,7 +20,6 @@ interface Kept {
 export class MemorySnapshotStore implements SnapshotStore {
   readonly #owner: LogOwner;
   readonly #kept = new Map<number, Kept>();
-  readonly #aside = new Map<string, Kept>();
   #writer: SnapshotWriter | null = null;
   #isClosed = false;
 
@@ -74,9 +73,7 @@ export class MemorySnapshotStore implements SnapshotStore {
     const found = [...this.#kept.values()].find(({ info }) => info.name === name);
     if (found === undefined) throw missing(name);
     this.#kept.delete(found.info.position);
-    const aside = `set-aside ${name}`;
-    this.#aside.set(aside, found);
-    return aside;
+    return `set-aside ${name}`;
   }
 
   close(): void {

@@ -47,34 +47,10 @@ export const logWritingStores: readonly BrokenStore[] = [
     foundBy: at("tail"),
   },
   {
-    name: "hold-ignored",
-    rule: "nothing is dropped that a reader holds",
-    edits: [
-      log(
-        "log-state",
-        "return Math.min(position, ...[...this.#after.values()].map((after) => after + 1));",
-        "return position;",
-      ),
-    ],
-    foundBy: at("file-log"),
-  },
-  {
-    name: "hold-one-too-late",
-    rule: "the transaction after a held position stays",
-    edits: [log("log-state", ".map((after) => after + 1)", ".map((after) => after + 2)")],
-    foundBy: at("memory-log"),
-  },
-  {
-    name: "hold-never-released",
-    rule: "a reader that is gone holds nothing",
-    edits: [log("log-state", "this.#after.delete(name);", "void name;")],
-    foundBy: at("memory-log"),
-  },
-  {
     name: "dropped-too-early",
     rule: "A segment is dropped when all of it is before the position",
     edits: [
-      log("file-log", "this.#segments[1]!.head.first <= limit", "this.#segments[0]!.head.first <= limit"),
+      log("file-log", "this.#segments[1]!.head.first <= position", "this.#segments[0]!.head.first <= position"),
     ],
     foundBy: at("file-log"),
   },

@@ -153,18 +153,11 @@ export function logContract(name: string, make: () => LogUnderTest): void {
       expect(all()).toEqual([transactionOf(1)]);
     });
 
-    it("drops nothing that somebody holds, nor what it was not told to", () => {
+    it("drops nothing that it was not told to", () => {
       log.append(
         Array.from({ length: 50 }, (_, n) => transactionOf(n)),
         "synced",
       );
-      log.hold("lagging", 9);
-      expect(log.dropBefore(40)).toBeLessThanOrEqual(10);
-      expect([...log.read(9)]).toHaveLength(41);
-      log.hold("lagging", 19);
-      expect(log.dropBefore(40)).toBeLessThanOrEqual(20);
-      log.release("lagging");
-      log.release("never held");
       const first = log.dropBefore(40);
       expect(first).toBe(log.first);
       expect(first).toBeLessThanOrEqual(40);
@@ -225,8 +218,6 @@ export function logContract(name: string, make: () => LogUnderTest): void {
       expect(kindOf(() => log.read(0))).toBe("closed");
       expect(kindOf(() => log.setVersions({ kv: 1 }))).toBe("closed");
       expect(kindOf(() => log.dropBefore(1))).toBe("closed");
-      expect(kindOf(() => log.hold("x", 0))).toBe("closed");
-      expect(kindOf(() => log.release("x"))).toBe("closed");
       log = place.source.open(0).log;
       expect(all()).toEqual([transactionOf(1)]);
     });

@@ -9,12 +9,9 @@ type Action =
   | { readonly kind: "append"; readonly sizes: readonly number[]; readonly durability: Durability }
   | { readonly kind: "versions"; readonly kv: number }
   | { readonly kind: "drop"; readonly share: number }
-  | { readonly kind: "hold"; readonly name: string; readonly share: number }
-  | { readonly kind: "release"; readonly name: string }
   | { readonly kind: "reopen" };
 
 const share = fc.double({ min: 0, max: 1.2, noNaN: true });
-const name = fc.constantFrom("a", "b");
 export const actionOf: fc.Arbitrary<Action> = fc.oneof(
   {
     weight: 5,
@@ -26,8 +23,6 @@ export const actionOf: fc.Arbitrary<Action> = fc.oneof(
   },
   fc.record({ kind: fc.constant("versions" as const), kv: fc.integer({ min: 1, max: 3 }) }),
   fc.record({ kind: fc.constant("drop" as const), share }),
-  fc.record({ kind: fc.constant("hold" as const), name, share }),
-  fc.record({ kind: fc.constant("release" as const), name }),
   fc.record({ kind: fc.constant("reopen" as const) }),
 );
 
@@ -37,7 +32,6 @@ export class Twin {
   versions: SchemaVersions | null = null;
   /** The log may have dropped what comes before. */
   firstAllowed = 1;
-  readonly #holds = new Map<string, number>();
 
   get last(): number {
     return this.all.length;
@@ -54,21 +48,11 @@ export class Twin {
         break;
       case "drop": {
         const asked = Math.floor(this.last * action.share);
-        const held = Math.min(asked, ...[...this.#holds.values()].map((after) => after + 1));
-        this.firstAllowed = Math.max(this.firstAllowed, Math.min(held, this.last + 1));
+        this.firstAllowed = Math.max(this.firstAllowed, Math.min(asked, this.last + 1));
         expect(log.dropBefore(asked)).toBe(log.first);
         break;
       }
-      case "hold":
-        this.#holds.set(action.name, Math.floor(this.last * action.share));
-        log.hold(action.name, Math.floor(this.last * action.share));
-        break;
-      case "release":
-        this.#holds.delete(action.name);
-        log.release(action.name);
-        break;
       case "reopen":
-        this.#holds.clear();
         break;
     }
   }
