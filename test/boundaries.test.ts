@@ -387,6 +387,17 @@ describe("imports", () => {
     expect(listed(wrong)).toEqual([]);
   });
 
+  it("the node process and its storage reach the store's parts in one place", () => {
+    const wrong = imports.filter(
+      ({ file, target }) =>
+        ["main/worker", "main/storage"].some((area) => isIn(file, area)) &&
+        target.includes("/store/") &&
+        !file.includes("/store/") &&
+        file !== "main/worker/kinds.ts",
+    );
+    expect(listed(wrong)).toEqual([]);
+  });
+
   it("only a few places import the store", () => {
     const places = ["shared/store", ...storeImporters];
     const wrong = imports.filter(

@@ -39,8 +39,8 @@ export async function clockAtStart(
   recovery: RecoveryMode,
   { store, former, keep, known }: ClockPlaces,
 ): Promise<ClockAtStart> {
-  const own = await look(store, node, recovery);
-  const left: Found = former === null ? { clock: null } : await look(former, node, recovery);
+  const own = await loadFrom(store, node, recovery);
+  const left: Found = former === null ? { clock: null } : await loadFrom(former, node, recovery);
   const found = [own.clock, left.clock].filter((clock) => clock !== null);
   const problems = [own.problem, left.problem].filter((problem) => problem !== undefined);
   if (problems.length > 0) {
@@ -67,7 +67,7 @@ interface Found {
   readonly problem?: string;
 }
 
-async function look(store: VectorClockStore, node: NodeId, recovery: RecoveryMode): Promise<Found> {
+async function loadFrom(store: VectorClockStore, node: NodeId, recovery: RecoveryMode): Promise<Found> {
   try {
     return { clock: await store.load(node) };
   } catch (error) {

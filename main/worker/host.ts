@@ -38,6 +38,7 @@ import type {
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import type { VectorClockStore } from "../storage/clocks/vector-clock-store.ts";
 import type { NodeStore } from "../storage/node-store.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 
 export type Answer<Result> = (outcome: Result, request: RequestId) => void;
 
@@ -456,7 +457,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   #fail(error: unknown): void {
     if (this.#stopped) return;
     this.stop();
-    this.#failure = error instanceof Error ? error.message : String(error);
+    this.#failure = messageOf(error);
     for (const id of this.#calls) this.#settle(id, { ok: false, error: notDurable });
     this.#options.failed(error instanceof Error ? error : new Error(String(error)));
   }

@@ -1,6 +1,7 @@
 /** Writes one line for each call of a store: what was asked, how long it took, and how it failed. */
 import type { VectorClockStore } from "./vector-clock-store.ts";
 import { around, type StoreOperation, observe } from "./wrapper.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 
 const labels: Readonly<Record<StoreOperation, string>> = {
   save: "saving",
@@ -25,5 +26,3 @@ export function logged(
     });
   });
 }
-
-const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));

@@ -27,5 +27,3 @@ export function describeLoss({ after, before }: Pick<Damage, "after" | "before">
   if (lost === 1) return `Transaction ${after + 1} is lost.`;
   return `Transactions ${after + 1} to ${before - 1} are lost.`;
 }
-
-export const countOf = (count: number, what: string) => `${count} ${what}${count === 1 ? "" : "s"}`;

@@ -32,7 +32,7 @@ import {
 } from "./recovered.ts";
 import { finished } from "../steps.ts";
 import { settle } from "./settle.ts";
-import { countOf } from "./describe.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 
 /** Few, because each may hold megabytes. */
 const transactionsAtOnce = 20;
@@ -165,12 +165,12 @@ function lostEnd(last: Position, { name, position }: SnapshotInfo) {
 
 function describeRead({ replay, info }: Base): string {
   const { rows, transactions, migrated } = replay.counts;
-  const replayed = `${countOf(transactions, "transaction")} from the log`;
+  const replayed = `${plural(transactions, "transaction")} from the log`;
   const from =
     info === null
       ? `Replayed ${replayed}`
-      : `Read ${countOf(rows, "row")} of the snapshot at ${info.position} and replayed ${replayed}`;
+      : `Read ${plural(rows, "row")} of the snapshot at ${info.position} and replayed ${replayed}`;
   return migrated === 0
     ? `${from}.`
-    : `${from}; ${countOf(migrated, "row")} of older versions brought up to date.`;
+    : `${from}; ${plural(migrated, "row")} of older versions brought up to date.`;
 }

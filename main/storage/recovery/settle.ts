@@ -36,7 +36,8 @@ import {
   setBrokenAside,
 } from "./recovered.ts";
 import { RecoveryError } from "./recovery-error.ts";
-import { countOf, describeDamage, isLoss } from "./describe.ts";
+import { describeDamage, isLoss } from "./describe.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 
 /** Throws RecoveryError with nothing changed. */
 export function* settle(
@@ -159,12 +160,12 @@ export function writeSnapshot(snapshots: SnapshotStore, tables: Tables, head: Sn
 const outcomes: Record<Exclude<RecoveryMode, "strict">, (base: Base, givenUp: number) => string> = {
   truncate: ({ replay: { position } }, givenUp) => {
     const kept = position === 0 ? "nothing" : `everything before the damage, up to transaction ${position}`;
-    const dropped = givenUp === 0 ? "" : `; ${countOf(givenUp, "sound transaction")} after it discarded`;
+    const dropped = givenUp === 0 ? "" : `; ${plural(givenUp, "sound transaction")} after it discarded`;
     return `The node goes on with ${kept}${dropped}.`;
   },
   salvage: ({ replay, info }) => {
     const snapshot = info === null ? "" : `the snapshot at ${info.position} and `;
-    const transactions = countOf(replay.counts.transactions, "transaction");
+    const transactions = plural(replay.counts.transactions, "transaction");
     return `The node goes on with everything that is sound: ${snapshot}${transactions} of the log.`;
   },
   rebuild: () =>

@@ -30,6 +30,7 @@ import {
   type SnapshotStore,
   type SnapshotWriter,
 } from "./snapshot-store.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 
 export interface SnapshotterOptions {
   /** The tables must match the log whenever `committed` or `take` is called. */
@@ -242,7 +243,7 @@ export class Snapshotter {
   #notDropped(error: unknown): void {
     this.#dropping = null;
     this.#options.report(
-      `A snapshot was taken, but older snapshots or log entries could not be deleted: ${sentenceOf(error)}`,
+      `A snapshot was taken, but older snapshots or log entries could not be deleted: ${messageOf(error)}`,
     );
   }
 
@@ -261,9 +262,8 @@ export class Snapshotter {
     const { report, retryMs = retryMsDefault } = this.#options;
     this.#notBefore = performance.now() + Math.min(retryMsMax, retryMs * 2 ** this.#failures);
     this.#failures += 1;
-    report(`The snapshot failed: ${sentenceOf(error)} The log keeps working; the snapshot will be retried.`);
+    report(`The snapshot failed: ${messageOf(error)} The log keeps working; the snapshot will be retried.`);
   }
 }
 
 const stopped = () => new SnapshotError("closed", "The node stops; no snapshot is made.");
-const sentenceOf = (error: unknown) => (error instanceof Error ? error.message : String(error));

@@ -11,6 +11,7 @@ import type { Duplex } from "node:stream";
 import { hostsNamedBy, isFrom, readAuthority } from "../../http/addressed.ts";
 import { allowing } from "../../http/methods.ts";
 import { isLoopback } from "../peers/address.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 
 /** What is known of a request before its body is read. */
 export type RequestHead = Pick<IncomingMessage, "method" | "url" | "headers" | "socket">;
@@ -183,7 +184,7 @@ export function sendError(response: Responder, error: unknown): void {
 /** Answers with an error where there is no response to send it with, and closes the connection. */
 export function refuseConnection(socket: Duplex, error: unknown): void {
   const code = error instanceof HttpError ? error.code : "internal";
-  const body = JSON.stringify(errorBody(code, error instanceof Error ? error.message : String(error)));
+  const body = JSON.stringify(errorBody(code, messageOf(error)));
   if (socket.writable) {
     socket.write(
       `HTTP/1.1 ${statusOf[code]} Refused\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\nConnection: close\r\n\r\n${body}`,

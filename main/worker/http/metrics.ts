@@ -5,30 +5,33 @@ import { labelOf } from "../../../shared/text/escape.ts";
 const latencyBounds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
 
 export class LatencyHistogram {
-  readonly #buckets = latencyBounds.map(() => 0);
+  readonly #counts = [...latencyBounds, Infinity].map(() => 0);
   #sum = 0;
-  #count = 0;
 
   observe(seconds: number): void {
     const bucket = latencyBounds.findIndex((bound) => seconds <= bound);
-    if (bucket !== -1) this.#buckets[bucket]! += 1;
+    this.#counts[bucket === -1 ? latencyBounds.length : bucket]! += 1;
     this.#sum += seconds;
-    this.#count += 1;
   }
 
   samples(labels: Labels): Sample[] {
-    let below = 0;
-    const buckets = latencyBounds.map((bound, index): Sample => {
-      below += this.#buckets[index]!;
-      return { suffix: "_bucket", labels: { ...labels, le: String(bound) }, value: below };
-    });
-    return [
-      ...buckets,
-      { suffix: "_bucket", labels: { ...labels, le: "+Inf" }, value: this.#count },
-      { suffix: "_sum", labels, value: this.#sum },
-      { suffix: "_count", labels, value: this.#count },
-    ];
+    return histogramSamples(labels, latencyBounds, this.#counts, this.#sum);
   }
+}
+
+/** `counts` has one number for each bound, and a last one for the values above all bounds. */
+export function histogramSamples(
+  labels: Labels,
+  bounds: readonly number[],
+  counts: readonly number[],
+  sum: number,
+): Sample[] {
+  let below = 0;
+  const buckets = [...bounds, "+Inf"].map((bound, index): Sample => {
+    below += counts[index]!;
+    return { suffix: "_bucket", labels: { ...labels, le: String(bound) }, value: below };
+  });
+  return [...buckets, { suffix: "_sum", labels, value: sum }, { suffix: "_count", labels, value: below }];
 }
 
 export type Labels = Readonly<Record<string, string>>;
@@ -63,13 +66,15 @@ export function byLabel(label: string, numbers: Iterable<readonly [string, numbe
   return [...numbers].map(([text, value]) => ({ labels: { [label]: text }, value }));
 }
 
-export const counter = (name: string, help: string, value: number): Metric => ({
-  name,
-  help,
-  type: "counter",
-  samples: [{ value }],
-});
-export const gauge = (name: string, help: string, value: number): Metric => ({
-  ...counter(name, help, value),
-  type: "gauge",
-});
+const metricOf =
+  (type: Metric["type"]) =>
+  (name: string, help: string, value: number | readonly Sample[]): Metric => ({
+    name,
+    help,
+    type,
+    samples: typeof value === "number" ? [{ value }] : value,
+  });
+
+export const counter = metricOf("counter");
+export const gauge = metricOf("gauge");
+export const histogram = metricOf("histogram");

@@ -45,7 +45,7 @@ class Pipeline {
   /** Only the newest request can be incomplete. */
   #newest: IncomingMessage | null = null;
   #refusal: HttpError | null = null;
-  #isHeld = false;
+  #isPaused = false;
 
   constructor(socket: Socket) {
     this.#socket = socket;
@@ -80,7 +80,7 @@ class Pipeline {
 
   /** Node's parser has let go of the connection, at an offer to upgrade. Whoever takes it next must be able to read. */
   letGo(): void {
-    if (!this.#isHeld) return;
+    if (!this.#isPaused) return;
     this.#release();
     // The parser has read past the stream, which would wait for ever for its last read. An empty push ends that read.
     this.#socket.push(Buffer.alloc(0));
@@ -115,20 +115,20 @@ class Pipeline {
 
   /** Node resumes the socket after each request that it has parsed, so one pause is not enough. */
   #hold(): void {
-    if (this.#isHeld) return;
-    this.#isHeld = true;
+    if (this.#isPaused) return;
+    this.#isPaused = true;
     this.#socket.on("resume", this.#pause);
     this.#pause();
   }
 
   #readOn(): void {
-    if (!this.#isHeld) return;
+    if (!this.#isPaused) return;
     this.#release();
     this.#socket.resume();
   }
 
   #release(): void {
-    this.#isHeld = false;
+    this.#isPaused = false;
     this.#socket.off("resume", this.#pause);
   }
 

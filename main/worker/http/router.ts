@@ -18,12 +18,14 @@ import { dataMethods, dataPath } from "./keys.ts";
 import { answerProbe, isProbe, passes, type Probed, probePaths } from "./probes.ts";
 
 /** Its result is sent as JSON. It returns undefined when it has answered by itself. */
-export type Handler = (
+type Handler = (
   query: URLSearchParams,
   request: IncomingMessage,
   response: ServerResponse,
   path: string,
 ) => unknown;
+
+export type HandlerWith<Service> = (service: Service, ...given: Parameters<Handler>) => unknown;
 
 /** Handlers by path and method. A path with a `{placeholder}` matches all paths that begin like it. */
 export type Routes<Each = Handler> = Readonly<Record<string, Readonly<Record<string, Each>>>>;

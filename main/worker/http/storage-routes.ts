@@ -10,6 +10,7 @@ import type { NodeParts } from "../adapter.ts";
 import type { NodeOptions } from "../options.ts";
 import { HttpError } from "./http.ts";
 import type { Routes } from "./router.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 
 export const storageRoutes = (parts: NodeParts, options: NodeOptions): Routes => ({
   "/api/v1/storage": { GET: () => storageView(parts, options) },
@@ -30,8 +31,7 @@ async function takeSnapshot({ node, storage }: NodeParts) {
     const { name, position, rows, bytes } = await storage.store.snapshot();
     return { node_id: node, snapshot: name, position, rows, bytes };
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new HttpError("unavailable", `The snapshot could not be taken: ${reason}`);
+    throw new HttpError("unavailable", `The snapshot could not be taken: ${messageOf(error)}`);
   }
 }
 

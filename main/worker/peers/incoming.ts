@@ -25,6 +25,7 @@ import {
   refuse,
   wasMyself,
 } from "./handshake.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 
 export interface IncomingOwner {
   readonly identity: Identity;
@@ -94,7 +95,7 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
       for (const frame of decoder.push(chunk)) onFrame(frame);
     } catch (error) {
       // The reason becomes part of a sentence, so it loses its full stop.
-      turnAway((error instanceof Error ? error.message : String(error)).replace(/\.$/, ""));
+      turnAway(messageOf(error).replace(/\.$/, ""));
     }
   };
   socket.on("error", () => socket.destroy());

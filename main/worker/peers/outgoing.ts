@@ -30,6 +30,7 @@ import {
   prove,
   readIntroduction,
 } from "./handshake.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 
 export interface OutgoingOwner {
   readonly identity: Identity;
@@ -224,7 +225,7 @@ export class Outgoing {
         }
         for (const frame of decoder.push(rest)) onFrame(frame);
       } catch (error) {
-        this.trouble = error instanceof Error ? error.message : String(error);
+        this.trouble = messageOf(error);
         this.#owner.refused(this, error);
         socket.destroy();
       }

@@ -19,6 +19,7 @@ import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.
 import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
 import { Outgoing } from "./outgoing.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 
 export interface PeersOwner {
   readonly identity: Identity;
@@ -219,7 +220,7 @@ export class Peers {
   }
 
   #refused(address: string, error: unknown): void {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     const byPeer = error instanceof HandshakeError && error.byPeer;
     if (reason === wasMyself) this.#own.add(address);
     const { node, instance } = this.#owner.identity;

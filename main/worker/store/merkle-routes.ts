@@ -2,10 +2,11 @@
  * `GET /api/v1/merkle-tree` shows this node's trees, one node of a tree at a time. `POST /api/v1/anti-entropy` compares
  * now.
  */
-import { isNodeId, type NodeId } from "../../../shared/ids.ts";
+import { isNodeId } from "../../../shared/ids.ts";
 import { depthMax, fanout, leafMax } from "../../../shared/store/merkle/tree.ts";
 import { HttpError } from "../http/http.ts";
 import type { Subject } from "./views.ts";
+import type { StoreHost } from "./service.ts";
 
 /**
  * Without a range: all ranges with their roots. With a range: the node of its tree at `prefix`, by default the root.
@@ -66,12 +67,8 @@ function readPrefix(text: string | null): string {
   );
 }
 
-/** `compare` starts a comparison and returns its name in the trace. */
-export function compareNow(
-  { node, replica }: Subject,
-  compare: (peer: NodeId | null) => string,
-  peer: string | null,
-) {
+/** Starts a comparison with this peer, or with the next one in turn. `exchange` is its name in the trace. */
+export function compareNow({ node, replica }: Subject, host: StoreHost, peer: string | null) {
   const others = replica.members().filter((member) => member.node !== node && member.status !== "left");
   if (peer !== null && !(isNodeId(peer) && others.some((member) => member.node === peer))) {
     throw new HttpError(
@@ -82,5 +79,7 @@ export function compareNow(
   if (!others.some(({ status }) => status === "alive")) {
     throw new HttpError("unavailable", `${node} sees no other node alive to compare with.`);
   }
-  return { node_id: node, peer, exchange: compare(peer) };
+  const exchange = host.newRequestId();
+  host.command({ kind: "compare", exchange, peer });
+  return { node_id: node, peer, exchange };
 }

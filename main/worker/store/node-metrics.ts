@@ -1,6 +1,5 @@
 /** The metrics of a node, for `/metrics`. */
 import type { OperationOutcome } from "../../../shared/store/replication/types.ts";
-import type { LinkCounts } from "../../../shared/contract/state.ts";
 import { texts } from "../../../shared/trace/detail.ts";
 import {
   byLabel,
@@ -8,10 +7,12 @@ import {
   gauge,
   LatencyHistogram,
   type Metric,
-  renderMetrics,
+  histogram,
   type Sample,
 } from "../http/metrics.ts";
 import type { DataOperation, Emitted, IsSeen } from "../../../shared/node/types.ts";
+import type { NodeParts } from "../adapter.ts";
+import { statusesOf, type Subject } from "./views.ts";
 
 /** Client operations by kind and outcome, and how long they took. */
 export class OperationMetrics {
@@ -30,21 +31,19 @@ export class OperationMetrics {
 
   metrics(): Metric[] {
     return [
-      {
-        name: "lightcone_requests_total",
-        help: "Client operations by kind and outcome.",
-        type: "counter",
-        samples: [...this.#counts].map(([name, value]): Sample => {
+      counter(
+        "lightcone_requests_total",
+        "Client operations by kind and outcome.",
+        [...this.#counts].map(([name, value]): Sample => {
           const [op = "", outcome = ""] = name.split(" ");
           return { labels: { op, outcome }, value };
         }),
-      },
-      {
-        name: "lightcone_request_duration_seconds",
-        help: "Time from a request's arrival to its reply.",
-        type: "histogram",
-        samples: Object.entries(this.#latencies).flatMap(([op, histogram]) => histogram.samples({ op })),
-      },
+      ),
+      histogram(
+        "lightcone_request_duration_seconds",
+        "Time from a request's arrival to its reply.",
+        Object.entries(this.#latencies).flatMap(([op, latency]) => latency.samples({ op })),
+      ),
     ];
   }
 }
@@ -111,82 +110,55 @@ export class ReplicationMetrics {
   }
 }
 
-export interface NodeNumbers {
-  readonly commits: number;
-  readonly flushes: number;
-  readonly clockSaves: number;
-  readonly clockErrors: number;
-  readonly bytesSent: number;
-  readonly messagesSent: ReadonlyMap<string, number>;
-  readonly messagesReceived: ReadonlyMap<string, number>;
-  readonly members: readonly (readonly [string, number])[];
-  readonly links: Readonly<Record<string, LinkCounts>>;
-  readonly keys: number;
-  readonly conflicts: number;
-  readonly hints: readonly (readonly [owner: string, keys: number])[];
-  readonly rumours: number;
-  readonly localHealth: number;
-  readonly incarnation: number;
-}
-
-export function renderNodeMetrics(
-  operations: OperationMetrics,
-  replication: ReplicationMetrics,
-  storage: readonly Metric[],
-  numbers: NodeNumbers,
-): string {
-  return renderMetrics([
-    ...operations.metrics(),
-    ...replication.metrics(),
-    ...storage,
-    {
-      name: "lightcone_hints_waiting",
-      help: "Keys kept for owners that cannot be reached, by owner.",
-      type: "gauge",
-      samples: byLabel("owner", numbers.hints),
-    },
-    counter("lightcone_commits_total", "Transactions on the node's file.", numbers.commits),
+/** Metrics of the node's commits, its network and its replica. */
+export function nodeMetrics(
+  subject: Subject,
+  { host, peers, storage }: Pick<NodeParts, "host" | "peers" | "storage">,
+): Metric[] {
+  const { replica } = subject;
+  const counts = { ...storage.store.counts, ...host.counts, ...peers.counts };
+  const hints = replica.hints().map(({ target, keys }) => [target, keys] as const);
+  return [
+    gauge(
+      "lightcone_hints_waiting",
+      "Keys kept for owners that cannot be reached, by owner.",
+      byLabel("owner", hints),
+    ),
+    counter("lightcone_commits_total", "Transactions on the node's file.", counts.commits),
     counter(
       "lightcone_fsyncs_total",
       "Transactions flushed to the disk before they were acknowledged.",
-      numbers.flushes,
+      counts.flushes,
     ),
-    counter("lightcone_clock_saves_total", "Vector clocks saved.", numbers.clockSaves),
+    counter("lightcone_clock_saves_total", "Vector clocks saved.", counts.clockSaves),
     counter(
       "lightcone_clock_save_errors_total",
       "Vector clocks that could not be saved.",
-      numbers.clockErrors,
+      counts.clockErrors,
     ),
-    counter("lightcone_peer_bytes_sent_total", "Bytes written to peers.", numbers.bytesSent),
-    {
-      name: "lightcone_messages_total",
-      help: "Messages between nodes by kind and direction.",
-      type: "counter",
-      samples: [
-        ...withDirection("sent", numbers.messagesSent),
-        ...withDirection("received", numbers.messagesReceived),
-      ],
-    },
-    {
-      name: "lightcone_members",
-      help: "Members as this node believes them to be.",
-      type: "gauge",
-      samples: byLabel("status", numbers.members),
-    },
-    {
-      name: "lightcone_link_messages_total",
-      help: "Messages on outgoing links by receiver and what a fault did to them.",
-      type: "counter",
-      samples: Object.entries(numbers.links).flatMap(([to, counts]) =>
+    counter("lightcone_peer_bytes_sent_total", "Bytes written to peers.", counts.bytesSent),
+    counter("lightcone_messages_total", "Messages between nodes by kind and direction.", [
+      ...withDirection("sent", counts.messagesSent),
+      ...withDirection("received", counts.messagesReceived),
+    ]),
+    gauge(
+      "lightcone_members",
+      "Members as this node believes them to be.",
+      byLabel("status", statusesOf(subject)),
+    ),
+    counter(
+      "lightcone_link_messages_total",
+      "Messages on outgoing links by receiver and what a fault did to them.",
+      Object.entries(peers.linkCounts()).flatMap(([to, counts]) =>
         Object.entries(counts).map(([effect, value]): Sample => ({ labels: { to, effect }, value })),
       ),
-    },
-    gauge("lightcone_keys", "Keys in the store, deleted ones included.", numbers.keys),
-    gauge("lightcone_conflicts", "Keys with more than one live version.", numbers.conflicts),
-    gauge("lightcone_active_rumours", "Rumours still being told.", numbers.rumours),
-    gauge("lightcone_local_health", "Lifeguard's multiplier; 0 is healthy.", numbers.localHealth),
-    gauge("lightcone_incarnation", "This node's incarnation.", numbers.incarnation),
-  ]);
+    ),
+    gauge("lightcone_keys", "Keys in the store, deleted ones included.", replica.keys.size),
+    gauge("lightcone_conflicts", "Keys with more than one live version.", replica.conflicts().length),
+    gauge("lightcone_active_rumours", "Rumours still being told.", replica.rumours().length),
+    gauge("lightcone_local_health", "Lifeguard's multiplier; 0 is healthy.", replica.localHealth),
+    gauge("lightcone_incarnation", "This node's incarnation.", replica.incarnation),
+  ];
 }
 
 const withDirection = (direction: string, counts: ReadonlyMap<string, number>): Sample[] =>

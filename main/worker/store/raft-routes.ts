@@ -13,6 +13,7 @@ import { HttpError } from "../http/http.ts";
 import type { Answer } from "../host.ts";
 import { raftStatus } from "./raft-view.ts";
 import type { Subject } from "./views.ts";
+import type { HandlerWith, Routes } from "../http/router.ts";
 
 export type RunStrong = (asked: StrongAsk, token: string | undefined, answer: Answer<CallOutcome>) => void;
 
@@ -21,7 +22,7 @@ interface RaftService {
   readonly strong: RunStrong;
 }
 
-type Route = (service: RaftService, query: URLSearchParams, request: IncomingMessage) => unknown;
+type Route = HandlerWith<RaftService>;
 
 const stepsMax = 128;
 
@@ -126,7 +127,7 @@ const recover: Route = async ({ subject, strong }, _query, request) => {
   );
 };
 
-export const raftRoutes: Readonly<Record<string, Readonly<Record<string, Route>>>> = {
+export const raftRoutes: Routes<Route> = {
   "/api/v1/transaction": { POST: transaction },
   "/api/v1/raft": { GET: ({ subject }) => raftStatus(subject) },
   "/api/v1/raft/transfer": {

@@ -33,7 +33,9 @@ import {
 } from "./views.ts";
 import { HttpError, send } from "../http/http.ts";
 import { keyIn } from "../http/keys.ts";
-import type { Handler, Routes } from "../http/router.ts";
+import type { HandlerWith, Routes } from "../http/router.ts";
+import type { Seeds } from "../peers/seeds.ts";
+import type { StoreHost } from "./service.ts";
 
 export interface Service {
   readonly subject: Subject;
@@ -43,27 +45,20 @@ export interface Service {
   readonly strong: RunStrong;
   readonly tables: TableService;
   readonly snapshots: ClusterSnapshots;
-  join(address: string): void;
+  readonly host: StoreHost;
+  readonly seeds: Seeds;
   leave(): void;
-  /** Removes another member that will not return. */
-  evict(node: NodeId): void;
-  /**
-   * Starts a comparison with this peer, or with the next one in turn. Returns the name of the comparison in the trace.
-   */
-  readonly compare: (peer: NodeId | null) => string;
   metrics(): string;
   /** Resolves at once unless the node is paused. */
   awake(): Promise<void> | undefined;
 }
-
-type StoreHandler = (service: Service, ...given: Parameters<Handler>) => unknown;
 
 const rowsShownMax = 1_000;
 const eventsShownMax = 1_000;
 const keysShownMax = 10_000;
 const smallBodyBytesMax = 16 * 1024;
 
-const table: Routes<StoreHandler> = {
+const table: Routes<HandlerWith<Service>> = {
   [`${keyPath}{key}`]: {
     GET: ({ subject }, _query, _request, _response, path) => keyState(subject, keyIn(path, keyPath)),
   },
@@ -100,7 +95,7 @@ const table: Routes<StoreHandler> = {
     GET: ({ subject }, query) => merkleTree(subject, query.get("range"), query.get("prefix")),
   },
   "/api/v1/anti-entropy": {
-    POST: ({ subject, compare }, query) => compareNow(subject, compare, query.get("peer")),
+    POST: ({ subject, host }, query) => compareNow(subject, host, query.get("peer")),
   },
   "/api/v1/topology": { GET: ({ subject }) => topology(subject) },
   ...raftRoutes,
@@ -118,7 +113,7 @@ const table: Routes<StoreHandler> = {
 
 /** The routes, each with the service as its first argument. */
 export function storeRoutes(service: Service): Routes {
-  const bound = (methods: Routes<StoreHandler>[string]) =>
+  const bound = (methods: Routes<HandlerWith<Service>>[string]) =>
     Object.fromEntries(Object.entries(methods).map(([method, each]) => [method, each.bind(null, service)]));
   return Object.fromEntries(Object.entries(table).map(([path, methods]) => [path, bound(methods)]));
 }
@@ -140,7 +135,7 @@ async function leave(service: Service, _query: URLSearchParams, request: Incomin
   if (!service.subject.replica.members().some((member) => member.node === gone)) {
     throw new HttpError("not_found", `${node} knows no member ${gone}; GET /gossip/members lists them.`);
   }
-  service.evict(gone);
+  service.host.input({ kind: "evict", node: gone });
   return { status: "left", node_id: gone };
 }
 
@@ -163,7 +158,8 @@ async function join(service: Service, _query: URLSearchParams, request: Incoming
       "This node runs without gossip; start it with --gossip=true to join others.",
     );
   }
-  service.join(address);
+  service.seeds.add(address);
+  service.host.command({ kind: "join", addresses: [address] });
   return { status: "joining", ...(node_id === undefined ? {} : { node_id }), address };
 }
 

@@ -4,7 +4,7 @@ import type { OperationOutcome } from "../../../shared/store/replication/types.t
 import type { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Host } from "../host.ts";
 import { limitMetrics, type Limits } from "./limit-metrics.ts";
-import { OperationMetrics, renderNodeMetrics, type ReplicationMetrics } from "./node-metrics.ts";
+import { OperationMetrics, nodeMetrics, type ReplicationMetrics } from "./node-metrics.ts";
 import type { NodeStorage } from "../node-storage.ts";
 import type { Peers } from "../peers/peers.ts";
 import { raftMetrics } from "./raft-metrics.ts";
@@ -12,8 +12,9 @@ import type { Service } from "./routes.ts";
 import type { Seeds } from "../peers/seeds.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { Tokens } from "./tokens.ts";
-import { statusesOf, type Subject } from "./views.ts";
+import type { Subject } from "./views.ts";
 import type { StoreCommand, StoreOutcomes, StoreRequest } from "../../../shared/store/replica/types.ts";
+import { renderMetrics } from "../http/metrics.ts";
 
 export type StoreHost = Host<StoreRequest, StoreCommand>;
 
@@ -29,11 +30,11 @@ interface ServiceParts {
   readonly replication: ReplicationMetrics;
   readonly show: Service["data"]["show"];
   /** POST /gossip/leave. */
-  leave(): void;
+  readonly leave: () => void;
 }
 
 export function serviceOf(parts: ServiceParts): Service {
-  const { subject, host, peers, seeds, storage, schema, replication, show } = parts;
+  const { subject, host, seeds, storage, schema, replication, show } = parts;
   const operations = new OperationMetrics();
   const { options, replica } = subject;
   const { store } = storage;
@@ -67,37 +68,19 @@ export function serviceOf(parts: ServiceParts): Service {
       modules: schema.modules,
     },
     snapshots: parts.snapshots,
-    join: (address) => {
-      seeds.add(address);
-      host.command({ kind: "join", addresses: [address] });
-    },
-    leave: () => parts.leave(),
-    evict: (node) => host.input({ kind: "evict", node }),
-    compare: (peer) => {
-      const exchange = host.newRequestId();
-      host.command({ kind: "compare", exchange, peer });
-      return exchange;
-    },
+    host,
+    seeds,
+    leave: parts.leave,
     awake: () => host.awake(),
     metrics: () =>
-      renderNodeMetrics(
-        operations,
-        replication,
-        [...storageMetrics(storage), ...raftMetrics(replica.strong.groups), ...limitMetrics(parts.limits)],
-        {
-          ...store.counts,
-          ...host.counts,
-          ...peers.counts,
-          members: statusesOf(subject),
-          links: peers.linkCounts(),
-          keys: replica.keys.size,
-          conflicts: replica.conflicts().length,
-          hints: replica.hints().map(({ target, keys }) => [target, keys]),
-          rumours: replica.rumours().length,
-          localHealth: replica.localHealth,
-          incarnation: replica.incarnation,
-        },
-      ),
+      renderMetrics([
+        ...operations.metrics(),
+        ...replication.metrics(),
+        ...storageMetrics(storage),
+        ...raftMetrics(replica.strong.groups),
+        ...limitMetrics(parts.limits),
+        ...nodeMetrics(subject, parts),
+      ]),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Metrics of the log, the snapshots and the last start, for `/metrics`. */
-import { latencyBounds, type MeasuredClockStore } from "../../storage/clocks/measured.ts";
-import { gauge, type Metric, type Sample } from "../http/metrics.ts";
+import { latencyBounds } from "../../storage/clocks/measured.ts";
+import { counter, gauge, histogram, histogramSamples, type Metric } from "../http/metrics.ts";
 import type { NodeStorage } from "../node-storage.ts";
 
 export function storageMetrics({ store, clocks, recoveryMs }: NodeStorage): Metric[] {
@@ -19,36 +19,19 @@ export function storageMetrics({ store, clocks, recoveryMs }: NodeStorage): Metr
       log.durable,
     ),
     gauge("lightcone_snapshots", "Snapshots that are kept.", snapshots.list().length),
-    {
-      name: "lightcone_snapshot_age_seconds",
-      help: "Time since the newest snapshot.",
-      type: "gauge",
-      samples: age,
-    },
-    {
-      name: "lightcone_clock_store_seconds",
-      help: "Time that each operation of the clock store took.",
-      type: "histogram",
-      samples: measures.flatMap(([operation, measure]) => latencies(operation, measure)),
-    },
-    {
-      name: "lightcone_clock_store_errors_total",
-      help: "Operations of the clock store that failed.",
-      type: "counter",
-      samples: measures.map(([operation, { errors }]) => ({ labels: { operation }, value: errors })),
-    },
+    gauge("lightcone_snapshot_age_seconds", "Time since the newest snapshot.", age),
+    histogram(
+      "lightcone_clock_store_seconds",
+      "Time that each operation of the clock store took.",
+      measures.flatMap(([operation, { latencies, seconds }]) =>
+        histogramSamples({ operation }, latencyBounds, latencies, seconds),
+      ),
+    ),
+    counter(
+      "lightcone_clock_store_errors_total",
+      "Operations of the clock store that failed.",
+      measures.map(([operation, { errors }]) => ({ labels: { operation }, value: errors })),
+    ),
     gauge("lightcone_recovery_seconds", "Time from the start until the data was loaded.", recoveryMs / 1000),
   ];
-}
-
-type Measure = MeasuredClockStore["measures"]["save"];
-
-function latencies(operation: string, { count, seconds, latencies: counts }: Measure): Sample[] {
-  let below = 0;
-  const buckets = [...latencyBounds, "+Inf"].map((bound, index): Sample => {
-    below += counts[index]!;
-    return { suffix: "_bucket", labels: { operation, le: String(bound) }, value: below };
-  });
-  const labels = { operation };
-  return [...buckets, { suffix: "_sum", labels, value: seconds }, { suffix: "_count", labels, value: count }];
 }

@@ -86,7 +86,7 @@ class Reader {
   readonly #line: WebSocket;
   readonly #log: SubscribedLog;
   readonly #modules: ReadonlyMap<string, Module>;
-  readonly #watched = new Map<string, { readonly subscription: Subscription; told: Position }>();
+  readonly #watched = new Map<string, { readonly subscription: Subscription; reported: Position }>();
   #pumping = false;
 
   constructor(line: WebSocket, log: SubscribedLog, modules: ReadonlyMap<string, Module>) {
@@ -154,7 +154,7 @@ class Reader {
       return false;
     }
     if (next.kind === "commit") {
-      watched.told = next.delivery.position;
+      watched.reported = next.delivery.position;
       this.#send({ kind: "commit", id, ...next.delivery });
     }
     return true;
@@ -162,9 +162,9 @@ class Reader {
 
   #report(id: string): void {
     const watched = this.#watched.get(id);
-    if (watched === undefined || watched.subscription.after - watched.told < progressEvery) return;
-    watched.told = watched.subscription.after;
-    this.#send({ kind: "progress", id, position: watched.told });
+    if (watched === undefined || watched.subscription.after - watched.reported < progressEvery) return;
+    watched.reported = watched.subscription.after;
+    this.#send({ kind: "progress", id, position: watched.reported });
   }
 
   /** The next part of the log cannot be read, so the subscription ends. */
@@ -195,7 +195,7 @@ class Reader {
       this.#refuse(id, found.code, found.message);
       return;
     }
-    this.#watched.set(id, { subscription: found, told: found.after });
+    this.#watched.set(id, { subscription: found, reported: found.after });
     this.#send({ kind: "subscribed", id, after: found.after, log: name });
   }
 

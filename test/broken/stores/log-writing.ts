@@ -50,7 +50,11 @@ export const logWritingStores: readonly BrokenStore[] = [
     name: "dropped-too-early",
     rule: "A segment is dropped when all of it is before the position",
     edits: [
-      log("file-log", "this.#segments[1]!.head.first <= position", "this.#segments[0]!.head.first <= position"),
+      log(
+        "file-log",
+        "this.#segments[1]!.head.first <= position",
+        "this.#segments[0]!.head.first <= position",
+      ),
     ],
     foundBy: at("file-log"),
   },

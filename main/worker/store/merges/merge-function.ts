@@ -113,14 +113,17 @@ export class MergeFunction {
     });
     this.#sandbox = sandbox;
     this.#isReady = false;
-    let lastWords = "";
-    sandbox.stderr?.on("data", (bytes: Buffer) => (lastWords = (lastWords + bytes.toString()).slice(-4096)));
+    let stderrTail = "";
+    sandbox.stderr?.on(
+      "data",
+      (bytes: Buffer) => (stderrTail = (stderrTail + bytes.toString()).slice(-4096)),
+    );
     sandbox.on("message", (message: FromSandbox) => sandbox === this.#sandbox && this.#heard(message));
     sandbox.on(
       "error",
       (error) => sandbox === this.#sandbox && this.#lost(`its process failed: ${error.message}`),
     );
-    sandbox.on("exit", () => sandbox === this.#sandbox && this.#lost(wordsOf(lastWords)));
+    sandbox.on("exit", () => sandbox === this.#sandbox && this.#lost(describeExit(stderrTail)));
     sandbox.send(this.#setup, () => undefined);
     this.#arm(startMs, "it did not start");
   }
@@ -201,10 +204,10 @@ function confinement(path: string): string[] {
 }
 
 /** Explains why a sandbox has ended. Only a lack of memory ends it by itself. */
-const wordsOf = (lastWords: string) =>
-  /out of memory|invalid (?:size|array|string)/i.test(lastWords)
+const describeExit = (stderrTail: string) =>
+  /out of memory|invalid (?:size|array|string)/i.test(stderrTail)
     ? `it used more than ${heapMb} MiB`
-    : `its process ended (${lastWords.trim().split("\n").at(-1) ?? "without a word"})`;
+    : `its process ended (${stderrTail.trim().split("\n").at(-1) ?? "without a word"})`;
 
 /** The entry lies beside the built program, or in this folder. */
 function entry(): string {

@@ -90,7 +90,9 @@ function start({ source, file, ...limits }: SandboxSetup): void {
   } catch (error) {
     const isForm = source.replaceAll(exported, "").includes("export ");
     return unusable(
-      isForm ? `${inWords(error)}. It may say "${usualForm}", and no other kind of export` : inWords(error),
+      isForm
+        ? `${describeError(error)}. It may say "${usualForm}", and no other kind of export`
+        : describeError(error),
     );
   }
   if (found === "!") return unusable("it exports no function named merge");
@@ -138,7 +140,7 @@ function merged(merging: Script, { id, a, b }: ToSandbox): FromSandbox {
   try {
     answer = patiently(() => run(merging));
   } catch (error) {
-    return { kind: "failed", id, why: inWords(error) };
+    return { kind: "failed", id, why: describeError(error) };
   }
   if (typeof answer === "string" && answer.startsWith("="))
     return { kind: "merged", id, value: answer.slice(1) };
@@ -146,7 +148,7 @@ function merged(merging: Script, { id, a, b }: ToSandbox): FromSandbox {
 }
 
 /** Describes an error that left the function's realm: it ran out of time, or it failed while it was loaded. */
-function inWords(error: unknown): string {
+function describeError(error: unknown): string {
   const { message } = error as { message?: unknown };
   if (isTimeOver(error)) return `it did not return within ${callMs} ms`;
   return typeof message === "string" ? `it cannot be loaded: ${message}` : "it cannot be loaded";

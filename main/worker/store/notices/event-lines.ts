@@ -19,13 +19,13 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
   member: ({ about, status, previous, address }, self) => {
     const isOwnStart = about === self && status !== "left";
     if (isOwnStart || (status === "left" && previous === null)) return null;
-    const words = {
+    const change = {
       alive: previous === null || previous === "left" ? "has joined" : "is alive again",
       suspect: "is suspected: it does not answer",
       dead: "is dead. Start it again, or take it out if it will not return",
       left: "has left",
     }[status];
-    return { subject: `member ${about}`, text: `${about} at ${address} ${words}.` };
+    return { subject: `member ${about}`, text: `${about} at ${address} ${change}.` };
   },
   refute: ({ was }, self) =>
     was === "suspect" || was === "dead"

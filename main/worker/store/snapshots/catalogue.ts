@@ -14,22 +14,28 @@ import { HttpError } from "../../http/http.ts";
 import { chunkBytes, type Holding } from "./keeper.ts";
 import type { Messenger } from "./messenger.ts";
 
-type Held = Holding & { readonly holder: NodeId };
+type StoredSnapshot = Holding & { readonly holder: NodeId };
 
 export class Catalogue {
   readonly unreachable: readonly NodeId[];
   readonly #messenger: Messenger;
-  readonly #byId: ReadonlyMap<string, readonly Held[]>;
+  readonly #byId: ReadonlyMap<string, readonly StoredSnapshot[]>;
 
   static async read(messenger: Messenger): Promise<Catalogue> {
     const { answers, unreachable } = await messenger.askAll({ kind: "list" });
-    const held = [...answers].flatMap(([holder, holdings]) => holdings.map((each) => ({ ...each, holder })));
-    return new Catalogue(messenger, held, unreachable);
+    const stored = [...answers].flatMap(([holder, holdings]) =>
+      holdings.map((each) => ({ ...each, holder })),
+    );
+    return new Catalogue(messenger, stored, unreachable);
   }
 
-  private constructor(messenger: Messenger, held: readonly Held[], unreachable: readonly NodeId[]) {
+  private constructor(
+    messenger: Messenger,
+    stored: readonly StoredSnapshot[],
+    unreachable: readonly NodeId[],
+  ) {
     this.#messenger = messenger;
-    this.#byId = Map.groupBy(held, ({ id }) => id);
+    this.#byId = Map.groupBy(stored, ({ id }) => id);
     this.unreachable = unreachable;
   }
 

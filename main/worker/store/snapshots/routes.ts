@@ -1,5 +1,4 @@
 /** The routes under `/api/v1/cluster-snapshots`. Those for one snapshot take its id or its epoch as `?id=`. */
-import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
 import { snapshotIdPattern } from "../../../../shared/contract/snapshots.ts";
 import { listed } from "../../../../shared/text/listed.ts";
@@ -16,20 +15,15 @@ import { readBody } from "../raft-routes.ts";
 import { httpErrorOf } from "./errors.ts";
 import type { ClusterSnapshots } from "./service.ts";
 import { takeSnapshot } from "./take.ts";
+import type { HandlerWith, Routes } from "../../http/router.ts";
 
-type Route<Service> = (
-  service: Service,
-  query: URLSearchParams,
-  request: IncomingMessage,
-  response: ServerResponse,
-) => unknown;
-type SnapshotRoute = Route<{ readonly snapshots: ClusterSnapshots }>;
+type SnapshotRoute = HandlerWith<{ readonly snapshots: ClusterSnapshots }>;
 
 const manifestBytesMax = 2 ** 20;
 const takeBody = z.strictObject({ note: z.string().max(200).default("") });
 
 const route =
-  (handle: Route<ClusterSnapshots>): SnapshotRoute =>
+  (handle: HandlerWith<ClusterSnapshots>): SnapshotRoute =>
   async ({ snapshots }, ...rest) => {
     try {
       return await handle(snapshots, ...rest);
@@ -126,7 +120,7 @@ const cancel = route(async ({ restore: running }) => {
   return { restore: running?.progress ?? null };
 });
 
-export const snapshotRoutes: Readonly<Record<string, Readonly<Record<string, SnapshotRoute>>>> = {
+export const snapshotRoutes: Routes<SnapshotRoute> = {
   "/api/v1/cluster-snapshots": { GET: list, POST: take, DELETE: remove },
   "/api/v1/cluster-snapshots/verify": { GET: verify },
   "/api/v1/cluster-snapshots/manifest": { GET: getManifest, PUT: putManifest },
