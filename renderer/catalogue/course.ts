@@ -9,7 +9,7 @@ interface Part {
 export const chapters: readonly Part[] = [
   { title: "Order and clocks", numbers: [1, 2, 3, 4, 5, 33] },
   { title: "Conflicts", numbers: [6, 7, 8, 14, 19] },
-  { title: "Quorums", numbers: [9, 10, 12, 26] },
+  { title: "Quorums", numbers: [9, 10, 12, 34, 26] },
   { title: "Placement and repair", numbers: [16, 11, 13, 15] },
   { title: "Failure detection and gossip", numbers: [17, 20] },
   { title: "Crashes and disks", numbers: [18, 21, 22, 23] },

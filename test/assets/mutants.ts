@@ -7,6 +7,7 @@ import { conflicts } from "./mutants/conflicts.ts";
 import { disks } from "./mutants/disks.ts";
 import { order } from "./mutants/order.ts";
 import { raft } from "./mutants/raft.ts";
+import { register } from "./mutants/register.ts";
 import { replication } from "./mutants/replication.ts";
 import { scale } from "./mutants/scale.ts";
 import { storms } from "./mutants/storms.ts";
@@ -19,5 +20,6 @@ export const mutants: readonly Mutant[] = [
   ...scale,
   ...disks,
   ...raft,
+  ...register,
   ...storms,
 ];

@@ -59,7 +59,8 @@ export const quickDemonstrations = demonstrations.filter((file) => !slow.include
 export function patient(file: string): Scenario {
   const source = sourceOf(file);
   const { cluster, steps = [] } = source;
-  cluster.requestTimeout ??= "7s";
+  if (cluster.kind === undefined) cluster.requestTimeout ??= "7s";
+  else cluster.settings = { requestTimeout: 7_000, ...cluster.settings };
   for (const step of steps) if (step.when !== undefined) step.within = "60s";
   // The longer a round of gossip, the less of it a stall takes.
   for (const name of ["gossipInterval", "pushPullInterval"] as const) {

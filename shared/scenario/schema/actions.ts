@@ -90,7 +90,7 @@ const playedActions = {
         .catchall(z.json())
         .describe('The request, which "kind" names.'),
     })
-    .describe("Sends a request that this kind of node defines."),
+    .describe("Sends a request that this kind of node defines. The store has none."),
   fill: z
     .strictObject({ ...manyKeys, value: z.string().default("value") })
     .describe("Writes this many keys, several at the same time: prefix and a number from 1."),

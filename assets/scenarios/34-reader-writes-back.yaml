@@ -1,0 +1,126 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: Why a reader must write back
+lesson: 34
+summary: The ABD register, with reads of only one round.
+setting: >
+  Three nodes form a register that holds v0. A read asks a majority and returns the value with the highest timestamp.
+  Client 1 writes v1 at A, but its copies are slow.
+predict: Client 2 reads v1. After that, client 3 reads. Do the timestamps keep it from reading v0?
+choices: ["Yes, it reads v1", "No, it reads v0", It waits for the write]
+right: No, it reads v0
+answer: Client 3 reads v0. The highest timestamp in its majority is the old one.
+about: >
+  This is the register of Attiya, Bar-Noy and Dolev (1995), without the second round of its reads. Only A has v1 so
+  far. Client 2 asks B and A, and returns v1. Then client 3 asks C and B, and returns v0. No single copy could behave
+  like this, so the register is not linearizable. The real algorithm lets a reader finish the write that it has seen:
+  it writes the value back, with the same timestamp, and answers when a majority has it. Every later majority then
+  contains a node with that value or a newer one. The price is a second round for each read. No leader is needed.
+cluster:
+  kind: register
+  nodes: [A, B, C]
+  settings: { writeBack: false }
+steps:
+  - do: { put: { node: A, key: k, value: v0, client: client 1 } }
+  - when: { event: { name: stored, key: k, nth: 3 } }
+    after: 200ms
+    do:
+      - rule: { do: hold, message: WRITE, from: A, name: slow }
+      - rule: { do: hold, message: READ, from: B, to: C, name: slow }
+      - rule: { do: hold, message: WRITE, from: B, to: C, name: slow }
+      - rule: { do: hold, from: C, to: A, name: slow }
+  - do: { put: { node: A, key: k, value: v1, client: client 1, as: slow write } }
+    background: true
+    caption: Client 1 writes v1. Only A has it so far.
+    look: [write]
+  - when: { event: { node: A, name: stored, key: k } }
+    after: 200ms
+    do: { get: { node: B, key: k, client: client 2, as: first } }
+    caption: Client 2 asks B and A. The value of A has the higher timestamp.
+    look: [first answered]
+  - do: { get: { node: C, key: k, client: client 3, as: second } }
+  - do:
+      - call: { node: B, request: { kind: state, key: k }, as: state of B }
+      - end-rule: slow
+  - when: { idle: true }
+    do: { note: The write is acknowledged at last. }
+label:
+  write: { node: A, name: request, op: put, key: k, nth: 2 }
+  slow copy: { node: A, type: send, name: WRITE, peer: B, after: write }
+  first question: { node: B, type: send, name: READ, peer: A, op: get }
+  first reply: { node: A, type: send, name: READ_REPLY, peer: B }
+  first answered: { node: B, name: reply, op: get, key: k }
+  second asked: { node: C, name: request, op: get, key: k }
+  second question: { node: C, type: send, name: READ, peer: B }
+  second reply: { node: B, type: send, name: READ_REPLY, peer: C }
+  second answered: { node: C, name: reply, op: get, key: k }
+expect:
+  - order: [first answered, second asked]
+  - operations: { as: first, values: [v1], count: 1 }
+  - operations: { as: second, values: [v0], count: 1 }
+  - operations: { as: state of B, result: { value: v0 }, count: 1 }
+  - operations: { as: slow write, outcome: ok, count: 1 }
+  - check: { model: kv, is: invalid }
+picture:
+  diagram:
+    clients: true
+    hide:
+      - { name: READ, op: put }
+      - { name: READ_REPLY, op: put }
+      - { node: B, type: send, name: READ, peer: C }
+      - { node: B, type: send, name: WRITE, peer: C }
+      - { node: C, type: send, peer: A }
+    say:
+      slow copy: { text: slow copies, on: message }
+      first question: { text: "", on: message }
+      first reply: { text: v1, on: message }
+      second question: { text: "", on: message }
+      second reply: { text: "{value}", on: message }
+    next: [first answered, second asked]
+proof:
+  look: [first answered, second answered]
+  until: second answered
+  picture:
+    diagram:
+      say:
+        first answered: { text: "2 of 3: A and B", note: B keeps v0 }
+        second answered: { text: "2 of 3: B and C", tone: bad }
+why:
+  - caption: The two majorities meet only in B. B has passed v1 on to client 2, but has not stored it.
+    look: [first answered, second reply]
+    picture:
+      diagram:
+        say: { first answered: does not store v1, second reply: { text: still v0, tone: bad, on: message } }
+  - caption: Until the write has reached a majority, one read can find it and the next can miss it.
+    look: [write, slow copy]
+changes:
+  - instead: A read has one round
+    what: A read writes its value back to a majority
+    set: { cluster.settings.writeBack: true }
+    answer: Client 2 answers only when a majority has v1, so every later read meets it.
+    label:
+      written back: { node: B, name: stored, after: write }
+      first copy: { node: B, type: send, name: WRITE, peer: A }
+      first ack: { node: A, type: send, name: WRITE_ACK, peer: B }
+      second copy: { node: C, type: send, name: WRITE, peer: B }
+      second ack: { node: B, type: send, name: WRITE_ACK, peer: C }
+    before:
+      look: [second answered]
+      picture: { diagram: { clients: false, say: { second answered: { tone: bad } } } }
+    proof:
+      look: [written back, second answered]
+      until: second answered
+      picture:
+        diagram:
+          clients: false
+          say:
+            written back: writes v1 back
+            first copy: { text: "", on: message }
+            first ack: { text: ok, on: message }
+            second copy: { text: "", on: message }
+            second ack: { text: ok, on: message }
+            second answered: { tone: good }
+    expect:
+      - order: [written back, first answered, second asked]
+      - operations: { as: second, values: [v1], count: 1 }
+      - operations: { as: state of B, result: { value: v1 }, count: 1 }
+      - check: { model: kv, is: valid }

@@ -1,0 +1,33 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: A register in a storm
+about: >
+  Five nodes form the ABD register. Clients put, get and delete two keys while nodes crash, pause and stop, and while
+  links fail. Every history must be linearizable. With "writeBack: false" it is not, and a hunt finds a read that
+  returns an older value than the read before it.
+cluster:
+  kind: register
+  nodes: 5
+  settings: { writeBack: true, requestTimeout: 500 }
+network:
+  latency: { min: 1ms, max: 20ms }
+load:
+  clients: 6
+  rate: 80
+  for: 8s
+  keys: 2
+  mix: { put: 2, get: 5, delete: 0.3 }
+storm:
+  for: 8s
+  every: 400ms
+  faults: [kill, pause, stop, partition, isolate, one-way, flap, loss, duplicate, reorder, delay, clog]
+calm: 1s
+steps:
+  - when: { calm: true }
+    within: 30s
+    do:
+      - get: { node: node-1, key: k1, client: last reader }
+      - get: { node: node-5, key: k2, client: last reader }
+expect:
+  - operations: { f: put, outcome: ok, at-least: 10 }
+  - operations: { client: last reader, outcome: ok, count: 2 }
+  - check: { model: kv }

@@ -1,0 +1,234 @@
+/** Every part of the scenario format, with its schema, its needs and an example. The reference is made of them. */
+import { z } from "zod";
+import type { Feature } from "../../../shared/node/features.ts";
+import * as needs from "../../../shared/scenario/needs.ts";
+import { conditionSchemas, scenarioSchema, stormFaults } from "../../../shared/scenario/schema.ts";
+import { actionSchemas } from "../../../shared/scenario/schema/actions.ts";
+import { expectationSchemas } from "../../../shared/scenario/schema/expectations.ts";
+
+export interface Part {
+  readonly name: string;
+  readonly schema: z.ZodType;
+  readonly needs: readonly Feature[];
+  /** As it stands in a file. */
+  readonly example: string;
+  /** A whole file for this kind of node, with the example in its last line. */
+  fileFor(kind: string): string;
+}
+
+/** The labels, snapshots, rules and answers that the examples name. */
+const head = `name: example
+label: { a: { node: A }, b: { node: B } }
+`;
+const steps = `steps:
+  - do: [{ snapshot: before }, { snapshot: after }, { rule: { do: hold, message: NONE, name: slow } }]
+  - do: { get: { node: A, key: x, as: read } }
+`;
+const cluster = (kind: string) => `cluster:\n  kind: ${kind}\n  nodes: [A, B, C, D]\n`;
+
+function partsOf<Name extends string>(
+  table: Readonly<Record<Name, readonly Feature[]>>,
+  schemas: Readonly<Record<NoInfer<Name>, z.ZodType>>,
+  values: Readonly<Record<NoInfer<Name>, string>>,
+  lines: (example: string, name: Name) => string,
+): Part[] {
+  return (Object.keys(table) as Name[]).map((name) => {
+    const example = `${name}: ${values[name]}`;
+    const fileFor = (kind: string) => {
+      // A setting of the cluster replaces the usual one.
+      const usual = cluster(kind).replace(new RegExp(`^  ${name}: .*\n`, "m"), (line) => (table === (needs.clusterNeeds as object) ? "" : line));
+      return `${head}${usual}${lines(example, name)}`;
+    };
+    return { name, schema: schemas[name], needs: table[name], example, fileFor };
+  });
+}
+
+const actions = partsOf(
+  needs.actionNeeds,
+  actionSchemas,
+  {
+    put: "{ node: A, key: x, value: milk }",
+    get: "{ node: B, key: x, as: second read }",
+    delete: "{ node: A, key: x }",
+    fill: "{ node: A, keys: 20 }",
+    "get-all": "{ node: B, keys: 20 }",
+    call: "{ node: A, request: { kind: state, key: x } }",
+    kill: "A",
+    pause: "A",
+    resume: "A",
+    stop: "A",
+    restart: "A",
+    partition: "{ groups: [[A, B], [C, D]] }",
+    isolate: "A",
+    cut: "{ from: A, to: B }",
+    flap: "{ from: A, to: B, up: 200ms, down: 100ms }",
+    heal: "all",
+    link: "{ from: A, latency: { min: 5ms, max: 50ms }, loss: 0.1 }",
+    clog: "{ from: A, to: B }",
+    rule: "{ do: drop, message: REPLICATE, from: A, key: x, nth: 2 }",
+    "end-rule": "slow",
+    clock: "{ node: B, offset: -5s }",
+    snapshot: "healed",
+    note: "The network is whole again.",
+    wipe: "A",
+    "old-disk": "{ node: A, of: before }",
+    disk: "{ node: B, fail: { operation: sync } }",
+    add: "E",
+    remove: "D",
+    compare: "{ node: A, with: B }",
+    settings: "{ n: 4, r: 3, w: 3 }",
+    local: "{ node: A, text: thinks }",
+    tell: "{ node: A, to: B, text: hello }",
+    broadcast: "{ node: A, text: hello, order: causal }",
+    mint: "{ node: A }",
+    transaction: "{ node: A, compare: [{ key: x, version: 0 }], success: [{ put: x, value: ann }] }",
+    append: "{ node: A, keys: [x, y], value: word }",
+    transfer: "{ to: B }",
+    voters: "{ node: A, nodes: [A, B, C] }",
+    campaign: "{ node: B }",
+    recover: "{ node: A }",
+    "cluster-snapshot": "{ node: A }",
+    "kill-leader": "{ for: 1s }",
+    "pause-leader": "{ for: 1s }",
+    "isolate-leader": "{}",
+  },
+  (example) => `${steps}  - do: { ${example} }`,
+);
+
+const { context, token, n, r, w, sloppy, consistency, if: condition } = needs.requestNeeds;
+
+const requestOptions = partsOf(
+  { context, token, n, r, w, sloppy, consistency, if: condition },
+  actionSchemas.put.shape,
+  {
+    context: "read",
+    token: "order-17",
+    n: "4",
+    r: "1",
+    w: "3",
+    sloppy: "true",
+    consistency: "causal",
+    if: "{ version: 0 }, consistency: strong",
+  },
+  (example) => `${steps}  - do: { put: { node: A, key: x, value: v, ${example} } }`,
+);
+
+const conditions = partsOf(
+  needs.conditionNeeds,
+  conditionSchemas,
+  {
+    event: "{ node: A, name: reply }",
+    idle: "true",
+    calm: "true",
+    settled: "[A, B, C, D]",
+    leader: "[B, C]",
+    "caught-up": "true",
+  },
+  (example) => `${steps}  - { when: { ${example} }, do: { note: now } }`,
+);
+
+const faults = Object.entries(stormFaults).map(([name, description]): Part => ({
+  name,
+  schema: z.literal(name).describe(description),
+  needs: needs.faultNeeds[name as keyof typeof stormFaults],
+  example: `faults: [${name}]`,
+  fileFor: (kind) => `${head}${cluster(kind)}storm: { for: 4s, every: 300ms, faults: [${name}] }`,
+}));
+
+const loadShape = scenarioSchema.shape.load.unwrap().shape;
+
+const loadOptions = partsOf(
+  needs.loadNeeds,
+  loadShape,
+  {
+    for: "2s",
+    clients: "5",
+    rate: "40",
+    keys: "10",
+    prefixes: "[cart-, visits-]",
+    mix: "{ put: 3, get: 1 }",
+    stick: "true",
+    contexts: "0.5",
+    retries: "0.2",
+    n: "4",
+    r: "any",
+    w: "1",
+    sloppy: "any",
+    consistency: "causal",
+  },
+  (example, name) => `load: { ${name === "for" ? "" : "for: 1s, "}${example} }`,
+);
+
+const mix = partsOf(
+  needs.mixNeeds,
+  loadShape.mix.unwrap().shape,
+  { put: "3", get: "2", delete: "1", mint: "1", cas: "1", append: "1" },
+  (example, name) => `load: { for: 1s, mix: { ${example} }${name === "cas" ? ", consistency: strong" : ""} }`,
+);
+
+const clusterSettings = partsOf(
+  needs.clusterNeeds,
+  scenarioSchema.shape.cluster.shape,
+  {
+    kind: "register",
+    settings: "{ writeBack: false }",
+    nodes: "[A, B, C]",
+    preset: "lab",
+    gossip: "false",
+    membership: "{ probeInterval: 500 }",
+    n: "3",
+    r: "2",
+    w: "2",
+    virtualNodes: "8",
+    requestTimeout: "5s",
+    replication: "{ hints: false }",
+    clocks: "memory",
+    storage: "{ sync: off }",
+  },
+  (example) => `  ${example}`,
+);
+
+const expectations = partsOf(
+  needs.expectationNeeds,
+  expectationSchemas,
+  {
+    event: "{ node: A, type: lost, count: 0 }",
+    order: "[a, b]",
+    before: "[a, b]",
+    concurrent: "[a, b]",
+    past: "{ of: b, is: [a] }",
+    operations: "{ as: read, values: [], count: 1 }",
+    check: "{ model: kv }",
+    "next-write": "{ after: a, within: 1500ms }",
+    stamps: "{ a: [1, 0, 0, 0], b: [1, 1, 0, 0] }",
+    "earlier-by-wall-clock": "[b, a]",
+    "sorted-by": "{ clock: lamport, reversals: { count: 0 } }",
+    "lamport-without-cause": "{ at-least: 1 }",
+    "delivery-violations": "{ of: causal, count: 0 }",
+    held: "{ node: C, count: 1 }",
+    "unique-ids": "true",
+    "no-lost-writes": "true",
+    "latest-values": "true",
+    "causal-sessions": "true",
+    "fresh-reads": "true",
+    "lost-writes": "{ key: x, count: 1 }",
+    "stale-reads": "{ at-most: 2 }",
+    state: "{ node: C, key: x, values: [milk, eggs] }",
+    "explained-reads": "true",
+    converged: "true",
+    exchange: "{ node: A, outcome: repaired, keys: { count: 1 } }",
+    moved: "{ from: before, to: after, keys: 1000, ring: [0.1, 0.3], modulo: [0.7, 0.9] }",
+    membership: "both",
+    settled: "true",
+    "same-view": "{ node: A, about: C, statuses: [suspect, dead], after: [a, b] }",
+    spread: "{ about: D, status: dead, rounds: 5 }",
+    "raft-invariants": "hold",
+    leader: "{ is: [B, C] }",
+    "new-terms": "{ after: a, count: 0 }",
+    "caught-up": "true",
+    "consistent-cuts": "true",
+  },
+  (example) => `${steps}expect:\n  - ${example}`,
+);
+
+export const parts = { clusterSettings, actions, requestOptions, conditions, loadOptions, mix, faults, expectations };
