@@ -14,21 +14,33 @@ it("docs/reference.md is current (UPDATE=1 writes it)", () => {
   expect(readFileSync(path, "utf8")).toBe(reference);
 });
 
-it.each(Object.entries(parts))("each of the %s has a description, and an example that is accepted", (_, group) => {
-  for (const part of group) {
-    expect(descriptionOf(part.schema), part.name).toMatch(/^["A-Z].*[.)]$/);
-    const isOfRegister = part.name === "call" || part.example.includes("writeBack");
-    expect(() => parseScenario(part.fileFor(isOfRegister ? "register" : "store"), part.name)).not.toThrow();
-  }
-});
+it.each(Object.entries(parts))(
+  "each of the %s has a description, and an example that is accepted",
+  (_, group) => {
+    for (const part of group) {
+      expect(descriptionOf(part.schema), part.name).toMatch(/^["A-Z].*[.)]$/);
+      const isOfRegister = part.name === "call" || part.example.includes("writeBack");
+      expect(() => parseScenario(part.fileFor(isOfRegister ? "register" : "store"), part.name)).not.toThrow();
+    }
+  },
+);
 
 it("the example of another kind of node in docs/scenarios.md holds", () => {
   const page = readFileSync(join(import.meta.dirname, "../../docs/scenarios.md"), "utf8");
-  const scenario = parseScenario(/### Other kinds of node[^]*?```yaml\n([^]*?)```/.exec(page)![1]!, "example");
-  expect(simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: null }).verdict.verdict).toBe("holds");
+  const scenario = parseScenario(
+    /### Other kinds of node[^]*?```yaml\n([^]*?)```/.exec(page)![1]!,
+    "example",
+  );
+  expect(simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: null }).verdict.verdict).toBe(
+    "holds",
+  );
 });
 
 it("the README of the scenarios lists every file with its name", () => {
   const rows = files.map((file) => `| \`${file}\` | ${sourceOf(file).name} |`);
-  expect(textOf("README.md").split("\n").filter((line) => line.startsWith("| `"))).toEqual(rows);
+  expect(
+    textOf("README.md")
+      .split("\n")
+      .filter((line) => line.startsWith("| `")),
+  ).toEqual(rows);
 });

@@ -34,7 +34,10 @@ function typeOf(json: Json): string {
   if (json.const !== undefined) return code(json.const);
   if (json.enum !== undefined) return json.enum.length > 12 ? "text" : json.enum.map(code).join(", ");
   if (prefixItems !== undefined) return `pair of ${typeOf(prefixItems[0] as Json)}s`;
-  if (type === "array") return `list of ${typeOf(items as Json).replace(/^text$/, "texts").replace(/number$/, "numbers")}`;
+  if (type === "array")
+    return `list of ${typeOf(items as Json)
+      .replace(/^text$/, "texts")
+      .replace(/number$/, "numbers")}`;
   if (type !== "object") return typeNames[String(type)] ?? "any value";
   const names = Object.keys(properties);
   return names.length === 0 || names.length > fieldsMax ? "map" : code(`{ ${names.join(", ")} }`);
@@ -62,13 +65,19 @@ const fieldHead = ["field", "value", "default", "meaning"];
 const fieldTable = (shape: Readonly<Record<string, z.ZodType>>, without: readonly string[] = []): string =>
   table(
     fieldHead,
-    Object.entries(shape).flatMap(([name, schema]) => (without.includes(name) ? [] : [fieldRow(name, schema)])),
+    Object.entries(shape).flatMap(([name, schema]) =>
+      without.includes(name) ? [] : [fieldRow(name, schema)],
+    ),
   );
 
 const optionTable = (options: readonly Part[]): string =>
   table(
     [...fieldHead, "needs", "example"],
-    options.map(({ name, schema, needs, example }) => [...fieldRow(name, schema), codes(needs), code(example)]),
+    options.map(({ name, schema, needs, example }) => [
+      ...fieldRow(name, schema),
+      codes(needs),
+      code(example),
+    ]),
   );
 
 const optionNames = parts.requestOptions.map(({ name }) => name);
@@ -90,7 +99,12 @@ function fieldsOf({ name, schema }: Part): string[] {
 function entryOf(part: Part): string {
   const { name, schema, needs, example } = part;
   const needed = needs.length === 0 ? "" : ` Needs ${codes(needs)}.`;
-  return [`### ${name}`, descriptionOf(schema) + needed, `\`\`\`yaml\n${example}\n\`\`\``, ...fieldsOf(part)].join("\n\n");
+  return [
+    `### ${name}`,
+    descriptionOf(schema) + needed,
+    `\`\`\`yaml\n${example}\n\`\`\``,
+    ...fieldsOf(part),
+  ].join("\n\n");
 }
 
 /** The names, grouped by what they need. */
@@ -157,7 +171,12 @@ With \`when\`, a step begins as soon as its condition is true. Events count from
 
 ${table(
   ["condition", "meaning", "needs", "example"],
-  parts.conditions.map(({ name, schema, needs, example }) => [code(name), descriptionOf(schema), codes(needs), code(`when: { ${example} }`)]),
+  parts.conditions.map(({ name, schema, needs, example }) => [
+    code(name),
+    descriptionOf(schema),
+    codes(needs),
+    code(`when: { ${example} }`),
+  ]),
 )}
 
 ## Actions

@@ -48,11 +48,24 @@ function* ownProblems(scenario: Scenario, kind: NodeKind): Generator<Problem> {
   const path = ["cluster", "settings"];
   if (!isStore) yield* shapeProblems(kind.settings, settings ?? {}, path, `the settings of the ${kind.name}`);
   else if (settings !== undefined)
-    yield { path, message: `"settings" is for other kinds of node: those of the store stand directly under "cluster"` };
+    yield {
+      path,
+      message: `"settings" is for other kinds of node: those of the store stand directly under "cluster"`,
+    };
   for (const { action, path: at } of allActionsOf(scenario)) {
     if (action.name !== "call") continue;
-    if (isStore) yield { path: at, message: `"call" is for other kinds of node: each request of the store has its own action` };
-    else yield* shapeProblems(kind.requests, action.value.request, [...at, "call", "request"], `the request to the ${kind.name}`);
+    if (isStore)
+      yield {
+        path: at,
+        message: `"call" is for other kinds of node: each request of the store has its own action`,
+      };
+    else
+      yield* shapeProblems(
+        kind.requests,
+        action.value.request,
+        [...at, "call", "request"],
+        `the request to the ${kind.name}`,
+      );
   }
 }
 

@@ -32,12 +32,18 @@ it("finds a history that is not linearizable, and saves a smaller scenario that 
   const { seed } = failures[0]!;
   const saved = parseScenario(readFileSync(join(folder, `seed-${seed}`, "scenario.yaml"), "utf8"), "saved");
   const checkWith = (writeBack: boolean) => {
-    const scenario = { ...saved, cluster: { ...saved.cluster, settings: { ...saved.cluster.settings, writeBack } } };
+    const scenario = {
+      ...saved,
+      cluster: { ...saved.cluster, settings: { ...saved.cluster.settings, writeBack } },
+    };
     const { results } = simulate({ scenario, seed, version: "test", buggify: true, hasher: null }).verdict;
     return results.find(({ words }) => words.includes("model kv"));
   };
   expect(saved.cluster).toMatchObject({ kind: "register", settings: { writeBack: false } });
   expect(saved.planned).toBeDefined();
-  expect(checkWith(false)).toMatchObject({ verdict: "violated", found: expect.stringContaining("Not linearizable") });
+  expect(checkWith(false)).toMatchObject({
+    verdict: "violated",
+    found: expect.stringContaining("Not linearizable"),
+  });
   expect(checkWith(true)?.verdict).toBe("holds");
 });

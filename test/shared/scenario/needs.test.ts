@@ -18,11 +18,13 @@ const possible: Record<keyof typeof parts, string> = {
   conditions: "event idle calm",
   loadOptions: "for clients rate keys prefixes mix stick",
   mix: "put get delete",
-  faults: "kill pause partition isolate one-way flap loss duplicate reorder delay clog clock stop stop-all stop-several",
+  faults:
+    "kill pause partition isolate one-way flap loss duplicate reorder delay clog clock stop stop-all stop-several",
   expectations: "event order before concurrent past operations check next-write",
 };
 
-const play = (scenario: Scenario) => simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: null });
+const play = (scenario: Scenario) =>
+  simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: null });
 
 function refusalOf(text: string): string {
   try {
@@ -37,25 +39,34 @@ function refusalOf(text: string): string {
 describe.each(Object.keys(parts) as (keyof typeof parts)[])("%s with the register", (group) => {
   const names = possible[group].split(/\s+/);
   const named = (isPossible: boolean) =>
-    parts[group].filter(({ name }) => names.includes(name) === isPossible).map((part) => [part.name, part] as const);
+    parts[group]
+      .filter(({ name }) => names.includes(name) === isPossible)
+      .map((part) => [part.name, part] as const);
 
   for (const [name, part] of named(false))
     it(`${name} is refused`, () => {
       const text = part.fileFor("register").replace(", consistency: strong", "");
       const line = text.split("\n").length;
       expect(refusalOf(text)).toMatch(
-        new RegExp(`^x\\.yaml:${line}: .*"${name}".* is not possible, because the kind "register" has no [\\w ]+\\.$`),
+        new RegExp(
+          `^x\\.yaml:${line}: .*"${name}".* is not possible, because the kind "register" has no [\\w ]+\\.$`,
+        ),
       );
     });
 
   for (const [name, part] of named(true))
     it(`${name} is played`, () => {
       const text = part.fileFor("register");
-      const scenario = parseScenario(text.replace("{ resume: A }", "[{ pause: A }, { resume: A }]"), "x.yaml");
+      const scenario = parseScenario(
+        text.replace("{ resume: A }", "[{ pause: A }, { resume: A }]"),
+        "x.yaml",
+      );
       const { verdict, record } = play(scenario);
       expect(verdict.broken).toBeNull();
       expect(verdict.results.filter((one) => one.verdict === "unknown")).toEqual([]);
-      expect(record.events.filter(({ detail }) => String(detail?.["text"]).startsWith("Left out"))).toEqual([]);
+      expect(record.events.filter(({ detail }) => String(detail?.["text"]).startsWith("Left out"))).toEqual(
+        [],
+      );
       // The minimiser writes the storm and the load as a plan, which must be accepted too.
       const planned = expand(scenario, 1);
       expect(parseScenario(scenarioToYaml(planned), "x.yaml")).toEqual(planned);
@@ -68,7 +79,8 @@ it("every field of a request that needs a feature is among the parts", () => {
 });
 
 const register = "name: x\ncluster: { kind: register, nodes: [A, B, C] }\n";
-const lacks = (what: string, feature: string) => `${what} is not possible, because the kind "register" has no ${feature}.`;
+const lacks = (what: string, feature: string) =>
+  `${what} is not possible, because the kind "register" has no ${feature}.`;
 
 it.each([
   ["planned: { faults: [{ at: 1s, do: { wipe: A } }] }", lacks('"wipe" of planned fault 1', "log on disk")],
@@ -76,13 +88,22 @@ it.each([
     "planned: { operations: [{ at: 1s, client: c, do: { get: { node: A, key: k, r: 1 } } }] }",
     lacks('"r" of "get" in planned operation 1', "hash ring"),
   ],
-  ["steps: [{ do: { get-all: { node: A, keys: 2, r: 1 } } }]", lacks('"r" of "get-all" in step 1', "hash ring")],
-  ["steps: [{ do: { restart: { node: A, clock: lose } } }]", lacks('"clock" of "restart" in step 1', "log on disk")],
+  [
+    "steps: [{ do: { get-all: { node: A, keys: 2, r: 1 } } }]",
+    lacks('"r" of "get-all" in step 1', "hash ring"),
+  ],
+  [
+    "steps: [{ do: { restart: { node: A, clock: lose } } }]",
+    lacks('"clock" of "restart" in step 1', "log on disk"),
+  ],
   ["steps: [{ do: { kill: A }, show: ring }]", lacks('the view "ring"', "hash ring")],
   ["label: { gone: { action: remove } }", lacks('the action "remove"', "membership protocol")],
   ["expect: [{ operations: { f: mint, count: 0 } }]", lacks('the operation "mint"', "broadcast application")],
   ["expect: [{ check: { model: list-append } }]", lacks('the model "list-append"', "Raft groups")],
-  ["expect: [{ check: { model: kv, only: strong } }]", lacks('"only" of "check" in expectation 1', "Raft groups")],
+  [
+    "expect: [{ check: { model: kv, only: strong } }]",
+    lacks('"only" of "check" in expectation 1', "Raft groups"),
+  ],
   ["picture: { merkle: {} }", lacks('"merkle" of "picture"', "hash ring")],
   ["why: [{ caption: x, picture: { logs: {} } }]", lacks('"logs" of "picture"', "Raft groups")],
 ])("%s is refused", (line, sentence) => {
@@ -90,7 +111,10 @@ it.each([
 });
 
 it.each([
-  ["set: { cluster.gossip: true }, expect: [{ check: { model: kv } }]", lacks('"gossip" of the cluster', "membership protocol")],
+  [
+    "set: { cluster.gossip: true }, expect: [{ check: { model: kv } }]",
+    lacks('"gossip" of the cluster', "membership protocol"),
+  ],
   ["set: {}, expect: [{ fresh-reads: true }]", lacks('"fresh-reads" of expectation 1', "versions with dots")],
 ])("a change with %s is refused", (fields, sentence) => {
   const change = `{ what: a, instead: b, answer: c, proof: { look: [a] }, ${fields} }`;

@@ -36,7 +36,9 @@ function partsOf<Name extends string>(
     const example = `${name}: ${values[name]}`;
     const fileFor = (kind: string) => {
       // A setting of the cluster replaces the usual one.
-      const usual = cluster(kind).replace(new RegExp(`^  ${name}: .*\n`, "m"), (line) => (table === (needs.clusterNeeds as object) ? "" : line));
+      const usual = cluster(kind).replace(new RegExp(`^  ${name}: .*\n`, "m"), (line) =>
+        table === (needs.clusterNeeds as object) ? "" : line,
+      );
       return `${head}${usual}${lines(example, name)}`;
     };
     return { name, schema: schemas[name], needs: table[name], example, fileFor };
@@ -231,4 +233,13 @@ const expectations = partsOf(
   (example) => `${steps}expect:\n  - ${example}`,
 );
 
-export const parts = { clusterSettings, actions, requestOptions, conditions, loadOptions, mix, faults, expectations };
+export const parts = {
+  clusterSettings,
+  actions,
+  requestOptions,
+  conditions,
+  loadOptions,
+  mix,
+  faults,
+  expectations,
+};

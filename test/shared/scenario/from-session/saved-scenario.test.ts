@@ -231,7 +231,7 @@ describe("requests", () => {
       ...put(1_000, "1 tea", everywhere, { load: true }, "cart:ada"),
       ...put(2_000, "2 tea", everywhere, {}, "cart:ada"),
     ]);
-    expect(steps).toEqual([expect.stringContaining('value: "2 tea"')]);
+    expect(steps).toEqual([expect.stringContaining("value: 2 tea,")]);
     expect(notes).toEqual([expect.stringContaining("load is left out. It also wrote cart:ada")]);
   });
 
