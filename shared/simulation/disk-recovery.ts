@@ -3,7 +3,7 @@
  *
  * A simulated disk stores rows, not log records. So "truncate" drops every row that was written at or after the first
  * damaged one, and does not restore earlier values of those keys. A log that was compacted up to that point would give
- * the same result.
+ * the same result. Rows without a number in the log, such as those of the register, are all dropped.
  */
 import type { Key } from "../ids.ts";
 import { Tables } from "../node/tables/tables.ts";

@@ -1,6 +1,7 @@
 /** Simulates bit rot: flips one bit in some stored values of a node, in the part of its log that a start reads. */
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
+import { rowsTable } from "../../../shared/node/define-node.ts";
 import type { PlannedDamage } from "./file-damage.ts";
 import { planRecordDamage, type RecordsOf, withRecords } from "./log-records.ts";
 import { readStorage, type NodeStorageLocation } from "./storage-files.ts";
@@ -48,5 +49,6 @@ function liveValues(location: NodeStorageLocation): RecordLocation[] {
   return [...new Map([...values.values()].map((one) => [`${one.file} ${one.offset}`, one])).values()];
 }
 
+/** A value of the store, or a row of a kind that `defineNode` has made. */
 const isValue = ({ module, table, problem }: RecordView) =>
-  module === "kv" && table === "keys" && problem === null;
+  (module === "kv" ? table === "keys" : table === rowsTable) && problem === null;

@@ -66,7 +66,7 @@ interface Types {
 export const register = defineNode<Types>({
   name: "register",
   about: "The ABD register: linearizable puts and gets through majorities, without a leader.",
-  features: ["keys"],
+  features: ["keys", "storage"],
   settings,
   requests: stateRequest,
   memory: () => new Map(),

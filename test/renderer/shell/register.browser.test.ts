@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { useRealWindow } from "./real-window.ts";
 import { fillWrite, liveSign } from "./ways.ts";
 
-const ofStore = /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove|its disk|storage|quorum|sibling/i;
+const ofStore = /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove|quorum|sibling/i;
 
 describe("the register in the window", () => {
   const real = useRealWindow();
@@ -58,10 +58,13 @@ describe("the register in the window", () => {
     await inTimeline("read: milk").waitFor();
     expect(await viewsInSight()).toEqual(["cluster", "keys"]);
 
+    await real.command("Select node-1");
+    await real.command("Show the storage");
+    await panel("storage").getByText("register rows").first().waitFor();
+
     await liveSign(page).click();
     expect(await page.getByRole("menu").innerText()).not.toMatch(ofStore);
     await page.keyboard.press("Escape");
-    await real.command("Select node-1");
     await page.keyboard.press("ControlOrMeta+Shift+P");
     const commands = await page.getByRole("dialog").getByRole("option").allInnerTexts();
     expect(commands.length).toBeGreaterThan(30);

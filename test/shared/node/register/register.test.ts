@@ -26,7 +26,7 @@ function perform(lab: SimulatedLab, [verb, name = "", value]: string[]): unknown
 }
 
 const faults =
-  "kill, pause, partition, isolate, one-way, loss, duplicate, reorder, delay, clog, stop, lose-clock";
+  "kill, pause, partition, isolate, one-way, loss, duplicate, reorder, delay, clog, stop, lose-clock, tear, slow-disk";
 
 function storm(seed: number, nodes: number, writeBack: boolean) {
   const text = `

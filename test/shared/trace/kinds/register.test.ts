@@ -36,7 +36,7 @@ describe("a session of the register", () => {
 
   it("has its kind and features, and nothing of the store", () => {
     const model = modelAt(history, null);
-    expect(model.cluster).toMatchObject({ kind: "register", features: ["keys"] });
+    expect(model.cluster).toMatchObject({ kind: "register", features: ["keys", "storage"] });
     expect(model.replication).toBeNull();
     expect(model.operations).toMatchObject({ put: { ok: 1, failed: 1 }, get: { ok: 2, failed: 0 } });
   });
