@@ -21,6 +21,8 @@ import { parseAddress } from "../peers/address.ts";
 import { Seeds } from "../peers/seeds.ts";
 import { genericApi } from "./routes.ts";
 import { rowsTable } from "../../../shared/node/define-node.ts";
+import { recoveredEvent } from "../../../shared/node/recovered-event.ts";
+import { now } from "../../time.ts";
 
 /** Throws OptionsError. */
 export function kindTyped(name: string): NodeKind {
@@ -68,6 +70,10 @@ export function genericSetup(kind: NodeKind, flags: TypedFlags): NodeSetup {
       );
       return {
         api: { readiness: readinessOf(parts.core), ...genericApi(kind, parts, options.requestTimeout) },
+        started() {
+          const { lines, recoveryMs } = parts.storage;
+          parts.host.emit(recoveredEvent({ lines, ms: Math.round(recoveryMs) }, now()));
+        },
         silent: ({ address }, why) => seeds.failed(address, why, performance.now()),
         answered: (address) => seeds.answered(address),
       };

@@ -10,6 +10,7 @@ import type { Key, TimeMs } from "../../ids.ts";
 import { keepsSiblings, Strategies } from "../replication/strategies/behaviours.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
 import type { Emitted } from "../../node/types.ts";
+import { recoveredEvent as plainEvent } from "../../node/recovered-event.ts";
 
 /** If a node has more keys than this, the event leaves out the others, and readers keep the earlier state for them. */
 const keysMax = 5_000;
@@ -36,5 +37,5 @@ export function recoveredEvent({ lines, ms, keys, strategies }: Recovered, at: T
     ...(conflicts.length > 0 && { conflicts }),
     ...(keys.size > keysMax && { more: keys.size - keysMax }),
   };
-  return { at, type: "local", op: "internal", name: "recovered", clock: null, detail };
+  return plainEvent(detail, at);
 }

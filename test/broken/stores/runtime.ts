@@ -1,12 +1,15 @@
 /** Tables, reducers, migrations and subscriptions. */
 import type { BrokenStore } from "./types.ts";
 
+/** These files are the store's. The others serve every kind of node. */
+const folderOf = (name: string) =>
+  ["runtime", "subscriptions", "transcripts"].includes(name) ? "shared/store/tables" : "shared/node/tables";
 const of = (file: string, find: string, put: string) => ({
-  file: `shared/store/tables/${file}.ts`,
+  file: `${folderOf(file)}/${file}.ts`,
   find,
   put,
 });
-const at = (name: string) => `test/shared/store/tables/${name}.test.ts`;
+const at = (name: string) => `test/${folderOf(name)}/${name}.test.ts`;
 
 export const runtimeStores: readonly BrokenStore[] = [
   {

@@ -26,6 +26,7 @@ const scenario = parseScenario(
         - kill: B
         - disk: { node: B, rot: 1 }
         - restart: B
+        - call: { node: B, request: { kind: state, key: x } }
         - kill: B
         - wipe: B
         - restart: B
@@ -41,6 +42,7 @@ const scenario = parseScenario(
     - operations: { as: after two lost copies, value: two, count: 0 }
     - operations: { as: on a full disk, outcome: ok, count: 0 }
     - event: { node: B, name: start, detail: { keys: 2 }, count: 1 }
+    - event: { node: B, name: recovered, at-least: 1 }
   `,
   "test.yaml",
 );
