@@ -14,6 +14,7 @@ import type {
 } from "../../../../shared/store/membership/types.ts";
 import type { MemberStatus } from "../../../../shared/trace/names.ts";
 import type { Destination } from "../../../../shared/node/types.ts";
+import { DeliveryQueue } from "../delivery-queue.ts";
 
 /** Mulberry32: small, and good enough to shuffle a test. */
 export function randomFrom(seed: number): Random {
@@ -52,12 +53,6 @@ export interface Change {
   readonly previous: MemberStatus | null;
 }
 
-interface Timed {
-  readonly at: TimeMs;
-  readonly order: number;
-  readonly run: () => void;
-}
-
 export interface NetworkOptions {
   readonly config: MembershipConfig;
   readonly seed?: number;
@@ -67,7 +62,6 @@ export interface NetworkOptions {
 }
 
 export class Network {
-  now: TimeMs = 1_000_000;
   loss: number;
   readonly changes: Change[] = [];
   readonly sent: {
@@ -82,14 +76,17 @@ export class Network {
   readonly #latency: TimeMs;
   readonly #processes = new Map<string, Process>();
   readonly #cut = new Set<string>();
-  readonly #queue: Timed[] = [];
-  #order = 0;
+  readonly #queue = new DeliveryQueue<() => void>(1_000_000, (action) => action());
 
   constructor(options: NetworkOptions) {
     this.#config = options.config;
     this.random = randomFrom(options.seed ?? 1);
     this.#latency = options.latency ?? 1;
     this.loss = options.loss ?? 0;
+  }
+
+  get now(): TimeMs {
+    return this.#queue.now;
   }
 
   get names(): string[] {
@@ -159,12 +156,12 @@ export class Network {
     for (const name of this.names) {
       const stall = () => {
         if (this.#process(name).state === "up") this.pause(name);
-        this.#after(this.random() * stallMax, () => {
+        this.#queue.add(this.random() * stallMax, () => {
           this.resume(name);
-          this.#after(this.random() * gapMax, stall);
+          this.#queue.add(this.random() * gapMax, stall);
         });
       };
-      this.#after(this.random() * gapMax, stall);
+      this.#queue.add(this.random() * gapMax, stall);
     }
   }
 
@@ -226,16 +223,14 @@ export class Network {
   }
 
   run(duration: TimeMs): void {
-    const end = this.now + duration;
-    while ((this.#queue[0]?.at ?? Infinity) <= end) this.#next();
-    this.now = end;
+    this.#queue.run(duration);
   }
 
   /** Runs until `holds`, and returns how long that took. Fails after `limit`. */
   until(holds: () => boolean, limit: TimeMs): TimeMs {
     const begin = this.now;
     while (!holds()) {
-      if ((this.#queue[0]?.at ?? Infinity) > begin + limit) {
+      if (!this.#queue.step(begin + limit)) {
         const views = this.#running().map(({ name, membership }) => {
           const odd = membership.members().filter(({ status }) => status !== "alive");
           const view = odd.map(({ node, status, incarnation }) => `${node} ${status}@${incarnation}`);
@@ -243,7 +238,6 @@ export class Network {
         });
         expect.fail(`not so after ${limit} ms:\n${views.join("\n")}`);
       }
-      this.#next();
     }
     return this.now - begin;
   }
@@ -259,25 +253,6 @@ export class Network {
     return this.#processes.get(name)!;
   }
 
-  #after(delay: TimeMs, run: () => void): void {
-    this.#order += 1;
-    const entry = { at: this.now + delay, order: this.#order, run };
-    let low = 0;
-    let high = this.#queue.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#queue[middle]!.at <= entry.at) low = middle + 1;
-      else high = middle;
-    }
-    this.#queue.splice(low, 0, entry);
-  }
-
-  #next(): void {
-    const entry = this.#queue.shift()!;
-    this.now = Math.max(this.now, entry.at);
-    entry.run();
-  }
-
   #step(process: Process, action: (fx: MembershipEffects) => void): void {
     action(this.#effects(process));
     const { membership } = process;
@@ -289,7 +264,7 @@ export class Network {
     process.tickAt = tickAt;
     const { life } = process;
     // Timers of a real process are late by a little, always.
-    this.#after(tickAt - this.now + this.random() * 2, () => {
+    this.#queue.add(tickAt - this.now + this.random() * 2, () => {
       if (process.life === life && process.tickAt === tickAt && process.state === "up") this.#tick(process);
     });
   }
@@ -327,7 +302,7 @@ export class Network {
     if (this.#cut.has(`${sender.name}>${name}`) || this.random() < this.loss) return;
     const from = { node: asNodeId(sender.name), address: sender.address };
     const { life } = sender;
-    this.#after(this.#latency * (0.5 + this.random()), () => {
+    this.#queue.add(this.#latency * (0.5 + this.random()), () => {
       const target = this.#processes.get(name);
       if (target && target.state !== "down") return this.#deliver(target, from, message);
       if (sender.life !== life || sender.state === "down") return;

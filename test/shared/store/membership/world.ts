@@ -23,7 +23,7 @@ import type {
 import type { MemberStatus } from "../../../../shared/trace/names.ts";
 import { createRandom } from "../../../../shared/random.ts";
 import { Streams } from "../../../../shared/simulation/streams.ts";
-import { epochMs, Timed, usOf, VirtualTime } from "../../../../shared/simulation/virtual-time.ts";
+import { epochMs, usOf, VirtualTime } from "../../../../shared/simulation/virtual-time.ts";
 import type { Destination } from "../../../../shared/node/types.ts";
 
 export interface MembershipRunOptions {
@@ -71,46 +71,13 @@ interface Failure {
 const latencyUs = 500;
 const latencySpreadUs = 1_000;
 
-class Tick extends Timed {
-  readonly #member: SimulatedMember;
-
-  constructor(member: SimulatedMember) {
-    super();
-    this.#member = member;
-  }
-
-  override fire(): void {
-    this.#member.timerFired(this);
-  }
-}
-
-class Arrival extends Timed {
-  readonly #to: SimulatedMember;
-  readonly #from: { readonly node: NodeId; readonly address: string };
-  readonly #sender: SimulatedMember;
-  readonly #message: MembershipMessage;
-
-  constructor(sender: SimulatedMember, to: SimulatedMember, message: MembershipMessage) {
-    super();
-    this.#sender = sender;
-    this.#from = sender.place;
-    this.#to = to;
-    this.#message = message;
-  }
-
-  override fire(): void {
-    if (this.#to.isUp) this.#to.receive(this.#from, this.#message);
-    else this.#sender.refused(this.#to.place);
-  }
-}
-
 class SimulatedMember {
   readonly place: Destination & { readonly node: NodeId };
   isUp = true;
   readonly #world: MembershipWorld;
   readonly #membership: Membership;
   readonly #effects: MembershipEffects;
-  #timer: Tick | null = null;
+  #timer: { readonly us: number } | null = null;
 
   constructor(
     world: MembershipWorld,
@@ -158,8 +125,7 @@ class SimulatedMember {
     this.#arm();
   }
 
-  timerFired(timer: Tick): void {
-    if (timer !== this.#timer || !this.isUp) return;
+  #tick(): void {
     this.#timer = null;
     const { now } = this.#world.time;
     if (this.#membership.deadline <= now) this.#membership.tick(now, this.#effects);
@@ -170,10 +136,12 @@ class SimulatedMember {
     const { deadline } = this.#membership;
     if (deadline === Infinity) return;
     const { time } = this.#world;
-    const at = Math.max(time.us, usOf(deadline));
-    if (this.#timer !== null && this.#timer.at <= at) return;
-    this.#timer = new Tick(this);
-    time.schedule(this.#timer, at);
+    const timer = { us: Math.max(time.us, usOf(deadline)) };
+    if (this.#timer !== null && this.#timer.us <= timer.us) return;
+    this.#timer = timer;
+    time.after(timer.us - time.us, () => {
+      if (timer === this.#timer && this.isUp) this.#tick();
+    });
   }
 }
 
@@ -247,7 +215,9 @@ class MembershipWorld {
     const target = this.#byAddress.get(to.address)!;
     if (this.#loss > 0 && this.#network() < this.#loss) return;
     const takes = latencyUs + Math.floor(this.#network() * latencySpreadUs);
-    this.time.schedule(new Arrival(sender, target, message), this.time.us + takes);
+    this.time.after(takes, () =>
+      target.isUp ? target.receive(sender.place, message) : sender.refused(target.place),
+    );
   }
 
   changed(

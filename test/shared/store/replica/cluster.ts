@@ -28,6 +28,7 @@ import type {
   Quorum,
 } from "../../../../shared/store/replication/types.ts";
 import type { Emitted, Envelope, Outcome, OutgoingMessage } from "../../../../shared/node/types.ts";
+import { DeliveryQueue } from "../delivery-queue.ts";
 
 const latency = 1;
 const epoch = 1_000_000;
@@ -50,7 +51,6 @@ export class Cluster {
   readonly outcomes = new Map<string, OperationOutcome>();
   readonly called = new Map<string, CallOutcome>();
   readonly machines = new Map<NodeId, Machine>();
-  now = epoch;
   readonly #quorum: Quorum;
   readonly #preset: Preset;
   readonly #rare: RarePaths;
@@ -59,9 +59,12 @@ export class Cluster {
   readonly #cut = new Set<string>();
   /** "kind node" of messages that die, too. */
   #lost: string | null = null;
-  #travelling: { at: number; from: NodeId; message: OutgoingMessage }[] = [];
+  readonly #queue = new DeliveryQueue<{ from: NodeId; message: OutgoingMessage }>(
+    epoch,
+    ({ from, message }) => this.#deliver(from, message),
+    { deadlines: () => this.up.map((node) => this.replica(node).deadline), tick: () => this.#tick() },
+  );
   #requests = 0;
-  #atOneMoment = 0;
   /** The requests that are not a put, get or delete. */
   readonly #calls = new Set<string>();
   readonly #messageIds = new Set<string>();
@@ -76,6 +79,10 @@ export class Cluster {
     this.#quorum = quorum;
     this.#preset = preset;
     this.#rare = rare;
+  }
+
+  get now(): number {
+    return this.#queue.now;
   }
 
   get up(): NodeId[] {
@@ -130,7 +137,7 @@ export class Cluster {
   kill(name: string): void {
     const machine = this.machines.get(asNodeId(name))!;
     machine.replica = null;
-    this.#travelling = this.#travelling.filter(({ from }) => from !== name);
+    this.#queue.remove(({ from }) => from === name);
   }
 
   /** The disk of a node that is down is gone. */
@@ -214,19 +221,20 @@ export class Cluster {
   }
 
   get hasDataTravelling(): boolean {
-    return this.#travelling.some(({ message }) => !isMembership(message.envelope));
+    return this.#queue.has(({ message }) => !isMembership(message.envelope));
   }
 
   run(ms: number): void {
-    const end = this.now + ms;
-    while (this.#advance(end));
-    this.now = end;
+    this.#queue.run(ms);
   }
 
   runUntil(reached: () => boolean, limit: number): void {
     const end = this.now + limit;
-    while (!reached())
-      if (!this.#advance(end)) throw new Error(`not reached within ${limit} ms of virtual time`);
+    while (!reached()) {
+      if (!this.#queue.step(end)) throw new Error(`not reached within ${limit} ms of virtual time`);
+      // Everything else of the same moment happens before the next check.
+      this.#queue.run(0);
+    }
   }
 
   /** The versions of a key on every node that is up. */
@@ -235,23 +243,10 @@ export class Cluster {
     return Object.fromEntries(this.up.map((node) => [node, versions(node).map((version) => version.value)]));
   }
 
-  /** Goes to the next moment at which anything happens; false when that is after `end`. */
-  #advance(end: number): boolean {
-    const deadlines = this.up.map((node) => this.replica(node).deadline ?? Infinity);
-    const next = Math.min(this.#travelling[0]?.at ?? Infinity, ...deadlines);
-    if (next > end) return false;
-    this.#atOneMoment = next > this.now ? 0 : this.#atOneMoment + 1;
-    // Whoever is due for ever keeps time from passing.
-    if (this.#atOneMoment > 10_000) throw new Error(`no end of ticks at ${this.now}`);
-    this.now = Math.max(this.now, next);
-    while (this.#travelling[0] && this.#travelling[0].at <= this.now) {
-      const { from, message } = this.#travelling.shift()!;
-      this.#deliver(from, message);
-    }
+  #tick(): void {
     for (const node of this.up) {
       if ((this.replica(node).deadline ?? Infinity) <= this.now) this.#step(node, { kind: "tick" });
     }
-    return true;
   }
 
   #deliver(from: NodeId, { to, envelope }: OutgoingMessage): void {
@@ -292,7 +287,7 @@ export class Cluster {
       else this.outcomes.set(request, outcome as OperationOutcome);
     }
     for (const message of output.messages) {
-      this.#travelling.push({ at: this.now + latency, from: node, message });
+      this.#queue.add(latency, { from: node, message });
     }
     if (replica.hasLeft) machine.replica = null;
     return output;

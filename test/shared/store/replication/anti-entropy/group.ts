@@ -13,6 +13,7 @@ import { KeyStore } from "../../../../../shared/store/replication/key-store.ts";
 import { replicationDefaults } from "../../../../../shared/store/replication/settings.ts";
 import type { ClusterView, ReplicationEffects } from "../../../../../shared/store/replication/types.ts";
 import { Ring } from "../../../../../shared/store/ring/ring.ts";
+import { DeliveryQueue } from "../../delivery-queue.ts";
 
 export interface GroupOptions {
   readonly nodes: readonly string[];
@@ -50,14 +51,12 @@ interface Machine {
 }
 
 interface Travelling {
-  readonly at: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: AntiEntropyMessage;
 }
 
 export class Group {
-  now = 0;
   readonly ended: (Ended & { readonly node: string })[] = [];
   readonly events: {
     readonly node: string;
@@ -69,7 +68,17 @@ export class Group {
   readonly #options: Required<GroupOptions>;
   readonly #random: () => number;
   #faulty = true;
-  #travelling: Travelling[] = [];
+  readonly #queue = new DeliveryQueue<Travelling>(
+    0,
+    ({ to, from, message }) => this.receive(to, from, message),
+    {
+      deadlines: () => Array.from(this.#machines.values(), ({ part }) => part.deadline),
+      tick: () => {
+        for (const machine of this.#machines.values())
+          if ((machine.part.deadline ?? Infinity) <= this.now) machine.part.tick(this.#effects(machine));
+      },
+    },
+  );
   /** Above all counters of `manyKeys`. */
   #counter = 10_000_000;
   #commands = 0;
@@ -89,6 +98,10 @@ export class Group {
     this.#random = createRandom(this.#options.seed);
     const ring = Ring.of(options.nodes.map(asNodeId));
     for (const node of ring.nodes) this.#start(node, new Map(), ring, 1);
+  }
+
+  get now(): number {
+    return this.#queue.now;
   }
 
   store(node: string): KeyStore {
@@ -112,7 +125,7 @@ export class Group {
 
   /** Killed and started again with what is durable: all that its steps so far have appended. */
   restart(node: string): void {
-    this.#travelling = this.#travelling.filter(({ from }) => from !== node);
+    this.#queue.remove(({ from }) => from === node);
     this.load(node, this.#machine(node).disk);
   }
 
@@ -154,31 +167,14 @@ export class Group {
   }
 
   run(ms: number): void {
-    const end = this.now + ms;
-    while (this.step(end));
-    this.now = end;
+    this.#queue.run(ms);
   }
 
   /** The next thing that happens; false when that is after `end`. */
   step(end = Number.POSITIVE_INFINITY): boolean {
-    let next = Math.min(...this.#travelling.map(({ at }) => at));
-    for (const { part } of this.#machines.values()) next = Math.min(next, part.deadline ?? Infinity);
-    if (next > end || next === Infinity) return false;
-    this.now = Math.max(this.now, next);
-    const index = this.#travelling.findIndex(({ at }) => at <= this.now);
-    if (index >= 0) {
-      const [{ from, to, message }] = this.#travelling.splice(index, 1) as [Travelling];
-      const machine = this.#machine(to);
-      machine.part.receive(this.#effects(machine), from, message);
-      return true;
-    }
-    for (const machine of this.#machines.values()) {
-      if ((machine.part.deadline ?? Infinity) <= this.now) machine.part.tick(this.#effects(machine));
-    }
-    return true;
+    return this.#queue.step(end);
   }
 
-  /** A message that nobody sent. */
   receive(to: string, from: string, message: AntiEntropyMessage): void {
     const machine = this.#machine(to);
     machine.part.receive(this.#effects(machine), asNodeId(from), message);
@@ -259,7 +255,7 @@ export class Group {
     const copies = this.#faulty && this.#random() < duplicated ? 2 : 1;
     for (let copy = 0; copy < copies; copy++) {
       const takes = this.#faulty ? 1 + this.#random() * (latency - 1) : 1;
-      this.#travelling.push({ at: this.now + takes, from, to, message: travels });
+      this.#queue.add(takes, { from, to, message: travels });
     }
   }
 }
