@@ -5,25 +5,34 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { nativeHasher } from "../../main/scenario/native-hasher.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
-import { Simulation } from "../../shared/simulation/simulation.ts";
+import { simulate } from "../../shared/simulation/simulate.ts";
 import { complaints } from "../assets/scenarios.ts";
 
 const folder = join(import.meta.dirname, "scenarios");
 const files = globSync("*.yaml", { cwd: folder }).sort();
 
+const read = (file: string) => parseScenario(readFileSync(join(folder, file), "utf8"), file);
+
 it.each(files)("%s", (file) => {
-  const scenario = parseScenario(readFileSync(join(folder, file), "utf8"), file);
   for (const seed of [1, 2]) {
-    const simulation = new Simulation({
-      scenario,
+    const { verdict } = simulate({
+      scenario: read(file),
       seed,
       version: "test",
       buggify: seed === 2,
-      hasher: nativeHasher(),
+      hasher: null,
     });
-    while (simulation.advance(60_000));
-    expect(complaints(simulation.result().verdict), `seed ${seed}`).toEqual([]);
+    expect(complaints(verdict), `seed ${seed}`).toEqual([]);
   }
 });
+
+it.each([1, 2])(
+  "without rare paths, every write after the loss of all owners is acknowledged: seed %i",
+  (seed) => {
+    const scenario = read("storm-all-owners.yaml");
+    const { record } = simulate({ scenario, seed, version: "test", buggify: false, hasher: null });
+    const writes = record.calls.filter(({ call }) => call.client === "writer");
+    expect(writes.map(({ outcome }) => outcome)).toEqual(["ok", "ok", "ok"]);
+  },
+);

@@ -23,8 +23,10 @@ steps:
       - put: { node: node-3, key: k3, value: new, client: writer }
       - get-all: { node: node-4, prefix: k, keys: 3, client: reader }
 expect:
-  # A rare path may end a put early with a time-out. Its value must be read all the same.
+  # A rare path may end a put early with a time-out. It must not be refused, and its value must be read all the same.
+  # Without rare paths all three are acknowledged, which promises.test.ts checks.
   - operations: { client: writer, outcome: ok, at-least: 2 }
+  - operations: { client: writer, outcome: fail, count: 0 }
   - operations: { client: reader, outcome: ok, value: new, count: 3 }
   - converged: true
   - settled: true
