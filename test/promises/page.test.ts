@@ -22,17 +22,19 @@ const chapters = page
     return { name: name!, document: plain(readFileSync(join(folder, link!), "utf8")), rows };
   });
 
-const pathOf = (file: string) => (file.includes("/") ? join(root, file) : join(folder, "scenarios", file));
+const scenarios = globSync("scenarios/*/*.yaml", { cwd: folder }).map((path) => basename(path));
+const exists = (file: string) =>
+  file.includes("/") ? existsSync(join(root, file)) : scenarios.includes(file);
 
 describe.each(chapters)("$name", ({ document, rows }) => {
   it.each(rows)("promises: $promise", ({ promise, files }) => {
     expect(document).toContain(plain(promise));
-    expect(files.filter((file) => !existsSync(pathOf(file)))).toEqual([]);
+    expect(files.filter((file) => !exists(file))).toEqual([]);
   });
 });
 
 it("each scenario stands behind a promise", () => {
   const named = new Set(chapters.flatMap(({ rows }) => rows.flatMap(({ files }) => files)));
-  const all = globSync("*.yaml", { cwd: join(folder, "scenarios") }).map((file) => basename(file));
-  expect(all.filter((file) => !named.has(file))).toEqual([]);
+  expect(scenarios.filter((file) => !named.has(file))).toEqual([]);
+  expect(new Set(scenarios).size, "two folders have a scenario of the same name").toBe(scenarios.length);
 });

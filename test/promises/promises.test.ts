@@ -10,7 +10,7 @@ import { simulate } from "../../shared/simulation/simulate.ts";
 import { complaints } from "../assets/scenarios.ts";
 
 const folder = join(import.meta.dirname, "scenarios");
-const files = globSync("*.yaml", { cwd: folder }).sort();
+const files = globSync("*/*.yaml", { cwd: folder }).sort();
 
 const read = (file: string) => parseScenario(readFileSync(join(folder, file), "utf8"), file);
 
@@ -30,7 +30,7 @@ it.each(files)("%s", (file) => {
 it.each([1, 2])(
   "without rare paths, every write after the loss of all owners is acknowledged: seed %i",
   (seed) => {
-    const scenario = read("storm-all-owners.yaml");
+    const scenario = read("lost-disks/storm-all-owners.yaml");
     const { record } = simulate({ scenario, seed, version: "test", buggify: false, hasher: null });
     const writes = record.calls.filter(({ call }) => call.client === "writer");
     expect(writes.map(({ outcome }) => outcome)).toEqual(["ok", "ok", "ok"]);

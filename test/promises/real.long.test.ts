@@ -20,16 +20,16 @@ const shortened = (scenario: Scenario): Scenario => ({
 });
 
 it.concurrent.each([
-  "one-disk-dies-while-all-are-off.yaml",
-  "last-one-stays-away.yaml",
-  "two-wiped.yaml",
-  "empty-nodes-among-themselves.yaml",
-  "wiped-and-alone.yaml",
-  "returns-when-all-is-forgotten.yaml",
-  "taken-out-while-all-are-off.yaml",
-  "all-with-other-settings.yaml",
-  "raft-requests.yaml",
-  "raft-majority-lost.yaml",
+  "lost-disks/one-disk-dies-while-all-are-off.yaml",
+  "leaves-and-restarts/last-one-stays-away.yaml",
+  "lost-disks/two-wiped.yaml",
+  "lost-disks/empty-nodes-among-themselves.yaml",
+  "lost-disks/wiped-and-alone.yaml",
+  "deletions/returns-when-all-is-forgotten.yaml",
+  "evictions/taken-out-while-all-are-off.yaml",
+  "leaves-and-restarts/all-with-other-settings.yaml",
+  "raft/raft-requests.yaml",
+  "raft/raft-majority-lost.yaml",
 ])("holds on real processes: %s", async (name) => {
   const text = readFileSync(join(import.meta.dirname, "scenarios", name), "utf8");
   const { verdict } = await runScenario({

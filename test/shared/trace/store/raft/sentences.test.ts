@@ -9,7 +9,7 @@ import { raftLabel } from "../../../../../shared/trace/store/raft/sentences.ts";
 import { recorded } from "../../events.ts";
 
 it("shortens the indexes that a recovery begins with, in sentences and in labels", () => {
-  const file = new URL("../../../../promises/scenarios/raft-majority-lost.yaml", import.meta.url);
+  const file = new URL("../../../../promises/scenarios/raft/raft-majority-lost.yaml", import.meta.url);
   const scenario = scenarioSchema.parse(parse(readFileSync(file, "utf8")));
   const { record } = simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: nativeHasher() });
   const { history } = recorded(record.events);

@@ -1,0 +1,24 @@
+# yaml-language-server: $schema=../../../../assets/scenario.schema.json
+name: A node with the longest id loses its folder, and writes before the others are back
+cluster:
+  nodes: [A, B, &C Cxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx]
+  n: 3
+  r: 2
+  w: 2
+steps:
+  - at: 5m
+    do: { put: { node: *C, key: k, value: old, w: 3 } }
+  - do: [{ kill: A }, { kill: B }, { kill: *C }]
+  - do: { wipe: *C }
+  - do: { restart: *C }
+  - after: 30s
+    do: { put: { node: *C, key: k, value: new, w: 1, as: alone } }
+  - do: [{ restart: A }, { restart: B }]
+  - after: 1m
+    do: { get: { node: A, key: k, r: 3, as: together } }
+expect:
+  - operations: { as: alone, outcome: ok, count: 1 }
+  - no-lost-writes: true
+  - fresh-reads: true
+  - explained-reads: true
+  - operations: { as: together, values: [old, new], count: 1 }

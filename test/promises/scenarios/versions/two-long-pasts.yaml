@@ -1,0 +1,98 @@
+# yaml-language-server: $schema=../../../../assets/scenario.schema.json
+name: Two writers with long pasts meet on one key
+cluster: { nodes: [A, B, C], n: 3, r: 2, w: 2, requestTimeout: 500ms }
+steps:
+  - do: { put: { node: A, key: one-0, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-1, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-2, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-3, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-4, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-5, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-6, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-7, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-8, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-9, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-10, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-11, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-12, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-13, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-14, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-15, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-16, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-17, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-18, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-19, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-20, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-21, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-22, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-23, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-24, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-25, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-26, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-27, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-28, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-29, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-30, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-31, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-32, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-33, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-34, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-35, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-36, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-37, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-38, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: one-39, value: x, consistency: causal, client: one } }
+  - do: { put: { node: A, key: two-0, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-1, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-2, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-3, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-4, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-5, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-6, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-7, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-8, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-9, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-10, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-11, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-12, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-13, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-14, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-15, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-16, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-17, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-18, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-19, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-20, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-21, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-22, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-23, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-24, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-25, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-26, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-27, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-28, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-29, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-30, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-31, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-32, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-33, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-34, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-35, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-36, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-37, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-38, value: x, consistency: causal, client: two } }
+  - do: { put: { node: A, key: two-39, value: x, consistency: causal, client: two } }
+  - do:
+      - cut: { from: A, to: B }
+      - cut: { from: B, to: A }
+      - put: { node: A, key: k, value: by one, consistency: causal, client: one, as: one }
+      - put: { node: B, key: k, value: by two, consistency: causal, client: two, as: two }
+      - heal: all
+  - after: 30s
+    do: { get: { node: C, key: k, consistency: causal, client: newcomer, as: read } }
+  - do: { put: { node: C, key: k, value: by a third, consistency: causal, client: another, as: write } }
+expect:
+  - operations: { as: one, outcome: ok, count: 1 }
+  - operations: { as: two, outcome: ok, count: 1 }
+  - operations: { as: read, outcome: ok, count: 1 }
+  - operations: { as: write, outcome: ok, count: 1 }
