@@ -38,6 +38,8 @@ jobs:
       # There Electron lacks a display, and the right to build its sandbox.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && xvfb-run -a npm test
         if: runner.os == 'Linux'
+      - run: npm run -s test:broken
+        if: runner.os == 'Linux'
 
   install:
     strategy:

@@ -1,18 +1,12 @@
-/** The quick part of `npm run hunt:broken`: some broken cores are found, and the sound core is not. */
+/** What `npm run test:broken` relies on: the edits still apply, and only the failure that is meant counts. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { parseScenario } from "../../shared/scenario/parse.ts";
 import { brokenCores } from "./cores.ts";
-import { huntCore } from "./hunt-core.ts";
+import { root } from "./edit.ts";
+import { huntCore, scenarioOf } from "./hunt-core.ts";
 import { brokenStores } from "./stores.ts";
-
-const quick = brokenCores.filter(({ isQuick }) => isQuick === true);
-/** Those that no other test plays on the sound core. */
-const scenarios = [...new Set(quick.map(({ scenario }) => scenario))].filter((scenario) =>
-  existsSync(join(import.meta.dirname, "scenarios", `${scenario}.yaml`)),
-);
-
-const root = join(import.meta.dirname, "../..");
 
 describe("a broken core", () => {
   it.each(brokenCores.flatMap(({ name, edits }) => edits.map((edit) => ({ name, ...edit }))))(
@@ -21,6 +15,13 @@ describe("a broken core", () => {
       expect(readFileSync(join(root, file), "utf8").split(find)).toHaveLength(2);
     },
   );
+
+  it("names one expectation of its scenario, or an assertion", () => {
+    for (const core of brokenCores) {
+      const { text, file } = scenarioOf(core);
+      if (typeof core.breaks === "string") expect(parseScenario(text, file).expect).toHaveLength(1);
+    }
+  });
 });
 
 describe("a broken store", () => {
@@ -38,21 +39,24 @@ describe("a broken store", () => {
 });
 
 describe("a hunt", () => {
-  it.each(quick)("finds $name within $within seeds of $scenario", async (core) => {
-    const { failure } = await huntCore(core, 0);
-    expect(failure).not.toBeNull();
-  });
+  const first = { from: 1, to: 1 };
+  const longIds = { name: "long-ids-keep-their-name", scenario: "long-node-id" };
 
   it("finds a write that dots hide by the first expectation that is about lost writes", async () => {
-    const { failure } = await huntCore(
-      { name: "long-ids-keep-their-name", scenario: "long-node-id", within: 1 },
-      0,
-    );
-    expect(failure?.found).toContain("The dots hide a loss.");
+    expect((await huntCore(longIds, first))?.failure.found).toContain("The dots hide a loss.");
   });
 
-  it.each(scenarios)("finds nothing in the sound core under the first seeds of %s", async (scenario) => {
-    const { failure } = await huntCore({ name: "sound", scenario, within: 3 }, 0);
-    expect(failure).toBeNull();
-  });
+  it.each(["as: alone", /RangeError/])(
+    "does not count that violation for a core that must break %s",
+    async (breaks) => {
+      expect(await huntCore({ ...longIds, breaks }, first)).toBeNull();
+    },
+  );
+
+  it.each(["crossing-writes", "slow-disks"])(
+    "finds nothing in the sound core under the first seeds of %s",
+    async (scenario) => {
+      expect(await huntCore({ name: "sound", scenario }, { from: 1, to: 3 })).toBeNull();
+    },
+  );
 });

@@ -1,81 +1,86 @@
-/** Hunts one broken core until a seed gives it away, and says what it took. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
+/** Hunts one broken core until it fails in the way in which it is meant to. */
+import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { hunt } from "../../main/hunt/hunt.ts";
+import { parseDocument, type ParsedNode, type YAMLSeq } from "yaml";
+import { hunt, type HuntOptions } from "../../main/hunt/hunt.ts";
 import type { FoundFailure, MinimisedFailure } from "../../main/hunt/ledger.ts";
 import type { BrokenCore } from "./cores/types.ts";
+import { root } from "./edit.ts";
 
-interface Outcome {
-  /** The lowest seed that failed, and why; null when none did. */
-  readonly failure: FoundFailure | null;
-  /** So many seeds; Infinity when none did. */
-  readonly took: number;
-  readonly small: MinimisedFailure | null;
-  /** The minimised scenario as text. */
-  readonly scenario: string | null;
+export interface Finding {
+  readonly failure: FoundFailure;
+  /** Null unless it was minimised. */
+  readonly small: (MinimisedFailure & { readonly scenario: string }) | null;
 }
 
-const folders = [
-  join(import.meta.dirname, "..", "..", "assets", "scenarios"),
-  join(import.meta.dirname, "scenarios"),
-  join(import.meta.dirname, "..", "promises", "scenarios"),
-];
+/** A name that no broken core has stands for the sound one. Without `breaks`, every violation counts. */
+type Wanted = Pick<BrokenCore, "name" | "scenario"> & Partial<Pick<BrokenCore, "breaks">>;
+type Seeds = Pick<HuntOptions, "from" | "to"> & Partial<Pick<HuntOptions, "jobs" | "minimiseBudget">>;
 
-function fileOf(scenario: string): string {
-  const file = folders.map((folder) => join(folder, `${scenario}.yaml`)).find((path) => existsSync(path));
-  if (file === undefined) throw new Error(`There is no scenario ${scenario}.`);
-  return file;
+/** The scenario of a core. If the core must break an expectation, the scenario has no other. */
+export function scenarioOf({ name, scenario, breaks }: Wanted): { file: string; text: string } {
+  const folders = "{assets,test/broken,test/promises}/scenarios";
+  const [path] = globSync(`${folders}/**/${scenario}.yaml`, { cwd: root });
+  if (path === undefined) throw new Error(`There is no scenario ${scenario}.`);
+  const file = join(root, path);
+  const text = readFileSync(file, "utf8");
+  if (typeof breaks !== "string") return { file, text };
+  const document = parseDocument(text);
+  const expectations = document.get("expect") as YAMLSeq<ParsedNode>;
+  expectations.items = expectations.items.filter(({ range: [start, end] }) =>
+    text.slice(start, end).replaceAll(/\s+/g, " ").includes(breaks),
+  );
+  const count = expectations.items.length;
+  if (count !== 1)
+    throw new Error(`${name}: ${count} expectations of ${scenario} have "${breaks}", not one.`);
+  return { file, text: document.toString() };
 }
 
-type Wanted = Pick<BrokenCore, "name" | "scenario" | "within">;
+/** The lowest of these seeds that fails as `breaks` says; null when none does. */
+export async function huntCore(core: Wanted, seeds: Seeds): Promise<Finding | null> {
+  for (let { from } = seeds; from <= seeds.to;) {
+    const finding = await firstViolation(core, { ...seeds, from });
+    if (finding === null || isMeant(finding.failure, core)) return finding;
+    from = finding.failure.seed + 1;
+  }
+  return null;
+}
 
-/** Of seeds that no two hunts of one core have in common. */
-const huntSeeds = 1_000_000;
+function isMeant({ expectation, found }: FoundFailure, { name, breaks }: Wanted): boolean {
+  if (/^(SyntaxError|ReferenceError|TypeError)/.test(found))
+    throw new Error(`The broken core ${name} does not run: ${found}`);
+  if (breaks === undefined) return true;
+  return typeof breaks === "string" ? expectation !== null : expectation === null && breaks.test(found);
+}
 
-/**
- * A name that no broken core has stands for the sound one. `minimiseBudget` 0: only find it. The nth hunt, from 0, looks at
- * seeds of its own.
- */
-export async function huntCore(
-  { name, scenario, within }: Wanted,
-  minimiseBudget: number,
-  nth = 0,
-): Promise<Outcome> {
-  const before = nth * huntSeeds;
+async function firstViolation(core: Wanted, seeds: Seeds): Promise<Finding | null> {
+  const { from, to, jobs = 1, minimiseBudget = 0 } = seeds;
   const folder = mkdtempSync(join(tmpdir(), "lightcone-broken-"));
   try {
-    const file = fileOf(scenario);
     const { failures, minimised } = await hunt({
-      text: readFileSync(file, "utf8"),
-      file,
-      name: scenario,
-      version: name,
-      from: before + 1,
-      to: before + within,
+      ...scenarioOf(core),
+      name: core.scenario,
+      version: core.name,
+      from,
+      to,
       shard: { index: 1, of: 1 },
       folder,
       resume: false,
-      jobs: availableParallelism(),
+      jobs,
       stopAtFirst: true,
       minimiseMax: minimiseBudget > 0 ? 1 : 0,
       minimiseBudget,
-      workerEntry: fileURLToPath(new URL("worker.ts", import.meta.url)),
+      workerEntry: join(import.meta.dirname, "worker.ts"),
       signal: new AbortController().signal,
       onProgress: () => {},
     });
-    const failure = failures.find(({ verdict }) => verdict === "violated") ?? null;
-    // A core must be found by a judge or by its own assertions, and not because the replaced words are not a program.
-    if (failure !== null && /^(SyntaxError|ReferenceError|TypeError)/.test(failure.found)) {
-      throw new Error(`The broken core ${name} does not run: ${failure.found}`);
-    }
+    const failure = failures.find(({ verdict }) => verdict === "violated");
+    if (failure === undefined) return null;
     const [small = null] = minimised.values();
     return {
       failure,
-      took: failure === null ? Infinity : failure.seed - before,
-      small,
-      scenario: small && readFileSync(join(small.folder, "scenario.yaml"), "utf8"),
+      small: small && { ...small, scenario: readFileSync(join(small.folder, "scenario.yaml"), "utf8") },
     };
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -13,6 +13,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "wiped-and-alone",
+    breaks: "explained-reads",
     within: 5,
   },
   {
@@ -26,6 +27,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "alone-and-killed-again",
+    breaks: "explained-reads",
     within: 5,
   },
   {
@@ -39,6 +41,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "long-node-id",
+    breaks: "explained-reads",
     within: 1,
   },
   {
@@ -46,6 +49,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "only the writes of this life are repeated under a new name",
     edits: [{ file: "shared/store/replication/actor.ts", find: "this.#isNew || isOwnWrite", put: "true" }],
     scenario: "meets-its-own-write",
+    breaks: "explained-reads",
     within: 5,
   },
   {
@@ -55,6 +59,7 @@ export const lastingCores: readonly BrokenCore[] = [
       { file: "shared/store/replication/rebalance/bootstrap.ts", find: " || this.#awaitsSeeds", put: "" },
     ],
     scenario: "empty-nodes-among-themselves",
+    breaks: "as: among themselves",
     within: 5,
   },
   {
@@ -69,6 +74,7 @@ export const lastingCores: readonly BrokenCore[] = [
       { file: "shared/store/strong/bootstrap.ts", find: "silentSeeds !== undefined", put: "false" },
     ],
     scenario: "raft-two-empty-nodes-of-five",
+    breaks: "as: second",
     within: 3,
   },
   {
@@ -78,16 +84,16 @@ export const lastingCores: readonly BrokenCore[] = [
       { file: "shared/store/membership/beliefs.ts", find: "!this.table.hasPlace(claim.node)", put: "true" },
     ],
     scenario: "taken-out-unmet",
+    breaks: "client: reader",
     within: 5,
-    isQuick: false,
   },
   {
     name: "leaver-forgotten-early",
     rule: "a node that left is remembered while it has a place on the ring",
     edits: [{ file: "shared/store/membership/members.ts", find: "this.hasPlace(node)", put: "false" }],
     scenario: "taken-out-long-ago",
+    breaks: "client: reader",
     within: 5,
-    isQuick: false,
   },
   {
     name: "the-gone-are-waited-for",
@@ -100,8 +106,8 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "two-of-three-gone",
+    breaks: "as: read",
     within: 5,
-    isQuick: true,
   },
   {
     name: "sixteen-marks",
@@ -114,6 +120,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "retry-after-sixteen",
+    breaks: "as: after",
     within: 5,
   },
   {
@@ -127,6 +134,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "retry-after-the-tombstone",
+    breaks: "as: after",
     within: 5,
   },
   {
@@ -140,6 +148,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "lww-retry",
+    breaks: "as: after",
     within: 5,
   },
   {
@@ -153,7 +162,9 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "retries-alone",
+    breaks: "explained-reads",
     within: 200,
+    seed: 9,
   },
   {
     name: "retries-guessed",
@@ -166,6 +177,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "retry-that-nobody-can-judge",
+    breaks: "as: retry",
     within: 5,
   },
   {
@@ -179,6 +191,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "retry-beside-its-first-try",
+    breaks: "explained-reads",
     within: 5,
   },
   {
@@ -197,6 +210,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "last-copies-are-old-ones",
+    breaks: "client: reader",
     within: 5,
   },
   {
@@ -210,6 +224,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "refilled-one-after-the-other",
+    breaks: "as: meanwhile",
     within: 5,
   },
   {
@@ -217,6 +232,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "an owner whose rebuild has ended goes through its keys again",
     edits: [{ file: "shared/store/replication/handover.ts", find: " && known.isWhole === isWhole", put: "" }],
     scenario: "late-answer-to-a-report",
+    breaks: "as: all",
     within: 5,
   },
   {
@@ -230,6 +246,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "late-answer-to-a-report",
+    breaks: "as: all",
     within: 5,
   },
   {
@@ -243,6 +260,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "restarts-while-nobody-hears",
+    breaks: "as: later, value: v",
     within: 5,
   },
   {
@@ -256,6 +274,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "taken-out-by-two",
+    breaks: "phase: given up",
     within: 5,
   },
   {
@@ -269,6 +288,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "returns-in-the-middle-of-a-move",
+    breaks: "as: later, value: v",
     within: 5,
   },
   {
@@ -282,6 +302,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "returns-when-all-is-forgotten",
+    breaks: "explained-reads",
     within: 5,
   },
   {
@@ -295,6 +316,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "one-with-other-settings",
+    breaks: "client: meanwhile",
     within: 5,
   },
   {
@@ -308,6 +330,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "counter-retry-in-a-corner",
+    breaks: "as: after",
     within: 5,
   },
   {
@@ -321,6 +344,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "refilled-and-leaving",
+    breaks: "as: read",
     within: 5,
   },
   {
@@ -334,6 +358,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "lww-context-read-one",
+    breaks: "as: second",
     within: 5,
   },
   {
@@ -343,6 +368,7 @@ export const lastingCores: readonly BrokenCore[] = [
       { file: "shared/store/replication/coordinator.ts", find: "isJudged && !isEarly", put: "isJudged" },
     ],
     scenario: "lww-context-out-of-reach",
+    breaks: "as: cut off",
     within: 5,
   },
   {
@@ -356,6 +382,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "last-copy-beside-the-owners",
+    breaks: "client: reader",
     within: 5,
   },
   {
@@ -363,6 +390,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a rebuilt node also gets the keys that it is about to own",
     edits: [{ file: "shared/store/replication/handover.ts", find: " || isComing", put: "" }],
     scenario: "successor-loses-its-disk",
+    breaks: "client: reader",
     within: 3,
   },
   {
@@ -376,6 +404,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "written-during-a-rebuild",
+    breaks: "explained-reads",
     within: 3,
   },
   {
@@ -389,6 +418,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "two-old-disks-meet-first",
+    breaks: "as: read, value: old",
     within: 3,
   },
   {
@@ -398,6 +428,7 @@ export const lastingCores: readonly BrokenCore[] = [
       { file: "shared/store/replication/rebalance/placements.ts", find: " || mayLeave(record)", put: "" },
     ],
     scenario: "back-while-taken-out",
+    breaks: "client: reader",
     within: 3,
   },
   {
@@ -411,6 +442,7 @@ export const lastingCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "last-one-runs-alone",
+    breaks: "name: reaped",
     within: 3,
   },
 ];

@@ -13,7 +13,9 @@ export const memberCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-membership",
+    breaks: "membership",
     within: 500,
+    seed: 3,
   },
   {
     name: "no-refutation",
@@ -26,8 +28,8 @@ export const memberCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-membership",
+    breaks: "settled",
     within: 200,
-    isQuick: true,
   },
   {
     name: "late-tick-convicts",
@@ -45,6 +47,7 @@ export const memberCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "long-pause",
+    breaks: "membership: accurate",
     within: 50,
   },
   {
@@ -58,6 +61,7 @@ export const memberCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-membership",
+    breaks: "membership",
     within: 200,
   },
   {
@@ -71,6 +75,7 @@ export const memberCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "halves",
+    breaks: "settled",
     within: 20,
   },
   {
@@ -84,8 +89,8 @@ export const memberCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-broadcast",
+    breaks: "of: causal",
     within: 50,
-    isQuick: true,
   },
   {
     name: "ids-not-durable",
@@ -98,7 +103,7 @@ export const memberCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-ids",
+    breaks: "unique-ids",
     within: 50,
-    isQuick: true,
   },
 ];

@@ -13,7 +13,9 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-raft",
+    breaks: "raft-invariants",
     within: 50,
+    seed: 3,
   },
   {
     name: "raft-older-term-counted",
@@ -26,6 +28,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "29-figure-8",
+    breaks: "raft-invariants",
     within: 3,
   },
   {
@@ -39,7 +42,9 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-elections",
+    breaks: "model: kv",
     within: 200,
+    seed: 4,
   },
   {
     name: "raft-acknowledged-before-flush",
@@ -52,7 +57,9 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-raft",
+    breaks: "raft-invariants",
     within: 200,
+    seed: 18,
   },
   {
     name: "raft-snapshot-cuts-log",
@@ -65,7 +72,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-late-snapshot",
-    isQuick: true,
+    breaks: "raft-invariants",
     within: 3,
   },
   {
@@ -79,6 +86,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-late-acknowledgement",
+    breaks: "raft-invariants",
     within: 3,
   },
   {
@@ -92,7 +100,9 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-raft",
+    breaks: "raft-invariants",
     within: 200,
+    seed: 3,
   },
   {
     name: "raft-late-rejection-counts",
@@ -110,7 +120,9 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-late-messages",
+    breaks: "caught-up",
     within: 200,
+    seed: 5,
   },
   {
     name: "raft-older-acknowledgement-wins",
@@ -123,6 +135,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-swapped-acknowledgements",
+    breaks: "f: put",
     within: 3,
   },
   {
@@ -136,6 +149,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-lease-and-wall-clock",
+    breaks: "model: kv",
     within: 3,
   },
   {
@@ -149,6 +163,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-raft",
+    breaks: "model: kv",
     within: 200,
   },
   {
@@ -162,6 +177,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-raft",
+    breaks: "model: list-append",
     within: 200,
   },
   {
@@ -175,6 +191,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-slow-leader",
+    breaks: "f: put",
     within: 3,
   },
   {
@@ -182,13 +199,16 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "only a leader sends while it flushes",
     edits: [{ file: "shared/store/strong/group.ts", find: 'role !== "leader" || entries', put: "entries" }],
     scenario: "storm-raft",
+    breaks: "raft-invariants",
     within: 200,
+    seed: 42,
   },
   {
     name: "raft-recovery-asks-nobody",
     rule: "a recovery first asks the nodes in reach",
     edits: [{ file: "shared/store/strong/recovery.ts", find: "this.#round === rounds", put: "true" }],
     scenario: "storm-recover",
+    breaks: "f: recover, outcome: ok",
     within: 20,
   },
   {
@@ -196,6 +216,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "the log is kept until a follower has caught up from its snapshot",
     edits: [{ file: "shared/store/raft/progress.ts", find: "this.#isCatchingUp = true;", put: "" }],
     scenario: "raft-one-snapshot-is-enough",
+    breaks: "reason: snapshot",
     within: 3,
   },
   {
@@ -205,6 +226,7 @@ export const raftCores: readonly BrokenCore[] = [
       { file: "shared/store/raft/timers.ts", find: "const backoffMax = 8;", put: "const backoffMax = 1;" },
     ],
     scenario: "raft-slow-disks",
+    breaks: "as: strong",
     within: 3,
   },
   {
@@ -212,6 +234,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a leader takes no writes after the entry that removes it",
     edits: [{ file: "shared/store/raft/leader.ts", find: " || isOutgoing", put: "" }],
     scenario: "raft-all-voters-replaced",
+    breaks: "next-write",
     within: 3,
   },
   {
@@ -221,6 +244,7 @@ export const raftCores: readonly BrokenCore[] = [
       { file: "shared/store/strong/machine.ts", find: "(earlier.digest ?? digest) !== digest", put: "false" },
     ],
     scenario: "raft-name-used-again",
+    breaks: "as: other",
     within: 3,
   },
   {
@@ -234,6 +258,7 @@ export const raftCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "raft-name-used-again",
+    breaks: "as: look",
     within: 3,
   },
 ];

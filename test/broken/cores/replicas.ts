@@ -13,6 +13,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: "fresh-reads",
     within: 200,
   },
   {
@@ -31,6 +32,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: "fresh-reads",
     within: 500,
   },
   {
@@ -44,6 +46,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: "fresh-reads",
     within: 100,
   },
   {
@@ -62,8 +65,9 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "slow-disks",
+    breaks: "fresh-reads",
     within: 100,
-    isQuick: true,
+    seed: 14,
   },
   {
     name: "hints-counted",
@@ -91,7 +95,9 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: "fresh-reads",
     within: 100,
+    seed: 4,
   },
   {
     name: "replies-early-to-any-write",
@@ -104,6 +110,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "early-replies",
+    breaks: "no-lost-writes",
     within: 10,
   },
   {
@@ -117,6 +124,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "hints-alone",
+    breaks: "converged",
     within: 5,
   },
   {
@@ -130,6 +138,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "hints-alone",
+    breaks: "converged",
     within: 5,
   },
   {
@@ -143,6 +152,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "moving-ring",
+    breaks: "no-lost-writes",
     within: 10,
   },
   {
@@ -156,6 +166,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "moving-ring",
+    breaks: "fresh-reads",
     within: 10,
   },
   {
@@ -169,7 +180,9 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "moving-ring",
+    breaks: "no-lost-writes",
     within: 200,
+    seed: 10,
   },
   {
     name: "epochs-unfenced",
@@ -182,6 +195,7 @@ export const replicaCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "news-of-the-ring",
+    breaks: "fresh-reads",
     within: 10,
   },
 ];

@@ -9,8 +9,8 @@ export const snapshotCores: readonly BrokenCore[] = [
       { file: "shared/store/replica/replica.ts", find: "if (cut > this.#cutter.epoch)", put: "if (false)" },
     ],
     scenario: "cuts-in-a-storm",
+    breaks: "consistent-cuts",
     within: 3,
-    isQuick: true,
   },
   {
     name: "cut-not-durable",
@@ -23,6 +23,7 @@ export const snapshotCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "cut-and-restart",
+    breaks: "consistent-cuts",
     within: 3,
   },
 ];

@@ -13,8 +13,8 @@ export const treeCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "crossing-writes",
+    breaks: "node: A, with: B",
     within: 5,
-    isQuick: true,
   },
   {
     name: "last-bucket-skipped",
@@ -32,6 +32,7 @@ export const treeCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "trees-alone",
+    breaks: "converged",
     within: 5,
   },
   {
@@ -45,6 +46,7 @@ export const treeCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "trees-after-deletes",
+    breaks: "nth: 2, outcome: equal",
     within: 5,
   },
   {
@@ -63,6 +65,7 @@ export const treeCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "trees-alone",
+    breaks: "converged",
     within: 5,
   },
   {
@@ -76,6 +79,7 @@ export const treeCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "crossing-writes",
+    breaks: "outcome: repaired",
     within: 5,
   },
   {
@@ -89,6 +93,8 @@ export const treeCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: "fresh-reads",
     within: 500,
+    seed: 29,
   },
 ];

@@ -18,7 +18,9 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: /^RangeError: dot .* is not new/,
     within: 200,
+    seed: 10,
   },
   {
     name: "tombstones-dropped",
@@ -31,6 +33,7 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: "no-lost-writes",
     within: 500,
   },
   {
@@ -49,6 +52,7 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "long-absence",
+    breaks: "no-lost-writes",
     within: 5,
   },
   {
@@ -62,6 +66,7 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "07-siblings-and-their-repair",
+    breaks: "as: after",
     within: 3,
   },
   {
@@ -75,8 +80,8 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-kv",
+    breaks: "explained-reads",
     within: 200,
-    isQuick: true,
   },
   {
     name: "wall-clock-alone",
@@ -99,6 +104,7 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "skewed-last-write",
+    breaks: "lost-writes",
     within: 5,
   },
   {
@@ -112,7 +118,9 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "crossing-writes",
+    breaks: "converged",
     within: 10,
+    seed: 2,
   },
   {
     name: "requests-repeated",
@@ -125,6 +133,7 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "storm-operators",
+    breaks: "explained-reads",
     within: 20,
   },
   {
@@ -138,6 +147,7 @@ export const versionCores: readonly BrokenCore[] = [
       },
     ],
     scenario: "wandering-clients",
+    breaks: "model: session",
     within: 10,
   },
 ];

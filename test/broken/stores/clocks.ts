@@ -20,6 +20,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-clock-store"),
+    breaks: "sets a flipped digit aside with one clear sentence, once, and never uses it",
   },
   {
     name: "compact-checksum-ignored",
@@ -32,6 +33,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("compact-clock"),
+    breaks: "notices each bit that is flipped, and each length it is cut to",
   },
   {
     name: "compact-name-unshared",
@@ -40,6 +42,7 @@ export const clockStores: readonly BrokenStore[] = [
       clocks("compact-clock", "    clock[name] = counter;\n    before = name;", "    clock[name] = counter;"),
     ],
     foundBy: at("compact-clock"),
+    breaks: "gives every clock back",
   },
   {
     name: "clock-lock-not-taken",
@@ -52,6 +55,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-clock-store"),
+    breaks: "lets nobody else in until it is closed",
   },
   {
     name: "clock-lock-not-released",
@@ -60,6 +64,7 @@ export const clockStores: readonly BrokenStore[] = [
       clocks("file-clock-store", "this.#closed = true;\n    this.#lock.release();", "this.#closed = true;"),
     ],
     foundBy: at("file-clock-store"),
+    breaks: "lets nobody else in until it is closed",
   },
   {
     name: "clock-leftovers-stay",
@@ -72,6 +77,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-clock-store"),
+    breaks: "removes what earlier crashes left, and nothing else",
   },
   {
     name: "clock-delete-not-flushed",
@@ -84,6 +90,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-clock-store"),
+    breaks: "a clock that was deleted does not come back after a power cut",
   },
   {
     name: "corrupt-clock-overwritten",
@@ -96,12 +103,14 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-clock-store"),
+    breaks: "keeps apart what is set aside at the same moment",
   },
   {
     name: "corrupt-clock-touched",
     rule: "strict changes nothing",
     edits: [clocks("file-clock-store", 'if (this.#onCorrupt === "leave") {', 'if (this.#dir === "") {')],
     foundBy: at("file-clock-store"),
+    breaks: "changes nothing where it is told to leave what is damaged",
   },
   {
     name: "corrupt-row-touched",
@@ -114,6 +123,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-clock-store"),
+    breaks: "changes nothing where it is told to leave what is damaged",
   },
   {
     name: "batched-resolves-early",
@@ -126,6 +136,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("batched"),
+    breaks: "writes only the newest of all that come in one turn, and tells all of them",
   },
   {
     name: "batched-close-forgets",
@@ -134,24 +145,28 @@ export const clockStores: readonly BrokenStore[] = [
       clocks("batched", "await this.#writing;\n    await this.#store.close();", "await this.#store.close();"),
     ],
     foundBy: at("batched"),
+    breaks: "keeps what was saved before it closes the store",
   },
   {
     name: "batched-after-failure",
     rule: "after a failed save nothing is told to be kept",
     edits: [clocks("batched", "if (this.#failure !== null) throw this.#failure.error;", "")],
     foundBy: at("batched"),
+    breaks: "tells a failure to all that waited and to everyone after them",
   },
   {
     name: "batched-loads-behind",
     rule: "A load finds what was saved before it",
     edits: [clocks("batched", "this.#cache.set(node, clock);\n    this.#next ??=", "this.#next ??=")],
     foundBy: at("batched"),
+    breaks: "loads what was saved, kept already or not, and asks the store once",
   },
   {
     name: "batched-load-overwrites",
     rule: "A slow load does not hide what was saved meanwhile",
     edits: [clocks("batched", "if (newer !== undefined) return newer;", "void newer;")],
     foundBy: at("batched"),
+    breaks: "does not give out, or go on with, what was loaded while something newer was saved",
   },
   {
     name: "retry-of-anything",
@@ -164,6 +179,7 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("retrying"),
+    breaks: "does not try again after damage",
   },
   {
     name: "retry-after-sqlite-ioerr",
@@ -176,12 +192,14 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("retrying"),
+    breaks: "does not try again after SQLite's disk",
   },
   {
     name: "retry-after-closed",
     rule: "Nothing is tried again once the store was closed",
     edits: [clocks("retrying", "if (closing.signal.aborted) throw closedError();\n  }", "}")],
     foundBy: at("retrying"),
+    breaks: "never tries again after close, and closes the store when nothing is under way",
   },
   {
     name: "retry-overtakes",
@@ -194,5 +212,6 @@ export const clockStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("retrying"),
+    breaks: "keeps the order: a newer clock waits behind an older one that is tried again",
   },
 ];

@@ -14,12 +14,14 @@ export const diskStores: readonly BrokenStore[] = [
     rule: "a file is flushed before it takes its name",
     edits: [disk("whole-file", "file.write(bytes, 0);\n      file.sync();", "file.write(bytes, 0);")],
     foundBy: "test/main/storage/clocks/file-clock-store.test.ts",
+    breaks: "at every write",
   },
   {
     name: "name-not-flushed",
     rule: "the directory is flushed after a rename",
     edits: [disk("whole-file", "  disk.syncDirectory(dirname(path));\n}", "}\nvoid dirname;")],
     foundBy: "test/main/storage/clocks/file-clock-store.test.ts",
+    breaks: "at every write",
   },
   {
     name: "written-in-place",
@@ -32,18 +34,21 @@ export const diskStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: "test/main/storage/clocks/file-clock-store.test.ts",
+    breaks: "at every sync",
   },
   {
     name: "temporary-left",
     rule: "A full disk gets its room back",
     edits: [disk("whole-file", "tidy(disk, temporary);\n    throw error;", "throw error;")],
     foundBy: "test/main/storage/clocks/file-clock-store.test.ts",
+    breaks: "a full disk keeps the old clock",
   },
   {
     name: "mode-0644",
     rule: "What a node keeps is its owner's alone to read",
     edits: [disk("real-disk", "openSync(path, flags[how], 0o600)", "openSync(path, flags[how], 0o644)")],
     foundBy: at("disks"),
+    breaks: "RealDisk shows what it makes to its owner only",
   },
   {
     name: "directory-0755",
@@ -56,6 +61,7 @@ export const diskStores: readonly BrokenStore[] = [
       },
     ],
     foundBy: at("disks"),
+    breaks: "RealDisk shows what it makes to its owner only",
   },
   {
     name: "parents-not-flushed",
@@ -68,24 +74,28 @@ export const diskStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("disks"),
+    breaks: "each that it makes",
   },
   {
     name: "short-write",
     rule: "A write that took only some of its bytes is gone on with",
     edits: [disk("real-disk", "while (done < bytes.length) {", "{")],
     foundBy: at("disks"),
+    breaks: "writes at any offset, and reads what is there",
   },
   {
     name: "closed-handle-used",
     rule: "The number of a closed file is never handed to the system again",
     edits: [disk("real-disk", "this.#handle = null;\n    closeSync(handle);", "closeSync(handle);")],
     foundBy: at("disks"),
+    breaks: "lets a file be changed only by who opened it for that, and by nobody after close",
   },
   {
     name: "failed-flush-forgiven",
     rule: "what a failed flush dropped, a later one does not bring back",
     edits: [disk("unsynced-file", "for (const page of this.#pages.values()) page.isDropped = true;", "")],
     foundBy: at("faulty-disk"),
+    breaks: "leaves what the disk held where something was written over",
   },
   {
     name: "memory-failed-flush-forgiven",
@@ -98,6 +108,7 @@ export const diskStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("memory-disk"),
+    breaks: "after a failed flush takes what a later one reports as written",
   },
   {
     name: "rename-survives",
@@ -110,6 +121,7 @@ export const diskStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("faulty-disk"),
+    breaks: "brings back a file that was moved away and replaced",
   },
   {
     name: "removal-survives",
@@ -122,12 +134,14 @@ export const diskStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("faulty-disk"),
+    breaks: "leaves after a power cut what the disk in memory says is flushed, whatever was done before",
   },
   {
     name: "power-stays",
     rule: "After a power cut nothing is taken",
     edits: [disk("fault-plan", 'if (this.isCut) throw diskError("EIO", "power cut", path);', "void path;")],
     foundBy: at("faulty-disk"),
+    breaks: "refuses everything after it, and tells whoever writes by other ways",
   },
   {
     name: "fails-one-late",
@@ -136,5 +150,6 @@ export const diskStores: readonly BrokenStore[] = [
       disk("fault-plan", "if (armed.left > 1) armed.left -= 1;", "if (armed.left > 0) armed.left -= 1;"),
     ],
     foundBy: at("faulty-disk"),
+    breaks: "fails the nth write from now, once",
   },
 ];

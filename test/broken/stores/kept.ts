@@ -18,6 +18,7 @@ export const keptStores: readonly BrokenStore[] = [
       },
     ],
     foundBy: keptFiles,
+    breaks: "the directory is gone, with sync commit",
   },
   {
     name: "acknowledges-aside-without-files",
@@ -30,6 +31,7 @@ export const keptStores: readonly BrokenStore[] = [
       },
     ],
     foundBy: keptFiles,
+    breaks: "the directory vanishes while the flush is under way",
   },
   {
     name: "trusts-a-young-folder",
@@ -38,6 +40,7 @@ export const keptStores: readonly BrokenStore[] = [
       { file: names, find: "Date.now() - found.mtimeMs > coarsestClockMs ? found : null", put: "found" },
     ],
     foundBy: "test/main/storage/disk/kept-names.test.ts",
+    breaks: "notices what happens within one tick of the file system's clock",
   },
   {
     name: "refutes-without-asking",
@@ -50,5 +53,6 @@ export const keptStores: readonly BrokenStore[] = [
       },
     ],
     foundBy: walks,
+    breaks: "namesake: a node that hears it lives elsewhere asks there",
   },
 ];

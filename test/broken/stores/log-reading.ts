@@ -12,6 +12,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       log("record-read", "if ((check ^ seed) >>> 0 !== u32At(bytes, at + 8)) return 0;", "void check;"),
     ],
     foundBy: at("tail"),
+    breaks: "does not take the last record for an unfinished append by a damaged length",
   },
   {
     name: "crc-without-salt",
@@ -24,6 +25,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-scan"),
+    breaks: "is no record in another segment, in another log, or elsewhere in its own",
   },
   {
     name: "crc-without-place",
@@ -36,6 +38,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-scan"),
+    breaks: "is no record in another segment, in another log, or elsewhere in its own",
   },
   {
     name: "body-unchecked",
@@ -48,12 +51,14 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("every-byte"),
+    breaks: "detects and locates flipped bits all over, and gives out nothing that was not written",
   },
   {
     name: "end-mark-unchecked",
     rule: "the last byte of a record is looked at",
     edits: [log("record-read", "bytes[at + length - 1] === endMark &&", "endMark > 0 &&")],
     foundBy: at("every-byte"),
+    breaks: "detects and locates flipped bits all over, and gives out nothing that was not written",
   },
   {
     name: "zeros-end-the-log",
@@ -66,6 +71,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tail"),
+    breaks: "does not take zeros for the end of the log when later transactions say that it was flushed",
   },
   {
     name: "tail-without-evidence",
@@ -78,6 +84,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tail"),
+    breaks: "takes a whole last record with a wrong byte for corruption",
   },
   {
     name: "tail-before-flushed",
@@ -86,6 +93,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       log("reading", "stretch.lacksSector && stretch.syncedBehind <= stretch.after", "stretch.lacksSector"),
     ],
     foundBy: at("tail"),
+    breaks: "does not take zeros for the end of the log when later transactions say that it was flushed",
   },
   {
     name: "tail-of-any-zero-byte",
@@ -98,6 +106,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tail"),
+    breaks: "takes a whole last record with a wrong byte for corruption",
   },
   {
     name: "tail-in-any-segment",
@@ -106,18 +115,21 @@ export const logReadingStores: readonly BrokenStore[] = [
       log("file-scan", "const torn = isLast && place.head !== null", "const torn = place.head !== null"),
     ],
     foundBy: at("tail"),
+    breaks: "takes nothing in a segment that has a successor for an unfinished end: it was flushed",
   },
   {
     name: "order-unchecked",
     rule: "positions of a file only grow",
     edits: [log("walk", "if (position <= this.position || (flagsAt", "if ((flagsAt")],
     foundBy: at("reading"),
+    breaks: "that come again, or too late, are none",
   },
   {
     name: "gap-unnoticed",
     rule: "a transaction that is missing between two is reported",
     edits: [log("reading", "else if (position !== before + 1) this.#gap(walk, before);", "void before;")],
     foundBy: at("reading"),
+    breaks: "between which others are missing say which",
   },
   {
     name: "half-transaction",
@@ -130,6 +142,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("every-byte"),
+    breaks: "detects and locates flipped bits all over, and gives out nothing that was not written",
   },
   {
     name: "seal-not-required",
@@ -138,12 +151,14 @@ export const logReadingStores: readonly BrokenStore[] = [
       log("file-scan", "else if (!isLast && !kept.sealed) this.#notSealed(file, kept, bytes.length);", ""),
     ],
     foundBy: at("file-scan"),
+    breaks: "with a segment that lost its last record alone",
   },
   {
     name: "behind-the-seal",
     rule: "what lies behind a seal belongs to nothing",
     edits: [log("walk", "if (!this.#sealed) {\n      const step", "{\n      const step")],
     foundBy: at("reading"),
+    breaks: "behind a seal are none",
   },
   {
     name: "short-file-unnoticed",
@@ -156,6 +171,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tail"),
+    breaks: "knows a file that was cut off by its length",
   },
   {
     name: "missing-segment-unnoticed",
@@ -164,6 +180,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       log("file-scan", "if (previous.number + 1 < number) {", "if (previous.number + 1 < number && false) {"),
     ],
     foundBy: at("file-scan"),
+    breaks: "with a segment missing in the middle",
   },
   {
     name: "misfit-unnoticed",
@@ -176,6 +193,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-scan"),
+    breaks: "with a segment of the same node's that begins elsewhere, or is another by its number",
   },
   {
     name: "head-crc-unchecked",
@@ -188,6 +206,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-scan"),
+    breaks: "with a damaged head, behind which everything can still be read",
   },
   {
     name: "owner-unchecked",
@@ -200,6 +219,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-scan"),
+    breaks: "of another node",
   },
   {
     name: "cluster-unchecked",
@@ -212,6 +232,7 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-scan"),
+    breaks: "of another cluster",
   },
   {
     name: "segment-number-unchecked",
@@ -220,12 +241,14 @@ export const logReadingStores: readonly BrokenStore[] = [
       log("segment-files", "return number === null || head.number === number ? head : null;", "return head;"),
     ],
     foundBy: at("file-scan"),
+    breaks: "with a segment of the same node's that begins elsewhere, or is another by its number",
   },
   {
     name: "newer-format-read",
     rule: "what a newer Lightcone wrote is not read",
     edits: [log("segment-head", 'if (page.readUInt32LE(8) !== logFormat) return "newer";', "")],
     foundBy: at("file-scan"),
+    breaks: "of a newer format",
   },
   {
     name: "sqlite-gap-unnoticed",
@@ -238,12 +261,14 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-log"),
+    breaks: "are gaps where they are missing",
   },
   {
     name: "sqlite-row-of-another",
     rule: "a row under another position is none",
     edits: [log("sqlite-rows", " || walk.position !== position || walk.next", " || walk.next")],
     foundBy: at("sqlite-log"),
+    breaks: "are those of a later place, and those with more behind them",
   },
   {
     name: "sqlite-row-with-more",
@@ -256,17 +281,20 @@ export const logReadingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-log"),
+    breaks: "are those of a later place, and those with more behind them",
   },
   {
     name: "read-over-a-gap",
     rule: "reading stops at what is not sound",
     edits: [log("segment-read", "if (walk.position !== position + 1) break;", "")],
     foundBy: at("file-scan"),
+    breaks: "says where it cannot be read on, once it is damaged behind its own back",
   },
   {
     name: "replicas-shared-by-count",
     rule: "A row's replicas are those that were written",
     edits: [log("record-read", "replica !== replicas[i]", "i >= replicas.length")],
     foundBy: at("file-log"),
+    breaks: "keeps the replicas and numbers of each row, whatever those of the row before",
   },
 ];

@@ -16,6 +16,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tail"),
+    breaks: "takes a last record that lacks a sector for an unfinished append, and cuts it with a copy",
   },
   {
     name: "found-not-flushed",
@@ -33,18 +34,21 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "are found durable, and are so: what was only written",
   },
   {
     name: "found-not-written-again",
     rule: "what a failed flush may have dropped is written again before anybody builds on it",
     edits: [log("file-log-source", "file.write(bytes, flushed);", "void bytes;")],
     foundBy: at("file-log"),
+    breaks: "are made durable by a start that finds them after a flush that failed",
   },
   {
     name: "tail-not-cut",
     rule: "what is left of an unfinished end is overwritten with zeros",
     edits: [log("file-log-source", "file.write(Buffer.alloc(dataEnd - at), at);", "")],
     foundBy: at("tail"),
+    breaks: "takes a last record that lacks a sector for an unfinished append, and cuts it with a copy",
   },
   {
     name: "dropped-too-early",
@@ -57,6 +61,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "drops nothing that it was not told to",
   },
   {
     name: "drop-flushed-at-the-end",
@@ -69,12 +74,14 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "are there, and those dropped are gone in order, after any loss of power",
   },
   {
     name: "segment-not-flushed",
     rule: "a segment is on the disk before it gets its name",
     edits: [log("segment-files", "    file.sync();\n  } finally {", "  } finally {")],
     foundBy: at("tail"),
+    breaks: "survives any loss of power: what was flushed is there, what is there was written",
   },
   {
     name: "segment-name-not-flushed",
@@ -87,6 +94,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tail"),
+    breaks: "survives any loss of power: what was flushed is there, what is there was written",
   },
   {
     name: "segment-without-zeros",
@@ -99,6 +107,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "have their full size",
   },
   {
     name: "seal-not-flushed",
@@ -111,6 +120,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tail"),
+    breaks: "survives any loss of power: what was flushed is there, what is there was written",
   },
   {
     name: "flush-left-out",
@@ -119,6 +129,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       log("file-log", "if (this.#isFlushed) return;\n    this.#file.sync();", "if (this.#isFlushed) return;"),
     ],
     foundBy: at("tail"),
+    breaks: "survives any loss of power: what was flushed is there, what is there was written",
   },
   {
     name: "sync-error-swallowed",
@@ -131,12 +142,14 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "is the last thing the log does, for every sync there is",
   },
   {
     name: "usable-after-failed-flush",
     rule: "after a failed flush nothing more is taken",
     edits: [log("log-state", 'this.#state = "failed";', "")],
     foundBy: at("file-log"),
+    breaks: "is the last thing the log does, for every write there is",
   },
   {
     name: "durable-after-written",
@@ -149,6 +162,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "are found durable, and are so: what was only written",
   },
   {
     name: "durable-after-written-sqlite",
@@ -161,6 +175,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-log"),
+    breaks: "make durable what was only written before, by changing something",
   },
   {
     name: "sqlite-never-full",
@@ -174,6 +189,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       log("sqlite-log", 'if (durability === "synced") this.#assertFull();\n    try {', "try {"),
     ],
     foundBy: at("sqlite-log"),
+    breaks: "are flushed as they were asked for, and the level is put back",
   },
   {
     name: "sqlite-joins-unflushed",
@@ -186,12 +202,14 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-log"),
+    breaks: "that would not be flushed are refused to what must be, and the log is closed",
   },
   {
     name: "sqlite-empty-flush",
     rule: "a flush of what was only written before does flush",
     edits: [log("sqlite-log", "if (rows.length === 0) this.#statements.setFirst.run(this.#first);", "")],
     foundBy: at("sqlite-log"),
+    breaks: "make durable what was only written before, by changing something",
   },
   {
     name: "sqlite-versions-dropped",
@@ -204,6 +222,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-log"),
+    breaks: "can drop everything and goes on counting",
   },
   {
     name: "versions-lost-at-rotation",
@@ -216,6 +235,7 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "is what a list of transactions would be, whatever is done to it",
   },
   {
     name: "versions-lost-in-index",
@@ -228,12 +248,14 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "say under which versions a transaction was written, wherever in them reading begins",
   },
   {
     name: "compacted-silently",
     rule: "a reader that comes too late is told",
     edits: [log("file-log", "if (after < this.first - 1) throw compacted(after, this.first);", "")],
     foundBy: at("file-log"),
+    breaks: "begins after the position it is told",
   },
   {
     name: "set-aside-newest-first",
@@ -246,11 +268,13 @@ export const logWritingStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-log"),
+    breaks: "is not taken for a whole, shorter log when setting it aside is interrupted",
   },
   {
     name: "opened-though-damaged",
     rule: "a log with damage in the middle is not opened",
     edits: [log("file-log-source", "refuseDamaged(scan, after);", "void refuseDamaged;")],
     foundBy: at("file-log"),
+    breaks: "refuses to begin before what it holds",
   },
 ];

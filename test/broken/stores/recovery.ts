@@ -23,6 +23,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       of("settle", "  const opened = source.setAside(position);\n  lines.push(", "  lines.push("),
     ],
     foundBy: at("crashes"),
+    breaks: "rebuild comes to the same after a crash at any operation",
   },
   {
     name: "truncate-behind-a-gap",
@@ -35,6 +36,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "salvage-stops",
@@ -47,24 +49,28 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "strict-goes-on",
     rule: "strict refuses",
     edits: [of("settle", 'if (options.mode === "strict") return refuse("strict");', "")],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "rebuild-alone",
     rule: "where nobody can be asked nothing is dropped",
     edits: [of("settle", 'if (!refill.hasPeers(found)) return refuse("rebuild");', "")],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "position-used-again",
     rule: "a position means one transaction for ever",
     edits: [of("settle", "+ 1, scan.first, scan.last, ...seen);", "+ 1, scan.first, Math.min(...seen));")],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "clock-of-given-up",
@@ -77,6 +83,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "index-of-given-up",
@@ -89,12 +96,14 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("recover"),
+    breaks: "is set aside by the next start when this one is killed before it got to that",
   },
   {
     name: "clock-of-broken-snapshot",
     rule: "the clock of a snapshot that is damaged is kept",
     edits: [of("base", "clock = merge(clock, info.clock);", "clock = info.clock;\n    void merge;")],
     foundBy: at("recover"),
+    breaks: "keeps the clock and the numbers of a snapshot that is damaged, though nothing else has them",
   },
   {
     name: "broken-snapshot-used",
@@ -107,6 +116,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "settling-unfinished",
@@ -115,12 +125,14 @@ export const recoveryStores: readonly BrokenStore[] = [
       of("recover", "if (isGivenUp(base, old)) return finishSettling(options, base, old);", "void old;"),
     ],
     foundBy: at("recover"),
+    breaks: "is set aside by the next start when this one is killed before it got to that",
   },
   {
     name: "broken-not-set-aside",
     rule: "a damaged snapshot is kept out of the way, and a line says so",
     edits: [of("recovered", "  return broken.map(\n", "  return broken.slice(99).map(\n")],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "rebuild-mark-missing",
@@ -133,12 +145,14 @@ export const recoveryStores: readonly BrokenStore[] = [
       },
     ],
     foundBy: at("modes"),
+    breaks: "every mode does what it says, on every kind of damage",
   },
   {
     name: "versions-not-recorded",
     rule: "the log says under which versions it goes on",
     edits: [of("recovered", "log.setVersions(schema.versions);", "")],
     foundBy: at("recover"),
+    breaks: "calls no reducer and no query, and brings older rows up to date",
   },
   {
     name: "applied-before-logged",
@@ -156,6 +170,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("node-store"),
+    breaks: "after a failed write it closes itself, says so, and never retries",
   },
   {
     name: "commit-unflushed",
@@ -168,18 +183,21 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("node-store"),
+    breaks: "flushes a commit that holds records, and only that",
   },
   {
     name: "flush-not-waited-for",
     rule: "what is flushed asynchronously counts when the flush has ended",
     edits: [store("node-store", "await this.#sql.flush(isIdle);", "void this.#sql.flush(isIdle);")],
     foundBy: nodeAt("node-power-cut"),
+    breaks: "what an idle node has flushed in its own thread stays",
   },
   {
     name: "counts-what-is-under-way",
     rule: "the log ends before what is not flushed yet, for snapshots say how far they reach by it",
     edits: [store("log/sqlite-log", "this.#underWay = rows;", "this.#count(rows);")],
     foundBy: nodeAt("node-power-cut"),
+    breaks: "stays from the moment its promise is kept",
   },
   {
     name: "leaves-before-the-flush",
@@ -192,6 +210,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       },
     ],
     foundBy: "test/main/worker/host.test.ts",
+    breaks: "is committed once, however many requests it has, and then answered and streamed",
   },
   {
     name: "store-open-after-failure",
@@ -204,12 +223,14 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("node-store"),
+    breaks: "after a failed write it closes itself, says so, and never retries",
   },
   {
     name: "data-lock-not-taken",
     rule: "one process at a time has a data directory",
     edits: [store("directory-lock", 'database.exec("BEGIN EXCLUSIVE");', "")],
     foundBy: nodeAt("node-store"),
+    breaks: "a second user, until the first lets go",
   },
   {
     name: "clock-after-log",
@@ -222,6 +243,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("node-power-cut"),
+    breaks: "between a clock and the log in files beside it, the clock is the one ahead",
   },
   {
     name: "clock-unflushed",
@@ -234,6 +256,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("node-power-cut"),
+    breaks: "between a clock and the log in files beside it, the clock is the one ahead",
   },
   {
     name: "kinds-before-snapshot",
@@ -246,6 +269,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("kind-change"),
+    breaks: "loses nothing when any write of it fails",
   },
   {
     name: "old-log-gone-before-settled",
@@ -258,6 +282,7 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("kind-change"),
+    breaks: "loses nothing when any write of it fails",
   },
   {
     name: "life-not-flushed",
@@ -270,5 +295,6 @@ export const recoveryStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: nodeAt("node-power-cut"),
+    breaks: "no life is given twice",
   },
 ];

@@ -23,6 +23,7 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("schema"),
+    breaks: "are read so from a snapshot, too",
   },
   {
     name: "log-rows-not-migrated",
@@ -35,24 +36,28 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("schema"),
+    breaks: "run the migrations between, one by one",
   },
   {
     name: "migrations-from-the-first",
     rule: "only the migrations that a row has not had",
     edits: [of("schema", "return migrations.slice(from - oldest);", "return migrations;")],
     foundBy: at("schema"),
+    breaks: "run the migrations between, one by one",
   },
   {
     name: "plans-kept",
     rule: "a log may hold rows of several versions",
     edits: [of("schema", "this.#of = versions;\n      this.#plans.clear();", "this.#of = versions;")],
     foundBy: at("schema"),
+    breaks: "run the migrations between, one by one",
   },
   {
     name: "newer-rows-read",
     rule: "rows of a newer module are refused",
     edits: [of("schema", "if (from > version) {", "if (from > version + 99) {")],
     foundBy: at("schema"),
+    breaks: "are refused when they are newer",
   },
   {
     name: "half-migrated",
@@ -65,6 +70,7 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("schema"),
+    breaks: "nothing of their transaction is applied",
   },
   {
     name: "reducers-while-replaying",
@@ -77,18 +83,21 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("runtime"),
+    breaks: "takes no calls while it goes on",
   },
   {
     name: "replayed-out-of-order",
     rule: "positions only grow",
     edits: [of("replay", "if (position <= this.#position)", "if (position < 0)")],
     foundBy: at("runtime"),
+    breaks: "takes each transaction once, and in order",
   },
   {
     name: "subscription-repeats",
     rule: "each transaction is delivered once",
     edits: [of("subscriptions", "if (position <= this.#after) return nothing;", "")],
     foundBy: at("subscriptions"),
+    breaks: "delivers each commit it concerns once and in order",
   },
   {
     name: "subscription-skips",
@@ -101,6 +110,7 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("subscriptions"),
+    breaks: "ends when the log has a hole, and is not told of what comes after",
   },
   {
     name: "subscription-stands-still",
@@ -113,12 +123,14 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("subscriptions"),
+    breaks: "delivers each commit it concerns once and in order",
   },
   {
     name: "subscription-ahead",
     rule: "a position beyond the log is of another log",
     edits: [of("subscriptions", "if (after > last) {", "if (after > last + 1e9) {")],
     foundBy: at("transcripts"),
+    breaks: "subscriptions.txt",
   },
   {
     name: "subscription-compacted",
@@ -131,12 +143,14 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("transcripts"),
+    breaks: "subscriptions.txt",
   },
   {
     name: "other-module-delivered",
     rule: "a subscription hears of its own module",
     edits: [of("subscriptions", "if (module !== watched || (only", "if ((only")],
     foundBy: at("subscriptions"),
+    breaks: "delivers each commit it concerns once and in order",
   },
   {
     name: "index-forgotten",
@@ -149,6 +163,7 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tables"),
+    breaks: "remember the highest index, also of rows that are gone",
   },
   {
     name: "digest-without-provenance",
@@ -161,6 +176,7 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tables"),
+    breaks: "tell by the digest what differs",
   },
   {
     name: "fold-resurrects",
@@ -173,5 +189,6 @@ export const runtimeStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("tables"),
+    breaks: "hold what the mutations say",
   },
 ];

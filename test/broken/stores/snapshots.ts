@@ -22,6 +22,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-snapshot-store"),
+    breaks: "is not listed without its end, and never counts as one that is kept",
   },
   {
     name: "frame-unchecked",
@@ -34,6 +35,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-snapshot-store"),
+    breaks: "is found by every flipped bit, and where",
   },
   {
     name: "frame-length-unchecked",
@@ -46,6 +48,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-snapshot-store"),
+    breaks: "is found by every flipped bit, and where",
   },
   {
     name: "frames-not-chained",
@@ -63,18 +66,21 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-snapshot-store"),
+    breaks: "is found when one frame alone is another snapshot's, as long and with as many rows",
   },
   {
     name: "leftovers-stay",
     rule: "What a crash left is removed when the store is opened",
     edits: [of("file-snapshot-store", "if (options.readOnly !== true) this.#removeLeftovers();", "")],
     foundBy: at("file-snapshot-store"),
+    breaks: "leaves the old snapshot or the new one, whole",
   },
   {
     name: "snapshot-not-flushed",
     rule: "a snapshot is flushed before it takes its name",
     edits: [of("file-snapshot-store", "file.sync();\n        file.close();", "file.close();")],
     foundBy: at("file-snapshot-store"),
+    breaks: "leaves the old snapshot or the new one, whole, and the new one once it was said to be there",
   },
   {
     name: "snapshot-name-not-flushed",
@@ -87,12 +93,14 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-snapshot-store"),
+    breaks: "leaves the old snapshot or the new one, whole, and the new one once it was said to be there",
   },
   {
     name: "failed-name-stays",
     rule: "A snapshot that failed leaves nothing",
     edits: [of("file-snapshot-store", "unfinished = isNew ? path : null;", "unfinished = null;")],
     foundBy: at("file-snapshot-store"),
+    breaks: "leaves no trace of the snapshot, and the next one succeeds",
   },
   {
     name: "sqlite-frames-loaded-early",
@@ -105,6 +113,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("snapshot-store"),
+    breaks: "shows nothing of a snapshot before it is finished",
   },
   {
     name: "sqlite-snapshot-not-full",
@@ -117,6 +126,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-snapshot-store"),
+    breaks: "flushes the commit that marks it complete, and with it all before",
   },
   {
     name: "sqlite-broken-unsaid",
@@ -129,6 +139,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("sqlite-snapshot-store"),
+    breaks: "with EIO leaves nothing; whether the database can still be trusted: told true",
   },
   {
     name: "prune-drops-sound",
@@ -141,6 +152,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-snapshot-store"),
+    breaks: "is not listed without its end, and never counts as one that is kept",
   },
   {
     name: "prune-one-too-many",
@@ -153,12 +165,14 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("snapshot-store"),
+    breaks: "keeps the newest when it prunes, and all when there are fewer",
   },
   {
     name: "snapshot-of-another-node",
     rule: "The snapshot of another node is not read",
     edits: [of("framed", "if (found.node !== node) {", 'if (found.node === "") {')],
     foundBy: at("file-snapshot-store"),
+    breaks: "stays as it is, with all others, when it is another node's or a newer program's",
   },
   {
     name: "snapshot-renamed",
@@ -171,6 +185,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("file-snapshot-store"),
+    breaks: "is found when it has the name of another",
   },
   {
     name: "position-too-late",
@@ -184,6 +199,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       of("snapshotter", "const position = log.last;", "const position = log.last + 1;"),
     ],
     foundBy: at("snapshotter"),
+    breaks: "holds the rows of its moment, whatever is committed while it is written",
   },
   {
     name: "moment-mixed",
@@ -196,12 +212,14 @@ export const snapshotStores: readonly BrokenStore[] = [
       },
     ],
     foundBy: at("snapshotter"),
+    breaks: "holds the rows of its moment, whatever is committed while it is written",
   },
   {
     name: "log-dropped-to-newest",
     rule: "the log is kept back to the oldest snapshot that is kept",
     edits: [of("snapshotter", "before: kept.at(-1)!.position + 1", "before: kept[0]!.position + 1")],
     foundBy: at("snapshotter"),
+    breaks: "is followed by a drop of the log in slices, which wait during a pause",
   },
   {
     name: "log-dropped-with-one",
@@ -214,6 +232,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("snapshotter"),
+    breaks: "leaves the newest snapshots, and the log behind the oldest of them",
   },
   {
     name: "kept-log-dropped",
@@ -226,6 +245,7 @@ export const snapshotStores: readonly BrokenStore[] = [
       ),
     ],
     foundBy: at("snapshotter"),
+    breaks: "drops no log for snapshots that do not outlive the process",
   },
   {
     name: "old-snapshot-taken-for-new",
@@ -234,5 +254,6 @@ export const snapshotStores: readonly BrokenStore[] = [
       of("snapshotter", "newest.position >= asked) return newest;", "newest.position >= 0) return newest;"),
     ],
     foundBy: at("snapshotter"),
+    breaks: "is the one there is when nothing was committed since",
   },
 ];

@@ -1,0 +1,40 @@
+# The suites that take too long for every change (CONTRIBUTING.md).
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long:
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    steps:
+      # The test of upgrades takes an earlier release from the history.
+      - uses: actions/checkout@v5
+        with: { fetch-depth: 0 }
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - run: sudo apt-get update
+      - run: >
+          sudo apt-get install -y --no-install-recommends
+          clojure plantuml texlive-latex-base texlive-pictures poppler-utils librsvg2-bin nginx-light
+      - run: npm ci
+      - run: npm run test:long
+      # Network namespaces need root, so the step before skips this test.
+      - run: sudo env "PATH=$PATH" npm run test:long -- --project long lost-machine
+        if: ${{ !cancelled() }}
+
+  broken:
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - run: npm ci
+      - run: npm run -s hunt:broken
