@@ -35,8 +35,6 @@ export interface KindChange {
   readonly tables: Tables;
   /** Clock of the newest transaction. */
   readonly clock: VectorClock;
-  /** Time of the newest transaction; undefined when there is none. */
-  readonly at: TimeMs | undefined;
   readonly versions: SchemaVersions;
   /** Makes the new kinds count from now on; durable on return. */
   readonly settle: () => void;
@@ -81,13 +79,13 @@ export function changeKinds(change: KindChange): ChangedKind {
   return { source: isNewLog ? fresh.source : old.source, snapshots: fresh.snapshots, log: opened.log, lines };
 }
 
-function writeSnapshot({ tables, log, clock, at, versions }: KindChange, snapshots: SnapshotStore): void {
+function writeSnapshot({ tables, log, clock, old, versions }: KindChange, snapshots: SnapshotStore): void {
   const picture = tables.picture();
   try {
     const writer = snapshots.begin({
       position: log.last,
       clock,
-      at: at ?? 0,
+      at: newestTime(log, old.snapshots),
       versions,
       index: picture.index,
     });
@@ -97,6 +95,12 @@ function writeSnapshot({ tables, log, clock, at, versions }: KindChange, snapsho
   } finally {
     picture.close();
   }
+}
+
+/** Time of the newest transaction, or of the snapshot without one. */
+function newestTime(log: TransactionLog, snapshots: SnapshotStore): TimeMs {
+  if (log.count > 0) for (const { at } of log.read(log.last - 1)) return at;
+  return snapshots.list()[0]?.at ?? 0;
 }
 
 function setAllAside(snapshots: SnapshotStore): string[] {

@@ -52,8 +52,6 @@ export interface Memory {
   readonly tables: Tables;
   /** All that the node had seen when its last life ended, as far as the log says. */
   readonly clock: VectorClock;
-  /** Time of the newest transaction; undefined when there is none. */
-  readonly at: TimeMs | undefined;
   /** Nothing may be dropped from the log, because no snapshot on the disk replaces it. */
   readonly isLogKept: boolean;
   /** What was done on the way, one sentence for each step. */
@@ -70,13 +68,13 @@ export function* openingMemory(
   options: MemoryOptions,
   sql: NodeSql,
   format: number,
-  at: StoreContext,
+  given: StoreContext,
   reachedFile: ReachedFile,
 ): Generator<RecoveryProgress, Memory> {
   const meta = new NodeMeta(sql.database);
   const isCurrent = format === nodeFormatVersion && (readKinds(meta)?.log ?? "sqlite") === "sqlite";
   const reachedInDatabase = isCurrent ? reachedFile.read() : 0;
-  const context = { ...at, reached: readReached(meta), reachedInDatabase };
+  const context = { ...given, reached: readReached(meta), reachedInDatabase };
   const put = (kinds: StartKinds) => () => {
     const isOther = kinds.log !== readKinds(meta)?.log;
     if (isOther) reachedFile.forget();
@@ -93,8 +91,7 @@ export function* openingMemory(
   const old = storesOf(from ?? to, context);
   const { recovery: mode, schema, refill, now } = options;
   const assertWritable = () => assertWhole(sql.database);
-  const recovered = yield* recovery({ ...old, mode, schema, refill, now, assertWritable });
-  const found = { ...recovered, at: lastKept(recovered.log, old.snapshots) };
+  const found = yield* recovery({ ...old, mode, schema, refill, now, assertWritable });
   if (from?.log === "memory" && meta.get("life") !== undefined) lines.push(goneSentence);
   if (from === null || isSame(from, to)) {
     if (stored === null) put(to)();
@@ -105,18 +102,11 @@ export function* openingMemory(
   return memoryOf(options, context, to, { ...found, ...change, lines: found.lines }, done);
 }
 
-function lastKept(log: TransactionLog, snapshots: SnapshotStore): TimeMs | undefined {
-  if (log.count > 0) for (const { at } of log.read(log.last - 1)) return at;
-  return snapshots.list()[0]?.at;
-}
-
-type Found = Recovered & Stores & Pick<Memory, "at">;
-
 function memoryOf(
   options: MemoryOptions,
   context: StoreContext,
   kinds: StartKinds,
-  found: Found,
+  found: Recovered & Stores,
   before: readonly string[],
 ): Memory {
   const isApart = options.snapshots === "memory" && kinds.base !== "memory";

@@ -17,7 +17,6 @@
  * Recover from fsync Failures?").
  */
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { TimeMs } from "../../shared/ids.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { Committed, Mutation, Position, Transaction } from "../../shared/node/tables/types.ts";
 import type { Disk } from "../../shared/node/types.ts";
@@ -53,13 +52,6 @@ export interface Batch {
   readonly operations: readonly unknown[];
   /** Saved with the rest. Null when another store keeps the clock, or when it has not changed. */
   readonly clock: VectorClock | null;
-}
-
-interface Found extends Disk {
-  /** The newest of earlier lives, oldest first. */
-  readonly operations: readonly unknown[];
-  /** Time of the newest data. */
-  readonly at?: TimeMs;
 }
 
 export interface NodeStoreOptions extends OpeningOptions {
@@ -103,8 +95,6 @@ export class NodeStore {
   readonly #snapshotter: Snapshotter;
   readonly #listeners: (() => void)[] = [];
   #replaced: (row: Mutation) => void = () => undefined;
-  /** Time of the newest data that the start found. */
-  readonly #at: TimeMs | undefined;
   /** Clock of the newest transaction. */
   #clock: VectorClock;
   /** Id of the log, since this life began. */
@@ -134,7 +124,7 @@ export class NodeStore {
     broken.report = (error) => this.#break(error);
     ({ lock: this.#lock, sql: this.#sql, meta: this.#meta, trace: this.#trace } = opened);
     ({ tables: this.tables, log: this.log, source: this.source, snapshots: this.snapshots } = memory);
-    ({ lines: this.lines, isUnusual: this.isUnusual, clock: this.#clock, at: this.#at } = memory);
+    ({ lines: this.lines, isUnusual: this.isUnusual, clock: this.#clock } = memory);
     this.#witness = this.source.kind === "file" ? new LogWitness(this.#meta, this.log) : null;
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;
@@ -160,14 +150,8 @@ export class NodeStore {
   }
 
   /** What the node knew when its last life ended. Without a clock from another store, the one in node.db is used. */
-  found(clock = this.#ownClocks.load(this.#options.node)): Found {
-    const { tables } = this;
-    return {
-      tables,
-      clock,
-      operations: this.#trace.operations(),
-      ...(this.#at !== undefined && { at: this.#at }),
-    };
+  found(clock = this.#ownClocks.load(this.#options.node)): Disk {
+    return { tables: this.tables, clock, operations: this.#trace.operations() };
   }
 
   /**

@@ -1,6 +1,7 @@
 /** The register as real processes: the node process with a kind that is not the store. */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readTraceAfter } from "../../../../main/storage/trace-blobs.ts";
+import { asNodeId } from "../../../../shared/ids.ts";
 import { restingLink } from "../../../../shared/contract/state.ts";
 import { eventually, freePort, type NodeSettings, TestCluster, type TestNode } from "../cluster.ts";
 
@@ -66,7 +67,7 @@ it.each([
   expect(await nodes[0]!.request(method, path, body)).toMatchObject({ status, body: { error } });
 });
 
-it("obeys the lab's rules and its pause, and streams its events", async () => {
+it("obeys the lab's links and its pause, and streams its events", async () => {
   const [a, b] = nodes as [TestNode, TestNode];
   b.tell({ kind: "freeze" });
   await eventually("B to freeze", () => b.received.some(({ kind }) => kind === "frozen"));
@@ -79,6 +80,22 @@ it("obeys the lab's rules and its pause, and streams its events", async () => {
   expect(a.events).toContainEqual(expect.objectContaining({ type: "lost", peer: "B", key: "cut" }));
   expect(JSON.stringify(await stateAt(b, "cut"))).not.toContain('"1"');
   expect((await b.get("cut")).body["value"]).toBe("1");
+});
+
+it("obeys the lab's message rules and its pace", async () => {
+  const a = nodes[0]!;
+  a.tell({ kind: "travel", travel: { to: {}, otherwise: 5 } });
+  a.tell({
+    kind: "rules",
+    rules: [{ id: 1, rule: { do: "drop", message: "WRITE", to: asNodeId("C"), key: "ruled" }, seen: {} }],
+  });
+  await a.fence();
+  expect((await a.put("ruled", "1")).status).toBe(200);
+  a.tell({ kind: "rules", rules: [] });
+  a.tell({ kind: "travel", travel: null });
+  await a.fence();
+  const lost = a.events.filter(({ type, key }) => type === "lost" && key === "ruled");
+  expect(lost).toMatchObject([{ name: "WRITE", peer: "C", detail: { reason: "rule" } }]);
 });
 
 it("keeps acknowledged writes, its clock and its trace when all nodes get SIGKILL", async () => {
