@@ -9,6 +9,10 @@ export function yamlOf(source: object): string {
   // Parsers of YAML 1.1 read "yes" and "off" as true and false, unless they have quotes.
   const document = new Document(source, { aliasDuplicateObjects: false, compat: "yaml-1.1" });
   visit(document, {
+    Scalar(_, node) {
+      // The library would write blank lines as a block, which loses their spaces.
+      if (typeof node.value === "string" && node.value.trim() === "") node.type = "QUOTE_DOUBLE";
+    },
     Collection(_, node, path) {
       const parents = path.filter((parent) => isCollection(parent));
       node.flow = parents.some(({ flow }) => flow) || !isOutline(node, parents);

@@ -32,6 +32,11 @@ describe("a scenario that is written", () => {
     expect(readBack(scenarioToYaml(expanded))).toEqual(expanded);
   });
 
+  it.each([" \n", "no", "007", "[ a ]", "a\u2028b", "a: b\n#c"])("keeps the text %j", (text) => {
+    const made = scenario({ about: text, expect: [{ operations: { values: [text] } }] });
+    expect(readBack(scenarioToYaml(made))).toEqual(made);
+  });
+
   it("says no more than a person would", () => {
     const made = scenario({
       about: `${"A long text is folded, so that it can be read in any editor. ".repeat(3).trim()}\n`,

@@ -21,7 +21,9 @@ it("keeps the kind and its settings, and expects only the answers", () => {
   // A simulated lab records the same events, marks its cluster, and has no steps.
   const session = events
     .filter(({ name }) => name !== "step")
-    .map((event) => (event.name === "cluster" ? { ...event, detail: { ...event.detail, simulated: true } } : event));
+    .map((event) =>
+      event.name === "cluster" ? { ...event, detail: { ...event.detail, simulated: true } } : event,
+    );
   const { text, notes } = savedScenario(new HandEvents().add(session), { name: "mine" });
   const saved = parseScenario(text, "mine.yaml");
   expect(notes).toEqual([]);
