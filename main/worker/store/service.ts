@@ -1,4 +1,4 @@
-/** Everything that the HTTP API needs from a node, bound to the node's parts. */
+/** Everything that the store's routes need from a node, bound to the node's parts. */
 import { isStrongKey } from "../../../shared/store/replication/strong-settings.ts";
 import type { OperationOutcome } from "../../../shared/store/replication/types.ts";
 import type { Schema } from "../../../shared/node/tables/schema.ts";
