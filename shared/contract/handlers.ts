@@ -19,6 +19,8 @@ export const paramsOf = (command: CommandName, raw: unknown): unknown =>
 export function parsedOrRefused<Value>(schema: z.ZodType<Value>, raw: unknown, whole: string): Value {
   const parsed = schema.safeParse(raw);
   if (parsed.success) return parsed.data;
+  // A schema that takes nothing says why.
+  if (schema.def.type === "never") throw new LabError("bad_input", parsed.error.issues[0]!.message);
   const shape = parseBySchema(schema, { source: raw }, whole);
   if ("value" in shape) return shape.value;
   const sentences = shape.problems.map(({ message }) => sentence(message.replace(/^the /, "The ")));

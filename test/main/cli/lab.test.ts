@@ -324,3 +324,23 @@ describe.skipIf(skipped(process.platform !== "linux", "every other system can op
     });
   },
 );
+
+describe("lightcone lab --kind", () => {
+  it("starts nodes of that kind with their settings", async () => {
+    const lab = new LabCommand(temporaryDir(), ["--kind", "register", "--settings", '{"writeBack":false}']);
+    await eventually(() => expect(lab.stdout).toContain("2 nodes are running."));
+    expect(JSON.parse(String(lab.call("lab.state").stdout))).toMatchObject({
+      cluster: { kind: "register", settings: { writeBack: false } },
+    });
+  });
+
+  it.each([
+    [["--preset", "lan"], '"preset" is a setting of the store: leave it out for a register.'],
+    [["--settings", "[1]"], "It takes a JSON object"],
+  ])("refuses %j for a register, and writes nothing", async (flags, sentence) => {
+    const lab = new LabCommand(temporaryDir(), ["--kind", "register", ...flags]);
+    expect((await lab.ended)[0]).not.toBe(0);
+    expect(lab.stderr).toContain(sentence);
+    expect(readdirSync(lab.dataDir)).toEqual([]);
+  });
+});

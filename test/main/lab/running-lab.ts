@@ -36,7 +36,6 @@ export class RunningLab {
     const lab = await startLab({
       dataDir,
       nodes: 3,
-      preset: "lab",
       opsPerSecond: 0,
       workerEntry,
       version: "0.0.0",

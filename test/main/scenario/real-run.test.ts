@@ -34,7 +34,10 @@ function play(yaml: string, { signal, onStep }: Options = {}): Promise<RealRunRe
   const scenario = parseScenario(yaml, "test.yaml");
   return runScenario({
     // The usual second is soon over on a machine that does much else.
-    scenario: { ...scenario, cluster: { ...scenario.cluster, requestTimeout: 7_000 } },
+    scenario: {
+      ...scenario,
+      cluster: { ...scenario.cluster, ...(scenario.cluster.kind === undefined && { requestTimeout: 7_000 }) },
+    },
     seed: 1,
     workerEntry,
     version: "0.0.0",
@@ -401,4 +404,31 @@ describe("the end of a run", () => {
     await expect.poll(() => pids.filter(isRunning)).toEqual([]);
     await expect.poll(scratchFolders).toEqual([]);
   });
+});
+
+it("plays a scenario of another kind of node", async () => {
+  const result = await play(`
+name: registers
+cluster: { kind: register, nodes: [A, B, C] }
+steps:
+  - do: { isolate: C }
+  - do: { put: { node: A, key: x, value: one } }
+  - do: { call: { node: C, request: { kind: state, key: x } } }
+  - do: { heal: all }
+  - do: { kill: A }
+  - do: { get: { node: C, key: x } }
+  - do: { restart: A }
+  - do: { delete: { node: A, key: x } }
+  - do: { get: { node: B, key: x } }
+expect:
+  - check: { model: kv }
+`);
+  expectHolds(result.verdict);
+  expect(result.record.calls.map(({ answer }) => answer)).toMatchObject([
+    { ok: true },
+    { ok: true, result: { value: null } },
+    { ok: true, values: ["one"] },
+    { ok: true },
+    { ok: true, values: [] },
+  ]);
 });
