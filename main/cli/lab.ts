@@ -5,6 +5,7 @@
 import { platform } from "node:os";
 import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
+import type { CommandName, CommandResults } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import {
   type ClockStoreKind,
@@ -387,9 +388,12 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
   }
 }
 
+const ask = <Name extends CommandName>(lab: Lab, name: Name) =>
+  lab.dispatch(name, {}) as Promise<CommandResults[Name]>;
+
 /** The number of running nodes, and why the others do not run. */
 async function describeCluster(lab: Lab): Promise<string> {
-  const { nodes } = await lab.connect().call("lab.state", {});
+  const { nodes } = await ask(lab, "lab.state");
   if (nodes.length === 0) return "No cluster is running: the window can start one.";
   const failures = nodes.filter((node) => node.status !== "running");
   const count = nodes.length - failures.length;
@@ -402,8 +406,8 @@ async function describeCluster(lab: Lab): Promise<string> {
 
 /** The space that earlier labs take, if it is worth a line. */
 async function describeDiskUse(lab: Lab): Promise<string[]> {
-  const { clusters } = await lab.connect().call("cluster.list", {});
-  const { sessions } = await lab.connect().call("session.list", {});
+  const { clusters } = await ask(lab, "cluster.list");
+  const { sessions } = await ask(lab, "session.list");
   const bytes = bytesOf(clusters) + bytesOf(sessions);
   if (bytes < worthyBytes) return [];
   return [`Clusters and recordings take ${bytesText(bytes)}: "lightcone tidy" deletes old ones.`];

@@ -18,3 +18,7 @@ export function kindSettingsOf(cluster: Scenario["cluster"]): KindSettings {
   const { kind = "store", settings = {} } = cluster;
   return kind === "store" ? storeSettingsOf(cluster) : { kind, settings };
 }
+
+/** Adds the lab's merge functions, which only the store takes. */
+export const withMerges = (settings: KindSettings, merges: Readonly<Record<string, string>>): KindSettings =>
+  settings.kind === undefined ? { ...settings, merges: { ...settings.merges, ...merges } } : settings;

@@ -17,6 +17,7 @@ import { newSecret } from "./processes/supervisor.ts";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/lab/kinds.ts";
 import type { NodeBackend } from "./backend.ts";
+import { withMerges } from "./backends.ts";
 
 /** A cluster that is ready to start, and the nodes that it is to have. */
 export interface Prepared {
@@ -53,7 +54,7 @@ export class ClusterMaker {
     const name = `cluster-${newSessionId()}`;
     const begunAt = Date.now();
     const settings = {
-      ...this.#withMerges(kindSettingsFor(params)),
+      ...withMerges(kindSettingsFor(params), this.#options.merges),
       clockStore,
       storage: { ...this.#options.storage, ...withoutAbsent(storage) },
       secret: newSecret(),
@@ -105,24 +106,19 @@ export class ClusterMaker {
   }
 
   #make(record: ClusterRecord): Cluster {
-    const { backendFor, onRecorded, pace, ...options } = this.#options;
+    const { backendFor, merges, onRecorded, pace, ...options } = this.#options;
     const { clockStore, storage, secret } = record.settings;
     const cluster: Cluster = new Cluster({
       ...options,
       pace: pace(),
       settings: { name: record.name, clockStore, storage: withoutAbsent(storage), secret },
-      backend: backendFor(this.#withMerges(record.settings)),
+      backend: backendFor(withMerges(record.settings, merges)),
       title: titleOf(record),
       onRoster: (roster) => this.#noting(() => this.#clusters.noteRoster(record.name, roster)),
       onRenewed: (before, after) => this.#noting(() => this.#clusters.sessionCopied(before, after)),
       onRecorded: (events) => onRecorded(cluster.recorder.file.meta.id, events),
     });
     return cluster;
-  }
-
-  #withMerges(settings: KindSettings): KindSettings {
-    if (settings.kind !== undefined) return settings;
-    return { ...settings, merges: { ...settings.merges, ...this.#options.merges } };
   }
 
   /** The cluster works without this note, but a later lab would not know of the change. */

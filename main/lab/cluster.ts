@@ -212,12 +212,17 @@ export class Cluster implements LabCluster {
     if (running) this.recorder.lab("load", { running, opsPerSecond });
   }
 
+  /** Resolves when the events of the running nodes so far are in the recording. */
+  async recordAll(): Promise<void> {
+    await this.supervisor.fence();
+    this.recorder.flush();
+  }
+
   /** Rejects with LabError when the context belongs to another cluster. */
   async expectKnown(context: Readonly<Record<string, number>>): Promise<void> {
     if (this.#contexts.aheadIn(context) === null) return;
     // An answer of a moment ago may not have been recorded yet.
-    await this.supervisor.fence();
-    this.recorder.flush();
+    await this.recordAll();
     if (this.recorder.file.trouble === null) this.#contexts.expectReached(context);
   }
 

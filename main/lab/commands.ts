@@ -29,8 +29,6 @@ export interface CommandContext {
   readonly transfers: Transfers;
 }
 
-const done: Record<string, never> = {};
-
 export function createHandlers(context: CommandContext): Handlers {
   return {
     ...labHandlers(context),
@@ -47,20 +45,11 @@ export function createHandlers(context: CommandContext): Handlers {
 
 function labHandlers({ clusters, state, newCluster, resumeCluster }: CommandContext) {
   return {
-    "lab.state": () => state(),
-    "cluster.new": async (params) => {
-      await newCluster(params);
-      return done;
-    },
+    "lab.state": state,
+    "cluster.new": newCluster,
     "cluster.list": () => ({ clusters: clusters.list() }),
-    "cluster.resume": async ({ cluster: name }) => {
-      await resumeCluster(name);
-      return done;
-    },
-    "cluster.delete": ({ cluster: name }) => {
-      clusters.delete(name);
-      return done;
-    },
+    "cluster.resume": ({ cluster: name }) => resumeCluster(name),
+    "cluster.delete": ({ cluster: name }) => clusters.delete(name),
   } satisfies Partial<Handlers>;
 }
 
@@ -73,11 +62,8 @@ function sessionHandlers({ clusters, sessions, transfers }: CommandContext) {
       if (recorded !== null) clusters.sessionCopied(recorded, saved.id);
       return saved;
     },
-    "session.delete": ({ session }) => {
-      clusters.deleteSession(session, sessions);
-      return done;
-    },
-    "session.import": ({ path, ...wish }) => sessions.importAsync(userPath(path), transfers.checkLong, wish),
+    "session.delete": ({ session }) => clusters.deleteSession(session, sessions),
+    "session.import": ({ path, ...options }) => sessions.importAsync(userPath(path), transfers.checkLong, options),
     async "session.open"({ session, checkLater }) {
       await sessions[checkLater ? "prepareEarly" : "prepare"](session, transfers.checkLong);
       return sessions.open(session);
@@ -126,9 +112,6 @@ function readingHandlers({ sessions }: CommandContext) {
 function sqlHandlers({ sessions, queries }: CommandContext) {
   return {
     "sql.query": ({ session, sql, id }) => queries.run({ path: sessions.open(session).path, sql }, id),
-    "sql.cancel": async ({ id }) => {
-      await queries.cancel(id);
-      return done;
-    },
+    "sql.cancel": ({ id }) => queries.cancel(id),
   } satisfies Partial<Handlers>;
 }

@@ -44,21 +44,21 @@ export class NodeFaults implements LabFaults {
   }
 
   pause(id: string): Promise<void> {
-    return this.#inTurn(id, (node) => {
+    return this.#supervisor.inTurn(id, (node) => {
       this.#recorder.lab("pause", { node: id, pid: pidToPause(node) });
       return node.pause();
     });
   }
 
   resume(id: string): Promise<void> {
-    return this.#inTurn(id, (node) => {
+    return this.#supervisor.inTurn(id, (node) => {
       this.#recorder.lab("resume", { node: id, pid: pidToResume(node) });
       return node.resume();
     });
   }
 
   stop(id: string): Promise<void> {
-    return this.#inTurn(id, (node) => this.#stop(node));
+    return this.#supervisor.inTurn(id, (node) => this.#stop(node));
   }
 
   /** Restarts a node. When it was down and is running again by the time of its turn, there is nothing left to do. */
@@ -66,7 +66,7 @@ export class NodeFaults implements LabFaults {
     const { pid, status } = this.#supervisor.get(id);
     const isAsItWas = clock === "keep" && stores.clockStore === undefined && isEmpty(stores.storage);
     const isOnlyStart = isAsItWas && (pid === null || status === "starting");
-    return this.#inTurn(id, async (node) => {
+    return this.#supervisor.inTurn(id, async (node) => {
       if (isOnlyStart && node.status === "running") return;
       if (node.pid !== null) await this.kill(id);
       const before = { ...storageDefaults, ...node.storage, clocks: node.clockStore };
@@ -97,7 +97,7 @@ export class NodeFaults implements LabFaults {
 
   /** A running node leaves gracefully. One that is paused or takes too long is killed. */
   remove(id: string): Promise<void> {
-    return this.#inTurn(id, async (node) => {
+    return this.#supervisor.inTurn(id, async (node) => {
       checkRemove(node, this.#supervisor.all());
       if (node.status === "running") await this.#stop(node).catch(notRemoved);
       if (node.pid !== null) await this.kill(id);
@@ -109,7 +109,7 @@ export class NodeFaults implements LabFaults {
   }
 
   wipe(id: string): Promise<void> {
-    return this.#inTurn(id, async (node) => {
+    return this.#supervisor.inTurn(id, async (node) => {
       checkWipe(node);
       this.#recorder.lab("wipe", { node: id });
       this.#cluster.backend.erase(node, "all");
@@ -127,11 +127,6 @@ export class NodeFaults implements LabFaults {
   #stop(node: ManagedNode): Promise<void> {
     this.#recorder.lab("stop", { node: node.id, pid: pidToStop(node) });
     return node.stop(true);
-  }
-
-  /** The node is looked up again when its turn comes, because it may have been removed in the meantime. */
-  #inTurn(id: string, act: (node: ManagedNode) => Promise<void>): Promise<void> {
-    return this.#supervisor.get(id).inTurn(async () => act(this.#supervisor.get(id)));
   }
 }
 

@@ -13,7 +13,6 @@ import {
   type CommandName,
   type CommandParams,
   commandSchemas,
-  type LabConnection,
   type LabEventName,
   type LabEvents,
 } from "../../shared/contract/contract.ts";
@@ -35,7 +34,6 @@ import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
 import { createHandlers } from "./commands.ts";
 import { DataDir } from "./data-dir.ts";
-import { connectInProcess } from "./in-process.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "../sessions/sql/queries.ts";
@@ -78,8 +76,6 @@ export interface LabOptions extends Pick<
 export interface Lab {
   /** Starts the first cluster. Resolves when every node serves or has reported why it does not. Rejects with LabError. */
   begin(): Promise<void>;
-  /** Connects a client within this process. */
-  connect(): LabConnection;
   /** Validates and carries out one command. Rejects with LabError. */
   dispatch(name: string, rawParams: unknown): Promise<unknown>;
   /** Returns the function that ends the subscription. */
@@ -118,18 +114,6 @@ function firstCluster({
   return { nodes, kind, settings, preset, replication: consistency === "eventual" ? {} : { consistency } };
 }
 
-/** Opens a lab and starts its first cluster. Rejects with LabError; nothing runs then. */
-export async function startLab(options: LabOptions): Promise<Lab> {
-  const lab = openLab(options);
-  try {
-    await lab.begin();
-    return lab;
-  } catch (error) {
-    await lab.close();
-    throw error;
-  }
-}
-
 class RunningLab implements Lab {
   readonly #options: LabOptions;
   readonly #dataDir: DataDir;
@@ -140,7 +124,6 @@ class RunningLab implements Lab {
   readonly #studio: Studio;
   readonly #handlers: Handlers;
   readonly #listeners = new Map<LabEventName, Set<(payload: never) => void>>();
-  readonly #disconnects: (() => void)[] = [];
   #cluster: Cluster | null = null;
   /** The change from one cluster to the next, while it is under way. */
   #changing: Promise<void> | null = null;
@@ -199,12 +182,6 @@ class RunningLab implements Lab {
     return begun;
   }
 
-  connect(): LabConnection {
-    const { connection, disconnect } = connectInProcess(this);
-    this.#disconnects.push(disconnect);
-    return connection;
-  }
-
   async dispatch(name: string, rawParams: unknown): Promise<unknown> {
     if (this.#beginning !== null && !besideCluster.test(name)) await this.#beginning;
     if (this.#closing !== null) throw new LabError("wrong_state", "The lab is closing.");
@@ -215,14 +192,13 @@ class RunningLab implements Lab {
     if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName);
     const handler = this.#handlers[name as CommandName] as (params: unknown) => unknown;
     try {
-      const result = await handler(params);
-      this.#stateChanged();
-      return result;
+      return (await handler(params)) ?? {};
     } catch (error) {
-      this.#stateChanged();
       if (error instanceof LabError) throw error;
       const why = error instanceof Error ? error.message : String(error);
       throw new LabError("internal", `The lab failed at "${name}": ${why}`, false);
+    } finally {
+      this.#stateChanged();
     }
   }
 
@@ -245,7 +221,6 @@ class RunningLab implements Lab {
     if (this.#pushTimer !== null) clearTimeout(this.#pushTimer);
     await Promise.all([this.#cluster?.close(), this.#studio.close()]);
     this.#listeners.clear();
-    for (const disconnect of this.#disconnects) disconnect();
     this.#sessions.close();
     this.#dataDir.close();
   }

@@ -2,21 +2,15 @@
  * The interface through which scenarios and hunts are added to the lab. They are built on top of it (main/studio), so
  * the lab only knows their place in the contract and in its state.
  */
-import type { CommandParams, CommandResults } from "../../shared/contract/contract.ts";
+import type { Handlers } from "../../shared/contract/handlers.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { StudioResults, StudioState } from "../../shared/contract/studio.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 
-type StudioHandlers = {
-  readonly [Name in keyof StudioResults]: (
-    params: CommandParams<Name>,
-  ) => CommandResults[Name] | Promise<CommandResults[Name]>;
-};
-
 export interface Studio {
   readonly state: StudioState;
-  readonly handlers: StudioHandlers;
+  readonly handlers: Pick<Handlers, keyof StudioResults>;
   /** Ends everything that is running. */
   close(): Promise<void>;
 }

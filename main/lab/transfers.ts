@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { createReadStream, statSync } from "node:fs";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { Handlers } from "../../shared/contract/handlers.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
 import { type AsyncCheck, type CheckedSession, isLong } from "../sessions/check.ts";
@@ -11,11 +11,7 @@ import type { Sessions } from "../sessions/sessions.ts";
 import { Transfer } from "./transfer.ts";
 
 export interface Transfers {
-  readonly handlers: {
-    readonly [Name in keyof TransferResults]: (
-      params: CommandParams<Name>,
-    ) => TransferResults[Name] | Promise<TransferResults[Name]>;
-  };
+  readonly handlers: Pick<Handlers, keyof TransferResults>;
   /** Checks a long file in another process, for commands that have no transfer. */
   readonly checkLong: AsyncCheck;
   close(): Promise<unknown>;
@@ -36,12 +32,11 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     return known.transfer;
   }
 
-  async function end(id: string): Promise<Record<string, never>> {
+  async function end(id: string): Promise<void> {
     const known = open.get(id);
     open.delete(id);
     clearTimeout(known?.idle);
     await known?.transfer.end();
-    return {};
   }
 
   const checkBy =
@@ -76,7 +71,6 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     },
     async "transfer.write"({ transfer, file, name, piece }) {
       await find(transfer).write(file, name, Buffer.from(piece, "base64"));
-      return {};
     },
     "transfer.import"({ transfer: id, reuse, ...syntax }) {
       const transfer = find(id);
@@ -95,7 +89,6 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
         );
         return { sessions: adopted, bytes: 0, notes: [] };
       });
-      return {};
     },
     "transfer.open"({ transfer: id, session }) {
       const transfer = find(id);
@@ -103,7 +96,6 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
         await sessions.prepare(session, checkBy(transfer));
         return { sessions: [sessions.open(session)], bytes: 0, notes: [] };
       });
-      return {};
     },
     "transfer.export"({ transfer: id, session: source, format, widthCm, part = {}, view = {} }) {
       const transfer = find(id);
@@ -123,7 +115,6 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
         });
         return { sessions: [], bytes: statSync(output).size, notes };
       });
-      return {};
     },
     "transfer.wait": ({ transfer }) => find(transfer).wait(),
     async "transfer.read"({ transfer, offset }) {

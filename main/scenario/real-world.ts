@@ -144,18 +144,15 @@ export class RealWorld {
   async observe(label: string): Promise<NodeView[]> {
     await this.#disks.keep(label);
     const views = await Promise.all(this.#nodes().map((node) => this.#viewOf(node)));
-    await this.#cluster.supervisor.fence();
-    this.#cluster.recorder.flush();
+    await this.#cluster.recordAll();
     return views;
   }
 
   /** Like `observe`, but a node that does not answer any more counts as not running. */
   async observeLast(): Promise<NodeView[]> {
-    const nodes = this.#nodes();
-    const views = await Promise.allSettled(nodes.map((node) => this.#viewOf(node)));
-    await this.#cluster.supervisor.fence();
-    this.#cluster.recorder.flush();
-    return views.map((view, index) => (view.status === "fulfilled" ? view.value : absent(nodes[index]!)));
+    const views = await Promise.all(this.#nodes().map((node) => this.#viewOf(node).catch(() => absent(node))));
+    await this.#cluster.recordAll();
+    return views;
   }
 
   /** Ends every process. */

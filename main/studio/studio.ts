@@ -19,8 +19,6 @@ export interface StudioOptions {
   readonly version: string;
 }
 
-const done: Record<string, never> = {};
-
 export function studio(options: StudioOptions): StudioMaker {
   return (tools: StudioTools): Studio => {
     const library = new Library([options.scenarios, join(tools.dataDir, "scenarios")]);
@@ -52,26 +50,12 @@ export function studio(options: StudioOptions): StudioMaker {
         "scenario.record": async ({ scenario, seed }) => ({
           session: await unseen.record(load(scenario), seed),
         }),
-        "scenario.cancel": async () => {
-          await runs.cancel();
-          return done;
-        },
-        "hunt.start": ({ scenario, from, to, stopAtFirst }) => {
-          hunts.start(load(scenario), { from, to, stopAtFirst: stopAtFirst === true });
-          return done;
-        },
-        "hunt.cancel": async () => {
-          await hunts.cancel();
-          return done;
-        },
-        "speed.start": (plan) => {
-          speeds.start(plan);
-          return done;
-        },
-        "speed.cancel": async () => {
-          await speeds.cancel();
-          return done;
-        },
+        "scenario.cancel": () => runs.cancel(),
+        "hunt.start": ({ scenario, from, to, stopAtFirst }) =>
+          hunts.start(load(scenario), { from, to, stopAtFirst: stopAtFirst === true }),
+        "hunt.cancel": () => hunts.cancel(),
+        "speed.start": (plan) => speeds.start(plan),
+        "speed.cancel": () => speeds.cancel(),
       },
       close: async () => {
         await Promise.all([runs.cancel(), unseen.cancel(), hunts.cancel(), speeds.cancel()]);

@@ -66,7 +66,7 @@ export class SiteLab implements LabConnection {
     const handler = this.#parts.findLast(({ handlers }) => name in handlers)?.handlers[name];
     if (handler === undefined) throw needsInstall();
     try {
-      return await handler(paramsOf(name, params) as CommandParams<Name>);
+      return ((await handler(paramsOf(name, params) as CommandParams<Name>)) ?? {}) as CommandResults[Name];
     } finally {
       if (!isQuestion(name)) this.changed();
     }

@@ -5,10 +5,13 @@ import { parseBySchema } from "../text/settings/shape.ts";
 import { type CommandName, type CommandParams, type CommandResults, commandSchemas } from "./contract.ts";
 import { LabError } from "./errors.ts";
 
+/** A handler may return nothing instead of an empty result: whoever calls it then answers `{}`. */
+type Result<Value> = Value extends Record<string, never> ? Value | void : Value;
+
 export type Handlers = {
   readonly [Name in CommandName]: (
     params: CommandParams<Name>,
-  ) => CommandResults[Name] | Promise<CommandResults[Name]>;
+  ) => Result<CommandResults[Name]> | Promise<Result<CommandResults[Name]>>;
 };
 
 /** Throws LabError. */

@@ -7,8 +7,6 @@ import { runningNode } from "./node-checks.ts";
 import { nodeHandlers } from "./node-commands.ts";
 import type { DataRequest, LabCluster } from "./types.ts";
 
-const done: Record<string, never> = {};
-
 /** `cluster` returns the running one, or throws LabError. */
 export function clusterHandlers(cluster: () => LabCluster) {
   const faults = { ...nodeHandlers(cluster), ...networkHandlers(cluster) };
@@ -20,7 +18,6 @@ export function clusterHandlers(cluster: () => LabCluster) {
     "kind.list": () => ({ kinds: listKinds() }),
     note: ({ text }) => {
       cluster().recorder.lab("note", { text });
-      return done;
     },
     undo: async () => {
       const act = await cluster().undo.undo();
@@ -35,7 +32,7 @@ function tempoHandlers(cluster: () => LabCluster) {
       const { tempo, undo } = cluster();
       const before = tempo.load;
       const after = { running, opsPerSecond: opsPerSecond ?? before.opsPerSecond };
-      if (after.running === before.running && after.opsPerSecond === before.opsPerSecond) return done;
+      if (after.running === before.running && after.opsPerSecond === before.opsPerSecond) return;
       tempo.setLoad(after.running, after.opsPerSecond);
       const rate = `${before.opsPerSecond} operation${before.opsPerSecond === 1 ? "" : "s"} a second`;
       undo.push({
@@ -45,12 +42,11 @@ function tempoHandlers(cluster: () => LabCluster) {
         stands: () => tempo.load.running === after.running && tempo.load.opsPerSecond === after.opsPerSecond,
         undo: () => tempo.setLoad(before.running, before.opsPerSecond),
       });
-      return done;
     },
     "pace.set": async ({ pace }) => {
       const { tempo, undo } = cluster();
       const before = tempo.pace;
-      if (pace === before) return done;
+      if (pace === before) return;
       const setting = tempo.setPace(pace);
       undo.push({
         ...(before === "slow"
@@ -60,7 +56,6 @@ function tempoHandlers(cluster: () => LabCluster) {
         undo: () => tempo.setPace(before),
       });
       await setting;
-      return done;
     },
   } satisfies Partial<Handlers>;
 }

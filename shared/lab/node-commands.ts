@@ -6,20 +6,11 @@ import type { LiveDiskFault } from "../contract/storage.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { LabCluster } from "./types.ts";
 
-const done: Record<string, never> = {};
-
 export function nodeHandlers(cluster: () => LabCluster) {
   return {
     "node.kill": async ({ node }) => {
-      const { faults, undo } = cluster();
-      await faults.kill(node);
-      undo.push({
-        label: `Restart ${node}`,
-        now: `${node} is running again`,
-        stands: standing(cluster(), node, "killed"),
-        undo: () => faults.restart(node, "keep"),
-      });
-      return done;
+      await cluster().faults.kill(node);
+      offerRestart(cluster(), node, "killed", `Restart ${node}`);
     },
     "node.pause": async ({ node }) => {
       const { faults, undo } = cluster();
@@ -30,7 +21,6 @@ export function nodeHandlers(cluster: () => LabCluster) {
         stands: standing(cluster(), node, "paused"),
         undo: () => faults.resume(node),
       });
-      return done;
     },
     "node.resume": async ({ node }) => {
       const { faults, undo } = cluster();
@@ -41,34 +31,22 @@ export function nodeHandlers(cluster: () => LabCluster) {
         stands: standing(cluster(), node, "running"),
         undo: () => faults.pause(node),
       });
-      return done;
     },
     "node.stop": async ({ node }) => {
-      const { faults, undo } = cluster();
-      const isTooSlow = await faults.stop(node).then(
-        () => null,
-        (error: unknown) => {
+      const offer = () => offerRestart(cluster(), node, "stopped", `Start ${node} again`);
+      await cluster()
+        .faults.stop(node)
+        .then(offer, (error: unknown) => {
           // The node is still ending; when it has ended, this can be undone.
-          if (error instanceof LabError && error.code === "timed_out") return error;
+          if (error instanceof LabError && error.code === "timed_out") offer();
           throw error;
-        },
-      );
-      undo.push({
-        label: `Start ${node} again`,
-        now: `${node} is running again`,
-        stands: standing(cluster(), node, "stopped"),
-        undo: () => faults.restart(node, "keep"),
-      });
-      if (isTooSlow !== null) throw isTooSlow;
-      return done;
+        });
     },
-    "node.restart": async ({ node, clock, clockStore, storage = {} }) => {
-      await cluster().faults.restart(node, clock ?? "keep", {
+    "node.restart": ({ node, clock, clockStore, storage = {} }) =>
+      cluster().faults.restart(node, clock ?? "keep", {
         ...(clockStore !== undefined && { clockStore }),
         storage: withoutAbsent(storage),
-      });
-      return done;
-    },
+      }),
     "node.add": async () => {
       const { faults, undo, supervisor, network, notify } = cluster();
       const node = await faults.add();
@@ -85,19 +63,20 @@ export function nodeHandlers(cluster: () => LabCluster) {
       });
       return { node };
     },
-    "node.remove": async ({ node }) => {
-      await cluster().faults.remove(node);
-      return done;
-    },
-    "node.wipe": async ({ node }) => {
-      await cluster().faults.wipe(node);
-      return done;
-    },
-    "disk.fault": async ({ node, fault }) => {
-      await breakDisk(cluster(), node, fault);
-      return done;
-    },
+    "node.remove": ({ node }) => cluster().faults.remove(node),
+    "node.wipe": ({ node }) => cluster().faults.wipe(node),
+    "disk.fault": ({ node, fault }) => breakDisk(cluster(), node, fault),
   } satisfies Partial<Handlers>;
+}
+
+function offerRestart(cluster: LabCluster, node: string, status: NodeStatus, label: string): void {
+  const undo = () => cluster.faults.restart(node, "keep");
+  cluster.undo.push({
+    label,
+    now: `${node} is running again`,
+    stands: standing(cluster, node, status),
+    undo,
+  });
 }
 
 /** Whether the node is still in this state, in the same process. */
@@ -109,16 +88,10 @@ function standing({ supervisor }: LabCluster, node: string, status: NodeStatus):
 }
 
 async function breakDisk(cluster: LabCluster, id: string, fault: LiveDiskFault): Promise<void> {
-  const { disks, faults, undo, supervisor } = cluster;
+  const { disks, undo, supervisor } = cluster;
   await disks.break(id, fault);
-  if (fault.kind === "power-cut") {
-    undo.push({
-      label: `Restart ${id}`,
-      now: `${id} is running again`,
-      stands: () => supervisor.statusOf(id) === "killed",
-      undo: () => faults.restart(id, "keep"),
-    });
-  } else if (fault.kind !== "heal") {
+  if (fault.kind === "power-cut") offerRestart(cluster, id, "killed", `Restart ${id}`);
+  else if (fault.kind !== "heal") {
     undo.push({
       label: `Heal the disk of ${id}`,
       now: `the newest fault of ${id}’s disk has ended`,

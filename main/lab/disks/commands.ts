@@ -8,8 +8,6 @@ import { httpRequest, readBody } from "../http.ts";
 import { readRecords } from "./log-records.ts";
 import { readQuarantined, readStorage } from "./storage-files.ts";
 
-const done: Record<string, never> = {};
-
 export function diskHandlers({ cluster }: CommandContext) {
   return {
     "node.storage": ({ node }) => storageOf(cluster(), node),
@@ -26,7 +24,6 @@ export function diskHandlers({ cluster }: CommandContext) {
         stands,
         undo: putRight,
       });
-      return done;
     },
     "disk.copy": async ({ node, label }) => ({ label: await cluster().disks.copy(node, label) }),
     "disk.putBack": async ({ node, label }) => {
@@ -43,7 +40,6 @@ export function diskHandlers({ cluster }: CommandContext) {
         },
         undo: takeBack,
       });
-      return done;
     },
   } satisfies Partial<Handlers>;
 }

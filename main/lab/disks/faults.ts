@@ -5,7 +5,6 @@ import { recordDiskFault } from "../../../shared/lab/disk-faults.ts";
 import { copyDirectory, expectCopy, freeLabel, putBack } from "./copies.ts";
 import { type PlannedDamage, planDamage } from "./file-damage.ts";
 import { planRecordDamage } from "./log-records.ts";
-import type { ManagedNode } from "../processes/managed-node.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import { planRot } from "./rot.ts";
 import type { Supervisor } from "../processes/supervisor.ts";
@@ -24,7 +23,7 @@ export class DiskFaults {
    * ended.
    */
   break(id: string, fault: LiveDiskFault): Promise<void> {
-    return this.#inTurn(id, (node) => {
+    return this.#supervisor.inTurn(id, (node) => {
       recordDiskFault(this.#recorder, node, fault);
       return node.breakDisk(fault);
     });
@@ -32,7 +31,7 @@ export class DiskFaults {
 
   /** Works whether the node runs or not. */
   damage(id: string, damage: FileDamage): Promise<PlannedDamage> {
-    return this.#inTurn(id, async ({ dataDir, pid }) => {
+    return this.#supervisor.inTurn(id, async ({ dataDir, pid }) => {
       const planned =
         damage.kind === "record"
           ? planRecordDamage({ dataDir, isRunning: pid !== null, file: damage.file }, damage.offset)
@@ -48,14 +47,14 @@ export class DiskFaults {
    * by itself.
    */
   rot(id: string, count: number): Promise<void> {
-    return this.#inTurn(id, async (node) => {
+    return this.#supervisor.inTurn(id, async (node) => {
       for (const planned of planRot(this.#supervisor.locationOf(node), count)) planned.make();
     });
   }
 
   /** Returns the label of the copy. */
   copy(id: string, wanted?: string): Promise<string> {
-    return this.#inTurn(id, async (node) => {
+    return this.#supervisor.inTurn(id, async (node) => {
       const label = wanted ?? freeLabel(node.dataDir);
       this.#recorder.lab("disk-copy", { node: id, label });
       await node.whilePaused(() => copyDirectory(node.dataDir, label));
@@ -65,7 +64,7 @@ export class DiskFaults {
 
   /** Returns a function that undoes it. */
   putBack(id: string, label: string): Promise<() => void> {
-    return this.#inTurn(id, async (node) => {
+    return this.#supervisor.inTurn(id, async (node) => {
       if (node.pid !== null) {
         throw new LabError(
           "wrong_state",
@@ -76,9 +75,5 @@ export class DiskFaults {
       this.#recorder.lab("old-disk", { node: id, of: label });
       return putBack(node.dataDir, label);
     });
-  }
-
-  #inTurn<Result>(id: string, act: (node: ManagedNode) => Promise<Result>): Promise<Result> {
-    return this.#supervisor.get(id).inTurn(async () => act(this.#supervisor.get(id)));
   }
 }

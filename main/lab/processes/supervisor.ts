@@ -119,6 +119,11 @@ export class Supervisor implements NodeOwner {
     return nodeIn(this.#nodes, id);
   }
 
+  /** Runs one act on a node at a time. The node is looked up again in its turn, because it may have been removed. */
+  inTurn<Result>(id: string, act: (node: ManagedNode) => Promise<Result>): Promise<Result> {
+    return this.get(id).inTurn(async () => act(this.get(id)));
+  }
+
   /** Where and how the node stores its data. */
   locationOf({ id, dataDir, pid, storage, clockStore }: ManagedNode): NodeStorageLocation {
     const owner = { node: asNodeId(id), cluster: this.#options.settings.name };

@@ -5,8 +5,6 @@ import type { Handlers } from "../../contract/handlers.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { LabCluster } from "../types.ts";
 
-const done: Record<string, never> = {};
-
 export function networkHandlers(cluster: () => LabCluster) {
   return {
     "link.set": ({ from, to, settings }) => setLinks(cluster(), [{ from, to }], settings),
@@ -19,20 +17,17 @@ export function networkHandlers(cluster: () => LabCluster) {
         ? { label: "Heal the partition", now: "the partition is healed" }
         : { label: "Bring back the partition before", now: "the partition before is back" };
       if (act !== null) undo.push({ ...texts, ...act });
-      return done;
     },
     "partition.heal": ({ all }) => {
       const { network, undo } = cluster();
       const act = network.undoable(() => network.heal(all ?? false));
       if (act !== null) undo.push({ label: "Cut the links again", now: "the links are cut again", ...act });
-      return done;
     },
     "rule.end": ({ name }) => {
       const { network } = cluster();
       if (network.rulesNamed(name).length === 0)
         throw new LabError("wrong_state", `No message rule named “${name}” is in force.`);
       network.endRule(name);
-      return done;
     },
   } satisfies Partial<Handlers>;
 }
@@ -43,7 +38,7 @@ function setLinks(
   { network, undo }: LabCluster,
   links: readonly LinkPair[],
   settings: CommandParams<"links.set">["settings"],
-): Record<string, never> {
+): void {
   const pairs = links.map(({ from, to }) => [from, to] as const);
   const act = network.undoable(() => network.setLinks(pairs, withoutAbsent(settings)));
   if (act !== null) {
@@ -54,7 +49,6 @@ function setLinks(
       ...act,
     });
   }
-  return done;
 }
 
 function linkWords(links: readonly LinkPair[]): string {

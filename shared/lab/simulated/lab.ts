@@ -80,7 +80,7 @@ export class SimulatedLab {
   }
 
   /** If the settings are refused, the old cluster goes on. */
-  async #newCluster(params: CommandParams<"cluster.new">): Promise<Record<string, never>> {
+  async #newCluster(params: CommandParams<"cluster.new">): Promise<void> {
     const { seed, now, pace, onCluster, onChange, onNotice } = this.#options;
     const old = this.#cluster;
     const settings = settingsOf(`simulated-${this.#clusters + 1}`, params);
@@ -99,7 +99,6 @@ export class SimulatedLab {
     this.#starting = this.#cluster.start().finally(() => (this.#starting = null));
     onCluster();
     await this.#starting;
-    return {};
   }
 
   #running(): SimulatedCluster {

@@ -61,14 +61,12 @@ export function raftHandlers(
           stands: () => current.supervisor.statusOf(before) === "running",
           undo: async () => void (await transfer(before)),
         });
-      return {};
     },
     "raft.campaign": async ({ group = 0, node }) => {
       const target = cluster().supervisor.get(node);
       if (target.status !== "running")
         throw new LabError("wrong_state", `${node} is ${target.status}, so it cannot start an election.`);
       await cluster().backend.steer(node, { kind: "campaign", group });
-      return {};
     },
     "raft.voters": async ({ group = 0, nodes }) => {
       const current = cluster();
@@ -81,7 +79,6 @@ export function raftHandlers(
         stands: () => true,
         undo: async () => void (await choose(werePinned ? voters : null)),
       });
-      return {};
     },
     "raft.killLeader": async ({ group = 0 }) => {
       const leader = named(await leaderOf(cluster(), group));

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { type Lab, type LabOptions, startLab } from "../../../main/lab/lab.ts";
+import type { LabOptions } from "../../../main/lab/lab.ts";
 import type {
   CommandName,
   CommandParams,
@@ -14,17 +14,18 @@ import type { LabState, NodeState } from "../../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually } from "../../eventually.ts";
 import { workerEntry } from "../../entries.ts";
+import { type InProcessLab, startLab } from "./in-process.ts";
 
 export { eventually };
 
 export class RunningLab {
-  readonly lab: Lab;
+  readonly lab: InProcessLab;
   readonly connection: LabConnection;
   readonly dataDir: string;
   /** Everything pushed so far, of every session. */
   readonly pushed: RecordedEvent[] = [];
 
-  private constructor(lab: Lab, dataDir: string) {
+  private constructor(lab: InProcessLab, dataDir: string) {
     this.lab = lab;
     this.dataDir = dataDir;
     this.connection = lab.connect();

@@ -32,7 +32,8 @@ export class DrivenLab {
     name: Name,
     params: CommandParams<Name>,
   ): Promise<CommandResults[Name]> {
-    return this.lab.handlers[name]!(paramsOf(name, params) as CommandParams<Name>);
+    const result = await this.lab.handlers[name]!(paramsOf(name, params) as CommandParams<Name>);
+    return (result ?? {}) as CommandResults[Name];
   }
 
   async call<Name extends CommandName>(
