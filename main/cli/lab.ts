@@ -111,7 +111,7 @@ export function labCommand(version: string): Command {
     .description("Open the lab with a running cluster, or with recordings")
     .argument(
       "[files...]",
-      "session files or folders of runs to open; no cluster starts then, unless --nodes, --kind, --preset, --consistency or --resume is given",
+      "session files or folders of runs to open; no cluster starts then, unless --nodes, --kind, --settings, --preset, --consistency or --resume is given",
       (text, before?: string[]) => [...(before ?? []), resolve(sessionFileOf(typedPath(text)))],
     )
     .option("--nodes <count>", "nodes to start with", wholeNumber(1, 32), 5)

@@ -63,7 +63,8 @@ function sessionHandlers({ clusters, sessions, transfers }: CommandContext) {
       return saved;
     },
     "session.delete": ({ session }) => clusters.deleteSession(session, sessions),
-    "session.import": ({ path, ...options }) => sessions.importAsync(userPath(path), transfers.checkLong, options),
+    "session.import": ({ path, ...options }) =>
+      sessions.importAsync(userPath(path), transfers.checkLong, options),
     async "session.open"({ session, checkLater }) {
       await sessions[checkLater ? "prepareEarly" : "prepare"](session, transfers.checkLong);
       return sessions.open(session);

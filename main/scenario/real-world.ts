@@ -150,7 +150,9 @@ export class RealWorld {
 
   /** Like `observe`, but a node that does not answer any more counts as not running. */
   async observeLast(): Promise<NodeView[]> {
-    const views = await Promise.all(this.#nodes().map((node) => this.#viewOf(node).catch(() => absent(node))));
+    const views = await Promise.all(
+      this.#nodes().map((node) => this.#viewOf(node).catch(() => absent(node))),
+    );
     await this.#cluster.recordAll();
     return views;
   }

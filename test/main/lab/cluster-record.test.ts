@@ -1,0 +1,37 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { readRecord } from "../../../main/lab/cluster-record.ts";
+import { temporaryDir } from "./temporary.ts";
+
+/** The settings as releases without kinds of node wrote them. */
+const settings = {
+  preset: "lan",
+  quorum: { n: 2, r: 1, w: 2 },
+  virtualNodes: 150,
+  clockStore: "file",
+  storage: { log: "file" },
+  replication: { readRepair: "blocking", hintLifetime: 60_000 },
+  merges: { union: "/merges/union.js" },
+  secret: "secret",
+};
+
+function read(format: number, settings: object) {
+  const folder = temporaryDir();
+  const roster = { nodes: [], removed: [], lastNumber: 0 };
+  const record = { format, name: "c", begunAt: 1, startedAt: 1, sessions: [], settings, roster };
+  writeFileSync(join(folder, "cluster.json"), JSON.stringify(record));
+  return readRecord(folder);
+}
+
+it("a record of format 1 is read with all its settings", () => {
+  expect(read(1, settings)).toHaveProperty("settings", settings);
+});
+
+it("a record that names a kind is never taken for one of the store", () => {
+  expect(read(2, { ...settings, kind: "register" })).toMatch(/is damaged/);
+});
+
+it("a record of a later format is refused", () => {
+  expect(read(3, settings)).toMatch(/A newer Lightcone/);
+});
