@@ -6,7 +6,7 @@ import { codeBlocks, guideText, namedFiles, quotations, textOfFile } from "./gui
 
 const root = join(import.meta.dirname, "../../..");
 
-describe.each(["migration.md", "stores.md", "recovery.md"])("%s", (name) => {
+describe.each(["migration.md", "stores.md", "recovery.md", "design/interface.md"])("%s", (name) => {
   const guide = guideText(name);
 
   it("names files that there are", () => {

@@ -8,7 +8,7 @@ import { codeBlocks, guideText, textOfFile } from "../../docs/guides/guide.ts";
 import { follow, instructionsOf } from "../../docs/tutorial.ts";
 import { command, enlarge, fillWrite, goTo, openView } from "../../renderer/shell/ways.ts";
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
-import { labelOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
+import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
 
 interface Stage {
@@ -106,6 +106,20 @@ const raft: Scene = {
   },
 };
 
+const register: Scene = {
+  pictures: ["register"],
+  flags: ["--kind=register", "--nodes=3", "--pace=slow"],
+  size: [1200, 720],
+  async play({ page, lab, take }) {
+    await lab.call("data.put", { node: "node-1", key: "x", value: "red" });
+    await pictureOf(page).getByText("under way").first().waitFor({ state: "detached" });
+    await lab.call("node.kill", { node: "node-1" });
+    await lab.call("data.get", { node: "node-3", key: "x" });
+    await labelOf(page, "read: red").first().waitFor();
+    await take("register", part(page, "timeline"), part(page, "cluster"));
+  },
+};
+
 const storage: Scene = {
   pictures: ["storage"],
   flags: ["--nodes=3", "--log=file", "--snapshots=file"],
@@ -181,7 +195,7 @@ function huntedSession(): Buffer {
 }
 
 const firstHunt: Scene = {
-  pictures: ["first-hunt"],
+  pictures: ["first-hunt", "hunts"],
   size: [1200, 760],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", huntedSession());
@@ -190,6 +204,15 @@ const firstHunt: Scene = {
     await page.keyboard.press("y");
     await sees(page, "The two quorums have no replica in common.");
     await take("first-hunt");
+    const scenario = instructionsOf("first-hunt.md").filter((each) => each.kind === "save")[1]!;
+    await drop(page, scenario.file, scenario.text);
+    await page.getByRole("status").getByText(/seed 1/).first().waitFor();
+    await goTo(page, "Hunts");
+    await page.getByLabel("Scenario", { exact: true }).selectOption({ label: "Quorums in a storm" });
+    await page.getByRole("button", { name: "Hunt", exact: true }).click();
+    await sees(page, /The hunt is over/);
+    await page.setViewportSize({ width: 1000, height: 600 });
+    await take("hunts", part(page, "hunts"));
   },
 };
 
@@ -216,6 +239,7 @@ export const scenes: readonly Scene[] = [
   partition,
   merkle,
   raft,
+  register,
   storage,
   lessons,
   writingLessons,

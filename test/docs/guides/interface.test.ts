@@ -1,0 +1,36 @@
+/** The kind of node in docs/design/interface.md needs nothing but its line in the list of kinds. */
+import { expect, it, onTestFinished } from "vitest";
+import { kinds } from "../../../shared/kinds.ts";
+import { featureNames } from "../../../shared/node/features.ts";
+import type { NodeKind } from "../../../shared/node/types.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
+import { simulate } from "../../../shared/simulation/simulate.ts";
+import { codeBlocks, guideText } from "./guide.ts";
+import { naive } from "./naive-kind.ts";
+
+const page = guideText("design/interface.md");
+const scenario = codeBlocks(page).find(({ language }) => language === "yaml")!.text;
+
+const verdictOf = (text: string): string =>
+  simulate({ scenario: parseScenario(text, "naive"), seed: 1, version: "test", buggify: false, hasher: null })
+    .verdict.verdict;
+
+it("the example is not linearizable, holds without the cut, and is refused a judge of dots", () => {
+  (kinds as NodeKind[]).push(naive);
+  onTestFinished(() => void (kinds as NodeKind[]).pop());
+  expect(verdictOf(scenario)).toBe("violated");
+  expect(verdictOf(scenario.replace("  - do: { isolate: C }\n", ""))).toBe("holds");
+  expect(() => verdictOf(`${scenario}  - fresh-reads: true\n`)).toThrow(/dots/);
+});
+
+it("the table of features says which kinds have each", () => {
+  const rows = [...page.matchAll(/^\| `(\w+)` \| .+ \| ((?:store|register)[\w, ]*) \|$/gm)];
+  const having = (feature: string): string =>
+    kinds
+      .filter(({ features }) => features.some((each) => each === feature))
+      .map(({ name }) => name)
+      .join(", ");
+  expect(rows.map(([, feature, names]) => [feature, names])).toEqual(
+    Object.keys(featureNames).map((feature) => [feature, having(feature)]),
+  );
+});
