@@ -196,7 +196,7 @@ function huntedSession(): Buffer {
 
 const firstHunt: Scene = {
   pictures: ["first-hunt", "hunts"],
-  size: [1200, 760],
+  size: [1240, 760],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", huntedSession());
     await sees(page, "Recorded session");
