@@ -50,6 +50,18 @@ describe("a cluster of registers", () => {
     expect(await valuesOf(lab, "node-2", "b")).toEqual(["2"]);
   });
 
+  it("shows the log of a node, and keeps its writes through a power cut", async () => {
+    const node = "node-1";
+    await lab.call("data.put", { node, key: "d", value: "1" });
+    const { log } = await lab.call("node.storage", { node });
+    expect(log.segments).not.toEqual([]);
+    await lab.call("disk.fault", { node, fault: { kind: "power-cut" } });
+    expect((await lab.call("node.storage", { node })).log.segments).toHaveLength(log.segments.length);
+    await lab.call("undo", {});
+    expect(await ownValueOf(lab, node, "d")).toBe("1");
+    await eventually(async () => expect(await valuesOf(lab, node, "d")).toEqual(["1"]));
+  });
+
   it("takes a load", async () => {
     await lab.call("load.set", { running: true, opsPerSecond: 100 });
     await eventually(async () => expect((await lab.state()).load.ok).toBeGreaterThan(20));
