@@ -1,6 +1,7 @@
 /** The features of the kind of node that is shown. A part of the window that needs another one is absent. */
 import { type Feature, missingFeature } from "../../shared/node/features.ts";
 import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
+import { type Operation, operations } from "../../shared/trace/event.ts";
 import { type LabStore, labStore, useLab } from "./store.ts";
 
 export interface Needing {
@@ -18,3 +19,17 @@ export const isSupported = ({ needs = [] }: Needing, state = labStore.getState()
 
 export const useFeature = (feature: Feature): boolean =>
   useLab((state) => featuresOf(state).includes(feature));
+
+const neededBy: Readonly<Partial<Record<Operation, Feature>>> = {
+  put: "keys",
+  get: "keys",
+  delete: "keys",
+  membership: "membership",
+  consensus: "raft",
+};
+
+/** The operations that events of this kind of node can have. */
+export function useOperations(): readonly Operation[] {
+  const features = useLab(featuresOf);
+  return operations.filter((op) => neededBy[op] === undefined || features.includes(neededBy[op]));
+}

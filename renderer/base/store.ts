@@ -9,6 +9,7 @@ import type {
 } from "../../shared/contract/contract.ts";
 import type { LabState, SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
@@ -306,13 +307,11 @@ export const labStore = createStore<LabStore>()((set, get) => ({
     try {
       return await connection.call(command, params);
     } catch (error) {
-      showToast({ level: "error", text: sentenceOf(error) });
+      showToast({ level: "error", text: messageOf(error) });
       return undefined;
     }
   },
 }));
-
-export const sentenceOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
 /** The state that a part of the window shows. It is the present one, except below `Lagging`. */
 export const ShownStore = createContext(labStore);

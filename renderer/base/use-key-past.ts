@@ -1,8 +1,9 @@
 import { useEffect, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { isKeyComplete, addEarlierEvents } from "../../shared/trace/subjects.ts";
-import { labStore, sentenceOf, useLab } from "./store.ts";
+import { labStore, useLab } from "./store.ts";
 
 interface KeyPast {
   /** True when what each replica holds can be calculated. */
@@ -26,7 +27,7 @@ export function useKeyPast(keys: readonly string[]): KeyPast {
     const read = async () => {
       const problem = await Promise.all(unknown.map((key) => readPast(history, key))).then(
         () => null,
-        sentenceOf,
+        messageOf,
       );
       if (!isOver) setOutcome({ problem });
     };

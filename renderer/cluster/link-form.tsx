@@ -2,7 +2,7 @@ import { useState } from "react";
 import { type Latency, type LinkSettings, restingLink } from "../../shared/contract/state.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Input, Select } from "../base/ui/field.tsx";
+import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { act } from "../actions/act.ts";
 import styles from "./link-form.module.css";
@@ -109,23 +109,12 @@ function LatencyFields({ draft, onChange }: Part) {
   const set = (next: Latency) => onChange({ ...draft, latency: next });
   return (
     <div className={styles["row"]}>
-      <Field label="Latency">
-        {(control) => (
-          <Select
-            {...control}
-            value={latency?.kind ?? "none"}
-            onChange={(event) =>
-              onChange({ ...draft, latency: withLatencyKind(latency, event.target.value as LatencyKind) })
-            }
-          >
-            {latencyKinds.map(({ kind, label }) => (
-              <option key={kind} value={kind}>
-                {label}
-              </option>
-            ))}
-          </Select>
-        )}
-      </Field>
+      <SelectField
+        label="Latency"
+        value={latency?.kind ?? "none"}
+        onValue={(next) => onChange({ ...draft, latency: withLatencyKind(latency, next) })}
+        options={latencyKinds.map(({ kind, label }) => [kind, label])}
+      />
       {latency?.kind === "constant" && (
         <MsField label="Delay" value={latency.ms} onChange={(ms) => set({ ...latency, ms })} />
       )}
@@ -152,35 +141,27 @@ const numberOf = (text: string) => (text.trim() === "" ? Number.NaN : Number(tex
 
 function MsField({ label, value, onChange }: NumberPart) {
   return (
-    <Field label={`${label}, ms`}>
-      {(control) => (
-        <Input
-          {...control}
-          type="number"
-          min={0}
-          max={60_000}
-          defaultValue={value}
-          onChange={(event) => onChange(numberOf(event.target.value))}
-        />
-      )}
-    </Field>
+    <InputField
+      label={`${label}, ms`}
+      type="number"
+      min={0}
+      max={60_000}
+      defaultValue={value}
+      onValue={(next) => onChange(numberOf(next))}
+    />
   );
 }
 
 function ShareField({ label, value, onChange }: NumberPart) {
   return (
-    <Field label={`${label}, %`}>
-      {(control) => (
-        <Input
-          {...control}
-          type="number"
-          min={0}
-          max={100}
-          step="any"
-          defaultValue={Math.round(value * 10_000) / 100}
-          onChange={(event) => onChange(numberOf(event.target.value) / 100)}
-        />
-      )}
-    </Field>
+    <InputField
+      label={`${label}, %`}
+      type="number"
+      min={0}
+      max={100}
+      step="any"
+      defaultValue={Math.round(value * 10_000) / 100}
+      onValue={(next) => onChange(numberOf(next) / 100)}
+    />
   );
 }

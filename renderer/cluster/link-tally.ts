@@ -2,6 +2,7 @@
  * Counts messages for each ordered pair of nodes, from the events and up to any moment. It is the same for live and
  * recorded sessions.
  */
+import { memoise } from "../../shared/memoise.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Following, type History, insertSorted, joined, lowerBound } from "../../shared/trace/history.ts";
 import { pairName } from "../base/nodes.ts";
@@ -68,10 +69,4 @@ export class LinkTally {
   }
 }
 
-const tallies = new WeakMap<History, LinkTally>();
-
-export function tallyOf(history: History): LinkTally {
-  let tally = tallies.get(history);
-  if (tally === undefined) tallies.set(history, (tally = new LinkTally(history)));
-  return tally;
-}
+export const tallyOf = memoise((history: History) => new LinkTally(history));

@@ -1,5 +1,6 @@
 /** The comparison that the window shows: reading two sessions, and walking through their differences. */
 import { create } from "zustand";
+import { messageOf } from "../../shared/text/phrases.ts";
 import {
   type Both,
   compareRuns,
@@ -11,7 +12,7 @@ import type { Pair, PairedRun } from "../../shared/trace/compare/pairs.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { History } from "../../shared/trace/history.ts";
 import { inSlices } from "../base/slices.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import { groupedCount } from "../base/format.ts";
 import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 
@@ -98,7 +99,7 @@ export async function compare(
     });
     openComparison();
   } catch (error) {
-    if (!signal.aborted) useComparing.setState({ progress: null, error: sentenceOf(error) });
+    if (!signal.aborted) useComparing.setState({ progress: null, error: messageOf(error) });
   }
 }
 

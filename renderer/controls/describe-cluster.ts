@@ -1,4 +1,5 @@
 /** Describes the cluster in one line. */
+import { capitalised } from "../../shared/text/phrases.ts";
 import { describeSettings } from "../../shared/trace/kinds/readers.ts";
 import { plural } from "../base/format.ts";
 import { shownNodes } from "../base/nodes.ts";
@@ -8,6 +9,6 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 export function useClusterText(): string | null {
   const model = useSteadyModel(500);
   if (model.cluster === null) return null;
-  const kind = model.cluster.kind.replace(/^./, (first) => first.toUpperCase());
+  const kind = capitalised(model.cluster.kind);
   return [kind, plural(shownNodes(model).length, "node"), ...describeSettings(model)].join(" · ");
 }

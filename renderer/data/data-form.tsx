@@ -6,7 +6,7 @@ import { useFeature } from "../base/features.ts";
 import { type ShownNode, shortName, shownNodes } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Field, Input, Select } from "../base/ui/field.tsx";
+import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import { Picker } from "../base/ui/picker.tsx";
 import { useOwners } from "../base/use-owners.ts";
@@ -99,28 +99,21 @@ function KeyAndValue({ isWrite }: { readonly isWrite: boolean }) {
   const { key, value } = useData();
   return (
     <div className={styles["pair"]}>
-      <Field label="Key" error={key === "" ? "Type a key, such as cart." : null}>
-        {(control) => (
-          <Input
-            {...control}
-            data-focus={isWrite ? undefined : true}
-            value={key}
-            onChange={(event) => useData.setState({ key: event.target.value })}
-          />
-        )}
-      </Field>
+      <InputField
+        label="Key"
+        error={key === "" ? "Type a key, such as cart." : null}
+        data-focus={isWrite ? undefined : true}
+        value={key}
+        onValue={(next) => useData.setState({ key: next })}
+      />
       {isWrite && (
-        <Field label="Value">
-          {(control) => (
-            <Input
-              {...control}
-              data-focus
-              value={value}
-              placeholder="any text"
-              onChange={(event) => useData.setState({ value: event.target.value })}
-            />
-          )}
-        </Field>
+        <InputField
+          label="Value"
+          data-focus
+          value={value}
+          placeholder="any text"
+          onValue={(next) => useData.setState({ value: next })}
+        />
       )}
     </div>
   );
@@ -214,24 +207,14 @@ const modes: Readonly<Record<WriteMode, string>> = {
 function Replaces() {
   const { key, mode, operations } = useData();
   return (
-    <Field
+    <SelectField
       label="This write replaces"
       hint={modeHint(mode, key, contextOf(operations, key)?.context ?? null)}
-    >
-      {(control) => (
-        <Select
-          {...control}
-          value={mode}
-          onChange={(event) => useData.setState({ mode: event.target.value as WriteMode })}
-        >
-          {Object.entries(modes).map(([name, label]) => (
-            <option key={name} value={name}>
-              {label}
-            </option>
-          ))}
-        </Select>
-      )}
-    </Field>
+
+      value={mode}
+      onValue={(mode) => useData.setState({ mode })}
+      options={Object.entries(modes)}
+    />
   );
 }
 

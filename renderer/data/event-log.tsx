@@ -12,7 +12,7 @@ import {
 } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { lettersWide } from "../../shared/text/abbreviate.ts";
-import { operations } from "../../shared/trace/event.ts";
+import { useOperations } from "../base/features.ts";
 import { conesOf, labStore, useLab, showsMembership } from "../base/store.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
@@ -136,6 +136,7 @@ function FilterBar(props: {
   const isPart = useLab(({ history, loading }) => loading === null && history.isPart);
   const search = useLab((state) => state.search);
   const isPage = useLab((state) => state.isPage);
+  const operations = useOperations();
   const [operation = ""] = terms.operations;
   return (
     <search className={styles["bar"]} aria-label="Filter the events">

@@ -1,4 +1,4 @@
-import { Field, Input, Select } from "../base/ui/field.tsx";
+import { InputField, SelectField } from "../base/ui/field.tsx";
 import styles from "./data-form.module.css";
 import { type Asked, useData } from "./operations.ts";
 
@@ -13,66 +13,52 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
     <div className={styles["pair"]}>
       {!isStrong && <ReplicasField nodes={nodes} />}
       {isStrong ? (
-        <Field label="A follower" hint="Only the leader orders strong requests.">
-          {(control) => (
-            <Select
-              {...control}
-              value={String(asked.forward)}
-              onChange={(event) => set({ forward: event.target.value === "true" })}
-            >
-              <option value="true">asks the leader</option>
-              <option value="false">refuses</option>
-            </Select>
-          )}
-        </Field>
+        <SelectField
+          label="A follower"
+          hint="Only the leader orders strong requests."
+          value={String(asked.forward)}
+          onValue={(next) => set({ forward: next === "true" })}
+        >
+          <option value="true">asks the leader</option>
+          <option value="false">refuses</option>
+        </SelectField>
       ) : (
-        <Field label="Quorum" hint="Sloppy: stand-ins count for owners out of reach.">
-          {(control) => (
-            <Select
-              {...control}
-              value={asked.sloppy}
-              onChange={(event) => set({ sloppy: event.target.value as Asked["sloppy"] })}
-            >
-              <option value="">as the cluster</option>
-              <option value="sloppy">sloppy</option>
-              <option value="strict">strict</option>
-            </Select>
-          )}
-        </Field>
+        <SelectField
+          label="Quorum"
+          hint="Sloppy: stand-ins count for owners out of reach."
+          value={asked.sloppy}
+          onValue={(sloppy) => set({ sloppy })}
+        >
+          <option value="">as the cluster</option>
+          <option value="sloppy">sloppy</option>
+          <option value="strict">strict</option>
+        </SelectField>
       )}
-      <Field
+      <SelectField
         label="Consistency"
         hint={
           isStrong
             ? "Strong keys are a store of their own."
             : "Causal: never less than was read or written here before."
         }
+
+        value={asked.consistency}
+        onValue={(consistency) => set({ consistency })}
       >
-        {(control) => (
-          <Select
-            {...control}
-            value={asked.consistency}
-            onChange={(event) => set({ consistency: event.target.value as Asked["consistency"] })}
-          >
-            <option value="">as the cluster</option>
-            <option value="eventual">eventual</option>
-            <option value="causal">causal</option>
-            <option value="strong">strong</option>
-          </Select>
-        )}
-      </Field>
-      <Field label="Request token" hint="A write under the same token is carried out once.">
-        {(control) => (
-          <Input
-            {...control}
-            mono
-            maxLength={100}
-            value={asked.token}
-            placeholder="order-17"
-            onChange={(event) => set({ token: event.target.value.replaceAll(/[^\x21-\x7e]/g, "") })}
-          />
-        )}
-      </Field>
+        <option value="">as the cluster</option>
+        <option value="eventual">eventual</option>
+        <option value="causal">causal</option>
+        <option value="strong">strong</option>
+      </SelectField>
+      <InputField
+        label="Request token"
+        hint="A write under the same token is carried out once."
+        mono
+        maxLength={100}
+        value={asked.token}
+        placeholder="order-17"
+        onValue={(next) => set({ token: next.replaceAll(/[^\x21-\x7e]/g, "") })}
+      />
     </div>
   );
 }
@@ -80,19 +66,16 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
 function ReplicasField({ nodes }: { readonly nodes: number }) {
   const quorum = useData((state) => state.quorum);
   return (
-    <Field label="N" hint="The number of nodes that own the key.">
-      {(control) => (
-        <Select
-          {...control}
-          value={quorum.n}
-          onChange={(event) => useData.setState({ quorum: { ...quorum, n: event.target.value } })}
-        >
-          <option value="">as the cluster</option>
-          {Array.from({ length: Math.max(nodes, Number(quorum.n)) }, (_, index) => (
-            <option key={index}>{index + 1}</option>
-          ))}
-        </Select>
-      )}
-    </Field>
+    <SelectField
+      label="N"
+      hint="The number of nodes that own the key."
+      value={quorum.n}
+      onValue={(next) => useData.setState({ quorum: { ...quorum, n: next } })}
+    >
+      <option value="">as the cluster</option>
+      {Array.from({ length: Math.max(nodes, Number(quorum.n)) }, (_, index) => (
+        <option key={index}>{index + 1}</option>
+      ))}
+    </SelectField>
   );
 }

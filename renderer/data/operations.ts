@@ -2,10 +2,11 @@ import { create } from "zustand";
 import type { CommandParams, DataAnswer } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { isStrongIn } from "../../shared/trace/store/owners.ts";
 import { isSupported } from "../base/features.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 
@@ -179,7 +180,7 @@ export async function ask(
 function failureOf(error: unknown): Failure {
   return error instanceof LabError
     ? { code: error.code, message: error.message, definite: error.definite }
-    : { code: "internal", message: sentenceOf(error), definite: false };
+    : { code: "internal", message: messageOf(error), definite: false };
 }
 
 /** The chosen node if it runs, else another running node. */

@@ -1,9 +1,10 @@
 /** The progress of a card. It is kept when the panel is closed, so that a person can look elsewhere and come back. */
 import { create } from "zustand";
 import { asKey } from "../../shared/ids.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { pointTo } from "../base/pointed.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import { guide } from "./guide.ts";
 import { type Lesson, lessonAfter, type Seen, type LessonStep } from "./lessons.ts";
 
@@ -80,6 +81,6 @@ export async function perform(step: LessonStep): Promise<void> {
     const shown = await step.perform(guide);
     if (isOpen()) useProgress.setState(({ seen }) => ({ seen: [...seen, shown], busy: false }));
   } catch (failure) {
-    if (isOpen()) useProgress.setState({ busy: false, error: sentenceOf(failure) });
+    if (isOpen()) useProgress.setState({ busy: false, error: messageOf(failure) });
   }
 }

@@ -8,7 +8,7 @@ import type { Replication } from "../../shared/trace/store/fold.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Field, Input, Select } from "../base/ui/field.tsx";
+import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import { plural } from "../base/format.ts";
 import { nextName, type RingChange } from "./change.ts";
@@ -85,23 +85,19 @@ function KeyField({ followed, seen, typed, onType, onPreview }: FoldsProps) {
   };
   return (
     <>
-      <Field label="Key">
-        {(control) => (
-          <Input
-            {...control}
-            mono
-            value={typed ?? followed?.key ?? ""}
-            placeholder="user:1"
-            list={list}
-            onChange={(event) => {
-              onType(event.target.value);
-              onPreview(null);
-            }}
-            onBlur={() => keep(typed)}
-            onKeyDown={(event) => event.key === "Enter" && keep(event.currentTarget.value)}
-          />
-        )}
-      </Field>
+      <InputField
+        label="Key"
+        mono
+        value={typed ?? followed?.key ?? ""}
+        placeholder="user:1"
+        list={list}
+        onValue={(next) => {
+          onType(next);
+          onPreview(null);
+        }}
+        onBlur={() => keep(typed)}
+        onKeyDown={(event) => event.key === "Enter" && keep(event.currentTarget.value)}
+      />
       <datalist id={list}>
         {seen.slice(0, offeredKeysMax).map((known) => (
           <option key={known} value={known}>
@@ -125,19 +121,15 @@ function PreviewField({ model, preview, onPreview }: FoldsProps) {
   const value = preview === null ? "none" : preview.kind === "join" ? "join" : `leave ${preview.node}`;
   return (
     <>
-      <Field label="What would move">
-        {(control) => (
-          <Select {...control} value={value} onChange={(event) => choose(event.target.value)}>
-            <option value="none">Nothing: the ring as it is</option>
-            <option value="join">If {next} joined</option>
-            {nodes.map(({ node }) => (
-              <option key={node} value={`leave ${node}`} disabled={nodes.length === 1}>
-                If {node} left
-              </option>
-            ))}
-          </Select>
-        )}
-      </Field>
+      <SelectField label="What would move" value={value} onValue={choose}>
+        <option value="none">Nothing: the ring as it is</option>
+        <option value="join">If {next} joined</option>
+        {nodes.map(({ node }) => (
+          <option key={node} value={`leave ${node}`} disabled={nodes.length === 1}>
+            If {node} left
+          </option>
+        ))}
+      </SelectField>
       {value === "join" && isLive && (
         <p>
           <Button variant="primary" icon={Plus} onClick={() => void labStore.getState().run("node.add", {})}>

@@ -10,7 +10,7 @@ import { annotate, useAnnotations } from "../base/session/annotations.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Input, TextArea } from "../base/ui/field.tsx";
+import { Field, InputField, TextArea } from "../base/ui/field.tsx";
 import { selectedLane } from "../timeline/lanes/lane-commands.ts";
 import { grouped, groupOf } from "../timeline/lanes/lanes.ts";
 import { useDraft } from "../timeline/notes.ts";
@@ -123,17 +123,14 @@ export function GroupDialog() {
         )
       }
     >
-      <Field label="Name" error={isTaken ? "Another group has this name." : null}>
-        {(control) => (
-          <Input
-            {...control}
-            data-focus
-            maxLength={groupNameLengthMax}
-            value={group.name}
-            onChange={({ target }) => setGroup({ ...group, name: target.value })}
-          />
-        )}
-      </Field>
+      <InputField
+        label="Name"
+        error={isTaken ? "Another group has this name." : null}
+        data-focus
+        maxLength={groupNameLengthMax}
+        value={group.name}
+        onValue={(name) => setGroup({ ...group, name })}
+      />
       <fieldset className={styles["strategies"]}>
         <legend>Lanes</legend>
         <div className={styles["row"]}>

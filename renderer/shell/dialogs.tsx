@@ -3,7 +3,7 @@ import { labStore, type Overlay, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Input } from "../base/ui/field.tsx";
+import { InputField } from "../base/ui/field.tsx";
 import { SnapshotsDialog } from "../snapshots/snapshots-dialog.tsx";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
@@ -41,17 +41,14 @@ function Save() {
           if (name.trim() !== "") void submit();
         }}
       >
-        <Field label="Name" hint="All that was recorded so far is kept under this name, as one file.">
-          {(control) => (
-            <Input
-              {...control}
-              data-focus
-              maxLength={100}
-              value={name}
-              onChange={(e) => setName(e.target.value)}
-            />
-          )}
-        </Field>
+        <InputField
+          label="Name"
+          hint="All that was recorded so far is kept under this name, as one file."
+          data-focus
+          maxLength={100}
+          value={name}
+          onValue={setName}
+        />
         <div className={styles["actions"]}>
           <Button onClick={close}>Cancel</Button>
           <Button variant="primary" type="submit" disabled={name.trim() === ""}>

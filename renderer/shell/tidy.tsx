@@ -3,7 +3,7 @@ import { planTidying } from "../../shared/contract/tidy.ts";
 import { labStore } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Select } from "../base/ui/field.tsx";
+import { SelectField } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { tidyUp } from "../session/clusters.ts";
 import styles from "./dialogs.module.css";
@@ -54,17 +54,13 @@ export function Tidy() {
         <p>
           The data of an earlier cluster is needed only to resume it. Its recording can be opened without it.
         </p>
-        <Field label="Earlier clusters">
-          {(control) => (
-            <Select {...control} data-focus value={age} onChange={(e) => setAge(e.target.value as Age)}>
-              {(Object.keys(ages) as Age[]).map((name) => (
-                <option key={name} value={name}>
-                  {ages[name].label}
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
+        <SelectField
+          label="Earlier clusters"
+          data-focus
+          value={age}
+          onValue={setAge}
+          options={(Object.keys(ages) as Age[]).map((name) => [name, ages[name].label])}
+        />
         <Toggle label="Delete recordings of that age too" checked={recordings} onChange={setRecordings} />
         {isEmpty ? (
           <p className={styles["hint"]}>

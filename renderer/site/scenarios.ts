@@ -14,9 +14,9 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { LabState } from "../../shared/contract/state.ts";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";
 import { hasScenarioEnding, looksLikeScenario } from "../../shared/scenario/recognise.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { fromBase64, textOf } from "../base/bytes.ts";
 import { inSlices } from "../base/slices.ts";
-import { sentenceOf } from "../base/store.ts";
 import { needsInstall, type SiteLab, type SitePart } from "./lab.ts";
 
 const simulator = () => import("./simulator.ts");
@@ -123,7 +123,7 @@ export class Scenarios implements SitePart {
       this.#played.set(key, outcome);
       return outcome;
     } catch (error) {
-      return { status: "failed", error: sentenceOf(error) };
+      return { status: "failed", error: messageOf(error) };
     }
   }
 }

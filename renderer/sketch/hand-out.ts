@@ -6,7 +6,8 @@ import type { PictureFormatName } from "../../shared/contract/transfer.ts";
 import { isError, parseSketch } from "../../shared/pictures/sketch/parse.ts";
 import { sketchDeck } from "../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, type SketchRun } from "../../shared/pictures/slides/sketch/diagram.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { fetchExport, sendImport } from "../base/host/transfer.ts";
 import { openDeck } from "../slides/open.ts";
@@ -49,7 +50,7 @@ export async function withReady(work: (ready: Ready) => unknown): Promise<void> 
   try {
     await work({ text, name: baseNameOf(text, file), run: runOf(sketch) });
   } catch (error) {
-    showToast({ level: "error", text: sentenceOf(error) });
+    showToast({ level: "error", text: messageOf(error) });
   }
 }
 

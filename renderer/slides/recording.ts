@@ -2,9 +2,10 @@
 import type { Source } from "../../shared/contract/source.ts";
 import type { ChangedRun } from "../../shared/pictures/slides/lesson-deck.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { drawn } from "../base/idle.ts";
 import { inSlices } from "../base/slices.ts";
-import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
+import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { atStart, useSlides, within } from "./store.ts";
 
@@ -87,7 +88,7 @@ function follow({ mode, lab }: LabStore): void {
   const { signal } = opening;
   openSlides(signal).catch((error: unknown) => {
     if (signal.aborted) return;
-    showToast({ level: "error", text: `The slides could not be made. ${sentenceOf(error)}` });
+    showToast({ level: "error", text: `The slides could not be made. ${messageOf(error)}` });
     showLab();
   });
 }

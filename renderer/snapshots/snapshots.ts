@@ -3,8 +3,9 @@ import { create } from "zustand";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import { isRestoring, type RestoreProgress, type SnapshotSummary } from "../../shared/contract/snapshots.ts";
 import { listed } from "../../shared/text/listed.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { confirm } from "../base/ask.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 
 interface SnapshotsState {
@@ -28,7 +29,7 @@ export const useSnapshots = create<SnapshotsState>()(() => ({
 
 const pollMs = 200;
 
-const failed = (error: unknown): Partial<SnapshotsState> => ({ message: sentenceOf(error), isError: true });
+const failed = (error: unknown): Partial<SnapshotsState> => ({ message: messageOf(error), isError: true });
 
 /** Runs one task at a time, and reads the list again after it. A task returns its result in words. */
 async function work(doing: string, task: (lab: LabConnection) => Promise<string>): Promise<void> {

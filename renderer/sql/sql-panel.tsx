@@ -1,8 +1,9 @@
 import { Database, Play, Square } from "lucide-react";
 import { create } from "zustand";
 import type { SqlAnswer } from "../../shared/contract/sql.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { showEvent } from "../base/show-event.ts";
-import { labStore, sentenceOf, useLab } from "../base/store.ts";
+import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Link } from "../base/ui/event-parts.tsx";
@@ -51,7 +52,7 @@ async function runQuery(): Promise<void> {
   if (connection === null || session === null || running !== null || sql.trim() === "") return;
   const id = Math.random().toString(36);
   useSql.setState({ running: id });
-  const outcome = await connection.call("sql.query", { session, sql, id }).catch(sentenceOf);
+  const outcome = await connection.call("sql.query", { session, sql, id }).catch(messageOf);
   useSql.setState({ running: null, outcome, session });
 }
 

@@ -3,7 +3,7 @@ import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Input, Select } from "../base/ui/field.tsx";
+import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { selectedNode } from "../actions/fault-commands.ts";
 import {
@@ -68,16 +68,13 @@ export function DiskDialog() {
         </div>
         {form.kind === "fail" && <FailFields form={form} set={set} />}
         {form.kind === "slow" && (
-          <Field label="Longer by, ms" hint={hasFiles ? "Each write and each flush." : "Each flush."}>
-            {(control) => (
-              <Input
-                {...control}
-                inputMode="numeric"
-                value={form.ms}
-                onChange={(event) => set({ ms: event.target.value })}
-              />
-            )}
-          </Field>
+          <InputField
+            label="Longer by, ms"
+            hint={hasFiles ? "Each write and each flush." : "Each flush."}
+            inputMode="numeric"
+            value={form.ms}
+            onValue={(ms) => set({ ms })}
+          />
         )}
         <output className={problem === null ? styles["hint"] : styles["problem"]}>
           {problem ?? sentence(faultFrom(form))}
@@ -111,44 +108,23 @@ function FailFields({
   const offered = operations.filter(({ name }) => canRename || name !== "rename");
   return (
     <div className={styles["kinds"]}>
-      <Field label="Operation">
-        {(control) => (
-          <Select
-            {...control}
-            data-focus
-            value={form.operation}
-            onChange={(event) => set({ operation: event.target.value as FaultForm["operation"] })}
-          >
-            {offered.map(({ name, label }) => (
-              <option key={name} value={name}>
-                {label}
-              </option>
-            ))}
-          </Select>
-        )}
-      </Field>
-      <Field label="Which, counted from now">
-        {(control) => (
-          <Input
-            {...control}
-            inputMode="numeric"
-            value={form.nth}
-            onChange={(event) => set({ nth: event.target.value })}
-          />
-        )}
-      </Field>
-      <Field label="For how long">
-        {(control) => (
-          <Select
-            {...control}
-            value={form.lasts}
-            onChange={(event) => set({ lasts: event.target.value as FaultForm["lasts"] })}
-          >
-            <option value="once">that one only</option>
-            <option value="always">that one and all after it</option>
-          </Select>
-        )}
-      </Field>
+      <SelectField
+        label="Operation"
+        data-focus
+        value={form.operation}
+        onValue={(operation) => set({ operation })}
+        options={offered.map(({ name, label }) => [name, label])}
+      />
+      <InputField
+        label="Which, counted from now"
+        inputMode="numeric"
+        value={form.nth}
+        onValue={(nth) => set({ nth })}
+      />
+      <SelectField label="For how long" value={form.lasts} onValue={(lasts) => set({ lasts })}>
+        <option value="once">that one only</option>
+        <option value="always">that one and all after it</option>
+      </SelectField>
     </div>
   );
 }

@@ -2,7 +2,7 @@ import { Hammer } from "lucide-react";
 import { useId, useState } from "react";
 import type { FileDamage, NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Field, Input, Select } from "../base/ui/field.tsx";
+import { InputField, Select, SelectField } from "../base/ui/field.tsx";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { bytesText, dateText } from "../base/format.ts";
 import {
@@ -133,30 +133,22 @@ function BreakForm(props: {
       </p>
       {choice.kind === "flip-bit" && !table && (
         <div className={styles["pair"]}>
-          <Field label={`Byte, 0 to ${record.bytes - 1}`}>
-            {(control) => (
-              <Input
-                {...control}
-                type="number"
-                min={0}
-                max={record.bytes - 1}
-                value={choice.byte}
-                onChange={(event) => set({ byte: Math.trunc(event.target.valueAsNumber || 0) })}
-              />
-            )}
-          </Field>
-          <Field label="Bit, 0 to 7">
-            {(control) => (
-              <Input
-                {...control}
-                type="number"
-                min={0}
-                max={7}
-                value={choice.bit}
-                onChange={(event) => set({ bit: Math.trunc(event.target.valueAsNumber || 0) })}
-              />
-            )}
-          </Field>
+          <InputField
+            label={`Byte, 0 to ${record.bytes - 1}`}
+            type="number"
+            min={0}
+            max={record.bytes - 1}
+            value={choice.byte}
+            onChange={(event) => set({ byte: Math.trunc(event.target.valueAsNumber || 0) })}
+          />
+          <InputField
+            label="Bit, 0 to 7"
+            type="number"
+            min={0}
+            max={7}
+            value={choice.bit}
+            onChange={(event) => set({ bit: Math.trunc(event.target.valueAsNumber || 0) })}
+          />
         </div>
       )}
       {choice.kind === "swap" && (
@@ -175,22 +167,18 @@ function Partner(props: {
   if (partners.length === 0)
     return <p className={styles["hint"]}>No other record of this page lies in the same file.</p>;
   return (
-    <Field label="With record">
-      {(control) => (
-        <Select
-          {...control}
-          value={chosen?.offset ?? ""}
-          onChange={(event) =>
-            props.onChoose(partners.find(({ offset }) => String(offset) === event.target.value) ?? null)
-          }
-        >
-          {partners.map(({ offset, position, key }) => (
-            <option key={offset} value={offset}>
-              {position} {key}
-            </option>
-          ))}
-        </Select>
-      )}
-    </Field>
+    <SelectField
+      label="With record"
+      value={chosen?.offset ?? ""}
+      onChange={(event) =>
+        props.onChoose(partners.find(({ offset }) => String(offset) === event.target.value) ?? null)
+      }
+    >
+      {partners.map(({ offset, position, key }) => (
+        <option key={offset} value={offset}>
+          {position} {key}
+        </option>
+      ))}
+    </SelectField>
   );
 }

@@ -8,7 +8,7 @@ import {
   syncPolicies,
 } from "../../shared/contract/storage.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Field, Select } from "../base/ui/field.tsx";
+import { SelectField } from "../base/ui/field.tsx";
 import { RecoveryChoice } from "./recovery-choice.tsx";
 import styles from "./forms.module.css";
 import { clockLabels, logLabels, snapshotLabels, syncLabels } from "./describe.ts";
@@ -31,21 +31,13 @@ function OneOf<Name extends string>(props: {
 }) {
   const { words } = props;
   return (
-    <Field label={props.label} hint={words[props.value]?.text}>
-      {(control) => (
-        <Select
-          {...control}
-          value={props.value}
-          onChange={(event) => props.onChange(event.target.value as Name)}
-        >
-          {props.names.map((name) => (
-            <option key={name} value={name}>
-              {words[name]?.label}
-            </option>
-          ))}
-        </Select>
-      )}
-    </Field>
+    <SelectField
+      label={props.label}
+      hint={words[props.value]?.text}
+      value={props.value}
+      onValue={props.onChange}
+      options={props.names.map((name) => [name, words[name]?.label])}
+    />
   );
 }
 

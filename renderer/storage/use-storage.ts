@@ -1,7 +1,8 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { NodeState } from "../../shared/contract/state.ts";
 import type { NodeStorage } from "../../shared/contract/storage.ts";
-import { labStore, sentenceOf, useLab } from "../base/store.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { labStore, useLab } from "../base/store.ts";
 
 const liveMs = 1_000;
 /** Interval in milliseconds while a node starts, because its progress changes quickly. */
@@ -39,7 +40,7 @@ export function useStorage(node: string, status: NodeState["status"] | undefined
         const view = await connection.call("node.storage", { node });
         if (own === newest) setState((before) => ({ view: steady(before.view, view), error: null }));
       } catch (error) {
-        if (own === newest) setState((before) => ({ ...before, error: sentenceOf(error) }));
+        if (own === newest) setState((before) => ({ ...before, error: messageOf(error) }));
       }
       if (own === newest) timer = setTimeout(() => void ask(), periodMs);
     };

@@ -1,32 +1,30 @@
 import type { Operation } from "../../shared/trace/event.ts";
-import { featuresOf, isSupported, type Needing, useFeature } from "../base/features.ts";
+import { useFeature, useOperations } from "../base/features.ts";
 import { isImported } from "../base/session/imported.ts";
 import { useLab } from "../base/store.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./timeline.module.css";
 
-const signs: readonly (Needing & { readonly op: Operation; readonly text: string })[] = [
-  { op: "put", text: "put", needs: ["keys"] },
-  { op: "get", text: "get", needs: ["keys"] },
-  { op: "delete", text: "delete", needs: ["keys"] },
-  { op: "internal", text: "replicas among themselves" },
-  { op: "membership", text: "membership, idle heartbeats", needs: ["membership"] },
-  { op: "consensus", text: "consensus", needs: ["raft"] },
-  { op: "lab", text: "what you did" },
-];
+const meanings: Readonly<Record<Operation, string>> = {
+  put: "put",
+  get: "get",
+  delete: "delete",
+  internal: "replicas among themselves",
+  membership: "membership, idle heartbeats",
+  consensus: "consensus",
+  lab: "what you did",
+};
 
 /** The meanings of the signs. */
 export function Signs() {
-  useLab(featuresOf);
+  const operations = useOperations();
   return (
     <ul className={styles["legend"]} aria-label="Signs">
-      {signs
-        .filter((sign) => isSupported(sign))
-        .map(({ op, text }) => (
-          <li key={op}>
-            <Sign op={op} size="1em" /> {text}
-          </li>
-        ))}
+      {operations.map((op) => (
+        <li key={op}>
+          <Sign op={op} size="1em" /> {meanings[op]}
+        </li>
+      ))}
     </ul>
   );
 }

@@ -16,7 +16,7 @@ import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/host/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Input, Select } from "../base/ui/field.tsx";
+import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { useSlides } from "../slides/store.ts";
 import { copy, exportSession, save } from "./export.ts";
@@ -81,22 +81,19 @@ export function ExportDialog({ format, isSlides = false, rows }: ExportRequest) 
   return (
     <Dialog title="Export" onClose={close}>
       <form className={styles["form"]} onSubmit={closing(() => choices.run())}>
-        <Field label="Format" hint={asSentence(offer.about)}>
-          {(control) => (
-            <Select
-              {...control}
-              data-focus
-              value={offer.id}
-              onChange={({ target }) => setOffer(offers[target.selectedIndex]!)}
-            >
-              {offers.map(({ id, title, extension }) => (
-                <option key={id} value={id}>
-                  {title} (.{extension})
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
+        <SelectField
+          label="Format"
+          hint={asSentence(offer.about)}
+          data-focus
+          value={offer.id}
+          onChange={({ target }) => setOffer(offers[target.selectedIndex]!)}
+        >
+          {offers.map(({ id, title, extension }) => (
+            <option key={id} value={id}>
+              {title} (.{extension})
+            </option>
+          ))}
+        </SelectField>
         {choices.fields}
         <div className={styles["actions"]}>
           <Button onClick={close}>Cancel</Button>
@@ -118,25 +115,20 @@ function useSlideChoices(): (format: PictureFormatName) => Choices {
     run: () => saveRecordedSlides(format, { slide, isWide }),
     fields: (
       <>
-        <Field
+        <SelectField
           label="Slides"
           hint={format === "pdf" ? undefined : "Several slides are saved as one ZIP file."}
+
+          value={slide ?? ""}
+          onChange={({ target }) => setSlide(target.value === "" ? undefined : Number(target.value))}
         >
-          {(control) => (
-            <Select
-              {...control}
-              value={slide ?? ""}
-              onChange={({ target }) => setSlide(target.value === "" ? undefined : Number(target.value))}
-            >
-              <option value="">All slides</option>
-              {slides?.map(({ caption }, index) => (
-                <option key={index} value={index}>
-                  {index + 1}: {caption}
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
+          <option value="">All slides</option>
+          {slides?.map(({ caption }, index) => (
+            <option key={index} value={index}>
+              {index + 1}: {caption}
+            </option>
+          ))}
+        </SelectField>
         <Toggle label="Wide slides (16:9 instead of 4:3)" checked={isWide} onChange={setWide} />
       </>
     ),
@@ -166,17 +158,13 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
         : "For other parts, select an event, search, or drag over the timeline with Shift.";
     const fields = (
       <>
-        <Field label="Events" hint={hint}>
-          {(control) => (
-            <Select {...control} value={index} onChange={({ target }) => choose(Number(target.value))}>
-              {parts.map(({ label }, value) => (
-                <option key={label} value={value}>
-                  {label}
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
+        <SelectField
+          label="Events"
+          hint={hint}
+          value={index}
+          onChange={({ target }) => choose(Number(target.value))}
+          options={parts.map(({ label }, value) => [value, label])}
+        />
         <Toggle
           label="Include membership (probes and rumours)"
           checked={membership}
@@ -184,15 +172,14 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
         />
         {isPictureFormat(format) && <WidthField cm={widthCm} onChange={setWidthCm} />}
         {hasViewer && (
-          <Field
+          <InputField
             label="Address of Perfetto"
             hint="The trace goes to the tab with this address, and is not uploaded."
             error={viewer === null ? "An address begins with https:// or http://." : null}
-          >
-            {(control) => (
-              <Input {...control} mono value={address} onChange={({ target }) => setAddress(target.value)} />
-            )}
-          </Field>
+            mono
+            value={address}
+            onValue={setAddress}
+          />
         )}
       </>
     );
@@ -214,16 +201,17 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
 
 function WidthField({ cm, onChange }: { readonly cm: number; readonly onChange: (cm: number) => void }) {
   return (
-    <Field label="Width" hint="At this width, no text is smaller than 7 points.">
-      {(control) => (
-        <Select {...control} value={cm} onChange={({ target }) => onChange(Number(target.value))}>
-          {widths.map(([value, words]) => (
-            <option key={value} value={value}>
-              {value} cm: {words}
-            </option>
-          ))}
-        </Select>
-      )}
-    </Field>
+    <SelectField
+      label="Width"
+      hint="At this width, no text is smaller than 7 points."
+      value={cm}
+      onChange={({ target }) => onChange(Number(target.value))}
+    >
+      {widths.map(([value, words]) => (
+        <option key={value} value={value}>
+          {value} cm: {words}
+        </option>
+      ))}
+    </SelectField>
   );
 }

@@ -1,9 +1,10 @@
 /** Exports the open session: into a file, to the clipboard, or to Perfetto. */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { allFormats, type FormatName } from "../../shared/pictures/handouts/formats.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { saveFile } from "../base/host/save.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { fetchExport } from "../base/host/transfer.ts";
 import { shownView } from "./view.ts";
@@ -57,7 +58,7 @@ export async function exportSession(
     await deliver(made.file, name);
     return true;
   } catch (error) {
-    showToast({ level: "error", text: sentenceOf(error) });
+    showToast({ level: "error", text: messageOf(error) });
     return false;
   }
 }

@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 import { closeTransferDialog as close, type ImportRequest } from "../base/host/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
-import { Field, Input, TextArea } from "../base/ui/field.tsx";
+import { Field, InputField, TextArea } from "../base/ui/field.tsx";
 import { importFiles } from "./import.ts";
 import styles from "./transfer.module.css";
 
@@ -45,34 +45,24 @@ export function ImportDialog(request: ImportRequest) {
             {(control) => <TextArea {...control} readOnly rows={7} wrap="off" value={preview} />}
           </Field>
         )}
-        <Field
+        <InputField
           label="Pattern of an event"
           hint="A regular expression with the groups host, clock and event, and optionally timestamp or date. Leave it empty for the usual logs of ShiViz and GoVector."
-        >
-          {(control) => (
-            <Input
-              {...control}
-              mono
-              data-focus
-              value={pattern}
-              onChange={({ target }) => setPattern(target.value)}
-            />
-          )}
-        </Field>
-        <Field
+
+          mono
+          data-focus
+          value={pattern}
+          onValue={setPattern}
+        />
+        <InputField
           label="Delimiter of executions"
           hint="Each execution becomes a session, named by the group trace."
-        >
-          {(control) => (
-            <Input
-              {...control}
-              mono
-              placeholder="^=== (?<trace>.*) ===$"
-              value={delimiter}
-              onChange={({ target }) => setDelimiter(target.value)}
-            />
-          )}
-        </Field>
+
+          mono
+          placeholder="^=== (?<trace>.*) ===$"
+          value={delimiter}
+          onValue={setDelimiter}
+        />
         <div className={styles["actions"]}>
           <Button onClick={close}>Cancel</Button>
           <Button variant="primary" type="submit">

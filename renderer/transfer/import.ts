@@ -2,7 +2,8 @@
 import { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
-import { labStore, type LabStore, sentenceOf } from "../base/store.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { sendImport } from "../base/host/transfer.ts";
@@ -21,7 +22,7 @@ export async function importFiles(files: readonly File[], syntax: LogSyntax = {}
   try {
     if (syntax.pattern === undefined && (await playIfScenario(files))) return;
   } catch (error) {
-    return showToast({ level: "error", text: sentenceOf(error) });
+    return showToast({ level: "error", text: messageOf(error) });
   }
   await importSessions(files, syntax);
 }
@@ -35,8 +36,8 @@ async function importSessions(files: readonly File[], syntax: LogSyntax): Promis
     const isNamed = error instanceof LabError && error.code === "unsupported_format";
     // The site does not read logs.
     if (isSite || isNamed || (syntax.pattern === undefined && files.some(({ name }) => notLog.test(name))))
-      showToast({ level: "error", text: sentenceOf(error) });
-    else openTransferDialog({ kind: "import", files, ...syntax, error: sentenceOf(error) });
+      showToast({ level: "error", text: messageOf(error) });
+    else openTransferDialog({ kind: "import", files, ...syntax, error: messageOf(error) });
   }
 }
 

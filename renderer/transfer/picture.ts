@@ -2,9 +2,10 @@
  * Saves the timeline. The story level becomes a diagram for paper. The finer levels are saved as they are shown, with
  * a caption that lists the faults in force.
  */
+import { messageOf } from "../../shared/text/phrases.ts";
 import { elapsed } from "../../shared/text/time.ts";
 import { faultsDuring } from "../../shared/trace/faults.ts";
-import { labStore, sentenceOf } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { shownTimeline } from "../timeline/shown.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
@@ -48,7 +49,7 @@ export async function savePicture(format: "svg" | "png"): Promise<void> {
     save(new Blob([files[0]!.content as BlobPart], { type: types[format] }), exportName(format));
     for (const text of notes) showToast({ level: "warning", text });
   } catch (error) {
-    showToast({ level: "error", text: `The timeline could not be saved. ${sentenceOf(error)}` });
+    showToast({ level: "error", text: `The timeline could not be saved. ${messageOf(error)}` });
   }
 }
 

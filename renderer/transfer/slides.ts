@@ -2,8 +2,8 @@
 import type { HandoutWish } from "../../shared/pictures/handouts/handout.ts";
 import type { PictureFormatName } from "../../shared/contract/transfer.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
-import { sentenceOf } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { useSlides } from "../slides/store.ts";
 import { save } from "./export.ts";
@@ -27,7 +27,7 @@ export async function saveSlides(
     for (const text of notes) showToast({ level: "warning", text });
     return true;
   } catch (error) {
-    showToast({ level: "error", text: `The slides could not be saved. ${sentenceOf(error)}` });
+    showToast({ level: "error", text: `The slides could not be saved. ${messageOf(error)}` });
     return false;
   }
 }

@@ -7,6 +7,7 @@
  * A stretch ends when the state that it describes ends, whichever event caused that: a partition ends when its last
  * link is opened, a slow link ends with its node.
  */
+import { memoise } from "../memoise.ts";
 import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
@@ -232,17 +233,10 @@ class Fold {
   }
 }
 
-const turns = new WeakMap<History, Turns>();
+const turnsOf = memoise((history: History) => new Turns(history));
 
 /** Every band of the session, in the order in which they began. The same array until a band is added or ends. */
-export function bands(history: History): readonly Band[] {
-  let known = turns.get(history);
-  if (known === undefined) {
-    known = new Turns(history);
-    turns.set(history, known);
-  }
-  return known.bands();
-}
+export const bands = (history: History): readonly Band[] => turnsOf(history).bands();
 
 /** The bands as they were at a moment: nothing in them tells of what happened later. */
 export const bandsUntil = (all: readonly Band[], at: TimeMs): readonly Band[] =>

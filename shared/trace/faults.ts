@@ -6,6 +6,7 @@
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
+import { memoise } from "../memoise.ts";
 import { duration } from "../text/time.ts";
 import { isTurn } from "./bands.ts";
 import { isRecord, number, text } from "./detail.ts";
@@ -55,8 +56,6 @@ const linksNamedMax = 4;
 export const changesFaults = (event: RecordedEvent): boolean =>
   isTurn(event) || (event.node === labLane && acts.has(event.name));
 
-const known = new WeakMap<History, () => readonly Period[]>();
-
 /** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
 export function faultsAt(history: History, moment: Moment): readonly string[] {
   return periodAt(history, moment)?.faults ?? none;
@@ -92,10 +91,8 @@ export function faultsDuring(history: History, from: TimeMs, to: TimeMs): Period
   });
 }
 
-function periodsIn(history: History): readonly Period[] {
-  if (!known.has(history)) known.set(history, follow(history));
-  return known.get(history)!();
-}
+const followerOf = memoise(follow);
+const periodsIn = (history: History): readonly Period[] => followerOf(history)();
 
 function follow(history: History): () => readonly Period[] {
   const changes = new Map(history.lasting.filter(changesFaults).map((event) => [event.id, event]));

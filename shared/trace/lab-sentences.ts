@@ -1,5 +1,6 @@
 /** Describes each of the lab's own events in one sentence. */
 import { listed } from "../text/listed.ts";
+import { plural } from "../text/phrases.ts";
 import { duration } from "../text/time.ts";
 import { isRecord, number, numbers, text, texts } from "./detail.ts";
 import { diskSentence } from "./describe-disk.ts";
@@ -48,7 +49,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The lab set the wall clock of ${node}: ${describeClock(detail ?? {}) || "right again"}.`;
     case "load":
       return detail?.["running"] === true
-        ? `The lab started a load of ${counted(number(detail["opsPerSecond"]) ?? 0, "request")} a second.`
+        ? `The lab started a load of ${plural(number(detail["opsPerSecond"]) ?? 0, "request")} a second.`
         : "The lab stopped the load.";
     case "settings":
       return settingsSentence(detail ?? {});
@@ -71,12 +72,10 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
   }
 }
 
-const counted = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? "" : "s"}`;
-
 function effectSentence(totals: Detail): string {
   const effects = ["blocked", "lost", "delayed"].flatMap((verb) => {
     const count = Object.values(numbers(totals[verb])).reduce((sum, each) => sum + each, 0);
-    return count === 0 ? [] : `${verb} ${counted(count, "message")}`;
+    return count === 0 ? [] : `${verb} ${plural(count, "message")}`;
   });
   return `The faults in force have ${effects.length === 0 ? "touched no message" : listed(effects)} so far.`;
 }
@@ -88,7 +87,7 @@ function settingsSentence(settings: Detail): string {
       const value = number(settings[name]);
       return value === null ? [] : `${name.toUpperCase()} ${value}`;
     }),
-    ...(places === null ? [] : [`${counted(places, "place")} on the ring`]),
+    ...(places === null ? [] : [`${plural(places, "place")} on the ring`]),
   ];
   return `The lab changed the settings of ${text(settings["node"]) ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
 }

@@ -13,6 +13,7 @@
  * one with each piece of its past.
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
+import { memoise } from "../memoise.ts";
 import type { DataOperation } from "../node/types.ts";
 import type { Cluster } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
@@ -221,14 +222,7 @@ function seal(state: State, at: TimeMs, lanes: readonly NodeId[]): SessionModel 
   return modelOf(state, { at, cluster, nodes, partition, links, effect, load, keys, served, operations });
 }
 
-const foldings = new WeakMap<History, Folding>();
+const foldingOf = memoise((history: History) => new Folding(history));
 
 /** The model at a moment; null for the end of the history, which is now while it is live. */
-export function modelAt(history: History, at: TimeMs | null): SessionModel {
-  let folding = foldings.get(history);
-  if (folding === undefined) {
-    folding = new Folding(history);
-    foldings.set(history, folding);
-  }
-  return folding.modelAt(at);
-}
+export const modelAt = (history: History, at: TimeMs | null): SessionModel => foldingOf(history).modelAt(at);

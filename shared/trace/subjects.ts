@@ -21,13 +21,14 @@ const none: readonly RecordedEvent[] = Object.freeze([]);
 
 type Lists = Map<string, RecordedEvent[]>;
 
+/** `holdings` has one list, under the empty name. */
+const indexNames = ["keys", "requests", "exchanges", "members", "holdings"] as const;
+type Indexes = Record<(typeof indexNames)[number], Lists>;
+const emptyIndexes = () => Object.fromEntries(indexNames.map((name) => [name, new Map()])) as Indexes;
+
 class Subjects {
   readonly #following: Following;
-  #keys: Lists = new Map();
-  #requests: Lists = new Map();
-  #exchanges: Lists = new Map();
-  #members: Lists = new Map();
-  #holdings: RecordedEvent[] = [];
+  #indexes = emptyIndexes();
   readonly #history: History;
   /** By key, what was given separately. */
   readonly #earlier = new Map<Key, readonly RecordedEvent[]>();
@@ -35,15 +36,14 @@ class Subjects {
   constructor(history: History) {
     this.#history = history;
     this.#following = new Following(history, {
-      again: () => this.#clear(),
+      again: () => (this.#indexes = emptyIndexes()),
       earlier: (events) => this.#fileEarlier(events),
       later: (event) => this.#file(event),
     });
   }
 
   ofKey(key: Key): readonly RecordedEvent[] {
-    this.#following.catchUp();
-    const here = this.#keys.get(key) ?? none;
+    const here = this.indexes.keys.get(key) ?? none;
     const given = this.#earlier.get(key);
     if (given === undefined) return here;
     const from = this.#history.all[0]?.id ?? Number.POSITIVE_INFINITY;
@@ -59,61 +59,35 @@ class Subjects {
     return this.#history.wholeFrom === null || this.#earlier.has(key);
   }
 
-  ofRequest(request: RequestId): readonly RecordedEvent[] {
+  get indexes(): Indexes {
     this.#following.catchUp();
-    return this.#requests.get(request) ?? none;
-  }
-
-  exchanges(): ReadonlyMap<string, readonly RecordedEvent[]> {
-    this.#following.catchUp();
-    return this.#exchanges;
-  }
-
-  ofMember(node: NodeId): readonly RecordedEvent[] {
-    this.#following.catchUp();
-    return this.#members.get(node) ?? none;
-  }
-
-  holdings(): readonly RecordedEvent[] {
-    this.#following.catchUp();
-    return this.#holdings;
-  }
-
-  #clear(): void {
-    this.#keys = new Map();
-    this.#requests = new Map();
-    this.#exchanges = new Map();
-    this.#members = new Map();
-    this.#holdings = [];
+    return this.#indexes;
   }
 
   /** Indexes a piece of the past separately first, and then puts each list before the existing one as a whole. */
   #fileEarlier(events: readonly RecordedEvent[]): void {
-    const [keys, requests, exchanges] = [this.#keys, this.#requests, this.#exchanges];
-    const [members, holdings] = [this.#members, this.#holdings];
-    this.#clear();
+    const later = this.#indexes;
+    this.#indexes = emptyIndexes();
     for (const event of events) this.#file(event);
-    this.#holdings = joined(this.#holdings, holdings, timeOrder);
-    this.#keys = putBefore(this.#keys, keys);
-    this.#requests = putBefore(this.#requests, requests);
-    this.#exchanges = putBefore(this.#exchanges, exchanges);
-    this.#members = putBefore(this.#members, members);
+    for (const name of indexNames) putBefore(this.#indexes[name], later[name]);
+    this.#indexes = later;
   }
 
   #file(event: RecordedEvent): void {
-    if (event.key !== undefined) add(this.#keys, event.key, event);
-    if (event.request !== undefined) add(this.#requests, event.request, event);
+    const { keys, requests, exchanges, members, holdings } = this.#indexes;
+    if (event.key !== undefined) add(keys, event.key, event);
+    if (event.request !== undefined) add(requests, event.request, event);
     else if (event.op === "consensus")
       for (const request of texts(event.detail?.["requests"] ?? [event.detail?.["request"] ?? null]))
-        add(this.#requests, request, event);
+        add(requests, request, event);
     const exchange = event.detail?.["exchange"];
-    if (typeof exchange === "string") add(this.#exchanges, exchange, event);
+    if (typeof exchange === "string") add(exchanges, exchange, event);
     const about = event.name === "member" ? event.detail?.["about"] : undefined;
-    if (typeof about === "string") add(this.#members, about, event);
-    if (isEmptying(event) || listsAllKeys(event)) insertSorted(this.#holdings, event, timeOrder);
+    if (typeof about === "string") add(members, about, event);
+    if (isEmptying(event) || listsAllKeys(event)) add(holdings, "", event);
     if (event.detail?.["keys"] === undefined) return;
     for (const key of new Set(texts(event.detail["keys"]))) {
-      if (key !== event.key) add(this.#keys, key, event);
+      if (key !== event.key) add(keys, key, event);
     }
   }
 }
@@ -125,12 +99,11 @@ function add(lists: Lists, subject: string, event: RecordedEvent): void {
 }
 
 /** Merges into the larger table, which is the existing one except for the first pieces. */
-function putBefore(earlier: Lists, later: Lists): Lists {
+function putBefore(earlier: Lists, later: Lists): void {
   for (const [subject, list] of earlier) {
     const known = later.get(subject);
     later.set(subject, known === undefined ? list : joined(list, known, timeOrder));
   }
-  return later;
 }
 
 const known = new WeakMap<History, Subjects>();
@@ -153,16 +126,18 @@ export const isKeyComplete = (history: History, key: Key) => subjectsOf(history)
 
 /** Everything done for one client's request, on every node, in the order of time. */
 export const eventsOfRequest = (history: History, request: RequestId) =>
-  subjectsOf(history).ofRequest(request);
+  subjectsOf(history).indexes.requests.get(request) ?? none;
 
 /** The events of each comparison between two nodes, by its name. */
-export const exchangeEvents = (history: History) => subjectsOf(history).exchanges();
+export const exchangeEvents = (history: History): ReadonlyMap<string, readonly RecordedEvent[]> =>
+  subjectsOf(history).indexes.exchanges;
 
 /** Events in which other nodes changed their belief about a node, in the order of time. */
-export const eventsOfMember = (history: History, node: NodeId) => subjectsOf(history).ofMember(node);
+export const eventsOfMember = (history: History, node: NodeId) =>
+  subjectsOf(history).indexes.members.get(node) ?? none;
 
 /** Events that changed everything a node holds at once (see holdings.ts), in the order of time. */
-export const holdingsOf = (history: History) => subjectsOf(history).holdings();
+export const holdingsOf = (history: History) => subjectsOf(history).indexes.holdings.get("") ?? none;
 
 /** Merges two lists in the order of time. */
 export function inTime(a: readonly RecordedEvent[], b: readonly RecordedEvent[]): readonly RecordedEvent[] {

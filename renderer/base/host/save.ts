@@ -1,6 +1,7 @@
 /** Saves a file, and then says what is known of it. After Cancel it says nothing. */
+import { messageOf } from "../../../shared/text/phrases.ts";
 import { download, type Saved } from "./files.ts";
-import { labStore, sentenceOf } from "../store.ts";
+import { labStore } from "../store.ts";
 import { showToast } from "../toasts.ts";
 import { bytesText } from "../format.ts";
 
@@ -27,7 +28,7 @@ export async function saveAndTell(save: () => Promise<Saved | null>, size = "", 
     return true;
   } catch (error) {
     const action = { label: "Try again…", run: () => void saveAndTell(save, size, more) };
-    showToast({ level: "error", text: sentenceOf(error), action });
+    showToast({ level: "error", text: messageOf(error), action });
     return false;
   }
 }

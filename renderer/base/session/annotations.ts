@@ -6,7 +6,8 @@ import {
   noAnnotations,
   withChange,
 } from "../../../shared/contract/annotations.ts";
-import { labStore, type LabStore, sentenceOf } from "../store.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { labStore, type LabStore } from "../store.ts";
 import { showToast } from "../toasts.ts";
 
 interface Edit {
@@ -66,7 +67,7 @@ async function save(change: AnnotationChange, edits: Edits): Promise<boolean> {
     if (request === requests) useAnnotations.setState(answer);
     return true;
   } catch (error) {
-    showToast({ level: "error", text: sentenceOf(error) });
+    showToast({ level: "error", text: messageOf(error) });
     if (request === requests) useAnnotations.setState(before);
     void read();
     return false;

@@ -1,7 +1,8 @@
 /** The check of a long session from elsewhere, which goes on behind its first picture. */
 import { create } from "zustand";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
-import { labStore, sentenceOf } from "../store.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { labStore } from "../store.ts";
 import { showToast } from "../toasts.ts";
 import { checkSession } from "../host/transfer.ts";
 
@@ -20,7 +21,7 @@ export async function checkBehind(session: SessionInfo): Promise<void> {
   } catch (error) {
     const { mode, backToLive } = labStore.getState();
     if (mode.kind === "recorded" && mode.session.id === id) backToLive();
-    showToast({ level: "error", text: `“${session.name}” did not pass its check. ${sentenceOf(error)}` });
+    showToast({ level: "error", text: `“${session.name}” did not pass its check. ${messageOf(error)}` });
   } finally {
     running.delete(id);
   }

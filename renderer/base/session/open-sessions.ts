@@ -4,8 +4,9 @@
  */
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { LabState } from "../../../shared/contract/state.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 import { beforeNextFrame } from "../next-frame.ts";
-import { emptyHistory, labStore, type LabStore, lacksCluster, sentenceOf } from "../store.ts";
+import { emptyHistory, labStore, type LabStore, lacksCluster } from "../store.ts";
 import { showToast } from "../toasts.ts";
 import { Feed, type FeedSink, type FeedSource, type PageMemory, type SessionFeed } from "./feed.ts";
 import { checkBehind } from "./late-check.ts";
@@ -160,7 +161,7 @@ export class OpenSessions implements Readings {
       if (reading === this.live || reading === this.shown) void reading.feed.read();
     };
     const action = { label: "Try again", run: this.pager.failed(reading) ?? readOn };
-    showToast({ level: "error", text: sentenceOf(error), action });
+    showToast({ level: "error", text: messageOf(error), action });
   }
 
   #readAgain(): void {

@@ -1,8 +1,9 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 import type { Files } from "../host/files.ts";
 import { labClock } from "../lab-clock.ts";
 import { createMeter } from "../meter.ts";
-import { labStore, sentenceOf } from "../store.ts";
+import { labStore } from "../store.ts";
 import { showToast } from "../toasts.ts";
 import type { PageMemory } from "./feed.ts";
 import { OpenSessions } from "./open-sessions.ts";
@@ -79,6 +80,6 @@ async function join(connection: LabConnection, sessions: OpenSessions): Promise<
   } catch (error) {
     const { connected } = labStore.getState();
     if (connected === "connecting" || connected === "open")
-      showToast({ level: "error", text: sentenceOf(error) });
+      showToast({ level: "error", text: messageOf(error) });
   }
 }

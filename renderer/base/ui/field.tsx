@@ -2,13 +2,18 @@ import { type ComponentProps, type ReactNode, useId } from "react";
 import { cx } from "./cx.ts";
 import styles from "./field.module.css";
 
-/** A form control with its label, and a hint or an error below. */
-export function Field(props: {
+interface Labelled {
   readonly label: string;
   readonly hint?: ReactNode;
   readonly error?: string | null | undefined;
-  readonly children: (control: { readonly id: string; readonly "aria-describedby": string }) => ReactNode;
-}) {
+}
+
+/** A form control with its label, and a hint or an error below. */
+export function Field(
+  props: Labelled & {
+    readonly children: (control: { readonly id: string; readonly "aria-describedby": string }) => ReactNode;
+  },
+) {
   const id = useId();
   const noteId = `${id}-note`;
   const error = props.error ?? null;
@@ -43,4 +48,42 @@ export function TextArea(props: Plain<"textarea">) {
 
 export function Select(props: Plain<"select">) {
   return <select className={cx(styles["control"], styles["select"])} {...props} />;
+}
+
+export function InputField(
+  props: Labelled & ComponentProps<typeof Input> & { readonly onValue?: (text: string) => void },
+) {
+  const { label, hint, error, onValue, ...rest } = props;
+  return (
+    <Field {...{ label, hint, error }}>
+      {(control) => <Input {...control} onChange={({ target }) => onValue?.(target.value)} {...rest} />}
+    </Field>
+  );
+}
+
+interface Choices<Value> {
+  readonly value: Value;
+  /** Values with their labels, after the options that are children. */
+  readonly options?: readonly (readonly [value: string | number, label: ReactNode])[];
+  readonly onValue?: (value: NoInfer<Value> & string) => void;
+}
+
+export function SelectField<Value extends string | number>(
+  props: Labelled & Omit<Plain<"select">, "value"> & Choices<Value>,
+) {
+  const { label, hint, error, options = [], onValue, children, ...rest } = props;
+  return (
+    <Field {...{ label, hint, error }}>
+      {(control) => (
+        <Select {...control} onChange={({ target }) => onValue?.(target.value as Value & string)} {...rest}>
+          {children}
+          {options.map(([value, text]) => (
+            <option key={value} value={value}>
+              {text}
+            </option>
+          ))}
+        </Select>
+      )}
+    </Field>
+  );
 }

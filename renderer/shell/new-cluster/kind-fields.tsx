@@ -1,6 +1,6 @@
 /** The settings of a kind of node, as it describes them itself: a switch for a boolean, and a field for any other. */
 import type { KindInfo } from "../../../shared/contract/state.ts";
-import { Field, Input } from "../../base/ui/field.tsx";
+import { InputField } from "../../base/ui/field.tsx";
 import { Toggle } from "../../base/ui/toggle.tsx";
 
 type Values = Readonly<Record<string, unknown>>;
@@ -16,15 +16,13 @@ export function KindFields(props: {
     return typeof usual === "boolean" ? (
       <Toggle key={name} label={`${name}: ${about}`} checked={value === true} onChange={set} />
     ) : (
-      <Field key={name} label={name} hint={about}>
-        {(control) => (
-          <Input
-            {...control}
-            defaultValue={typeof value === "string" ? value : JSON.stringify(value)}
-            onChange={({ target }) => set(parsed(target.value, usual))}
-          />
-        )}
-      </Field>
+      <InputField
+        key={name}
+        label={name}
+        hint={about}
+        defaultValue={typeof value === "string" ? value : JSON.stringify(value)}
+        onValue={(next) => set(parsed(next, usual))}
+      />
     );
   });
 }

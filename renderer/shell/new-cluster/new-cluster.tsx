@@ -4,7 +4,7 @@ import { defaultCluster } from "../../../shared/trace/cluster.ts";
 import { labStore, lacksCluster, useLab } from "../../base/store.ts";
 import { Button } from "../../base/ui/button.tsx";
 import { Dialog } from "../../base/ui/dialog.tsx";
-import { Field, Input, Select } from "../../base/ui/field.tsx";
+import { InputField, SelectField } from "../../base/ui/field.tsx";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
 import { type StorageForm, StorageFields } from "../../storage/storage-fields.tsx";
 import { offerBack } from "../../session/clusters.ts";
@@ -91,34 +91,20 @@ export function NewCluster() {
               ? "Each node is a process on this machine. What you have opened stays under Recordings."
               : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Sessions."}
         </p>
-        <Field label="Kind of node">
-          {(control) => (
-            <Select
-              {...control}
-              value={chosen}
-              onChange={(e) => {
-                setChosen(e.target.value);
-                setSettings({});
-              }}
-            >
-              {(kinds.length > 0 ? kinds : [{ name: chosen }]).map(({ name }) => (
-                <option key={name}>{name}</option>
-              ))}
-            </Select>
-          )}
-        </Field>
+        <SelectField
+          label="Kind of node"
+          value={chosen}
+          onValue={(next) => {
+            setChosen(next);
+            setSettings({});
+          }}
+        >
+          {(kinds.length > 0 ? kinds : [{ name: chosen }]).map(({ name }) => (
+            <option key={name}>{name}</option>
+          ))}
+        </SelectField>
         <div className={styles["row"]}>
-          <Field label="Nodes">
-            {(control) => (
-              <Input
-                {...control}
-                data-focus
-                inputMode="numeric"
-                value={nodes}
-                onChange={(e) => setNodes(e.target.value)}
-              />
-            )}
-          </Field>
+          <InputField label="Nodes" data-focus inputMode="numeric" value={nodes} onValue={setNodes} />
           {isStore && store.quorumFields}
         </div>
         <output className={problem === null ? styles["hint"] : styles["problem"]}>

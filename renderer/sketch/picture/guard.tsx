@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from "react";
-import { sentenceOf } from "../../base/store.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 import { EmptyState } from "../../base/ui/empty-state.tsx";
 
 interface Props {
@@ -24,7 +24,7 @@ export class Guard extends Component<Props, State> {
   }
 
   static getDerivedStateFromError(error: unknown): Partial<State> {
-    return { failure: sentenceOf(error) };
+    return { failure: messageOf(error) };
   }
 
   override render(): ReactNode {

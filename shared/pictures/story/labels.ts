@@ -18,15 +18,6 @@ export const shortened = (words: string, most: number): string => {
 export const valueLabel = (value: string | null, most = valueMax): string =>
   value === null ? "a value" : value.trim() === "" ? "“”" : shortened(value, most);
 
-/** "node-5", "nodes 1, 3" or "A, C". */
-export function nodeListLabel(nodes: readonly string[]): string {
-  if (nodes.length > 5) return `${nodes.length} nodes`;
-  const isNumbered = nodes.length > 1 && nodes.every((node) => /^node-\d+$/.test(node));
-  return isNumbered
-    ? `nodes ${nodes.map((node) => node.slice("node-".length)).join(", ")}`
-    : nodes.join(", ");
-}
-
 /** What a client asked for. `hasKey`: the story has several keys, so the words name this one. */
 export function requestLabel(
   { name, op, key, detail }: RecordedEvent,

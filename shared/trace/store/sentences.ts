@@ -1,5 +1,6 @@
 /** Describes each of the store's own events in one sentence. */
 import { listed } from "../../text/listed.ts";
+import { plural } from "../../text/phrases.ts";
 import { siblingsNote, describeVersion } from "../describe-version.ts";
 import { number, text, texts } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
@@ -91,8 +92,7 @@ function localSentence(event: RecordedEvent, history: History): string | null {
 
 function callEnd({ detail }: RecordedEvent): string {
   if (detail?.["ok"] !== true) return `, which refused: ${text(detail?.["error"]) ?? "no reason given"}`;
-  const changed = number(detail["changed"]) ?? 0;
-  return `: ${changed === 1 ? "1 row" : `${changed} rows`} changed`;
+  return `: ${plural(number(detail["changed"]) ?? 0, "row")} changed`;
 }
 
 function keysOf(event: RecordedEvent): string {
@@ -103,7 +103,7 @@ function keysOf(event: RecordedEvent): string {
 function exchangeEnd({ detail }: RecordedEvent): string {
   const outcome = text(detail?.["outcome"]) ?? "over";
   const { length } = texts(detail?.["keys"]);
-  return outcome === "repaired" ? `${length === 1 ? "1 key" : `${length} keys`} repaired` : outcome;
+  return outcome === "repaired" ? `${plural(length, "key")} repaired` : outcome;
 }
 
 const said = (event: RecordedEvent) => `“${text(event.detail?.["text"]) ?? "?"}”`;

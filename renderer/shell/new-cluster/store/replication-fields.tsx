@@ -2,7 +2,7 @@ import { ChevronDown, ChevronRight, Plus, X } from "lucide-react";
 import { useState } from "react";
 import { conflictStrategies } from "../../../../shared/clock/strategies.ts";
 import { Button, IconButton } from "../../../base/ui/button.tsx";
-import { Field, Input, Select } from "../../../base/ui/field.tsx";
+import { Input, InputField, Select, SelectField } from "../../../base/ui/field.tsx";
 import { Toggle } from "../../../base/ui/toggle.tsx";
 import styles from "../../dialogs.module.css";
 import type { ReplicationForm, Strategy } from "./replication.ts";
@@ -51,31 +51,23 @@ export function ReplicationFields(props: {
             onChange={(hints) => set({ hints })}
           />
           <div className={styles["pair"]}>
-            <Field label="Read repair" hint="What to do when a read finds a copy out of date.">
-              {(control) => (
-                <Select
-                  {...control}
-                  value={fields.readRepair}
-                  onChange={(event) =>
-                    set({ readRepair: event.target.value as ReplicationForm["readRepair"] })
-                  }
-                >
-                  <option value="background">in the background</option>
-                  <option value="blocking">before the answer</option>
-                  <option value="off">off</option>
-                </Select>
-              )}
-            </Field>
-            <Field label="Anti-entropy every, s" hint="0: only on command.">
-              {(control) => (
-                <Input
-                  {...control}
-                  inputMode="decimal"
-                  value={fields.antiEntropy}
-                  onChange={(event) => set({ antiEntropy: event.target.value })}
-                />
-              )}
-            </Field>
+            <SelectField
+              label="Read repair"
+              hint="What to do when a read finds a copy out of date."
+              value={fields.readRepair}
+              onValue={(readRepair) => set({ readRepair })}
+            >
+              <option value="background">in the background</option>
+              <option value="blocking">before the answer</option>
+              <option value="off">off</option>
+            </SelectField>
+            <InputField
+              label="Anti-entropy every, s"
+              hint="0: only on command."
+              inputMode="decimal"
+              value={fields.antiEntropy}
+              onValue={(antiEntropy) => set({ antiEntropy })}
+            />
           </div>
           <Strategies fields={fields} set={set} />
         </>

@@ -3,8 +3,7 @@ import { type ReactNode, useState } from "react";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { type LabState, presets } from "../../../../shared/contract/state.ts";
 import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
-import type { ClusterConsistency } from "../../../../shared/store/replication/strong-settings.ts";
-import { Field, Input, Select } from "../../../base/ui/field.tsx";
+import { InputField, SelectField } from "../../../base/ui/field.tsx";
 import { quorumHint, quorumProblem } from "./quorum.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
 import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
@@ -44,44 +43,31 @@ export function useStoreForm(lab: LabState | null, nodes: number): StoreForm {
         ? "Strong requests need a majority of up to 5 voters. N, R and W apply only to eventual requests."
         : quorumHint(nodes, numbers),
     quorumFields: (["n", "r", "w"] as const).map((name) => (
-      <Field key={name} label={{ n: "N, copies", r: "R, to read", w: "W, to write" }[name]}>
-        {(control) => (
-          <Input
-            {...control}
-            inputMode="numeric"
-            value={quorum[name]}
-            onChange={(e) => setQuorum({ ...quorum, [name]: e.target.value })}
-          />
-        )}
-      </Field>
+      <InputField
+        key={name}
+        label={{ n: "N, copies", r: "R, to read", w: "W, to write" }[name]}
+        inputMode="numeric"
+        value={quorum[name]}
+        onValue={(next) => setQuorum({ ...quorum, [name]: next })}
+      />
     )),
     fields: (
       <>
-        <Field label="Consistency">
-          {(control) => (
-            <Select
-              {...control}
-              value={replication.consistency}
-              onChange={(e) =>
-                setReplication({ ...replication, consistency: e.target.value as ClusterConsistency })
-              }
-            >
-              <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
-              <option value="strong">strong: Raft; one order, and a minority refuses</option>
-            </Select>
-          )}
-        </Field>
-        <Field label="Failure detection" hint={`Probes every ${membershipPresets[preset].probeInterval} ms.`}>
-          {(control) => (
-            <Select {...control} value={preset} onChange={(e) => setPreset(e.target.value as Preset)}>
-              {presets.map((each) => (
-                <option key={each} value={each}>
-                  {presetLabels[each]}
-                </option>
-              ))}
-            </Select>
-          )}
-        </Field>
+        <SelectField
+          label="Consistency"
+          value={replication.consistency}
+          onValue={(consistency) => setReplication({ ...replication, consistency })}
+        >
+          <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
+          <option value="strong">strong: Raft; one order, and a minority refuses</option>
+        </SelectField>
+        <SelectField
+          label="Failure detection"
+          hint={`Probes every ${membershipPresets[preset].probeInterval} ms.`}
+          value={preset}
+          onValue={setPreset}
+          options={presets.map((each) => [each, presetLabels[each]])}
+        />
         <ReplicationFields fields={replication} onChange={setReplication} />
       </>
     ),

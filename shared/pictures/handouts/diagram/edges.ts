@@ -5,6 +5,7 @@
  * the sender's lane would seem to follow everything that the sender did in the strips before.
  */
 import type { TimeMs } from "../../../ids.ts";
+import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { heightOf, paragraph } from "../../slides/wrap.ts";
 import { radiusOf } from "../../story/picture/draw-marks.ts";
@@ -13,7 +14,6 @@ import { beside, either, level, type Places } from "../../story/picture/labels.t
 import { between, type Box, type Point, type Shape } from "../../story/picture/shapes.ts";
 import type { Sheet } from "../../story/picture/sheet.ts";
 import type { Arrow, Mark } from "../../story/types.ts";
-import { nodeListLabel } from "../../story/labels.ts";
 import { nameLines, namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
@@ -75,7 +75,7 @@ export function drawContinued(sheet: Sheet, { leaving, arriving }: Strip, number
     ...[...together.values()].map((arrows) => {
       const [arrow, receivers] = [arrows[0]!, [...new Set(arrows.map(({ to }) => story.nameOf(to.node)))]];
       const half = drawHalf(sheet, arrow, arrow.from, isDown(arrow));
-      return { ...half, words: `to ${nodeListLabel(receivers)}` };
+      return { ...half, words: `to ${nodesLabel(receivers)}` };
     }),
     ...arriving.filter(isDrawn).map((arrow) => ({
       ...drawHalf(sheet, arrow, arrow.to, isDown(arrow)),

@@ -1,7 +1,8 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
+import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Stub, Value } from "../types.ts";
-import { errandLabel, nodeListLabel } from "../labels.ts";
+import { errandLabel } from "../labels.ts";
 import { bordersOf, stubShare } from "./draw-faults.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, level } from "./labels.ts";
@@ -257,7 +258,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
       );
       sheet.taken.push(around(end, radius + 1));
     }
-    const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodeListLabel(receivers.map((node) => story.nameOf(node)))}`;
+    const goal = `${stub.label === null ? "" : `${stub.label} `}to ${nodesLabel(receivers.map((node) => story.nameOf(node)))}`;
     const text = stub.isNamed === true ? stub.label : `${goal}: ${isOpen ? "under way" : "lost"}`;
     // On a slide, a cross at a cut needs no words.
     if (

@@ -1,5 +1,6 @@
 /** The spans of time in which each node was a leader, a candidate or a pre-candidate, by its own belief. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
+import { memoise } from "../../../memoise.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { Following, type History, insertSorted, timeOrder } from "../../history.ts";
 import { isDown, turnOf } from "../../processes.ts";
@@ -71,15 +72,14 @@ class Roles {
   }
 }
 
-const known = new WeakMap<History, Roles>();
+const rolesOf = memoise((history: History) => new Roles(history));
 
 /** `hasGroups`: the cluster has more than one group. */
 export function roleSpans(
   history: History,
   node: NodeId,
 ): { spans: readonly Readonly<RoleSpan>[]; hasGroups: boolean } {
-  let roles = known.get(history);
-  if (roles === undefined) known.set(history, (roles = new Roles(history)));
+  const roles = rolesOf(history);
   return { spans: roles.of(node), hasGroups: roles.hasGroups };
 }
 

@@ -1,7 +1,8 @@
 /** How a Raft group got on since a lesson began: its leaders one after the other, and what its clients were told. */
+import { nodesLabel } from "../../../../trace/fault-labels.ts";
 import { isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
 import { nodeTone } from "../../../story/tones.ts";
-import { nodeListLabel, outcomeLabel } from "../../../story/labels.ts";
+import { outcomeLabel } from "../../../story/labels.ts";
 import { duration } from "../../../../text/time.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import { roleSpans } from "../../../../trace/store/raft/role-spans.ts";
@@ -50,7 +51,7 @@ export function clientsOf({ history, start }: Shot): ChipRow {
     const { asked, reply, outcome } = all.at(-1)!;
     const verb = asked.op === "get" ? "read" : "write";
     const what = all.length === 1 ? verb : `${all.length} ${verb}s`;
-    const where = `${what} at ${nodeListLabel([...new Set(all.map((each) => each.asked.node))])}: ${outcome}`;
+    const where = `${what} at ${nodesLabel([...new Set(all.map((each) => each.asked.node))])}: ${outcome}`;
     const took = reply === undefined || all.length > 1 ? "" : ` after ${duration(reply.at - asked.at)}`;
     const tone = reply === undefined ? "value-old" : reply.detail?.["ok"] === true ? "value-1" : "danger";
     return { forms: [where + took, where, `${what}: ${outcome}`], tone, event: (reply ?? asked).id };
