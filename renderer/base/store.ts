@@ -81,6 +81,8 @@ export interface LabStore extends Prefs {
   /** How many of the session's events have been read; null when all are here. */
   readonly loading: { readonly loaded: number; readonly last: number } | null;
   readonly rates: Rates;
+  /** How long the live cluster has had no event, in whole seconds. Nodes without gossip are silent between requests. */
+  readonly silentSeconds: number;
   /** The moment that is shown; null for the present (live) or the end (recording). */
   readonly cursor: TimeMs | null;
   /** True while a scenario is played step by step. Events after the cursor are then hidden. */
@@ -202,6 +204,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   session: null,
   loading: null,
   rates: { operationsPerSecond: 0, eventsPerSecond: 0, behindMs: 0 },
+  silentSeconds: 0,
   cursor: null,
   unfolding: false,
   following: true,

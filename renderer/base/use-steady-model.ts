@@ -1,6 +1,6 @@
-import { use, useEffect, useReducer } from "react";
+import { use, useEffect, useMemo, useReducer } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
-import { ShownStore } from "./store.ts";
+import { ShownStore, useLab } from "./store.ts";
 
 /**
  * The model at the cursor. While events stream in, it changes at most every `everyMs`, because a table would otherwise
@@ -27,5 +27,10 @@ export function useSteadyModel(everyMs = 100): SessionModel {
     };
   }, [everyMs, store]);
   const { history, cursor } = store.getState();
-  return modelAt(history, cursor);
+  const model = modelAt(history, cursor);
+  // The present of a live cluster goes on without events, and so do the ages that views show.
+  const silentMs = useLab((state) =>
+    state.mode.kind === "live" && state.cursor === null ? 1_000 * state.silentSeconds : 0,
+  );
+  return useMemo(() => (silentMs === 0 ? model : { ...model, at: model.at + silentMs }), [model, silentMs]);
 }

@@ -14,6 +14,7 @@ import { Button } from "../base/ui/button.tsx";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { useChosenKey } from "../base/chosen-key.ts";
+import { openRequest } from "../data/requests.ts";
 import { WhyConflict } from "./conflict-proof.tsx";
 import { CopiesTable } from "./copies-table.tsx";
 import styles from "./key.module.css";
@@ -29,9 +30,14 @@ export function KeyPanel() {
   // Without conflicts to look for, it shows the same key as the timeline.
   const [followed, hasDots] = [useFollowedKey(), useFeature("dots")];
   const key = (hasDots ? chosen : followed) ?? newest;
+  const mayWrite = useLab(({ mode, lecture }) => mode.kind === "live" && lecture === "off");
   if (key === null)
     return (
-      <EmptyState icon={KeyRound} title="One key on all its replicas appears here">
+      <EmptyState
+        icon={KeyRound}
+        title="One key on all its replicas appears here"
+        action={mayWrite && <Button onClick={() => openRequest("put")}>Write a value…</Button>}
+      >
         Once a key is written, its versions are shown replica by replica.
       </EmptyState>
     );

@@ -28,16 +28,21 @@ export function startSessionLoop(
 ): SessionLoop {
   const sessions = new OpenSessions(connection, memory);
   const meter = createMeter();
-  const measuring = setInterval(
-    () => labStore.setState({ rates: meter.read(labClock.now()) }),
-    measureEveryMs,
-  );
+  let lastEventAt = labClock.now();
+  const measuring = setInterval(() => {
+    const now = labClock.now();
+    labStore.setState({ rates: meter.read(now), silentSeconds: Math.floor((now - lastEventAt) / 1_000) });
+  }, measureEveryMs);
   const stops = [
     () => clearInterval(measuring),
     () => sessions.stopRetrying(),
     connection.on("state", (lab) => sessions.takeState(lab)),
     connection.on("events", ({ session, events }) => {
-      if (session === sessions.live?.session) meter.count(events, labClock.now());
+      if (session === sessions.live?.session) {
+        lastEventAt = labClock.now();
+        meter.count(events, lastEventAt);
+        if (labStore.getState().silentSeconds > 0) labStore.setState({ silentSeconds: 0 });
+      }
       [sessions.live, sessions.shown].find((each) => each?.session === session)?.feed.pushed(events);
     }),
     connection.on("notice", (notice) => showToast(notice)),

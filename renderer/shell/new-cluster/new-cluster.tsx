@@ -89,7 +89,7 @@ export function NewCluster() {
             ? "A fresh simulated cluster replaces this one. The newest recordings stay under Recordings, unless they are very long."
             : isFirst
               ? "Each node is a process on this machine. What you have opened stays under Recordings."
-              : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Sessions."}
+              : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings."}
         </p>
         <SelectField
           label="Kind of node"

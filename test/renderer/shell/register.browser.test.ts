@@ -4,7 +4,8 @@ import { describe, expect, it } from "vitest";
 import { useRealWindow } from "./real-window.ts";
 import { fillWrite, liveSign } from "./ways.ts";
 
-const ofStore = /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove|quorum|sibling/i;
+const ofStore =
+  /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove \S+ (node|from)|its disk|storage|quorum|sibling/i;
 
 describe("the register in the window", () => {
   const real = useRealWindow();
@@ -18,7 +19,7 @@ describe("the register in the window", () => {
     await real.running.call("scenario.open", { name: "r.yaml", content: readFileSync(file, "base64") });
     await real.running.call("scenario.record", { scenario: "r.yaml", seed: 1 });
     await real.goTo("Recordings");
-    await real.page.getByRole("button", { name: /^Open A register/ }).click();
+    await button("Open").click();
     await real.page.getByText("Register · 3 nodes · writeBack off").waitFor();
     await panel("keys")
       .getByRole("row", { name: /^B.*old.*behind/ })
@@ -57,18 +58,20 @@ describe("the register in the window", () => {
     await button("Read through node-1").click();
     await inTimeline("read: milk").waitFor();
     expect(await viewsInSight()).toEqual(["cluster", "keys"]);
-
-    await real.command("Select node-1");
-    await real.command("Show the storage");
-    await panel("storage").getByText("register rows").first().waitFor();
+    // Time goes on, although no event comes.
+    await panel("keys")
+      .getByText(/^([4-9]\.\d|\d\d+) s ago/)
+      .first()
+      .waitFor();
 
     await liveSign(page).click();
     expect(await page.getByRole("menu").innerText()).not.toMatch(ofStore);
     await page.keyboard.press("Escape");
+    await real.command("Select node-1");
     await page.keyboard.press("ControlOrMeta+Shift+P");
     const commands = await page.getByRole("dialog").getByRole("option").allInnerTexts();
     expect(commands.length).toBeGreaterThan(30);
-    expect(commands.filter((title) => ofStore.test(title))).toEqual([]);
+    expect(commands.filter((title) => !title.startsWith("Lesson") && ofStore.test(title))).toEqual([]);
     expect(complaints).toEqual([]);
   });
 

@@ -1,6 +1,7 @@
 /** The simulated cluster of the built site, broken by hand in a real browser. */
 import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
+import { command, fillWrite, goTo } from "../../shell/ways.ts";
 import { labelOf, writeOnBothSides } from "../../timeline/story/by-hand.ts";
 import { Visits } from "../visit.ts";
 
@@ -48,4 +49,20 @@ it("starts with the lab, and is cut, written on both sides, killed, healed and r
   expect(await page.locator("body").innerText()).not.toMatch(
     /\blive\b|process|director|storage|snapshot|resume/i,
   );
+});
+
+it("runs a cluster of another kind", async () => {
+  const { page } = await visits.open(visits.site.hosted, { viewport });
+  await goTo(page, "Lab");
+  await page.getByRole("heading", { name: "A simulated cluster of 5 nodes" }).waitFor();
+  await command(page, "New cluster");
+  await page.getByLabel("Kind of node").selectOption("register");
+  await page.getByRole("button", { name: "Start the cluster" }).click();
+  await controls(page).getByText("Register · 5 nodes").waitFor();
+  await fillWrite(page, "cart", "milk");
+  await page.keyboard.press("Enter");
+  await page
+    .locator('[data-part="keys"]')
+    .getByRole("row", { name: /^node-5.*milk.*up to date/ })
+    .waitFor();
 });
