@@ -95,7 +95,7 @@ export interface CallRecord {
    * The call whose answer had the context that was sent with this one. Absent when the context does not come from an
    * answer.
    */
-  readonly basis?: number;
+  readonly basis?: number | undefined;
   readonly invokedAt: TimeMs;
   /** Positions in the common order of invocations and returns. Infinity while the call is under way. */
   readonly invoked: number;

@@ -22,20 +22,17 @@ import {
 } from "./key-history.ts";
 
 export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Unexplained | null {
-  const puts = Map.groupBy(history.writes.filter(isPut), ({ operation }) => operation.input as string);
+  const { writes } = history;
+  const puts = Map.groupBy(writes.filter(isPut), ({ operation }) => operation.input as string);
   const mayEnd = (other: ClientOperation, write: ClientOperation) =>
     isLastOnly ? other !== write : mayReplace(other, write);
-  /** True when `other` may explain why `read` does not show `write`. */
-  const isEnder = (other: ClientOperation, read: ClientOperation, write: ClientOperation) =>
-    isInTime(read, other) && mayEnd(other, write);
-  /** The writes are in the order of invocation: if any ender is in time for a read, the first one is. */
-  const firstEnders = new Map(
-    history.writes.map((write) => [write, history.writes.find((other) => mayEnd(other, write))]),
-  );
-  const hasEnder = (read: ClientOperation, write: ClientOperation) => {
-    const first = firstEnders.get(write);
-    return first !== undefined && isInTime(read, first);
-  };
+  /**
+   * Each put, with the first write that may explain why a read does not show it. The writes are in the order of
+   * invocation: if any such ender is in time for a read, the first one is.
+   */
+  const enders = writes.filter(isPut).map((put) => ({ put, first: writes.find((other) => mayEnd(other, put)) }));
+  const deletes = writes.filter(isDelete);
+  const based = writes.filter(({ basis }) => basis !== null);
 
   for (const read of history.reads) {
     const sources: ClientOperation[] = [];
@@ -51,25 +48,23 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
   return null;
 
   function missing(read: ClientOperation, sources: readonly ClientOperation[]): Unexplained | null {
-    const owed = history.writes.filter((write) => isPut(write) && history.isOwed(read, write));
-    const lost = owed.find((write) => !sources.includes(write) && !hasEnder(read, write));
-    if (lost !== undefined)
-      return isLost(read, lost, "Nobody wrote or deleted the key with knowledge of it.");
-    if (isLastOnly) {
-      const isDeleted = history.writes.some((write) => isDelete(write) && isInTime(read, write));
-      const [any] = owed;
-      if (sources.length > 0 || isDeleted || any === undefined) return null;
-      return isLost(read, any, "Nobody deleted the key.");
+    let any: ClientOperation | undefined;
+    let last: ClientOperation | undefined;
+    for (const { put, first } of enders) {
+      if (!isInTime(read, put)) break;
+      if (!history.isOwed(read, put)) continue;
+      if ((first === undefined || !isInTime(read, first)) && !sources.includes(put))
+        return isLost(read, put, "Nobody wrote or deleted the key with knowledge of it.");
+      any ??= put;
+      last = put;
     }
-    const last = owed.reduce<ClientOperation | null>(
-      (newest, write) =>
-        newest !== null && newest.operation.invoked > write.operation.invoked ? newest : write,
-      null,
-    );
-    if (last === null) return null;
+    if (any === undefined || last === undefined) return null;
+    if (isLastOnly) {
+      const isExplained = sources.length > 0 || deletes.some((write) => isInTime(read, write));
+      return isExplained ? null : isLost(read, any, "Nobody deleted the key.");
+    }
     const isAfter = ({ operation }: ClientOperation) => operation.returned > last.operation.invoked;
-    const deletes = history.writes.filter((write) => isDelete(write) && isInTime(read, write));
-    if (sources.some(isAfter) || deletes.some(isAfter)) return null;
+    if (sources.some(isAfter) || deletes.some((write) => isInTime(read, write) && isAfter(write))) return null;
     return isLost(read, last, "All that was read had been written before it was asked for.");
   }
 
@@ -77,15 +72,19 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
     for (const source of sources) {
       const value = source.operation.input as string;
       if (puts.get(value)!.length > 1) continue;
-      const replacer = history.writes.find(
-        (write) => write !== source && write.basis?.shown.includes(value) && history.isOwed(read, write),
+      const replacer = based.find(
+        (write) => write !== source && write.basis!.shown.includes(value) && history.isOwed(read, write),
       );
       if (replacer !== undefined)
         return isBack(read, source, replacer, "with the context of an answer that showed it");
-      const earlier = history.reads.find((other) => {
-        if (!history.isOwed(other, source) || other.shown.includes(value)) return false;
-        return history.writes.every((ender) => !isEnder(ender, other, source) || history.isOwed(read, ender));
-      });
+      // A read that could have met this ender may rightly have missed the value.
+      const unknown = writes.find((ender) => mayEnd(ender, source) && !history.isOwed(read, ender));
+      const earlier = history.reads.find(
+        (other) =>
+          (unknown === undefined || !isInTime(other, unknown)) &&
+          history.isOwed(other, source) &&
+          !other.shown.includes(value),
+      );
       if (earlier !== undefined) return isBack(read, source, earlier, "and did not find it any more");
     }
     return null;

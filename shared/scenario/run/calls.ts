@@ -73,16 +73,21 @@ export class Calls {
       throw new RangeError(`Call ${id} is not under way, and was answered.`);
     this.#open.delete(id);
     this.#position += 1;
+    const { call, as, basis, invokedAt, invoked } = record;
     this.#records[id - 1] = {
-      ...record,
+      call,
+      as,
+      basis,
+      invokedAt,
+      invoked,
       returned: this.#position,
       returnedAt: now,
       outcome: answer.ok ? "ok" : answer.definite ? "fail" : "unknown",
       answer,
     };
-    if (record.as !== null) this.#named.set(record.as, id);
+    if (as !== null) this.#named.set(as, id);
     answered?.(answer);
-    this.#goOn(record.call.client, now);
+    this.#goOn(call.client, now);
     returned(undefined, answer);
   }
 
@@ -109,7 +114,7 @@ export class Calls {
     this.#records.push({
       call,
       as,
-      ...(basis !== undefined && { basis }),
+      basis,
       invokedAt: now,
       invoked: this.#position,
       returned: Number.POSITIVE_INFINITY,

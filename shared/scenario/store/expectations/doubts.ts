@@ -11,6 +11,7 @@ import type { Access } from "../../../checks/invariants/fresh-reads.ts";
 import type { Operation } from "../../../checks/types.ts";
 import { did, sentence } from "../../../checks/describe.ts";
 import { emptyClock, merge } from "../../../clock/vector-clock.ts";
+import type { CallRecord } from "../../run.types.ts";
 import { isStrongCall } from "../strong.ts";
 import { judgeStoreHistory } from "./checkers.ts";
 import type { Subject } from "./subject.ts";
@@ -38,7 +39,7 @@ export function doubtsOf(
   isExplained: (key: string) => boolean = () => false,
 ): Doubt[] {
   const { scenario, record } = subject;
-  const calls = record.calls.filter((call) => !isStrongCall(call, scenario.cluster));
+  const isStrong = (call: CallRecord) => isStrongCall(call, scenario.cluster);
   const byValues = operationsIn(subject).keys.flatMap(({ key, kind, all, finalRead }) => {
     if (!isWanted(key) || isExplained(key)) return [];
     const operations =
@@ -47,15 +48,12 @@ export function doubtsOf(
     return unexplained === null ? [] : contradiction(unexplained);
   });
   // The answer to a repeated write has the dot of the first attempt.
-  const firsts = accessesOf({
-    ...record,
-    calls: calls.filter(({ answer }) => !(answer?.ok && answer.repeated)),
-  });
+  const firsts = accessesOf(subject, (call) => !isStrong(call) && !(call.answer?.ok && call.answer.repeated));
   const byKey = Map.groupBy(firsts, ({ operation }) => operation.key ?? "");
   return [
     ...byValues.toSorted((a, b) => Number(b.isLoss) - Number(a.isLoss)),
     ...[...byKey].flatMap(([key, accesses]) => (isWanted(key) ? usedAgain(accesses) : [])),
-    ...(calls.length < record.calls.length ? ofStrongKeys(subject) : []),
+    ...(record.calls.some(isStrong) ? ofStrongKeys(subject) : []),
   ];
 }
 

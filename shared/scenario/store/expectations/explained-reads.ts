@@ -16,7 +16,6 @@ import type { Operation } from "../../../checks/types.ts";
 import type { Key } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { behaviourOf, Strategies } from "../../../store/replication/strategies/behaviours.ts";
-import { storeHistoryOf } from "../history.ts";
 import type { CallRecord } from "../../run.types.ts";
 import type { StoreView } from "../requests.ts";
 import { labLane } from "../../../trace/event.ts";
@@ -25,6 +24,7 @@ import { isStrongCall } from "../strong.ts";
 import { lostKeys } from "./lost-keys.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
+import { dataCallsOf } from "./writes.ts";
 
 const words = "what clients read can be explained by what clients were told";
 
@@ -42,14 +42,13 @@ interface RunOperations {
 }
 
 /** Only eventual keys. */
-export function operationsIn({ record, scenario, running }: Subject): RunOperations {
+export const operationsIn = memoise((subject: Subject): RunOperations => {
+  const { scenario, running } = subject;
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
-  const calls = record.calls
-    .filter((call) => call.call.request.kind === "data" && !isStrongCall(call, scenario.cluster))
-    .sort((a, b) => a.invoked - b.invoked);
-  const operations = storeHistoryOf({ calls, events: record.events });
-  const callOf = new Map(operations.map((operation, index) => [operation.id, calls[index]!] as const));
-  const byKey = Map.groupBy(oneWritePerToken(operations), ({ key }) => key as Key);
+  const calls = dataCallsOf(subject).filter(({ record }) => !isStrongCall(record, scenario.cluster));
+  const callOf = new Map(calls.map(({ operation, record }) => [operation.id, record]));
+  const operations = oneWritePerToken(calls.map(({ operation }) => operation));
+  const byKey = Map.groupBy(operations, ({ key }) => key as Key);
   const keys = [...byKey].flatMap(([key, ofKey]) => {
     const kind = strategies.of(key);
     if (!kinds.has(kind)) return [];
@@ -61,7 +60,7 @@ export function operationsIn({ record, scenario, running }: Subject): RunOperati
     };
   });
   return { keys, callOf };
-}
+});
 
 export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
   const { keys: every, callOf } = operationsIn(subject);

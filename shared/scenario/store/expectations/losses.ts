@@ -64,7 +64,7 @@ export const judgeNoLostWrites: Judge<"no-lost-writes"> = (_, subject) => {
 
 export const judgeFreshReads: Judge<"fresh-reads"> = (_, subject) => {
   const words = "a read that begins after a write was acknowledged has seen it";
-  const accesses = accessesOf(subject.record);
+  const accesses = accessesOf(subject);
   const reads = accesses.filter(({ dot }) => dot === null).length;
   if (reads === 0 || reads === accesses.length) {
     return result(words, "unknown", "It takes an acknowledged write and a read that was answered.");
@@ -120,7 +120,7 @@ export const judgeLostWrites: Judge<"lost-writes"> = ({ key, ...numbers }, subje
 export const judgeStaleReads: Judge<"stale-reads"> = ({ key, ...numbers }, subject) => {
   const range = rangeOf(numbers);
   const words = `${amountOf(range, "stale read")}${ofKey(key)}`;
-  const accesses = accessesOf(subject.record).filter(({ operation }) => isOf(key)(operation));
+  const accesses = accessesOf(subject).filter(({ operation }) => isOf(key)(operation));
   const reads = accesses.filter(({ dot }) => dot === null).length;
   if (reads === 0) return result(words, "unknown", `No read${ofKey(key)} was answered.`);
   const stale = [...staleReads(accesses)].map(({ read }) => read.operation);

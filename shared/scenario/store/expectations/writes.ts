@@ -12,47 +12,51 @@ import type { Access } from "../../../checks/invariants/fresh-reads.ts";
 import { isNameOf } from "../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
+import { memoise } from "../../../memoise.ts";
 import { text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { storeHistoryOf } from "../history.ts";
-import type { RunRecord } from "../../run.types.ts";
+import type { CallRecord } from "../../run.types.ts";
 import { isWrite } from "../../expectations/clients.ts";
 import type { Subject } from "./subject.ts";
 
+/** The puts, gets and deletes in the order of invocation, each with its operation in the history. */
+export const dataCallsOf = memoise(({ record }: Subject) => {
+  const calls = record.calls.filter(({ call }) => call.request.kind === "data");
+  calls.sort((a, b) => a.invoked - b.invoked);
+  const history = storeHistoryOf({ calls, events: record.events });
+  return history.map((operation, index) => ({ operation, record: calls[index]! }));
+});
+
 /** The data operations that were answered, with the context of the answer, in the order of invocation. */
-export function accessesOf(record: Pick<RunRecord, "calls" | "events">): Access[] {
-  const calls = record.calls
-    .filter(({ call, outcome }) => call.request.kind === "data" && outcome === "ok")
-    .sort((a, b) => a.invoked - b.invoked);
-  const operations = storeHistoryOf({ ...record, calls });
-  return calls.flatMap(({ answer }, index): Access[] => {
-    if (!answer?.ok) return [];
-    const dot = isWrite(calls[index]!) ? (answer.dots?.[0] ?? null) : null;
-    return [{ operation: operations[index]!, dot, seen: answer.context! }];
-  });
+export function accessesOf(subject: Subject, isWanted: (call: CallRecord) => boolean = () => true): Access[] {
+  const accesses: Access[] = [];
+  for (const { operation, record } of dataCallsOf(subject)) {
+    const { answer } = record;
+    if (!answer?.ok || !isWanted(record)) continue;
+    const dot = isWrite(record) ? (answer.dots?.[0] ?? null) : null;
+    accesses.push({ operation, dot, seen: answer.context! });
+  }
+  return accesses;
 }
 
 export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
-  const { record } = subject;
-  const calls = record.calls.filter(isWrite).sort((a, b) => a.invoked - b.invoked);
+  const writes = dataCallsOf(subject).filter(({ record }) => isWrite(record));
   const traced = tracedWrites(subject);
   /** The answer to a repeated write shows the present state of the key, not the state of the first attempt. */
   const overwroteFirst = (dot: string | undefined) => traced.find((write) => write.dot === dot)?.overwrote;
-  const requested = storeHistoryOf({ calls, events: record.events }).map(
-    (operation, index): WrittenVersion => {
-      const { call, answer } = calls[index]!;
-      const context = call.request.kind === "data" ? call.request.context : undefined;
-      const answered = answer?.ok === true ? answer : null;
-      const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
-      return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
-    },
-  );
+  const requested = writes.map(({ operation, record: { call, answer } }): WrittenVersion => {
+    const context = call.request.kind === "data" ? call.request.context : undefined;
+    const answered = answer?.ok === true ? answer : null;
+    const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
+    return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
+  });
   const known = new Set(requested.map(({ dot }) => dot));
   // It is not known which of the unanswered writes had their own context. So for their keys, none of these writes
   // explains a missing version.
   const guarded = new Set(
-    calls.flatMap(({ call: { request }, outcome }) =>
-      request.kind === "data" && request.context !== undefined && outcome !== "ok" ? [request.key] : [],
+    writes.flatMap(({ record: { call, outcome } }) =>
+      call.request.kind === "data" && call.request.context !== undefined && outcome !== "ok" ? [call.request.key] : [],
     ),
   );
   const unanswered = traced.filter(
