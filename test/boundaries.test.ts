@@ -10,6 +10,7 @@ const basics = [
   "shared/buggify.ts",
   "shared/fields.ts",
   "shared/ids.ts",
+  "shared/lists.ts",
   "shared/memoise.ts",
   "shared/mutable.ts",
   "shared/random.ts",

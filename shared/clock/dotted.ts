@@ -12,6 +12,7 @@
  * Source: Preguiça, Baquero, Almeida, Fonte, Gonçalves 2012, "Dotted Version Vectors: Logical Clocks for Optimistic
  * Replication", §5 (the set representation, DVVSet).
  */
+import { none } from "../lists.ts";
 import { isNodeId, type NodeId, type TimeMs } from "../ids.ts";
 import { copyOf, descends, hasCounters, merge, type VectorClock } from "./vector-clock.ts";
 
@@ -80,7 +81,7 @@ export interface KeyState {
   readonly marks?: readonly IdempotencyRecord[];
 }
 
-export const absentKey: KeyState = Object.freeze({ context: Object.freeze({}), versions: Object.freeze([]) });
+export const absentKey: KeyState = { context: Object.freeze({}), versions: none };
 
 export const isSeen = (dot: Dot, context: VectorClock) => dot.counter <= (context[dot.node] ?? 0);
 export const sameDot = (a: Dot, b: Dot) => a.node === b.node && a.counter === b.counter;

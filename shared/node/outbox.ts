@@ -8,6 +8,7 @@
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
 import { asMessageId, type MessageId, type NodeId, type RequestId, type TimeMs } from "../ids.ts";
+import { none } from "../lists.ts";
 import type { Mutable } from "../mutable.ts";
 import type { Detail } from "../trace/event.ts";
 import { Stamps } from "./stamps.ts";
@@ -30,13 +31,13 @@ import { WallClock } from "./wall-clock.ts";
 /** The subject of events that belong to no request. */
 export const internal: About = { op: "internal" };
 
-/** All empty lists are this one, because most steps leave most lists empty. */
-const none = Object.freeze([]) as unknown as never[];
+/** Stands for a send or a receive that is only counted. */
+const skippedMessage: Emitted = { at: 0, type: "send", op: "internal", name: "", clock: null };
 
 /** Returns the list with one more item. An empty list is replaced by a new one. */
-function added<Item>(list: Item[], item: Item): Item[] {
+function added<Item>(list: readonly Item[], item: Item): readonly Item[] {
   if (list.length === 0) return [item];
-  list.push(item);
+  (list as Item[]).push(item);
   return list;
 }
 
@@ -49,19 +50,20 @@ export class Outbox<Body extends Tagged> {
   readonly #address: string;
   readonly #messagePrefix: string;
   readonly #isSeen: IsSeen;
+  readonly #skipsMessages: boolean;
   readonly #sentDetail: (body: Body) => Detail | undefined;
   #now: TimeMs;
   #sent = 0;
-  #mutations: Mutation[] = none;
+  #mutations: readonly Mutation[] = none;
   #isClaimed = false;
-  #messages: OutgoingMessage<Body>[] = none;
-  #replies: Reply[] = none;
-  #events: Emitted[] = none;
-  #operations: unknown[] = none;
+  #messages: readonly OutgoingMessage<Body>[] = none;
+  #replies: readonly Reply[] = none;
+  #events: readonly Emitted[] = none;
+  #operations: readonly unknown[] = none;
 
   /** `sentDetail` returns the detail of a message's "send" event. */
   constructor(
-    context: Pick<NodeContext, "node" | "address" | "life" | "isSeen">,
+    context: Pick<NodeContext, "node" | "address" | "life" | "isSeen" | "skipsMessages">,
     clock: VectorClock,
     now: TimeMs,
     sentDetail: (body: Body) => Detail | undefined,
@@ -71,6 +73,7 @@ export class Outbox<Body extends Tagged> {
     this.#messagePrefix = `${context.node}.${context.life}.`;
     this.stamps = new Stamps(context.node, clock);
     this.#isSeen = context.isSeen ?? (() => true);
+    this.#skipsMessages = context.skipsMessages ?? false;
     this.#sentDetail = sentDetail;
     this.#now = now;
   }
@@ -123,13 +126,15 @@ export class Outbox<Body extends Tagged> {
 
   received({ id, from, clock, body }: Envelope, about: About, detail: () => Detail | undefined): void {
     this.stamps.meet(clock);
-    this.#message("receive", body.kind, about, id, from, detail);
+    if (this.#skipsMessages) this.#skipMessage();
+    else this.#message("receive", body.kind, about, id, from, detail);
   }
 
   send(to: Destination, body: Body, about: About): MessageId {
     this.#sent += 1;
     const id = asMessageId(this.#messagePrefix + this.#sent);
-    this.#message("send", body.kind, about, id, to.node, () => this.#sentDetail(body));
+    if (this.#skipsMessages) this.#skipMessage();
+    else this.#message("send", body.kind, about, id, to.node, () => this.#sentDetail(body));
     const envelope: Mutable<Envelope<Body>> = {
       id,
       from: this.#node,
@@ -180,6 +185,11 @@ export class Outbox<Body extends Tagged> {
     const detail = describe();
     if (detail !== undefined) event.detail = detail;
     this.#emit(event);
+  }
+
+  #skipMessage(): void {
+    this.stamps.pass();
+    this.#emit(skippedMessage);
   }
 
   #emit(event: Emitted): void {

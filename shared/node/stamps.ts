@@ -18,28 +18,28 @@ import type { NodeId } from "../ids.ts";
 
 export class Stamps {
   readonly #node: NodeId;
-  /** The stamp without the events that were only counted. */
-  #stamp: VectorClock;
-  /** Number of events that were only counted since the last stamp. */
-  #passed = 0;
+  /** The entries of the next stamp. It is changed in place, and copied only when somebody needs a stamp. */
+  #entries: Record<string, number>;
+  /** The stamp of the latest event; null when none was made for it. */
+  #stamp: VectorClock | null;
   #retired: VectorClock = emptyClock;
   #all: VectorClock;
 
   constructor(node: NodeId, clock: VectorClock) {
     this.#node = node;
+    this.#entries = copyOf(clock);
     this.#stamp = clock;
     this.#all = clock;
   }
 
   /** The stamp of the latest event. */
   get stamp(): VectorClock {
-    if (this.#passed > 0) this.#count(0);
-    return this.#stamp;
+    return (this.#stamp ??= copyOf(this.#entries));
   }
 
   /** The number of this node's latest event. */
   get counter(): number {
-    return (this.#stamp[this.#node] ?? 0) + this.#passed;
+    return this.#entries[this.#node] ?? 0;
   }
 
   /** The entries that are left out of the stamps. */
@@ -55,35 +55,33 @@ export class Stamps {
 
   /** Counts one more event and returns its stamp. */
   tick(): VectorClock {
-    return this.#count(1);
+    this.pass();
+    return this.stamp;
   }
 
   /** Counts one more event that needs no stamp. */
   pass(): void {
-    this.#passed += 1;
+    this.#set(this.#node, this.counter + 1);
   }
 
   /** Merges the stamp of another node. */
   meet(clock: VectorClock): void {
-    if (this.#passed > 0) this.#count(0);
-    if (this.#retired === emptyClock) {
-      this.#stamp = merge(this.#stamp, clock);
-      return;
-    }
+    if (this.#retired === emptyClock) return this.#merge(clock);
     const [met, late] = split(clock, this.#retired);
-    this.#stamp = merge(this.#stamp, met);
+    this.#merge(met);
     this.#retire(late);
   }
 
   /** Raises the node's own counter to at least `floor`. */
   raise(floor: number): void {
-    if (floor > this.counter) this.#stamp = { ...this.stamp, [this.#node]: floor };
+    if (floor > this.counter) this.#set(this.#node, floor);
   }
 
   /** Leaves the entries of these nodes out of the stamps from now on. */
   retire(nodes: readonly NodeId[]): void {
     const [kept, retired] = split(this.stamp, Object.fromEntries(nodes.map((node) => [node, 0])));
     this.#all = this.all;
+    this.#entries = copyOf(kept);
     this.#stamp = kept;
     this.#retire(retired);
   }
@@ -91,16 +89,20 @@ export class Stamps {
   /** Puts the entries of these nodes back into the stamps, because they have returned. */
   restore(nodes: readonly NodeId[]): void {
     const [kept, restored] = split(this.#retired, Object.fromEntries(nodes.map((node) => [node, 0])));
-    this.#stamp = merge(this.stamp, restored);
+    this.#merge(restored);
     this.#retired = Object.keys(kept).length === 0 ? emptyClock : kept;
   }
 
-  /** Adds `events` and the events that were only counted. */
-  #count(events: number): VectorClock {
-    const counted = copyOf(this.#stamp);
-    counted[this.#node] = this.counter + events;
-    this.#passed = 0;
-    return (this.#stamp = counted);
+  #merge(clock: VectorClock): void {
+    for (const node in clock) {
+      const counter = clock[node]!;
+      if (counter > (this.#entries[node] ?? 0)) this.#set(node, counter);
+    }
+  }
+
+  #set(node: string, counter: number): void {
+    this.#entries[node] = counter;
+    this.#stamp = null;
   }
 
   #retire(entries: VectorClock): void {

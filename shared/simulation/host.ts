@@ -12,6 +12,7 @@
  */
 import type { NodeId, RequestId } from "../ids.ts";
 import { asRequestId } from "../ids.ts";
+import { none } from "../lists.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Agreement } from "../node/agreement.ts";
 import type {
@@ -49,12 +50,12 @@ export interface Caller<Answer> {
 }
 
 const nothingOf = (events: readonly Emitted[]): NodeOutput => ({
-  mutations: [],
+  mutations: none,
   isClaimed: false,
-  messages: [],
-  replies: [],
+  messages: none,
+  replies: none,
   events,
-  operations: [],
+  operations: none,
 });
 
 class Tick extends Timed {
@@ -217,10 +218,10 @@ export class SimulatedHost {
     }
     if (this.repliesEarly) this.#overtake(outputs, clock);
     if (outputs.some(({ isClaimed }) => isClaimed)) return this.#flush(outputs, clock);
-    const leaving = outputs.map((output) => ({ ...output, mutations: [] }));
+    const leaving = outputs.map((output) => ({ ...output, mutations: none }));
     this.#disk.commit(leaving, clock, false);
     this.#flush(
-      outputs.map((output) => ({ ...nothingOf([]), mutations: output.mutations })),
+      outputs.map((output) => ({ ...nothingOf(none), mutations: output.mutations })),
       clock,
     );
     this.#release(leaving);
@@ -228,10 +229,13 @@ export class SimulatedHost {
 
   /** Saves only the clock, without a flush, and sends the replies that need no more. */
   #overtake(outputs: readonly NodeOutput[], clock: VectorClock): void {
-    const early = outputs.flatMap(({ replies }) => replies).filter(({ mayOvertake }) => mayOvertake);
-    if (early.length === 0) return;
-    this.#disk.commit([], clock, false);
-    for (const reply of early) this.#reply(reply);
+    for (const { replies } of outputs) {
+      for (const reply of replies) {
+        if (reply.mayOvertake !== true) continue;
+        this.#disk.commit(none, clock, false);
+        this.#reply(reply);
+      }
+    }
   }
 
   /** Does nothing when the reply has left before. */

@@ -54,6 +54,7 @@ export interface MachinesOptions {
   readonly owner: MachinesOwner;
   /** True when the first event of a request says how the client asked. */
   readonly tracesOptions: boolean;
+  readonly skipsMessages: boolean;
   /** True when processes reply like nodes without a lab; see ./host. */
   readonly repliesEarly: boolean;
 }
@@ -296,6 +297,7 @@ export class Machines implements HostOwner {
       seed: streams.seedOf(`core ${node} ${life}`),
       rare,
       tracesOptions: this.#options.tracesOptions,
+      skipsMessages: this.#options.skipsMessages,
     };
   }
 }

@@ -14,7 +14,7 @@ import type { RunInput, RunOutput } from "../scenario/run.types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import type { Emitted } from "../node/types.ts";
 import { portableHasher, TraceHash } from "./canonical.ts";
-import { type Batch, recorded, recordedOf } from "./recorded.ts";
+import { recorded } from "./recorded.ts";
 import { Streams } from "./streams.ts";
 import type { SimulationOptions, SimulationResult } from "./types.ts";
 import { World } from "./world.ts";
@@ -39,9 +39,13 @@ export class Simulation {
   readonly #reached: Record<string, number> = {};
   readonly #events: RecordedEvent[] = [];
   readonly #keepsMessages: boolean;
-  /** Events that were recorded but not yet passed to the interpreter. */
-  #fresh: Batch[] = [];
-  /** True when the interpreter needs at least one of them. */
+  /** True when a step waits for an event, so that the interpreter may need any of them. */
+  readonly #hasEventSteps: boolean;
+  /** Events that the interpreter may need, and has not got yet. */
+  #fresh: RecordedEvent[] = [];
+  /** True when any event was recorded since the last `#pass`. */
+  #hasNews = false;
+  /** True when the interpreter certainly needs one of them. */
   #isNeeded = false;
   /** Events that were recorded but not yet passed to `onEvents`. */
   #unreported: RecordedEvent[] = [];
@@ -59,7 +63,10 @@ export class Simulation {
     const { scenario, seed, buggify, hasher = portableHasher() } = options;
     this.#options = options;
     this.#watch = watchOf(scenario.cluster);
-    this.#keepsMessages = options.keepEvents !== "judged" || scenario.expect.some(readsMessages);
+    const { keepEvents = true } = options;
+    this.#keepsMessages = keepEvents === "judged" ? scenario.expect.some(readsMessages) : keepEvents;
+    this.#hasEventSteps = scenario.steps.some(({ when }) => when !== undefined && "event" in when);
+    const isRead = hasher !== null || options.onEvents !== undefined || this.#hasEventSteps;
     this.#hash = hasher === null ? null : new TraceHash(hasher);
     const streams = new Streams(seed);
     const reached = (path: string) => {
@@ -72,6 +79,7 @@ export class Simulation {
       streams,
       rare: buggify ? createRarePaths(streams.open("buggify"), reached) : { buggify: () => false, reached },
       repliesEarly: buggify,
+      skipsMessages: !isRead && !this.#keepsMessages,
       recorded: (node, life, seq, events) => this.#record(node, life, seq, events),
     });
     this.#world.start((why) => (this.#broken ??= `The cluster did not start: ${why}`));
@@ -144,19 +152,19 @@ export class Simulation {
   #begin(): void {
     const { scenario, seed } = this.#options;
     this.#readyUs = this.#world.time.us;
-    this.#fresh = [];
+    this.#hasNews = false;
     this.#run = new ScenarioRun(scenario, seed, this.#watch);
     this.#feed({ kind: "tick" });
   }
 
   /** Passes new events to the interpreter. */
   #pass(): void {
-    while (this.#fresh.length > 0) {
-      const batches = this.#fresh;
+    while (this.#hasNews) {
+      const events = this.#fresh;
       const isNeeded = this.#run !== null && (this.#isNeeded || this.#run.heedsAll(this.#now));
-      this.#isNeeded = false;
-      this.#fresh = [];
-      if (isNeeded) this.#feed({ kind: "events", events: batches.flatMap(recordedOf) });
+      this.#hasNews = this.#isNeeded = false;
+      if (isNeeded || events.length > 0) this.#fresh = [];
+      if (isNeeded) this.#feed({ kind: "events", events });
     }
   }
 
@@ -220,22 +228,23 @@ export class Simulation {
 
   #record(node: NodeId, life: number, seq: number, events: readonly Emitted[]): void {
     this.#hash?.add(node, life, seq, events);
-    const batch: Batch = { id: this.#count + 1, node, life, seq, events };
-    this.#count += events.length;
-    this.#fresh.push(batch);
-    if (this.#run === null && events.some((event) => this.#watch.heeds(event)))
-      for (const event of recordedOf(batch)) this.#watch.see(event);
-    this.#isNeeded ||= this.#run !== null && events.some((event) => this.#run!.heeds(event, node));
-    const { keepEvents = true } = this.#options;
-    const isWatched = this.#options.onEvents !== undefined;
+    this.#hasNews = true;
+    const { keepEvents = true, onEvents } = this.#options;
+    const run = this.#run;
     for (let index = 0; index < events.length; index++) {
       const event = events[index]!;
-      const isKept =
-        keepEvents !== false && (this.#keepsMessages || (event.type !== "send" && event.type !== "receive"));
-      if (!isKept && !isWatched) continue;
-      const whole = recorded(batch.id + index, node, life, seq + index, event);
+      this.#count += 1;
+      const isMessage = event.type === "send" || event.type === "receive";
+      const isKept = isMessage ? this.#keepsMessages : keepEvents !== false;
+      const isHeeded = !isMessage && (run === null ? this.#watch.heeds(event) : run.heeds(event, node));
+      const isPassed = run !== null && (isHeeded || this.#hasEventSteps);
+      if (!isKept && !isHeeded && !isPassed && onEvents === undefined) continue;
+      const whole = recorded(this.#count, node, life, seq + index, event);
       if (isKept) this.#events.push(whole);
-      if (isWatched) this.#unreported.push(whole);
+      if (onEvents !== undefined) this.#unreported.push(whole);
+      if (isPassed) this.#fresh.push(whole);
+      if (isHeeded && run === null) this.#watch.see(whole);
+      this.#isNeeded ||= isHeeded && run !== null;
     }
     if (this.#unreported.length >= reportMax) this.#report();
     if (keepEvents !== false && this.#count > keptEventsMax) {

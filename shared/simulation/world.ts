@@ -46,6 +46,8 @@ export interface WorldOptions {
   readonly rare: RarePaths;
   /** True when the reply to a durable write does not wait for the flush of its turn. When absent, false, as in a lab. */
   readonly repliesEarly?: boolean;
+  /** True when nobody reads sends and receives; see `NodeContext`. */
+  readonly skipsMessages?: boolean;
   /** The next events of a lane. The first has the number `seq`. */
   recorded(node: NodeId, life: number, seq: number, events: readonly Emitted[]): void;
   /** Present when a person works on the cluster through a lab. Its nodes also record how clients asked. */
@@ -84,6 +86,7 @@ export class World {
       streams,
       rare: options.rare,
       repliesEarly: options.repliesEarly ?? false,
+      skipsMessages: options.skipsMessages ?? false,
       tracesOptions: options.lab !== undefined,
       owner: {
         lab: (name, detail) => this.lab(name, detail),

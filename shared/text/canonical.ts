@@ -15,8 +15,16 @@ export function canonicalText(value: unknown): string {
     .join()}}`;
 }
 
-export const isSameJson = (a: unknown, b: unknown): boolean =>
-  a === b || canonicalText(a) === canonicalText(b);
+/** True when both have the same canonical text. */
+export function isSameJson(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
+  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  const [left, right] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
+  for (const name in left) if (!isSameJson(left[name], right[name])) return false;
+  for (const name in right) if (right[name] !== undefined && !Object.hasOwn(left, name)) return false;
+  return true;
+}
 
 /** True for JSON without an object at any depth. It has nothing to sort, and JSON.stringify is much faster. */
 function hasNoProperties(value: unknown): boolean {

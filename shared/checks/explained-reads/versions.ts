@@ -30,7 +30,9 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
    * Each put, with the first write that may explain why a read does not show it. The writes are in the order of
    * invocation: if any such ender is in time for a read, the first one is.
    */
-  const enders = writes.filter(isPut).map((put) => ({ put, first: writes.find((other) => mayEnd(other, put)) }));
+  const enders = writes
+    .filter(isPut)
+    .map((put) => ({ put, first: writes.find((other) => mayEnd(other, put)) }));
   const deletes = writes.filter(isDelete);
   const based = writes.filter(({ basis }) => basis !== null);
 
@@ -64,7 +66,8 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
       return isExplained ? null : isLost(read, any, "Nobody deleted the key.");
     }
     const isAfter = ({ operation }: ClientOperation) => operation.returned > last.operation.invoked;
-    if (sources.some(isAfter) || deletes.some((write) => isInTime(read, write) && isAfter(write))) return null;
+    if (sources.some(isAfter) || deletes.some((write) => isInTime(read, write) && isAfter(write)))
+      return null;
     return isLost(read, last, "All that was read had been written before it was asked for.");
   }
 

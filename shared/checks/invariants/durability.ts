@@ -95,7 +95,7 @@ function* missing(writes: readonly WrittenVersion[], states: readonly FinalState
   for (const [key, ofKey] of Map.groupBy(writes, ({ operation }) => operation.key ?? "")) {
     const held = heldVersions(key, states);
     const kept = keptDots(ofKey, held, false);
-    const perhaps = keptDots(ofKey, held, true);
+    let perhaps: ReadonlySet<string> | undefined;
     const deletes = ofKey.filter(({ operation }) => isDelete(operation) && operation.outcome !== "fail");
     for (const write of ofKey) {
       if (write.operation.outcome !== "ok" || write.dot === null || kept.has(write.dot)) continue;
@@ -104,6 +104,7 @@ function* missing(writes: readonly WrittenVersion[], states: readonly FinalState
         if (alive !== undefined) yield { write, ofKey, fate: "returned", alive };
         continue;
       }
+      perhaps ??= keptDots(ofKey, held, true);
       const isExcused = perhaps.has(write.dot) || deletes.some(({ overwrote }) => overwrote === null);
       yield { write, ofKey, fate: isExcused ? "doubtful" : "lost" };
     }
@@ -203,19 +204,17 @@ function keptDots(
       ? covers(write, dot)
       : believe &&
         heldAs(write).some(({ contexts }) => contexts.some((context) => !context || isSeen(dot, context)));
-  const unexplained = new Map(dots);
+  let unexplained = Array.from(dots, ([name, dot]) => ({ name, dot }));
   const counted = new Set<WrittenVersion>();
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
-    for (const write of writes) {
+    // Newest first, because a write explains the absence of older ones.
+    for (const write of writes.toReversed()) {
       if (write.operation.outcome === "fail" || counted.has(write) || !isThere(write)) continue;
       counted.add(write);
       hasGrown = true;
-      for (const [name, dot] of unexplained) {
-        if (!hasOverwritten(write, dot)) continue;
-        kept.add(name);
-        unexplained.delete(name);
-      }
+      for (const { name, dot } of unexplained) if (hasOverwritten(write, dot)) kept.add(name);
+      unexplained = unexplained.filter(({ name }) => !kept.has(name));
     }
   }
   return kept;

@@ -3,6 +3,7 @@ import { checkModel } from "../../checks/check-model.ts";
 import type { History } from "../../checks/types.ts";
 import { isRecord } from "../../trace/detail.ts";
 import type { Json } from "../../trace/event.ts";
+import { isSameJson } from "../../text/canonical.ts";
 import { historyOf } from "../history.ts";
 import { formatDuration } from "../phrases.ts";
 import type { CallRecord, ExpectationResult } from "../run.types.ts";
@@ -25,14 +26,6 @@ function hasFields({ answer }: CallRecord, wanted: Readonly<Record<string, Json>
   if (wanted === undefined) return true;
   const found = answer?.ok === true ? answer.result : undefined;
   return isRecord(found) && Object.entries(wanted).every(([name, field]) => isSameJson(found[name], field));
-}
-
-/** The order of fields does not matter. */
-function isSameJson(a: unknown, b: unknown): boolean {
-  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return a === b;
-  const fields = new Map(Object.entries(b));
-  if (Array.isArray(a) !== Array.isArray(b) || Object.keys(a).length !== fields.size) return false;
-  return Object.entries(a).every(([name, field]) => isSameJson(field, fields.get(name)));
 }
 
 export const judgeOperations: Judge<"operations"> = (value, { record, dialect }) => {

@@ -7,6 +7,7 @@
  * the owner's. New owners of a changing ring are asked in addition and never make a quorum smaller.
  */
 import { absentKey, type KeyState } from "../../clock/dotted.ts";
+import { none } from "../../lists.ts";
 import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { About } from "../../node/types.ts";
 import type { ClientRequest, Placement, Quorum, ReplicationEffects } from "./types.ts";
@@ -64,9 +65,6 @@ export interface Pending extends OperationStart {
   /** For a write: true when an earlier attempt with the same token was already carried out. */
   repeated: boolean;
 }
-
-/** Shared by all operations without fallbacks and new owners, which is the normal case. */
-const none: readonly never[] = Object.freeze([]);
 
 export const openPending = (
   start: OperationStart,

@@ -12,6 +12,7 @@
  * Source: Karger et al. 1997, "Consistent Hashing and Random Trees", §4; DeCandia et al. 2007, "Dynamo", §4.2 and 4.3.
  */
 import type { Key, NodeId } from "../../ids.ts";
+import { none } from "../../lists.ts";
 import { sha256Hex } from "../../text/sha256.ts";
 
 /** Positions on the ring: 0 to ringSize - 1. */
@@ -62,8 +63,6 @@ const positionsOf = (node: NodeId, virtualNodes: number) =>
   nodePositions.of(`${virtualNodes} ${node}`, () =>
     Float64Array.from({ length: virtualNodes }, (_, i) => ringPosition(`${node}#${i}`)),
   );
-
-const nobody: readonly NodeId[] = Object.freeze([]);
 
 /** Immutable: when a node joins or leaves, there is a new ring. Its points are computed when they are first needed. */
 export class Ring {
@@ -123,7 +122,7 @@ export class Ring {
   /** The preference list of all keys that lie at `position`. */
   ownersAt(position: number, n: number): readonly NodeId[] {
     const wanted = Math.min(n, this.nodes.length);
-    if (wanted === 0) return nobody;
+    if (wanted === 0) return none;
     const start = this.#firstPointAt(position);
     let walks = this.#walks.get(wanted);
     if (!walks) this.#walks.set(wanted, (walks = []));
@@ -180,7 +179,7 @@ export class Ring {
       if (!found.includes(node)) found.push(node);
     }
     const name = found.join(" ");
-    if (!this.#lists.has(name)) this.#lists.set(name, Object.freeze(found));
+    if (!this.#lists.has(name)) this.#lists.set(name, found);
     return this.#lists.get(name)!;
   }
 }

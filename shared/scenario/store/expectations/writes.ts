@@ -56,7 +56,9 @@ export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
   // explains a missing version.
   const guarded = new Set(
     writes.flatMap(({ record: { call, outcome } }) =>
-      call.request.kind === "data" && call.request.context !== undefined && outcome !== "ok" ? [call.request.key] : [],
+      call.request.kind === "data" && call.request.context !== undefined && outcome !== "ok"
+        ? [call.request.key]
+        : [],
     ),
   );
   const unanswered = traced.filter(

@@ -32,12 +32,12 @@
  * Source: Ongaro, Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", §6 (joint majorities);
  * Cassandra's pending ranges (CASSANDRA-833), which count the same way.
  */
+import { none } from "../../../lists.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import type { Placement } from "../types.ts";
 import { isCounted, isMoving, isEvicted, mayLeave, type Records, type TopologyRecord } from "./records.ts";
 
-const nobody: readonly NodeId[] = Object.freeze([]);
 /** Number of keys whose placements are cached, for each number of replicas. */
 const keptMax = 10_000;
 
@@ -121,13 +121,13 @@ export class Placements {
     const others = distinct(owners, lists);
     const pending = [...new Set(others.flat())].filter((node) => !owners.includes(node));
     const rebuilding = owners.filter((owner) => this.#rebuilding.has(owner));
-    return Object.freeze({
+    return {
       owners,
-      pending: pending.length > 0 ? Object.freeze(pending) : nobody,
+      pending: pending.length > 0 ? pending : none,
       epoch,
       ...(others.length > 0 ? { others } : {}),
       ...(rebuilding.length > 0 ? { rebuilding } : {}),
-    });
+    };
   }
 
   #refresh(): void {
