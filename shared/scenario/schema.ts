@@ -222,3 +222,7 @@ export const scenarioSchema = z.strictObject({
 export type Scenario = z.infer<typeof scenarioSchema>;
 /** The scenario as written in a file, before durations and short forms are converted. */
 export type ScenarioSource = z.input<typeof scenarioSchema>;
+
+/** The values of the fields that a file may leave out. */
+export const clusterDefaults = { ...scenarioSchema.shape.cluster.parse({ nodes: 1 }), nodes: undefined };
+export const loadDefaults = { ...loadSchema.parse({ for: 0 }), for: undefined };

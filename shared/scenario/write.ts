@@ -1,7 +1,14 @@
 /** Writes a scenario as YAML in the way people write it: short forms, durations with units, and no default values. */
 import type { Latency } from "./schema/terms.ts";
 import { parseDuration } from "../text/duration.ts";
-import { type Action, type Scenario, type ScenarioSource, type Step } from "./schema.ts";
+import {
+  type Action,
+  clusterDefaults,
+  loadDefaults,
+  type Scenario,
+  type ScenarioSource,
+  type Step,
+} from "./schema.ts";
 import { yamlOf } from "./write/yaml.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -43,33 +50,25 @@ function sourceOf(scenario: Scenario): ScenarioSource {
   }) as unknown as ScenarioSource;
 }
 
-function clusterSource({ kind, nodes, ...others }: Scenario["cluster"]): Fields {
+function clusterSource({ kind, nodes, replication, storage, ...others }: Scenario["cluster"]): Fields {
   const areNumbered = nodes.every((node, index) => node === `node-${index + 1}`);
+  const settings = {
+    ...others,
+    replication: replication && timed(replication),
+    storage: storage && given(storage),
+  };
   return {
     ...given({ kind }),
     nodes: areNumbered ? nodes.length : nodes,
-    ...timed(
-      {
-        ...others,
-        replication: others.replication && timed(others.replication),
-        storage: others.storage && given(others.storage),
-      },
-      {
-        preset: "lab",
-        virtualNodes: 150,
-        gossip: true,
-        requestTimeout: 1_000,
-        clocks: "durable",
-      },
-    ),
+    ...timed(settings, clusterDefaults),
   };
 }
 
 function loadSource({ mix, prefixes, ...others }: NonNullable<Scenario["load"]>): Fields {
-  const shares = given(mix, { put: 1, get: 1, delete: 0, mint: 0 });
+  const shares = given(mix, loadDefaults.mix);
   return {
-    ...timed(others, { clients: 3, rate: 20, keys: 3, stick: false, contexts: 0, retries: 0 }),
-    ...(prefixes.join() === "k" ? {} : { prefixes }),
+    ...timed(others, loadDefaults),
+    ...(prefixes.join() === loadDefaults.prefixes.join() ? {} : { prefixes }),
     ...(isEmpty(shares) ? {} : { mix: shares }),
   };
 }

@@ -5,6 +5,7 @@
  * each key is decided separately, which replaces one hopeless search by many small ones (Horn and Kroening 2015,
  * "Faster linearizability checking via P-compositionality").
  */
+import { plural } from "../../text/phrases.ts";
 import { beginningWith, type Model } from "../models/model.ts";
 import type { EventRef, History, Limits, Operation, Verdict } from "../types.ts";
 import type { Value } from "../value.ts";
@@ -47,11 +48,9 @@ export function checkLinearizable(history: History, usual: Model, limits: Limits
   return {
     ...verdict,
     verdict: "valid",
-    summary: `Linearizable: ${counted(history.length, "operation")}${keys} can be put in an order that explains every answer.`,
+    summary: `Linearizable: ${plural(history.length, "operation")}${keys} can be put in an order that explains every answer.`,
   };
 }
-
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 /**
  * Operations by key, in the order of the keys' first operations. Each list is in the order of invocation and without
@@ -71,9 +70,9 @@ function objectsOf(history: History): ReadonlyMap<string | null, readonly Operat
 
 function gaveUp(shortage: Shortage, limits: Limits, open: readonly (string | null)[], keys: number): string {
   const why =
-    shortage === "time" ? "the time was up" : `${counted(limits.states, "search state")} did not suffice`;
+    shortage === "time" ? "the time was up" : `${plural(limits.states, "search state")} did not suffice`;
   const where =
-    open[0] === null ? "" : ` Undecided: ${open.length} of ${counted(keys, "key")}, the first is ${open[0]}.`;
+    open[0] === null ? "" : ` Undecided: ${open.length} of ${plural(keys, "key")}, the first is ${open[0]}.`;
   return `Not decided: ${why}.${where}`;
 }
 
@@ -113,7 +112,7 @@ function violation(
   const kept = smallest.operations;
   const why = explain(model, smallest, operations.length - kept.length, object);
   const cut = smallest.isMinimal ? [] : ["A smaller example may exist: the search for one was cut short."];
-  const these = `${kept.length} of the ${counted(operations.length, "operation")}`;
+  const these = `${kept.length} of the ${plural(operations.length, "operation")}`;
   return {
     verdict: "invalid",
     summary: `Not linearizable: no order explains the answers of ${these} on ${object}.`,

@@ -4,7 +4,8 @@
  */
 import { listed } from "../../text/listed.ts";
 import type { CallRecord } from "../run.types.ts";
-import { amountOf, counted, isSingular, type Range } from "./ranges.ts";
+import { plural } from "../../text/phrases.ts";
+import { amountOf, isSingular, type Range } from "./ranges.ts";
 import type { Judge } from "./subject.ts";
 
 type Wanted = Parameters<Judge<"operations">>[0];
@@ -57,7 +58,7 @@ export function operationsFound(
   if (only === undefined) return `There was no such ${kind}.`;
   if (asked.length === 1) return describeAnswer(only, kind);
   const underWay = open === 0 ? "" : ` ${open} more had not returned at the end.`;
-  return `${sure} of ${counted(asked.length, kind)} did.${underWay}`;
+  return `${sure} of ${plural(asked.length, kind)} did.${underWay}`;
 }
 
 function describeAnswer({ answer, returnedAt }: CallRecord, kind: string): string {

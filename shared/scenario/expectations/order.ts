@@ -3,7 +3,8 @@ import type { Relation } from "../../trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { matches } from "../match.ts";
 import { listed } from "../../text/listed.ts";
-import { amountOf, counted, rangeOf, verdictOn } from "./ranges.ts";
+import { plural } from "../../text/phrases.ts";
+import { amountOf, rangeOf, verdictOn } from "./ranges.ts";
 import { byTime, result, type Judge, type Subject } from "./subject.ts";
 import { describeMatch } from "./describe-match.ts";
 
@@ -134,7 +135,7 @@ function holeBefore({ causality, history }: Subject, event: RecordedEvent): stri
   for (const node of history.lanes) {
     const missing = missingFrom(history.lane(node), (id) => past.has(id) || id === event.id);
     if (missing > 0)
-      return `The record lacks ${counted(missing, "event")} of ${node}, so it cannot say what came before.`;
+      return `The record lacks ${plural(missing, "event")} of ${node}, so it cannot say what came before.`;
   }
   return null;
 }

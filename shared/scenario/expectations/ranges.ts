@@ -40,7 +40,3 @@ export const isSingular = ({ most, words }: Range) => most === 0 || words.endsWi
 /** "no put", "exactly 1 put", "at least 2 puts". `many` where an s is not enough. */
 export const amountOf = (range: Range, one: string, many = `${one}s`) =>
   `${range.most === 0 ? "no" : range.words} ${isSingular(range) ? one : many}`;
-
-/** 1 event, 2 events. `many` where an s is not enough. */
-export const counted = (count: number, one: string, many = `${one}s`) =>
-  `${count} ${count === 1 ? one : many}`;

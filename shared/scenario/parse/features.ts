@@ -9,16 +9,20 @@ import { type Path, type Problem, describeValue } from "../../text/settings/prob
 import { parseBySchema } from "../../text/settings/shape.ts";
 import { normaliseSpelling } from "../../text/spelling.ts";
 import * as needs from "../needs.ts";
-import { type Action, type Expectation, type Scenario, scenarioSchema } from "../schema.ts";
+import {
+  type Action,
+  clusterDefaults,
+  type Expectation,
+  loadDefaults,
+  type Scenario,
+  scenarioSchema,
+} from "../schema.ts";
 import { shotsOf } from "../slide-labels.ts";
 import { allActionsOf } from "./names.ts";
 
 /** A part of the file, and the features that it needs. `what` describes a value, and by default it is the field. */
 type Use = readonly [path: Path, needs: readonly Feature[], what?: string];
 type Table = Readonly<Record<string, readonly Feature[]>>;
-
-const clusterDefaults = scenarioSchema.shape.cluster.parse({ nodes: 1 });
-const loadDefaults = { ...scenarioSchema.shape.load.parse({ for: 0 })!, for: undefined };
 
 /** With the `source` of its file, the settings of the cluster that stand there count even if they are the defaults. */
 export function* featureProblems(scenario: Scenario, source?: unknown): Generator<Problem> {

@@ -1,5 +1,5 @@
 /** The figure "merkle": the way that a recorded comparison took through two nodes' trees, down to the keys. */
-import { counted } from "../../../scenario/expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
 import type { MerkleOptions } from "../../../scenario/store/schema/pictures/merkle.ts";
 import type { Box, Point } from "../../story/picture/shapes.ts";
 import type { Shot } from "../shot.ts";
@@ -87,7 +87,7 @@ function drawWords(easel: Easel, comparison: Comparison, room: Box, step: number
     );
   }
   if (ended === null) return;
-  const hashes = counted(ended.hashes, "hash", "hashes");
+  const hashes = plural(ended.hashes, "hash", "hashes");
   const cost = [
     { text: isNarrow ? hashes : `${hashes} compared`, font: strong, fill: "text" },
     { text: isNarrow ? "compared" : `for ${withCommas(keys)} keys`, font: plain, fill: "text-2" },
@@ -124,7 +124,7 @@ function inWords(comparison: Comparison): string {
         ({ key, values, isRepaired }) =>
           `Key ${key}: ${values[0]} on ${pair[0]}, ${values[1]} on ${pair[1]}${isRepaired ? ", now repaired" : ""}`,
       ),
-    ...(ended === null ? [] : [`${counted(ended.hashes, "hash was", "hashes were")} compared`]),
+    ...(ended === null ? [] : [`${plural(ended.hashes, "hash was", "hashes were")} compared`]),
   ]
     .map((sentence) => `${sentence}.`)
     .join(" ");

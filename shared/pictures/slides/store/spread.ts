@@ -2,7 +2,7 @@
  * The figure "spread": a column of dots for each round of gossip, one dot for each node that knows the news. A line
  * leads to each new dot from the node that told it, so one sees that the tellers multiply.
  */
-import { counted } from "../../../scenario/expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
 import type { SpreadOptions } from "../../../scenario/store/schema/pictures/spread.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
@@ -18,7 +18,7 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
   return {
     isWide: false,
     words: [
-      `The news of a node spreads among ${counted(listeners, "node")}.`,
+      `The news of a node spreads among ${plural(listeners, "node")}.`,
       ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
       `${remark.text}.`,
     ].join(" "),
@@ -50,7 +50,7 @@ function remarkOn({ lost, sent, fanout, repeats, hearers }: Rumour, hasRepeats: 
     };
   }
   if (lost > 0) return { text: `${lost} of ${sent} messages are lost`, fill: "danger" };
-  return { text: `Each node that knows tells ${counted(fanout, "other")} per round`, fill: "text" };
+  return { text: `Each node that knows tells ${plural(fanout, "other")} per round`, fill: "text" };
 }
 
 /** Returns where the words end. */
@@ -59,7 +59,7 @@ function drawWords(easel: Easel, { hearers, listeners, counts }: Rumour, remark:
   const isOver = hearers.length === listeners;
   const result = {
     text: isOver
-      ? `all ${listeners} know after ${counted(counts.length, "round")}`
+      ? `all ${listeners} know after ${plural(counts.length, "round")}`
       : `${hearers.length} of ${listeners} nodes know`,
     font: isNarrow ? fonts.loud : fonts.loudest,
     fill: isOver ? tones.hearer : "text-3",

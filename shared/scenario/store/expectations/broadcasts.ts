@@ -13,7 +13,8 @@ import {
   type Broadcast,
   type Delivery,
 } from "./application.ts";
-import { amountOf, counted, rangeOf, verdictOn } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
+import { amountOf, rangeOf, verdictOn } from "../../expectations/ranges.ts";
 import { result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
 
@@ -47,7 +48,7 @@ export const judgeDeliveryViolations: Judge<"delivery-violations"> = ({ of, orde
   if (violations === null) return result(words, "unknown", `Comparing ${total} deliveries takes too long.`);
   const first = violations[0];
   const example = first === undefined ? "" : ` ${first.sentence}`;
-  const found = `${counted(violations.length, "violation")} in ${counted(total, "delivery", "deliveries")}.${example}`;
+  const found = `${plural(violations.length, "violation")} in ${plural(total, "delivery", "deliveries")}.${example}`;
   const proof = violations.flatMap((violation) => violation.proof).slice(0, proofMax);
   return result(words, verdictOn(range, violations.length), found, proof);
 };
@@ -149,6 +150,6 @@ export const judgeHeld: Judge<"held"> = ({ node, ...numbers }, subject) => {
     return result(words, "unknown", `No broadcast was received${where}.`);
   }
   const names = new Set(held.map(broadcastOf).map((about) => `${about?.origin} ${about?.number}`));
-  const found = `${names.size} of ${counted(received.length, "broadcast")} received had to wait.`;
+  const found = `${names.size} of ${plural(received.length, "broadcast")} received had to wait.`;
   return result(words, verdictOn(range, names.size), found, held.slice(0, proofMax));
 };

@@ -19,7 +19,7 @@ import type { CallRecord, ExpectationResult, NodeView } from "../../run.types.ts
 import { isStrongCall } from "../strong.ts";
 import { hasUnjudgedComparison, keyByKey } from "../transactions.ts";
 import { judgeHistory } from "../../expectations/clients.ts";
-import { counted } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
 import { commonRing } from "./replicas.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import { type Judge, membershipOf, type Subject } from "./subject.ts";
@@ -43,7 +43,7 @@ export function judgeStoreHistory(
   const judged = judgeHistory(value, subject, calls, (record) => keyByKey(storeHistoryOf(record)));
   const unjudged = calls.filter(hasUnjudgedComparison).length;
   if (unjudged === 0) return judged;
-  const left = `The condition of ${counted(unjudged, "transaction")} was not judged: only comparisons that held, of keys that were then written, are.`;
+  const left = `The condition of ${plural(unjudged, "transaction")} was not judged: only comparisons that held, of keys that were then written, are.`;
   return { ...judged, found: `${judged.found} ${left}` };
 }
 

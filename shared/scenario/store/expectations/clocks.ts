@@ -2,7 +2,8 @@
 import { format, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { applicationIn, lamportOf, vectorOf, wallOf } from "./application.ts";
-import { amountOf, counted, isSingular, rangeOf, verdictOn } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
+import { amountOf, isSingular, rangeOf, verdictOn } from "../../expectations/ranges.ts";
 import { result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
 
@@ -78,7 +79,7 @@ export const judgeSortedBy: Judge<"sorted-by"> = ({ clock, reversals }, subject)
     (earlier, later) => applicationIn(subject.history).causality.relation(later.id, earlier.id) === "before",
   );
   if (typeof pairs === "string") return result(words, "unknown", pairs);
-  const found = `${counted(pairs.count, "pair")} of ${counted(pairs.examined, "pair")} of events.`;
+  const found = `${plural(pairs.count, "pair")} of ${plural(pairs.examined, "pair")} of events.`;
   return result(words, verdictOn(range, pairs.count), found, pairs.proof);
 };
 
@@ -92,7 +93,7 @@ export const judgeLamportWithoutCause: Judge<"lamport-without-cause"> = (numbers
       applicationIn(subject.history).causality.relation(lower.id, higher.id) === "concurrent",
   );
   if (typeof pairs === "string") return result(words, "unknown", pairs);
-  const found = `${counted(pairs.count, "pair")} of ${counted(pairs.examined, "pair")} of events.`;
+  const found = `${plural(pairs.count, "pair")} of ${plural(pairs.examined, "pair")} of events.`;
   return result(words, verdictOn(range, pairs.count), found, pairs.proof);
 };
 
@@ -125,7 +126,7 @@ function pairsWhere(
   let count = 0;
   let proof: readonly RecordedEvent[] = [];
   for (const [index, smaller] of keyed.entries()) {
-    if (limits.isTimeUp()) return `Comparing ${counted(examined, "pair")} of events takes too long.`;
+    if (limits.isTimeUp()) return `Comparing ${plural(examined, "pair")} of events takes too long.`;
     for (const larger of keyed.slice(index + 1)) {
       if (larger.key === smaller.key || !isMeant(smaller.event, larger.event)) continue;
       if (count === 0) proof = [smaller.event, larger.event];

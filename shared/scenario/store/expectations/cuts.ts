@@ -6,7 +6,7 @@ import type { MessageId } from "../../../ids.ts";
 import { cutsIn, epochOfCut } from "../../../trace/store/cuts.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { counted } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
 import { result } from "../../expectations/subject.ts";
 import type { Judge } from "./subject.ts";
 
@@ -28,7 +28,7 @@ export const judgeCuts: Judge<"consistent-cuts"> = (_, { history }) => {
       return result(words, "violated", found, [cut, history.send(event.message!)!, event]);
     }
   }
-  const found = `The nodes cut for ${counted(cuts.size, "snapshot")}, and no message crossed a cut backwards.`;
+  const found = `The nodes cut for ${plural(cuts.size, "snapshot")}, and no message crossed a cut backwards.`;
   return result(words, "holds", found, [...cuts.get(Math.max(...cuts.keys()))!.values()]);
 };
 

@@ -1,7 +1,8 @@
 /** Expectations about anti-entropy: which nodes compared their data, and how much was sent. */
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { counted, rangeOf, verdictOn } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
+import { rangeOf, verdictOn } from "../../expectations/ranges.ts";
 import { result } from "../../expectations/subject.ts";
 import type { Judge } from "./subject.ts";
 
@@ -35,7 +36,7 @@ export const judgeExchange: Judge<"exchange"> = (
   const compared = numberIn(event, "hashes");
   const bytes = `${numberIn(event, "bytes")} bytes of ${numberIn(event, "everything")}`;
   const ended = text(event.detail?.["outcome"]) ?? "without a word";
-  const found = `It ended ${ended}, with ${counted(count, "key")} transferred, ${counted(compared, "hash", "hashes")} compared and ${bytes} sent.`;
+  const found = `It ended ${ended}, with ${plural(count, "key")} transferred, ${plural(compared, "hash", "hashes")} compared and ${bytes} sent.`;
   const isOutcome = outcome === undefined || event.detail?.["outcome"] === outcome;
   const isMet =
     isOutcome && verdictOn(keyRange, count) === "holds" && verdictOn(hashRange, compared) === "holds";

@@ -8,7 +8,8 @@ import type { Operation, Verdict } from "../../../checks/types.ts";
 import { did } from "../../../checks/describe.ts";
 import type { ExpectationResult } from "../../run.types.ts";
 import { doubtsOf, type Readers } from "./doubts.ts";
-import { amountOf, counted, isSingular, type Range, rangeOf, verdictOn } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
+import { amountOf, isSingular, type Range, rangeOf, verdictOn } from "../../expectations/ranges.ts";
 import { isWrite } from "../../expectations/clients.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
@@ -113,7 +114,7 @@ export const judgeLostWrites: Judge<"lost-writes"> = ({ key, ...numbers }, subje
   }
   if (subject.running.length === 0) return result(words, "unknown", "No node was running at the end.");
   const lost = lostWrites(writtenVersions(subject), subject.running).filter(isOf(key));
-  const found = `${counted(lost.length, "acknowledged write")} lost.`;
+  const found = `${plural(lost.length, "acknowledged write")} lost.`;
   return judgeCount({ words, found, range, key, operations: lost }, subject, "final read");
 };
 
@@ -124,6 +125,6 @@ export const judgeStaleReads: Judge<"stale-reads"> = ({ key, ...numbers }, subje
   const reads = accesses.filter(({ dot }) => dot === null).length;
   if (reads === 0) return result(words, "unknown", `No read${ofKey(key)} was answered.`);
   const stale = [...staleReads(accesses)].map(({ read }) => read.operation);
-  const found = `${stale.length} of ${counted(reads, "read")} missed a write acknowledged before.`;
+  const found = `${stale.length} of ${plural(reads, "read")} missed a write acknowledged before.`;
   return judgeCount({ words, found, range, key, operations: stale }, subject, "clients");
 };

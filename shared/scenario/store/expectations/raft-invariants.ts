@@ -10,7 +10,7 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { RaftEventDetails } from "../../../trace/store/raft-names.ts";
 import { type RaftEvent, raftEventOf } from "../raft-groups.ts";
 import type { Scenario } from "../../schema.ts";
-import { counted } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import type { Judge } from "./subject.ts";
 
@@ -31,7 +31,7 @@ export const judgeRaftInvariants: Judge<"raft-invariants"> = (wanted, subject) =
   }
   if (trace.report !== null)
     return result(words, verdictIf("broken"), trace.report.found, [trace.report.event]);
-  return result(words, verdictIf("hold"), `${counted(count, "change")} of terms, votes and logs broke none.`);
+  return result(words, verdictIf("hold"), `${plural(count, "change")} of terms, votes and logs broke none.`);
 };
 
 class Trace {

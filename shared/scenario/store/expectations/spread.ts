@@ -10,7 +10,7 @@ import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { tellerOf } from "../../../trace/store/news.ts";
 import { listed } from "../../../text/listed.ts";
-import { counted } from "../../expectations/ranges.ts";
+import { plural } from "../../../text/phrases.ts";
 import { byTime, result } from "../../expectations/subject.ts";
 import { type Judge, membershipOf, type Subject } from "./subject.ts";
 import { isBelief, statusOf } from "./views.ts";
@@ -37,7 +37,7 @@ export const judgeSpread: Judge<"spread"> = (value, subject) => {
   const interval = membershipOf(subject).gossipInterval;
   const took = (arrivals.at(-1)!.at - begin.at) / interval;
   const sizes = generations(arrivals, subject);
-  const found = `It reached ${counted(listeners.length, "node")} in ${took.toFixed(1)} rounds of ${interval} ms, generation by generation ${sizes.join(", ")}.`;
+  const found = `It reached ${plural(listeners.length, "node")} in ${took.toFixed(1)} rounds of ${interval} ms, generation by generation ${sizes.join(", ")}.`;
   const isHeld = took <= rounds && (!wantsCurve || isCurved(sizes));
   const curve = arrivals.map((event) => Math.round(((event.at - begin.at) / interval) * 100) / 100);
   return {
