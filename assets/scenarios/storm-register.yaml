@@ -2,8 +2,8 @@
 name: A register in a storm
 about: >
   Five nodes form the ABD register. Clients put, get and delete two keys while nodes crash, pause and stop, and while
-  links fail. Every history must be linearizable. With "writeBack: false" it is not, and a hunt finds a read that
-  returns an older value than the read before it.
+  links and disks fail. Every history must be linearizable. With "writeBack: false" it is not, and a hunt finds a read
+  that returns an older value than the read before it.
 cluster:
   kind: register
   nodes: 5
@@ -19,7 +19,22 @@ load:
 storm:
   for: 8s
   every: 400ms
-  faults: [kill, pause, stop, partition, isolate, one-way, flap, loss, duplicate, reorder, delay, clog]
+  faults:
+    - kill
+    - pause
+    - stop
+    - partition
+    - isolate
+    - one-way
+    - flap
+    - loss
+    - duplicate
+    - reorder
+    - delay
+    - clog
+    - slow-disk
+    - tear
+    - disk-error
 calm: 1s
 steps:
   - when: { calm: true }

@@ -1,4 +1,4 @@
-/** The register has only keys. Every part of the format is either played with it, or refused with its line. */
+/** The register has only keys and a log. Every part of the format is either played with it, or refused with its line. */
 import { describe, expect, it } from "vitest";
 import { judge } from "../../../shared/scenario/expectations/judge.ts";
 import { requestNeeds } from "../../../shared/scenario/needs.ts";
@@ -11,15 +11,15 @@ import { parts } from "./parts.ts";
 
 /** Written by hand, so that a wrong line in the table of needs is noticed. */
 const possible: Record<keyof typeof parts, string> = {
-  clusterSettings: "kind settings nodes",
+  clusterSettings: "kind settings nodes clocks storage",
   actions: `put get delete fill get-all call kill pause resume stop restart partition isolate cut flap heal link clog
-    rule end-rule clock snapshot note`,
+    rule end-rule clock snapshot note wipe old-disk disk`,
   requestOptions: "",
   conditions: "event idle calm",
   loadOptions: "for clients rate keys prefixes mix stick",
   mix: "put get delete",
-  faults:
-    "kill pause partition isolate one-way flap loss duplicate reorder delay clog clock stop stop-all stop-several",
+  faults: `kill pause partition isolate one-way flap loss duplicate reorder delay clog clock stop stop-all stop-several
+    lose-clock slow-disk tear disk-error`,
   expectations: "event order before concurrent past operations check next-write",
 };
 
@@ -56,11 +56,10 @@ describe.each(Object.keys(parts) as (keyof typeof parts)[])("%s with the registe
 
   for (const [name, part] of named(true))
     it(`${name} is played`, () => {
+      const before = { resume: "pause", wipe: "kill", "old-disk": "kill" }[name];
       const text = part.fileFor("register");
-      const scenario = parseScenario(
-        text.replace("{ resume: A }", "[{ pause: A }, { resume: A }]"),
-        "x.yaml",
-      );
+      const prepared = before === undefined ? text : text.replace(/.*$/, `  - do: { ${before}: A }\n$&`);
+      const scenario = parseScenario(prepared, "x.yaml");
       const { verdict, record } = play(scenario);
       expect(verdict.broken).toBeNull();
       expect(verdict.results.filter((one) => one.verdict === "unknown")).toEqual([]);
@@ -83,7 +82,10 @@ const lacks = (what: string, feature: string) =>
   `${what} is not possible, because the kind "register" has no ${feature}.`;
 
 it.each([
-  ["planned: { faults: [{ at: 1s, do: { wipe: A } }] }", lacks('"wipe" of planned fault 1', "log on disk")],
+  [
+    "planned: { faults: [{ at: 1s, do: { add: D } }] }",
+    lacks('"add" of planned fault 1', "membership protocol"),
+  ],
   [
     "planned: { operations: [{ at: 1s, client: c, do: { get: { node: A, key: k, r: 1 } } }] }",
     lacks('"r" of "get" in planned operation 1', "hash ring"),
@@ -91,10 +93,6 @@ it.each([
   [
     "steps: [{ do: { get-all: { node: A, keys: 2, r: 1 } } }]",
     lacks('"r" of "get-all" in step 1', "hash ring"),
-  ],
-  [
-    "steps: [{ do: { restart: { node: A, clock: lose } } }]",
-    lacks('"clock" of "restart" in step 1', "log on disk"),
   ],
   ["steps: [{ do: { kill: A }, show: ring }]", lacks('the view "ring"', "hash ring")],
   ["label: { gone: { action: remove } }", lacks('the action "remove"', "membership protocol")],
