@@ -4,8 +4,7 @@ import { describe, expect, it } from "vitest";
 import { useRealWindow } from "./real-window.ts";
 import { fillWrite, liveSign } from "./ways.ts";
 
-const ofStore =
-  /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove \S+ (node|from)|its disk|storage|quorum|sibling/i;
+const ofStore = /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove \S+ (node|from)|quorum|sibling/i;
 
 describe("the register in the window", () => {
   const real = useRealWindow();
@@ -63,6 +62,10 @@ describe("the register in the window", () => {
       .getByText(/^([4-9]\.\d|\d\d+) s ago/)
       .first()
       .waitFor();
+
+    await real.command("Select node-1");
+    await real.command("Show the storage");
+    await panel("storage").getByText("register rows").first().waitFor();
 
     await liveSign(page).click();
     expect(await page.getByRole("menu").innerText()).not.toMatch(ofStore);
