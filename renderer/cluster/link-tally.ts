@@ -13,7 +13,7 @@ interface Times {
   lost: number[];
 }
 
-export interface Tally {
+interface Tally {
   readonly sent: number;
   /** Messages that a partition or a blocked link dropped. */
   readonly blocked: number;
@@ -26,7 +26,7 @@ const nothing: Tally = { sent: 0, blocked: 0, lost: 0 };
 const kinds = ["sent", "blocked", "lost"] as const;
 const inTime = (a: number, b: number) => a - b;
 
-export class LinkTally {
+class LinkTally {
   readonly #following: Following;
   #pairs = new Map<string, Times>();
 
