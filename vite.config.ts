@@ -206,6 +206,11 @@ const builds: Record<string, UserConfig> = {
         input: { index: at("main", "client", "main.ts") },
         // No module of ours does anything by being imported, so what is not used stays out: SQLite above all.
         treeshake: { moduleSideEffects: false },
+        // It keeps its lines, because Node prints the whole line of an error that nobody catches.
+        output: {
+          comments: false,
+          minify: { compress: true, mangle: { keepNames: true }, codegen: { removeWhitespace: false } },
+        },
       },
     },
   },

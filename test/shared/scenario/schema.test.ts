@@ -14,7 +14,9 @@ const files = globSync(join(assets, "scenarios/*.yaml")).map((path) => [basename
 describe("the published schema", () => {
   it("is the one that files are checked with (UPDATE=1 writes it)", () => {
     const current = { ...z.toJSONSchema(scenarioSchema, { io: "input" }), title: "A scenario of Lightcone" };
-    if (process.env["UPDATE"]) writeFileSync(published, `${JSON.stringify(current, null, 2)}\n`);
+    // Indentation would more than double the file, which is in the npm package. A line for each field keeps diffs small.
+    const text = JSON.stringify(current).replaceAll(/(?<=\},)(?="[\w$-]+":\{"description")/g, "\n");
+    if (process.env["UPDATE"]) writeFileSync(published, `${text}\n`);
     expect(JSON.parse(readFileSync(published, "utf8"))).toEqual(JSON.parse(JSON.stringify(current)));
   });
 
