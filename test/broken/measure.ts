@@ -1,4 +1,7 @@
-/** Measures how many seeds hunts need for broken cores: the figures of docs/broken-cores.md. */
+/**
+ * Measures how many seeds hunts need for broken cores: the figures of docs/broken-cores.md. Every violation counts here,
+ * because every violation ends a user's hunt.
+ */
 import { availableParallelism } from "node:os";
 import type { BrokenCore } from "./cores/types.ts";
 import { huntCore } from "./hunt-core.ts";
@@ -12,8 +15,8 @@ const seedsApart = 1_000_000;
 export async function measureCores(cores: readonly BrokenCore[], minimiseBudget: number): Promise<string[]> {
   const rows = [["core", "median", "seeds", "nodes", "faults", "operations", "scenario", "rule broken"]];
   const missed: string[] = [];
-  for (const core of cores) {
-    const { name, rule, within, scenario } = core;
+  for (const { name, rule, within, scenario } of cores) {
+    const core = { name, scenario };
     const jobs = availableParallelism();
     const first = await huntCore(core, { from: 1, to: within, jobs, minimiseBudget });
     const took = [first?.failure.seed ?? Infinity];
