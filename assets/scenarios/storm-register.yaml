@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A register in a storm
 about: >
-  Five nodes form the ABD register. Clients put, get and delete two keys while nodes crash, pause and stop, and while
+  Five nodes form the ABD register. Clients put, get and delete one key while nodes crash, pause and stop, and while
   links and disks fail. Every history must be linearizable. With "writeBack: false" it is not, and a hunt finds a read
   that returns an older value than the read before it.
 cluster:
@@ -9,15 +9,15 @@ cluster:
   nodes: 5
   settings: { writeBack: true, requestTimeout: 500 }
 network:
-  latency: { min: 1ms, max: 20ms }
+  latency: { mean: 10ms }
 load:
-  clients: 6
-  rate: 80
-  for: 8s
-  keys: 2
+  clients: 8
+  rate: 120
+  for: 5s
+  keys: 1
   mix: { put: 2, get: 5, delete: 0.3 }
 storm:
-  for: 8s
+  for: 5s
   every: 400ms
   faults:
     - kill
@@ -41,7 +41,7 @@ steps:
     within: 30s
     do:
       - get: { node: node-1, key: k1, client: last reader }
-      - get: { node: node-5, key: k2, client: last reader }
+      - get: { node: node-5, key: k1, client: last reader }
 expect:
   - operations: { f: put, outcome: ok, at-least: 10 }
   - operations: { client: last reader, outcome: ok, count: 2 }
