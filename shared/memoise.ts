@@ -17,3 +17,12 @@ export function memoise<From extends object, Result extends object | string | nu
     return result;
   };
 }
+
+/** Makes one result for each object, which lives as long as the object. */
+export function oncePer<From extends object, Result>(make: (from: From) => Result): (from: From) => Result {
+  const results = new WeakMap<From, Result>();
+  return (from) => {
+    if (!results.has(from)) results.set(from, make(from));
+    return results.get(from)!;
+  };
+}

@@ -23,6 +23,7 @@ import {
   syncPolicies,
 } from "../../shared/contract/storage.ts";
 import { bytesOf } from "../../shared/contract/tidy.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { clusterFlags, terminalFlag } from "../electron/flag-names.ts";
 import {
@@ -418,7 +419,7 @@ async function endLab(lab: Lab, server: WebHost | null, code: number): Promise<n
   try {
     await Promise.all([server?.close(), lab.close()]);
   } catch (error) {
-    tell(`The lab did not close cleanly: ${error instanceof Error ? error.message : String(error)}`);
+    tell(`The lab did not close cleanly: ${messageOf(error)}`);
     process.exit(1);
   }
   process.exit(code);

@@ -148,8 +148,8 @@ function isWanted(history: History, event: RecordedEvent, flags: EventFlags): bo
 
 /** The text of an imported event may name the peer too, so the peer is put in parentheses there. */
 function describePeer(event: RecordedEvent, peer: string): string {
-  const words = `${event.type === "receive" ? "from" : "to"} ${peer}`;
-  return isWritten(event) ? ` (${words})` : ` ${words}`;
+  const text = `${event.type === "receive" ? "from" : "to"} ${peer}`;
+  return isWritten(event) ? ` (${text})` : ` ${text}`;
 }
 
 /** Formats events as lines. The columns are as wide as the longest number, time and node name of the session need. */

@@ -3,7 +3,8 @@
  * its files as soon as somebody ejects the image or tidies up.
  */
 import { app, type BrowserWindow, dialog } from "electron";
-import { messageOf, reportFailure } from "./failure.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { reportFailure } from "./failure.ts";
 import type { Preferences } from "./preferences.ts";
 
 /** After a move, Electron quits the application and starts it in its new place, without arguments. */

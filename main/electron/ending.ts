@@ -1,7 +1,8 @@
 /** Closes the lab before the application ends, whatever ends it. */
 import { dirname } from "node:path";
 import { app, type BrowserWindow } from "electron";
-import { messageOf, reportFailure } from "./failure.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { reportFailure } from "./failure.ts";
 import { log, logAndTell } from "./log.ts";
 
 export interface Ending {

@@ -17,8 +17,6 @@ export interface Failure<Choice extends string> {
 
 const showLog = "Show the log";
 
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 /** Resolves to the button that was chosen. It may be called before Electron is ready. */
 export async function reportFailure<Choice extends string>(failure: Failure<Choice>): Promise<Choice> {
   const { title, text, choices, cause, window } = failure;

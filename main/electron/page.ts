@@ -1,8 +1,9 @@
 /** Loads the window's page and keeps it alive. When that is not possible, a dialog offers the ways on. */
 import { setImmediate } from "node:timers/promises";
 import { type BrowserWindow, shell } from "electron";
+import { messageOf } from "../../shared/text/phrases.ts";
 import type { Ending } from "./ending.ts";
-import { messageOf, reportFailure } from "./failure.ts";
+import { reportFailure } from "./failure.ts";
 import { log } from "./log.ts";
 import { startPage } from "./scheme.ts";
 

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { app } from "electron";
 import { z } from "zod";
-import { readText } from "../files/text.ts";
+import { readJsonFile } from "../files/json.ts";
 import { tell } from "../terminal/print.ts";
 
 /** A field that does not fit gets its default, and the others stay. */
@@ -40,11 +40,6 @@ export class Preferences {
   }
 
   #read(): Values {
-    try {
-      return schema.parse(JSON.parse(readText(this.#file, { bytesMax: 1_000_000 })));
-    } catch {
-      // This is the first start, or the file is damaged.
-      return schema.parse({});
-    }
+    return readJsonFile(this.#file, schema) ?? schema.parse({});
   }
 }

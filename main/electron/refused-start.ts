@@ -1,10 +1,11 @@
 /** Ends a start that has failed, after telling the person why. */
 import { app, shell } from "electron";
 import { LabError } from "../../shared/contract/errors.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { connect } from "../client/main.ts";
 import { openFiles } from "../sessions/open-files.ts";
 import { addressShowing } from "../web/running.ts";
-import { messageOf, reportFailure } from "./failure.ts";
+import { reportFailure } from "./failure.ts";
 import { logAndTell } from "./log.ts";
 import { reportUnopened } from "./opened-files.ts";
 

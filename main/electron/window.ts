@@ -1,8 +1,9 @@
 /** The application's window. Its place is remembered for the next start, if that screen still exists. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { app, BrowserWindow, nativeTheme, type Rectangle, screen } from "electron";
 import { z } from "zod";
+import { readJsonFile } from "../files/json.ts";
 import { log } from "./log.ts";
 
 const boundsSchema = z.object({
@@ -54,13 +55,10 @@ export function createWindow(files: WindowFiles): BrowserWindow {
 const placeFile = () => join(app.getPath("userData"), "window.json");
 
 function savedBounds(): WindowBounds | typeof defaultBounds {
-  try {
-    const { maximized, ...bounds } = boundsSchema.parse(JSON.parse(readFileSync(placeFile(), "utf8")));
-    return { ...clampTo(bounds, screen.getDisplayMatching(bounds).workArea), maximized };
-  } catch {
-    // This is the first start, or the file cannot be read: use the default place.
-    return defaultBounds;
-  }
+  const stored = readJsonFile(placeFile(), boundsSchema);
+  if (stored === undefined) return defaultBounds;
+  const { maximized, ...bounds } = stored;
+  return { ...clampTo(bounds, screen.getDisplayMatching(bounds).workArea), maximized };
 }
 
 function rememberPlace(window: BrowserWindow): void {

@@ -4,12 +4,12 @@ import type { Preferences } from "./preferences.ts";
 
 const factors = [0.5, 0.67, 0.75, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5, 3];
 
-type Step = "in" | "out" | "reset";
+type ZoomStep = "in" | "out" | "reset";
 
 /** By character, so that the number pad and every layout work. */
-const steps: Readonly<Record<string, Step>> = { "+": "in", "=": "in", "-": "out", "0": "reset" };
+const steps: Readonly<Record<string, ZoomStep>> = { "+": "in", "=": "in", "-": "out", "0": "reset" };
 
-function stepOf({ type, key, code, control, meta, alt }: Input): Step | undefined {
+function stepOf({ type, key, code, control, meta, alt }: Input): ZoomStep | undefined {
   const hasModifier = process.platform === "darwin" ? meta && !control : control && !meta;
   // Windows reports AltGr as Ctrl and Alt.
   if (type !== "keyDown" || !hasModifier || alt) return undefined;
@@ -41,7 +41,7 @@ export class Zoom {
   }
 
   items(): MenuItemConstructorOptions[] {
-    const item = (step: Step, label: string, key: string): MenuItemConstructorOptions => ({
+    const item = (step: ZoomStep, label: string, key: string): MenuItemConstructorOptions => ({
       id: `zoom.${step}`,
       label,
       accelerator: `CmdOrCtrl+${key}`,
@@ -51,13 +51,13 @@ export class Zoom {
     return [item("in", "Zoom in", "Plus"), item("out", "Zoom out", "-"), item("reset", "Actual size", "0")];
   }
 
-  #after(step: Step): number {
+  #after(step: ZoomStep): number {
     const { zoom } = this.#preferences.values;
     if (step === "reset") return 1;
     return (step === "in" ? factors.find((f) => f > zoom) : factors.findLast((f) => f < zoom)) ?? zoom;
   }
 
-  #take(step: Step): void {
+  #take(step: ZoomStep): void {
     const zoom = this.#after(step);
     this.#preferences.set({ zoom });
     for (const contents of this.#pages) contents.setZoomFactor(zoom);

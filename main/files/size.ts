@@ -12,7 +12,7 @@ export function bytesAt(path: string): number {
 }
 
 /** Returns no names when the folder cannot be read, or is gone. */
-function namesIn(folder: string): string[] {
+export function namesIn(folder: string): string[] {
   try {
     return readdirSync(folder);
   } catch {

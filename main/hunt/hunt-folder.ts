@@ -8,6 +8,7 @@ import { kindOfFolder, markFolder, markName } from "../files/mark.ts";
 import { rename } from "../files/rename.ts";
 import { type Lock, takeLock } from "../lab/lock.ts";
 import { RunFiles } from "../scenario/run-files.ts";
+import { isDirectory } from "../storage/directory-contents.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
@@ -28,11 +29,9 @@ export function makeHuntFolder(folder: string): void {
   if (readdirSync(folder).length === 0) markFolder(folder, "hunt");
 }
 
-const isFolder = (path: string) => lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
-
 /** A hunt of version 0.1.0 has no mark; it is recognised by the beginning of its ledger. */
 export function isHuntFolder(folder: string): boolean {
-  if (!isFolder(folder)) return false;
+  if (!isDirectory(folder)) return false;
   if (kindOfFolder(folder) !== null) return kindOfFolder(folder) === "hunt";
   try {
     return readFileSync(join(folder, ledgerName), "utf8").startsWith('{"kind":"hunt","hunt":{');
@@ -44,7 +43,7 @@ export function isHuntFolder(folder: string): boolean {
 /** The folders of the hunt's failures. The name alone does not make a folder one of them. */
 function failuresIn(folder: string): string[] {
   return readdirSync(folder)
-    .filter((name) => /^seed-\d+$/.test(name) && isFolder(join(folder, name)))
+    .filter((name) => /^seed-\d+$/.test(name) && isDirectory(join(folder, name)))
     .filter((name) => new RunFiles(join(folder, name), null).isRun);
 }
 
@@ -86,7 +85,7 @@ function removeIfEmpty(folder: string): void {
 
 /** Makes room for a new hunt. Returns the new place of the old one; null when there was none. */
 export function moveOldHunt(folder: string): string | null {
-  if (!isFolder(folder)) return null;
+  if (!isDirectory(folder)) return null;
   const hasLedger = lstatSync(join(folder, ledgerName), { throwIfNoEntry: false }) !== undefined;
   const names = [...(hasLedger ? [ledgerName] : []), ...failuresIn(folder)];
   if (names.length === 0) return null;

@@ -8,6 +8,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { Cluster, type ClusterOptions } from "./cluster.ts";
 import type { ClusterRecord, Roster } from "./cluster-record.ts";
 import type { Clusters } from "./clusters.ts";
@@ -126,10 +127,9 @@ export class ClusterMaker {
     try {
       note();
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
       this.#options.onNotice(
         "warning",
-        `A change of this cluster could not be noted, so it may not be possible to resume it later: ${why}`,
+        `A change of this cluster could not be noted, so it may not be possible to resume it later: ${messageOf(error)}`,
       );
     }
   }

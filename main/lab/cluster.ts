@@ -15,6 +15,7 @@ import { ContextCheck } from "../../shared/lab/contexts.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import type { LabCluster } from "../../shared/lab/types.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { Roster } from "./cluster-record.ts";
 import type { DataDir } from "./data-dir.ts";
@@ -275,10 +276,9 @@ export class Cluster implements LabCluster {
     try {
       return this.backend.readTrace(this.#options.dataDir.node(this.settings.name, node), life, after);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
       this.#options.onNotice(
         "warning",
-        `The trace of ${node} could not be read, its last events are missing: ${why}`,
+        `The trace of ${node} could not be read, its last events are missing: ${messageOf(error)}`,
       );
       return [];
     }

@@ -27,6 +27,7 @@ import {
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/lab/kinds.ts";
 import { checkCommand } from "../../shared/lab/needs.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend } from "./backend.ts";
 import { backendFor } from "./backends.ts";
@@ -195,8 +196,7 @@ class RunningLab implements Lab {
       return (await handler(params)) ?? {};
     } catch (error) {
       if (error instanceof LabError) throw error;
-      const why = error instanceof Error ? error.message : String(error);
-      throw new LabError("internal", `The lab failed at "${name}": ${why}`, false);
+      throw new LabError("internal", `The lab failed at "${name}": ${messageOf(error)}`, false);
     } finally {
       this.#stateChanged();
     }

@@ -19,6 +19,7 @@ import type {
   RunVerdict,
 } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { type Audience, RealWorld } from "./real-world.ts";
 
 export interface RealRunOptions {
@@ -188,7 +189,7 @@ class Player {
     try {
       this.#feed(await input);
     } catch (error) {
-      this.#feed({ kind: "broken", why: error instanceof Error ? error.message : String(error) });
+      this.#feed({ kind: "broken", why: messageOf(error) });
     }
   }
 

@@ -13,6 +13,7 @@
  * Guarantee: for each node and life, a session holds the events n, n + 1, n + 2 …; an event is pushed only after it is
  * in the file.
  */
+import { messageOf } from "../../shared/text/phrases.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../shared/trace/event.ts";
 import { now } from "../time.ts";
 import type { LabEventDetails } from "../../shared/trace/names.ts";
@@ -207,7 +208,7 @@ export class Recorder {
   }
 
   #suspend(error: unknown): void {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = messageOf(error);
     const isDamaged = damage.test((error as { code?: string }).code ?? "");
     if (isDamaged) this.#ending = "damaged";
     if (this.#isSuspended) return;
@@ -265,8 +266,7 @@ export class Recorder {
       const kept = isWhole ? "Everything recorded so far was kept, and recording" : "Recording";
       this.#options.onNotice("warning", `${sentence} ${kept} goes on in a new session, ${file.path}.`);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      const trouble = `${sentence} Nothing is being recorded, because no other can be begun (${why}).`;
+      const trouble = `${sentence} Nothing is being recorded, because no other can be begun (${messageOf(error)}).`;
       if (this.#file.trouble !== trouble) this.#options.onNotice("error", trouble);
       this.#file.trouble = trouble;
     }

@@ -8,6 +8,7 @@ import {
   type SpeedState,
   throughputClients,
 } from "../../shared/contract/speed.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { sendData } from "../lab/store/data.ts";
 import { loopback } from "../lab/processes/ports.ts";
 import { httpRequest, type LoadResult, runLoad } from "./http-load.ts";
@@ -43,7 +44,7 @@ export async function measureSpeed(
     change({ status: "done", words: "" });
   } catch (error) {
     if (cancel.aborted) change({ status: "cancelled", words: "The measurement was cancelled." });
-    else change({ status: "failed", words: error instanceof Error ? error.message : String(error) });
+    else change({ status: "failed", words: messageOf(error) });
   }
   return state;
 }

@@ -2,10 +2,12 @@
  * Reads from a damaged node.db whatever SQLite can still read. Each question is asked by itself, so that one that fails
  * does not prevent the next. The file is opened for reading only and stays as it is.
  */
-import { closeSync, existsSync, openSync, readSync } from "node:fs";
+import { existsSync } from "node:fs";
 import Database from "better-sqlite3";
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
+import { parseJson } from "../../shared/text/json.ts";
+import { readAtMost } from "../files/text.ts";
 import { decodeStoredClock, type StoredClock } from "./clocks/stored-clock.ts";
 import {
   applicationId,
@@ -65,11 +67,8 @@ export class DamagedDatabase {
   get kinds(): StartKinds | null {
     const text = this.meta.get("kinds");
     if (text === undefined) return null;
-    try {
-      return JSON.parse(text) as StartKinds;
-    } catch {
-      return null; // The entry is damaged: nothing says which kinds they were.
-    }
+    // A damaged entry does not say which kinds they were.
+    return (parseJson(text) as StartKinds | undefined) ?? null;
   }
 
   /**
@@ -127,24 +126,15 @@ function savedClock(database: Database.Database, node: NodeId): VectorClock | nu
  * anybody's notes.
  */
 function assertOurs(path: string): void {
-  const page = startOf(path, pageBytes);
+  const page = readAtMost(path, pageBytes);
   const isNamed = page.length > applicationIdAt + 4 && page.readUInt32BE(applicationIdAt) === applicationId;
   const hasSchema = page.includes("CREATE TABLE trace");
   const isBlank = page.length === pageBytes && page.every((byte) => byte === 0);
-  const isLogged = existsSync(`${path}-wal`) && walMagic.includes(startOf(`${path}-wal`, 4).toString("hex"));
+  const isLogged =
+    existsSync(`${path}-wal`) && walMagic.includes(readAtMost(`${path}-wal`, 4).toString("hex"));
   if (isNamed || hasSchema || isBlank || isLogged) return;
   throw new NodeStoreError(
     "foreign",
     `${path} is not a SQLite database; move it away or choose another --data-dir.`,
   );
-}
-
-function startOf(path: string, bytes: number): Buffer {
-  const file = openSync(path, "r");
-  try {
-    const start = Buffer.alloc(bytes);
-    return start.subarray(0, readSync(file, start, 0, bytes, 0));
-  } finally {
-    closeSync(file);
-  }
 }

@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { LoadedScenario } from "../../shared/contract/runs.ts";
 import type { HuntFailure, HuntState } from "../../shared/contract/studio.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { nextHuntFolder } from "../hunt/hunt-folder.ts";
 import { hunt, type HuntOptions, type HuntProgress } from "../hunt/hunt.ts";
 import type { StudioTools } from "../lab/studio.ts";
@@ -97,7 +98,7 @@ export class Hunts {
       const { aborted, reason } = options.signal;
       this.#change({ status: aborted && reason !== enough ? "cancelled" : "over" });
     } catch (error) {
-      this.#change({ status: "failed", error: error instanceof Error ? error.message : String(error) });
+      this.#change({ status: "failed", error: messageOf(error) });
     } finally {
       this.#running = null;
     }

@@ -7,6 +7,7 @@ import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, openedId, scenarioInfoOf } from "../../shared/contract/runs.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { readScenario, recogniseScenario } from "../scenario/read-scenario.ts";
 
 const ending = /\.ya?ml$/;
@@ -29,7 +30,7 @@ export class Library {
         const opened = this.#opened.get(id);
         return opened === undefined ? this.#infoOf(id, path) : scenarioInfoOf(opened);
       } catch (error) {
-        const why = error instanceof Error ? error.message : String(error);
+        const why = messageOf(error);
         return {
           id,
           path,
@@ -92,6 +93,6 @@ function asBadInput<Result>(read: () => Result): Result {
   try {
     return read();
   } catch (error) {
-    throw new LabError("bad_input", error instanceof Error ? error.message : String(error));
+    throw new LabError("bad_input", messageOf(error));
   }
 }

@@ -10,6 +10,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, runBegun, stepsIn } from "../../shared/contract/runs.ts";
 import type { ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import type { StudioTools } from "../lab/studio.ts";
 import type { Audience } from "../scenario/real-world.ts";
 
@@ -111,7 +112,7 @@ export class Runs {
       this.#end({ status: "over", verdict, traceSha256, session, steps });
     } catch (error) {
       if (signal.aborted) return this.#end({ status: "cancelled" });
-      const why = error instanceof Error ? error.message : String(error);
+      const why = messageOf(error);
       this.#end({ status: "failed", error: why });
     } finally {
       for (const end of admissions) end();

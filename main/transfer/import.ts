@@ -88,8 +88,8 @@ export async function readImport(wish: ImportWish): Promise<(string | WholeSessi
 }
 
 /** A reader that has stopped for lack of memory never came to the place at which the text was cut. */
-const withCut = (cut: readonly string[], words = "") =>
-  words.includes(tooLarge) ? words : [...cut, words].join(" ").trim();
+const withCut = (cut: readonly string[], phrase = "") =>
+  phrase.includes(tooLarge) ? phrase : [...cut, phrase].join(" ").trim();
 
 /** Writes the recordings into `folder`, and returns the paths of all sessions. */
 export async function asSessionFiles(

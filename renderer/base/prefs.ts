@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { parseJson } from "../../shared/text/json.ts";
 import { viewIds } from "./places.ts";
 
 export const themes = ["system", "light", "dark", "projector"] as const;
@@ -55,7 +56,7 @@ const storageKey = "lightcone.window.1";
 
 /** Reads the remembered settings field by field. If a value does not fit this version, the default is used. */
 export function loadPrefs(storage: Pick<Storage, "getItem">): Prefs {
-  const kept = parseJson(storage.getItem(storageKey));
+  const kept = parseJson(storage.getItem(storageKey) ?? "null");
   if (typeof kept !== "object" || kept === null) return firstPrefs;
   const fields = Object.entries(prefsSchema.shape).map(([name, schema]) => {
     const parsed = schema.safeParse((kept as Record<string, unknown>)[name]);
@@ -66,13 +67,4 @@ export function loadPrefs(storage: Pick<Storage, "getItem">): Prefs {
 
 export function savePrefs(storage: Pick<Storage, "setItem">, prefs: Prefs): void {
   storage.setItem(storageKey, JSON.stringify(prefs));
-}
-
-function parseJson(text: string | null): unknown {
-  if (text === null) return null;
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

@@ -72,7 +72,7 @@ export function MapLabels(props: {
             d={stem(places.get(node)!, radius, label)}
           />
         )}
-        <Words label={label} em={em} />
+        <LabelPieces label={label} em={em} />
       </g>
     );
   });
@@ -96,7 +96,7 @@ function beads(line: Route, radius: number): Disc[] {
   }));
 }
 
-function Words({ label, em }: { readonly label: Label & Point; readonly em: number }) {
+function LabelPieces({ label, em }: { readonly label: Label & Point; readonly em: number }) {
   return (
     <g className={styles["label"]} transform={`translate(${label.x},${label.y})`} fontSize={em * labelEms}>
       {label.pieces.map(({ x, y, width, height, text, look }, index) =>

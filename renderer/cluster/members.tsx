@@ -76,9 +76,9 @@ export function Members() {
                     .filter(Boolean)
                     .join(", ")}
                 </span>
-                {diskFaults.get(node.node)?.map((words) => (
-                  <span key={words} className={styles["verdict"]}>
-                    {words}
+                {diskFaults.get(node.node)?.map((text) => (
+                  <span key={text} className={styles["verdict"]}>
+                    {text}
                   </span>
                 ))}
               </td>
@@ -141,11 +141,11 @@ function Split(props: {
   const beliefs = props.nodes
     .filter((observer) => isWatching(observer) && observer.node !== about)
     .flatMap((observer) => model.beliefs.get(observer.node)?.get(about)?.status ?? []);
-  const words = doubtText(doubtsAbout(model, about)) ?? (isSplit(beliefs) ? "observers differ" : null);
-  if (words === null) return null;
+  const text = doubtText(doubtsAbout(model, about)) ?? (isSplit(beliefs) ? "observers differ" : null);
+  if (text === null) return null;
   return (
     <span className={styles["split"]}>
-      <TriangleAlert aria-hidden className={styles["icon"]} /> {words}
+      <TriangleAlert aria-hidden className={styles["icon"]} /> {text}
     </span>
   );
 }

@@ -26,7 +26,7 @@ export function useNews(model: SessionModel): Spread | null {
   }, [model, history, cursor, about]);
 }
 
-const words: Readonly<Record<MemberStatus, string>> = {
+const text: Readonly<Record<MemberStatus, string>> = {
   alive: "is alive",
   suspect: "is suspected",
   dead: "is dead",
@@ -38,4 +38,4 @@ export const describeCount = ({ heard, of }: Spread): string => `${heard.length}
 
 /** "19 of 33 nodes have heard that newcomer is alive" */
 export const describeSpread = ({ about, heard, of, status }: Spread): string =>
-  `${heard.length} of ${of} nodes have heard that ${about} ${words[status]}`;
+  `${heard.length} of ${of} nodes have heard that ${about} ${text[status]}`;

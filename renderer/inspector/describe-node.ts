@@ -50,8 +50,8 @@ function reachSentences(node: string, faults: readonly Fault[]): (string | false
 }
 
 function diskSentence(faults: readonly Fault[]): string {
-  const words = { slow: "slow", full: "full", fail: "set to fail" };
-  const found = Object.entries(words).filter(([name]) =>
+  const text = { slow: "slow", full: "full", fail: "set to fail" };
+  const found = Object.entries(text).filter(([name]) =>
     faults.some((fault) => fault.kind === "disk" && name in fault.setting),
   );
   return `Its disk is ${listed(found.map(([, word]) => word))}.`;

@@ -98,7 +98,7 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
       <ol className={styles["sentences"]}>
         {words.sentences.map((sentence) => (
           <li key={sentence.words}>
-            <Words sentence={sentence} />
+            <ProofSentence sentence={sentence} />
           </li>
         ))}
       </ol>
@@ -136,7 +136,7 @@ function NoProof(props: {
   );
 }
 
-function Words({ sentence: { words, events } }: { readonly sentence: Sentence }) {
+function ProofSentence({ sentence: { words, events } }: { readonly sentence: Sentence }) {
   const last = events.at(-1);
   if (last === undefined) return words;
   return (

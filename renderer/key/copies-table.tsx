@@ -78,7 +78,7 @@ function Row(props: {
         </ul>
       </td>
       <td>
-        <Standing copy={copy} isOwner={owner !== -1} />
+        <CopyStatus copy={copy} isOwner={owner !== -1} />
       </td>
     </tr>
   );
@@ -111,7 +111,7 @@ function VersionChip(props: {
   );
 }
 
-function Standing({ copy, isOwner }: { readonly copy: Copy; readonly isOwner: boolean }) {
+function CopyStatus({ copy, isOwner }: { readonly copy: Copy; readonly isOwner: boolean }) {
   const { versions, missing } = copy;
   if (missing.length > 0)
     return (

@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { Focus } from "../../shared/trace/store/divergence/focus.ts";
 import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
 import { asNodeId, type TimeMs } from "../../shared/ids.ts";
-import { type Exchange, exchangesAt } from "../../shared/trace/store/exchange.ts";
+import { type MerkleExchange, exchangesAt } from "../../shared/trace/store/exchange.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -105,7 +105,7 @@ function Keys({ focus: { diff, lead, exchange, mended } }: Pick<Props, "focus">)
   );
 }
 
-const isEqual = ({ ended }: Exchange) => ended?.outcome === "equal";
+const isEqual = ({ ended }: MerkleExchange) => ended?.outcome === "equal";
 
 function Exchanges({ focus, now, onChoose }: Props) {
   const history = useLab((state) => state.history);

@@ -3,7 +3,7 @@ import { mendDuring } from "../../shared/trace/store/divergence/focus.ts";
 import type { Carrier } from "../../shared/trace/store/divergence/ledger.ts";
 import { number, texts } from "../../shared/trace/detail.ts";
 import {
-  type Exchange,
+  type MerkleExchange,
   type ExchangeMessage,
   foundIn,
   wasReceived,
@@ -11,7 +11,7 @@ import {
 import type { History } from "../../shared/trace/history.ts";
 import { bytesText, plural } from "../base/format.ts";
 
-export function describeMessage(exchange: Exchange, message: ExchangeMessage): string {
+export function describeMessage(exchange: MerkleExchange, message: ExchangeMessage): string {
   const { kind, from, to, send, hashes, lost } = message;
   const { detail = {} } = send;
   const said = describeContent(
@@ -76,7 +76,7 @@ function describeRepair(kind: "REPAIR" | "REPAIRED", from: string, to: string, k
 /** What repaired a difference that no comparison repaired. */
 export const describeCarrier = (by: Carrier): string => (by === "hint" ? "a hint" : "a read repair");
 
-export function describeOutcome(history: History, exchange: Exchange): string {
+export function describeOutcome(history: History, exchange: MerkleExchange): string {
   const { ended } = exchange;
   if (ended === null) return "under way";
   if (ended.outcome === "repaired") return `${plural(ended.repaired, "key")} repaired`;

@@ -22,9 +22,9 @@ export function DifferButton(props: {
   const differs = differing.length > 0 && focus.exchange === null && focus.mended === null;
   // The caption says what to do then.
   if (differs && obstacleOf(shown.model, pair) !== null) return null;
-  const act = async (words: string, command: "merkle.differ" | "merkle.compare", [from, to]: Pair) => {
+  const act = async (text: string, command: "merkle.differ" | "merkle.compare", [from, to]: Pair) => {
     onAct();
-    setBusy(words);
+    setBusy(text);
     await labStore.getState().run(command, { from, to });
     setBusy(null);
   };

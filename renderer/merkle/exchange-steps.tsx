@@ -1,7 +1,7 @@
 /** Steps through the messages of one comparison, with a sentence for each and the cost so far. */
 import { LocateFixed, Pause, Play, SkipBack, SkipForward, StepBack, StepForward } from "lucide-react";
 import { useEffect, useEffectEvent, useState } from "react";
-import type { Exchange } from "../../shared/trace/store/exchange.ts";
+import type { MerkleExchange } from "../../shared/trace/store/exchange.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
@@ -11,7 +11,7 @@ import styles from "./merkle.module.css";
 const playEveryMs = 1_100;
 
 export function ExchangeSteps(props: {
-  readonly exchange: Exchange;
+  readonly exchange: MerkleExchange;
   /** The number of messages that are shown; null follows the newest. */
   readonly chosen: number | null;
   readonly onChoose: (count: number | null) => void;

@@ -40,7 +40,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   if (focus === null || scene === null) return <NoPair model={model} />;
   const { exchange, lead } = focus;
   const [fact, consequence] = scene.sentences;
-  const words = (
+  const text = (
     <div className={styles["words"]}>
       <p aria-live={hasActed && model.load?.running !== true ? "polite" : "off"} aria-atomic>
         <span>{fact}</span> <span>{consequence}</span>
@@ -60,7 +60,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   return (
     <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
       <div className={styles["picture"]}>
-        {isLarge && words}
+        {isLarge && text}
         <TreeFigure scene={scene} isLarge={isLarge} name={focus.diff.pair.join(" and ")}>
           {lead !== null && scene.values !== null && (
             <KeyValues
@@ -72,7 +72,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
             />
           )}
         </TreeFigure>
-        {!isLarge && words}
+        {!isLarge && text}
         {hasLists && exchange !== null && (
           <ExchangeSteps
             key={exchange.id}

@@ -10,7 +10,7 @@ import {
 } from "../../shared/trace/store/divergence/levels.ts";
 import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
 import { asKey } from "../../shared/ids.ts";
-import { type Exchange, foundIn, treesAfter } from "../../shared/trace/store/exchange.ts";
+import { type MerkleExchange, foundIn, treesAfter } from "../../shared/trace/store/exchange.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { pairName } from "../base/nodes.ts";
@@ -107,7 +107,7 @@ export interface Descent {
 }
 
 /** The comparison after its first `count` messages. */
-export function descentOf(focus: Focus, exchange: Exchange, count: number, history: History): Descent {
+export function descentOf(focus: Focus, exchange: MerkleExchange, count: number, history: History): Descent {
   const { diff, lead, placement } = focus;
   const digitsOf = (key: string) => placement.of(asKey(key)).digits;
   const root = treesAfter(exchange, count, digitsOf);
@@ -171,7 +171,7 @@ export function descentOf(focus: Focus, exchange: Exchange, count: number, histo
 }
 
 function describeDescent(
-  { asker, peer }: Exchange,
+  { asker, peer }: MerkleExchange,
   levels: readonly Level[],
   depth: number,
 ): [string, string] {
@@ -181,7 +181,7 @@ function describeDescent(
   return [`${describeLevel(levels[depth - 1]!, false)}.`, "Only what differs is opened."];
 }
 
-function whyGivenUp({ messages, peer }: Exchange): string {
+function whyGivenUp({ messages, peer }: MerkleExchange): string {
   const isDeclined = messages.some(({ kind }) => kind === "DECLINE");
   return isDeclined ? "The two see different rings." : `No answer came from ${peer} in time.`;
 }

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { type Focus, focusAt, type Wishes } from "../../shared/trace/store/divergence/focus.ts";
 import { isSamePair, type Pair } from "../../shared/trace/store/divergence/placement.ts";
 import type { Key } from "../../shared/ids.ts";
-import { type Exchange, exchangeOf } from "../../shared/trace/store/exchange.ts";
+import { type MerkleExchange, exchangeOf } from "../../shared/trace/store/exchange.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { useLab } from "../base/store.ts";
@@ -64,7 +64,12 @@ export function useScene(choice: Choice): Shown {
 }
 
 /** The stage that is shown. While `isPaced`, it follows a fresh comparison one stage at a time. */
-function useStage(exchange: Exchange | null, stages: number, isPaced: boolean, isFresh: boolean): number {
+function useStage(
+  exchange: MerkleExchange | null,
+  stages: number,
+  isPaced: boolean,
+  isFresh: boolean,
+): number {
   const id = exchange?.id ?? null;
   const [paced, setPaced] = useState({ id, stage: Number.POSITIVE_INFINITY });
   if (paced.id !== id) {

@@ -38,10 +38,10 @@ export function LogCells(props: {
     if (index === null || state === null) return <span key={`gap ${place}`} />;
     const term = termAt(member, index);
     const entry = member.newest.find((each) => each.index === index);
-    const words = `Entry ${index}${term === null ? "" : ` of term ${term}`}, ${cellLabels[state]}${entry === undefined ? "" : `: ${entry.text}`}`;
+    const text = `Entry ${index}${term === null ? "" : ` of term ${term}`}, ${cellLabels[state]}${entry === undefined ? "" : `: ${entry.text}`}`;
     const look = {
       className: styles["cell"],
-      title: words,
+      title: text,
       "data-state": state,
       "data-hue": term === null ? null : term % hues,
     };
@@ -55,7 +55,7 @@ export function LogCells(props: {
       <Toolbar.Button
         key={index}
         {...look}
-        aria-label={words}
+        aria-label={text}
         aria-pressed={entry.event === selected}
         data-round={entry.isConfiguration}
         onClick={() => showEvent(entry.event, entry.at)}
@@ -81,9 +81,9 @@ export function CellLegend() {
   return (
     <ul className={styles["legend"]} aria-label="Legend">
       <li>Number and colour show the term.</li>
-      {Object.entries(cellLabels).map(([state, words]) => (
+      {Object.entries(cellLabels).map(([state, text]) => (
         <li key={state}>
-          <span className={styles["cell"]} data-state={state} /> {words}
+          <span className={styles["cell"]} data-state={state} /> {text}
         </li>
       ))}
       <li>

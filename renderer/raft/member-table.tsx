@@ -118,16 +118,16 @@ function Timer({
   readonly whole: number;
   readonly isNow: boolean;
 }) {
-  const words = `${duration(left)} left of ${duration(whole)}`;
+  const text = `${duration(left)} left of ${duration(whole)}`;
   const width = `${Math.min(100, (100 * left) / Math.max(1, whole))}%`;
   return (
-    <div className={styles["timer"]} title={words}>
+    <div className={styles["timer"]} title={text}>
       <div
         key={left}
         data-running={isNow && whole >= 1_000}
         style={{ width, animationDuration: `${left}ms` }}
       />
-      <Aloud>{words}</Aloud>
+      <Aloud>{text}</Aloud>
     </div>
   );
 }

@@ -74,12 +74,12 @@ function changeSentence(topic: ChangeTopic): string {
 /** Which owners do not run, and who stands in. Null when there is nothing to say. */
 function troubleOf({ steps }: KeyTopic, down: RingSubject["down"]): string | null {
   const absent = ownersOn(steps).filter((node) => down.has(node));
-  const standIns = steps.filter(({ role }) => role === "stand-in").map(({ node }) => node);
+  const fallbacks = steps.filter(({ role }) => role === "stand-in").map(({ node }) => node);
   const parts = [
     absent.length === 1 && `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace(/.*failed/, "down")}`,
     absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
-    standIns.length > 0 &&
-      `${nodesLabel(standIns)} ${standIns.length === 1 ? "stands" : "stand"} in${absent.length > 0 ? "" : " for an owner out of reach"}`,
+    fallbacks.length > 0 &&
+      `${nodesLabel(fallbacks)} ${fallbacks.length === 1 ? "stands" : "stand"} in${absent.length > 0 ? "" : " for an owner out of reach"}`,
   ].filter((part) => part !== false);
   return parts.length === 0 ? null : parts.join("; ");
 }

@@ -24,8 +24,8 @@ export function changeAt(
   model: SessionModel,
   recentMs: number,
 ): RingChange | null {
-  const founding = lab.find(({ name }) => name === "cluster");
-  const founders = new Set(texts(founding?.detail?.["nodes"]));
+  const clusterEvent = lab.find(({ name }) => name === "cluster");
+  const founders = new Set(texts(clusterEvent?.detail?.["nodes"]));
   const isThere = (node: NodeId) => (model.nodes.get(node)?.status ?? "removed") !== "removed";
   const since = model.at - recentMs;
   const found: (Omit<RingChange, "isPreview"> & { readonly at: number })[] = [];

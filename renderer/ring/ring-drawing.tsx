@@ -86,7 +86,7 @@ export function RingDrawing(props: {
         ))}
         {scene.shares.map((share) => (
           <g key={share.node}>
-            <Place disc={share} colours={colours} />
+            <RingPosition disc={share} colours={colours} />
             <text
               className={styles["share"]}
               x={share.x + unit * 1.1}
@@ -168,7 +168,7 @@ function Along({
         </g>
       )}
       {track.discs.map((disc, index) => (
-        <Place key={index} disc={disc} colours={colours} />
+        <RingPosition key={index} disc={disc} colours={colours} />
       ))}
     </>
   );
@@ -176,7 +176,7 @@ function Along({
 
 const namedRadiusMin = 6;
 
-function Place({ disc, colours }: { readonly disc: NodeDisc; readonly colours: Colours }) {
+function RingPosition({ disc, colours }: { readonly disc: NodeDisc; readonly colours: Colours }) {
   const { x, y, radius, node, look } = disc;
   const name = shortName(node);
   const { strong, soft } = colours(node);

@@ -79,13 +79,13 @@ function useWalk(model: SessionModel, cluster: Replication, ring: Ring, typed: s
   if (key === null) return { followed: null, isStrong: false };
   // The nodes that really keep a hint say nothing about a ring with other places.
   const hints = ring.virtualNodes === cluster.virtualNodes ? (versions?.copies.hints ?? []) : [];
-  const standIns = hints.map(({ holder }) => holder).filter((holder) => ring.nodes.includes(holder));
+  const fallbacks = hints.map(({ holder }) => holder).filter((holder) => ring.nodes.includes(holder));
   const position = ring.position(asKey(key));
   const followed: KeyTopic = {
     kind: "key",
     key,
     position,
-    steps: walk(ring.points, position, cluster.n, standIns),
+    steps: walk(ring.points, position, cluster.n, fallbacks),
   };
   return { followed, isStrong: isStrongKey(cluster.consistency, key) || versions?.isStrong === true };
 }

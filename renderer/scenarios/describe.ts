@@ -1,6 +1,7 @@
 /** Texts for runs, verdicts and hunts. */
 import type { HuntState, ScenarioInfo, ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
+import { capitalised } from "../../shared/text/phrases.ts";
 import { groupedCount, plural } from "../base/format.ts";
 
 export const worldLabels: Record<World, string> = { simulated: "simulated", real: "on real processes" };
@@ -35,11 +36,9 @@ export function describeVerdict({ results, broken }: RunVerdict): string {
 /** "Step 2 of 5: kill A". Before the first step, it says what is being prepared. */
 export function describeProgress({ progress, world }: Pick<ScenarioRunState, "progress" | "world">): string {
   const { step, of, words } = progress;
-  if (step === 0) return world === "real" ? `${sentence(words)}, as real processes` : sentence(words);
+  if (step === 0) return world === "real" ? `${capitalised(words)}, as real processes` : capitalised(words);
   return `Step ${step} of ${of}: ${words}`;
 }
-
-const sentence = (text: string) => text.slice(0, 1).toUpperCase() + text.slice(1);
 
 /** Why the typed text is not a seed; null when it is a seed. */
 export function seedProblem(text: string): string | null {

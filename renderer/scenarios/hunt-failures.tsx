@@ -42,7 +42,7 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
   if (session === null) {
     return (
       <div className={styles["failure"]}>
-        <Words failure={failure} />
+        <FailureSummary failure={failure} />
         {hunt.status === "running" ? (
           <span className={styles["small"]}>It is being minimised; then it can be opened.</span>
         ) : (
@@ -57,7 +57,7 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
     });
   return (
     <button type="button" className={styles["failure"]} title="Open it at its proof" onClick={open}>
-      <Words failure={failure} />
+      <FailureSummary failure={failure} />
       {minimised !== null && (
         <span className={styles["small"]}>
           Made small: {sizes("nodes", minimised.nodes)}, {sizes("faults", minimised.faults)},{" "}
@@ -70,7 +70,7 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
 
 const sizes = (what: string, [before, after]: readonly [number, number]) => `${before} → ${after} ${what}`;
 
-function Words({ failure: { seed, words, found } }: { readonly failure: HuntFailure }) {
+function FailureSummary({ failure: { seed, words, found } }: { readonly failure: HuntFailure }) {
   return (
     <>
       <span className={styles["seed"]}>

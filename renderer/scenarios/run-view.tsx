@@ -65,12 +65,12 @@ function Stage({ run }: { readonly run: ScenarioRunState }) {
 const useShownSession = () => useLab(({ mode }) => (mode.kind === "recorded" ? mode.session.id : null));
 
 function Running({ run }: { readonly run: ScenarioRunState }) {
-  const words = describeProgress(run);
+  const label = describeProgress(run);
   const shown = useShownSession();
   return (
     <>
       <Bar label="Steps carried out" value={run.progress.step} max={run.progress.of} />
-      <output className={styles["text"]}>{words}</output>
+      <output className={styles["text"]}>{label}</output>
       <div className={styles["buttons"]}>
         {run.watchable !== null && run.watchable !== shown && (
           <Button icon={Eye} onClick={() => watchRun(run)}>

@@ -70,7 +70,7 @@ function Result(props: { readonly result: ExpectationResult; readonly session: s
   if (first === undefined || session === null) {
     return (
       <div className={styles["result"]} data-verdict={result.verdict}>
-        <Words result={result} />
+        <ResultSummary result={result} />
       </div>
     );
   }
@@ -89,7 +89,7 @@ function Result(props: { readonly result: ExpectationResult; readonly session: s
       }
       onClick={show}
     >
-      <Words result={result} />
+      <ResultSummary result={result} />
       <span className={styles["proof"]}>
         {place === -1 ? plural(proof.length, "event") : `event ${place + 1} of ${proof.length}`}
       </span>
@@ -101,7 +101,7 @@ function Result(props: { readonly result: ExpectationResult; readonly session: s
 const isMarked = (marked: ReadonlySet<number>, proof: readonly number[]) =>
   marked.size === new Set(proof).size && proof.every((id) => marked.has(id));
 
-function Words({ result: { verdict, words, found } }: { readonly result: ExpectationResult }) {
+function ResultSummary({ result: { verdict, words, found } }: { readonly result: ExpectationResult }) {
   const Icon = icons[verdict];
   return (
     <>

@@ -78,14 +78,14 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
 }
 
 function Moment() {
-  const words = useLab((state) => {
+  const text = useLab((state) => {
     const { cursor, history } = state;
     return cursor === null && isGoingOn(state) ? null : elapsed((cursor ?? history.last) - history.first, 1);
   });
   const present = useLab(isSimulated) ? "simulated" : "live";
   return (
-    <output className={styles["time"]} aria-live="off" data-live={words === null}>
-      {words ?? present}
+    <output className={styles["time"]} aria-live="off" data-live={text === null}>
+      {text ?? present}
     </output>
   );
 }

@@ -19,8 +19,8 @@ import styles from "./dialogs.module.css";
 const close = () => labStore.getState().openOverlay(null);
 
 /** The dialog stays open if the change cannot be saved, so that the text is not lost. */
-function finish(words: string, change: AnnotationChange): void {
-  void annotate(words, change).then((isSaved) => isSaved && close());
+function finish(text: string, change: AnnotationChange): void {
+  void annotate(text, change).then((isSaved) => isSaved && close());
 }
 
 function Editor(props: {

@@ -14,7 +14,7 @@ function NotLoaded() {
   );
 }
 
-const Place = lazy(async () => {
+const LazySketch = lazy(async () => {
   try {
     const { SketchPlace } = await import("./place.tsx");
     return { default: SketchPlace };
@@ -26,7 +26,7 @@ const Place = lazy(async () => {
 export function LazySketchPlace() {
   return (
     <Suspense fallback={<div data-idle={false} />}>
-      <Place />
+      <LazySketch />
     </Suspense>
   );
 }

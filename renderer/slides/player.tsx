@@ -56,7 +56,7 @@ export function Player({ tools }: { readonly tools: ReactNode }) {
   const element = useRef<HTMLElement>(null);
   const lecture = useLab((state) => state.lecture);
   const isExplained = useSlides((state) => state.isExplained && canExplain(state));
-  const words = useSlides(spoken);
+  const text = useSlides(spoken);
   const isPresenting = lecture !== "off";
   useReveal();
   // The control that had the focus is gone or covered, and a text field would keep the keys of the clicker.
@@ -71,7 +71,7 @@ export function Player({ tools }: { readonly tools: ReactNode }) {
       </div>
       {isPresenting ? <Remote /> : <Foot />}
       <div className={styles["spoken"]} aria-live="polite" data-part="spoken">
-        <Aloud>{words}</Aloud>
+        <Aloud>{text}</Aloud>
       </div>
       {lecture === "blank" && (
         <button

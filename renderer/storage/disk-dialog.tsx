@@ -1,5 +1,6 @@
 import { useState } from "react";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
+import { capitalised } from "../../shared/text/phrases.ts";
 import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
@@ -94,7 +95,7 @@ function sentence(fault: LiveDiskFault): string {
   const words = describeFault(fault);
   const isOnce = fault.kind === "fail" && fault.lasts === "once";
   const end = isOnce ? "; those after it succeed." : " until it is healed or the node ends.";
-  return words.slice(0, 1).toUpperCase() + words.slice(1) + end;
+  return capitalised(words) + end;
 }
 
 function FailFields({

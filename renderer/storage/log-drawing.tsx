@@ -55,7 +55,7 @@ function Lines(props: DrawingProps & { readonly width: number; readonly em: numb
   const pageTop = (flags + strip + names + lens) * em;
   const height = pageTop + page * em + 2;
   return (
-    <figure className={styles["lines"]} style={{ height }} aria-label={wordsOf(view)}>
+    <figure className={styles["lines"]} style={{ height }} aria-label={describeRecord(view)}>
       <svg width={width} height={height} aria-hidden>
         <Patterns />
         <Lens layout={layout} records={records} top={top} pageTop={pageTop} em={em} />
@@ -94,7 +94,7 @@ const pointedAt = ({ clientX, currentTarget }: MouseEvent<HTMLElement>) =>
   clientX - currentTarget.getBoundingClientRect().left;
 
 /** Describes the drawing for screen readers. */
-function wordsOf(view: NodeStorage): string {
+function describeRecord(view: NodeStorage): string {
   const { segments, damage } = view.log;
   const parts = [
     `Log of ${view.node} in ${plural(segments.length, "segment")}.`,

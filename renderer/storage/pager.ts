@@ -1,5 +1,6 @@
 /** Chooses the visible part of a node's log: a page of one segment, or the growing end. */
 import type { NodeStorage } from "../../shared/contract/storage.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import { isTable, usedBytes } from "./geometry.ts";
 import {
   type Extent,
@@ -141,7 +142,7 @@ export class RecordPager {
       const page = await read(this.#fetchFrom(file));
       if (wish === this.#wish) this.#set({ file, page, follows, error: null });
     } catch (error) {
-      const sentence = error instanceof Error ? error.message : String(error);
+      const sentence = messageOf(error);
       if (wish === this.#wish) this.#set({ ...this.#shown, error: sentence });
     }
     if (wish !== this.#wish) return;

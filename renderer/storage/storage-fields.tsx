@@ -20,12 +20,12 @@ interface FieldsProps {
   readonly onChange: (form: StorageForm) => void;
 }
 
-type Words = Readonly<Record<string, { readonly label: string; readonly text: string }>>;
+type ChoiceLabels = Readonly<Record<string, { readonly label: string; readonly text: string }>>;
 
 function OneOf<Name extends string>(props: {
   readonly label: string;
   readonly names: readonly Name[];
-  readonly words: Words;
+  readonly words: ChoiceLabels;
   readonly value: Name;
   readonly onChange: (name: Name) => void;
 }) {

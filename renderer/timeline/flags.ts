@@ -43,8 +43,8 @@ export function flagsOf(input: SceneInput, plot: number): Flag[] {
         flags[flags.length - 1] = { ...same, event, text: flagText(event, bands), more: 0 };
         continue;
       }
-      const words = event.name === "note" ? { event, text: flagText(event, bands) } : {};
-      flags[flags.length - 1] = { ...same, ...words, more: same.more + 1 };
+      const label = event.name === "note" ? { event, text: flagText(event, bands) } : {};
+      flags[flags.length - 1] = { ...same, ...label, more: same.more + 1 };
     } else flags.push({ x, event, text: flagText(event, bands), more: 0 });
   }
   return flags;

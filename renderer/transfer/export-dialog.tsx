@@ -12,6 +12,7 @@ import {
   isPictureFormat,
   slideFormats,
 } from "../../shared/pictures/handouts/formats.ts";
+import { asSentence } from "../../shared/text/phrases.ts";
 import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/host/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -32,8 +33,6 @@ const widths = [
   [8.5, "one of two columns"],
   [25, "a slide, or a page on its side"],
 ] as const;
-
-const asSentence = (words: string) => `${words[0]!.toUpperCase()}${words.slice(1)}.`;
 
 const closing = (start: () => Promise<unknown>) => (event: { preventDefault(): void }) => {
   event.preventDefault();
@@ -207,9 +206,9 @@ function WidthField({ cm, onChange }: { readonly cm: number; readonly onChange: 
       value={cm}
       onChange={({ target }) => onChange(Number(target.value))}
     >
-      {widths.map(([value, words]) => (
+      {widths.map(([value, text]) => (
         <option key={value} value={value}>
-          {value} cm: {words}
+          {value} cm: {text}
         </option>
       ))}
     </SelectField>

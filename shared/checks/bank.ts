@@ -5,10 +5,11 @@
  * A read answers with an object of balances by account. Sums are exact: 0.1 and 0.2 make 0.3. Source: Kingsbury,
  * Jepsen's `bank` workload.
  */
+import { asSentence, plural } from "../text/phrases.ts";
 import { type Fraction, fractionOf, sumOf, valueOfFraction } from "./exact.ts";
 import type { History, Operation, Verdict } from "./types.ts";
 import { canonical, isMap, isNumber, Numeral, type Value } from "./value.ts";
-import { did, invalid, plural, sentence, unknown, valid } from "./describe.ts";
+import { did, invalid, unknown, valid } from "./describe.ts";
 
 const checker = "bank";
 export const bankFunctions = ["transfer", "read"] as const;
@@ -28,7 +29,7 @@ export function checkBank(history: History, { total, mayOverdraw = false }: Bank
     const balances = balancesOf(read.output);
     if (balances === null) {
       const summary = `${did(read)}, where a bank answers with balances by account such as {"0":10,"1":5}`;
-      return unknown(checker, history.length, sentence(summary));
+      return unknown(checker, history.length, asSentence(summary));
     }
     reads += 1;
     const wrong = balances.find(([, balance]) => isWrong(balance, mayOverdraw));
@@ -40,7 +41,7 @@ export function checkBank(history: History, { total, mayOverdraw = false }: Bank
         `Account ${account} stands at ${canonical(balance)}.`,
         [read],
         [
-          sentence(did(read)),
+          asSentence(did(read)),
           fractionOf(balance) === null ? "That is not an amount of money." : "No account may be overdrawn.",
         ],
       );
@@ -55,9 +56,9 @@ export function checkBank(history: History, { total, mayOverdraw = false }: Bank
         first.read ? [first.read, read] : [read],
         [
           first.read
-            ? sentence(`${did(first.read)}, together ${first.total}`)
+            ? asSentence(`${did(first.read)}, together ${first.total}`)
             : `All accounts together hold ${first.total}.`,
-          sentence(`${did(read)}, together ${sum}`),
+          asSentence(`${did(read)}, together ${sum}`),
           "Transfers move money; none makes or destroys it.",
         ],
       );

@@ -87,11 +87,11 @@ export class CausalOrder {
   }
 }
 
-interface Step {
+interface PathStep {
   readonly from: Access;
   /** The read that returned `from`. Null at the end of the path, and for a step within one process. */
   readonly via: Access | null;
-  readonly next: Step | null;
+  readonly next: PathStep | null;
 }
 
 /**
@@ -101,7 +101,7 @@ interface Step {
 export function pathBetween(a: Access, b: Access): readonly Access[] | null {
   if (a === b) return null;
   const expanded = new Map<number, number>();
-  const queue: Step[] = [{ from: b, via: null, next: null }];
+  const queue: PathStep[] = [{ from: b, via: null, next: null }];
   for (const step of queue) {
     const { lane, at } = step.from;
     if (lane === a.lane && a.at <= at) return pathFrom(a, step);
@@ -117,9 +117,9 @@ export function pathBetween(a: Access, b: Access): readonly Access[] | null {
   return null;
 }
 
-function pathFrom(a: Access, first: Step): readonly Access[] {
+function pathFrom(a: Access, first: PathStep): readonly Access[] {
   const path = [a];
-  for (let step: Step | null = first; step !== null; step = step.next) {
+  for (let step: PathStep | null = first; step !== null; step = step.next) {
     for (const access of [step.from, step.via]) {
       if (access !== null && access !== path.at(-1)) path.push(access);
     }

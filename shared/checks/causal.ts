@@ -13,13 +13,14 @@
  *
  * Source: Bouajjani, Enea, Guerraoui, Hamza 2017, "On Verifying Causal Consistency", §3 and table 2 (CC).
  */
+import { asSentence, plural } from "../text/phrases.ts";
 import { type Access, type Accesses, accessesOf, isWriting } from "./accesses.ts";
 import { CausalOrder, type Cyclic, pathBetween, shortestCycle } from "./causal-order.ts";
 import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { canonical, type Value } from "./value.ts";
-import { asked, deed, did, invalid, outOfTime, plural, sentence, unknown, valid } from "./describe.ts";
+import { asked, deed, did, invalid, outOfTime, unknown, valid } from "./describe.ts";
 
 const checker = "causal";
 
@@ -54,9 +55,9 @@ export function checkCausal(history: History, limits: Limits, initial: Value = n
       "A read returned a value that nobody wrote (ThinAirRead).",
       [operation],
       [
-        sentence(did(operation)),
+        asSentence(did(operation)),
         failed
-          ? sentence(`${value} was only written by an operation that failed for sure: ${did(failed)}`)
+          ? asSentence(`${value} was only written by an operation that failed for sure: ${did(failed)}`)
           : `No operation of the history writes ${value} there.`,
       ],
     );
@@ -68,7 +69,7 @@ export function checkCausal(history: History, limits: Limits, initial: Value = n
     return unknown(
       checker,
       history.length,
-      sentence(`${did(again)}, which stood there at first, so it is not certain which one a read returned`),
+      asSentence(`${did(again)}, which stood there at first, so it is not certain which one a read returned`),
     );
   }
   if (repeated) {
@@ -179,9 +180,11 @@ function summaryOf({ kind, read }: Pattern): string {
     case "CyclicCO":
       return "An operation is its own cause (CyclicCO).";
     case "WriteCOInitRead":
-      return sentence(`${did(read!.operation)}, although a write is in its causal past (WriteCOInitRead)`);
+      return asSentence(`${did(read!.operation)}, although a write is in its causal past (WriteCOInitRead)`);
     case "WriteCORead":
-      return sentence(`${did(read!.operation)}, which had been overwritten in its causal past (WriteCORead)`);
+      return asSentence(
+        `${did(read!.operation)}, which had been overwritten in its causal past (WriteCORead)`,
+      );
   }
 }
 
@@ -212,7 +215,7 @@ export function along(path: readonly Access[]): string[] {
   return path.slice(1).map((to, index) => {
     const from = path[index]!;
     return to.sources.includes(from)
-      ? sentence(`${did(to.operation)}, which process ${from.operation.process} had written`)
-      : sentence(`${did(from.operation)} before it ${deed(to.operation)}`);
+      ? asSentence(`${did(to.operation)}, which process ${from.operation.process} had written`)
+      : asSentence(`${did(from.operation)} before it ${deed(to.operation)}`);
   });
 }

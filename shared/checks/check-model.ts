@@ -1,4 +1,5 @@
 /** Every model that `--model` accepts, with its checker. */
+import { plural } from "../text/phrases.ts";
 import { accessFunctions } from "./accesses.ts";
 import { oneWritePerToken } from "./attempts.ts";
 import { bankFunctions, checkBank } from "./bank.ts";
@@ -15,7 +16,7 @@ import { isTransaction, stepsOf } from "./transactions/steps.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { checkUniqueIds, uniqueIdsFunctions } from "./unique-ids.ts";
 import type { Value } from "./value.ts";
-import { did, plural, unknown } from "./describe.ts";
+import { did, unknown } from "./describe.ts";
 
 type Check = (history: History, limits: Limits, initial?: Value) => Verdict;
 

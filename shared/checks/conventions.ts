@@ -23,7 +23,7 @@ export interface ConventionalLine {
   readonly operation: Operation;
 }
 
-type Place = Pick<ConventionalLine, "type" | "operation">;
+type LineIdentity = Pick<ConventionalLine, "type" | "operation">;
 
 export function* conventionalLines(history: History): Generator<ConventionalLine> {
   const processes = processNumbers(history);
@@ -52,9 +52,9 @@ function processNumbers(history: History): ReadonlyMap<Operation, number> {
 const endOf = ({ returnedNs }: Operation) => returnedNs ?? Number.MAX_VALUE;
 
 /** An unknown outcome has no position. Its `info` stands where its time puts it, or without a time at the end. */
-function* inOrder(history: History): Generator<Place> {
+function* inOrder(history: History): Generator<LineIdentity> {
   const placed = history
-    .flatMap((operation): (Place & { position: number })[] => {
+    .flatMap((operation): (LineIdentity & { position: number })[] => {
       const { outcome, invoked, returned } = operation;
       const invocation = { position: invoked, type: "invoke", operation } as const;
       if (outcome === "unknown") return [invocation];

@@ -9,9 +9,10 @@
  */
 import { type Dot, formatDot } from "../clock/dotted.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
+import { plural } from "../text/phrases.ts";
 import { inShort } from "./value.ts";
 import type { Verdict } from "./types.ts";
-import { invalid, plural, unknown, valid } from "./describe.ts";
+import { invalid, unknown, valid } from "./describe.ts";
 
 const checker = "convergence";
 

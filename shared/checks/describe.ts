@@ -45,12 +45,6 @@ function describeCall(operation: Operation): string {
   return `did ${asked(operation)}${output === null ? "" : ` and was answered ${inShort(output)}`}`;
 }
 
-/** Makes a sentence of a clause: a capital letter and a full stop. */
-export const sentence = (clause: string) => `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
-
-export const plural = (count: number, one: string, many = `${one}s`) =>
-  `${count} ${count === 1 ? one : many}`;
-
 const eventsOf = (operations: readonly Operation[]): EventRef[] =>
   operations.flatMap((operation) => operation.events ?? []);
 

@@ -7,11 +7,12 @@
  *
  * Source: Kingsbury, Maelstrom's workloads `g-counter` and `pn-counter`, which have the same checker.
  */
+import { asSentence, plural } from "../text/phrases.ts";
 import { commonOver, type Fraction, fraction, fractionOf, valueOfFraction } from "./exact.ts";
 import { wrongShape } from "./models/model.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { canonical, isNumber } from "./value.ts";
-import { did, invalid, outOfTime, plural, sentence, unknown, valid } from "./describe.ts";
+import { did, invalid, outOfTime, unknown, valid } from "./describe.ts";
 
 export const eventualCounterFunctions = ["add", "inc", "read"] as const;
 
@@ -41,7 +42,7 @@ export function checkEventualCounter(checker: string, history: History, limits: 
       `A final read answered ${answer}, but the acknowledged additions make ${total}.`,
       [wrong],
       [
-        sentence(
+        asSentence(
           `${did(wrong)}, ${isMarked ? "as a final read" : "as its last operation, after all additions"}`,
         ),
         `The sum of ${plural(ok.length, "acknowledged addition")} is ${total}.`,

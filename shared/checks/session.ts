@@ -15,6 +15,7 @@
  * Data"; Brzezinski, Sobaniec, Wawrzyniak 2004, "From Session Causality to Causal Consistency" (the four are
  * causality).
  */
+import { asSentence, plural } from "../text/phrases.ts";
 import { lowerBound } from "../trace/history.ts";
 import { type Access, type Accesses, accessesOf } from "./accesses.ts";
 import { along, checkCausal, unlimited } from "./causal.ts";
@@ -23,7 +24,7 @@ import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import type { Value } from "./value.ts";
-import { asked, did, invalid, outOfTime, plural, sentence, valid } from "./describe.ts";
+import { asked, did, invalid, outOfTime, valid } from "./describe.ts";
 
 const checker = "session";
 
@@ -199,7 +200,7 @@ function refute(history: History, writes: Accesses["writes"], breach: Breach, wh
   return invalid(
     checker,
     history.length,
-    sentence(`${did(minimal.read.operation)}, which breaks ${minimal.guarantee}`),
+    asSentence(`${did(minimal.read.operation)}, which breaks ${minimal.guarantee}`),
     operations,
     explain(minimal),
   );

@@ -11,9 +11,10 @@
  *
  * Source: Kingsbury, Jepsen's `set-full` (stale and lost told apart by the last read), here with removes.
  */
+import { asSentence, plural } from "../text/phrases.ts";
 import { canonical, inShort, isList, type Value } from "./value.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
-import { did, invalid, outOfTime, plural, sentence, unknown, valid } from "./describe.ts";
+import { did, invalid, outOfTime, unknown, valid } from "./describe.ts";
 
 const checker = "set-full";
 export const setFullFunctions = ["add", "broadcast", "remove", "read", "get"] as const;
@@ -56,7 +57,7 @@ export function checkSetFull(history: History, limits: Limits): Verdict {
         return unknown(
           checker,
           history.length,
-          sentence(`${did(read)}, which is not a list, so this is not a history of a set`),
+          asSentence(`${did(read)}, which is not a list, so this is not a history of a set`),
         );
       }
       const names = held.map(canonical);
@@ -138,9 +139,9 @@ function strangerIn(
     summary: `A read holds ${inShort(value)}, which nobody had added.`,
     proof: [read],
     why: [
-      sentence(did(read)),
+      asSentence(did(read)),
       failed
-        ? sentence(
+        ? asSentence(
             `${inShort(value)} was only added by an operation that was recorded as failed: ${did(failed)}`,
           )
         : `Nobody had asked to add ${inShort(value)} when it returned.`,
@@ -156,7 +157,7 @@ function twinIn({ read, elements }: Reading, names: readonly string[]): Anomaly 
   return {
     summary: `A read holds ${name} twice.`,
     proof: [read],
-    why: [sentence(did(read)), `A set holds ${name} once or not at all.`],
+    why: [asSentence(did(read)), `A set holds ${name} once or not at all.`],
   };
 }
 
@@ -208,10 +209,10 @@ function refute(history: History, { element, read, change }: Fault): Verdict {
     isLost ? `Element ${value} was acknowledged and is lost.` : `Element ${value} was removed and is back.`,
     [change, read],
     [
-      sentence(`${did(change)}, and was acknowledged`),
+      asSentence(`${did(change)}, and was acknowledged`),
       isLost
-        ? sentence(`${did(read)}: it began after that and does not hold ${value}`)
-        : sentence(`${did(read)}: it began after that and holds ${value}`),
+        ? asSentence(`${did(read)}: it began after that and does not hold ${value}`)
+        : asSentence(`${did(read)}: it began after that and holds ${value}`),
       isLost
         ? "Nobody removed it meanwhile, and no later read that could tell holds it: it is lost, not stale."
         : "Nobody added it meanwhile, and no later read that could tell is without it: it came back, or never went.",

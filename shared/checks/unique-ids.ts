@@ -1,7 +1,8 @@
 /** Checks that no two answers hand out the same id, whoever asked and whenever. */
+import { asSentence, plural } from "../text/phrases.ts";
 import { canonical, inShort } from "./value.ts";
 import type { History, Operation, Verdict } from "./types.ts";
-import { did, invalid, plural, sentence, valid } from "./describe.ts";
+import { did, invalid, valid } from "./describe.ts";
 
 const checker = "unique-ids";
 export const uniqueIdsFunctions = ["generate", "mint"] as const;
@@ -19,7 +20,7 @@ export function checkUniqueIds(history: History): Verdict {
         history.length,
         `The id ${inShort(operation.output)} was handed out twice.`,
         [other, operation],
-        [sentence(did(other)), sentence(`${did(operation)}, the same id`)],
+        [asSentence(did(other)), asSentence(`${did(operation)}, the same id`)],
       );
     }
     first.set(id, operation);

@@ -262,3 +262,9 @@ export function deduplicatedVersions({ versions, marks }: KeyState): readonly Ve
   });
   return distinct.length === 0 ? versions : distinct;
 }
+
+/** The inverse of {@link formatDot}. */
+export function parseDot(text: string): Dot {
+  const colon = text.lastIndexOf(":");
+  return { node: text.slice(0, colon) as NodeId, counter: Number(text.slice(colon + 1)) };
+}

@@ -5,6 +5,7 @@
  * order in which the lab emitted them. If a frame cannot be understood, the answer is an error when the frame has an
  * id, and a notice otherwise. Without an answer the window would wait for its time-out.
  */
+import { messageOf } from "../text/phrases.ts";
 import {
   type CommandName,
   commandSchemas,
@@ -71,6 +72,9 @@ function describeError(
 ): { code: string; message: string; definite: boolean } {
   if (error instanceof LabError)
     return { code: error.code, message: error.message, definite: error.definite };
-  const reason = error instanceof Error ? error.message : String(error);
-  return { code: "internal", message: `The lab failed at "${String(command)}": ${reason}`, definite: false };
+  return {
+    code: "internal",
+    message: `The lab failed at "${String(command)}": ${messageOf(error)}`,
+    definite: false,
+  };
 }

@@ -3,6 +3,7 @@
  * slides can be made again wherever it is opened.
  */
 import { z } from "zod";
+import { parseJson } from "../text/json.ts";
 
 export const sourceSchema = z.object({
   format: z.literal(1),
@@ -18,9 +19,5 @@ export type Source = z.infer<typeof sourceSchema>;
 
 /** Reads a source that was stored as JSON. A damaged one, or one of a later format, counts as none. */
 export function parseSource(stored: unknown): Source | null {
-  try {
-    return typeof stored === "string" ? sourceSchema.parse(JSON.parse(stored)) : null;
-  } catch {
-    return null;
-  }
+  return typeof stored === "string" ? (sourceSchema.safeParse(parseJson(stored)).data ?? null) : null;
 }

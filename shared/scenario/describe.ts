@@ -106,13 +106,13 @@ const percent = (share: number) => `${Number((100 * share).toFixed(2))} %`;
 function describeRule({ do: what, message, from, to, key, nth, times, by }: ValueOf<"rule">): string {
   const which =
     nth === undefined ? (times === undefined ? "every" : `the first ${times}`) : `message ${nth} of`;
-  const words = [what, which, message ?? "message"];
-  if (nth !== undefined && times !== undefined) words.push(`(${times} of them)`);
-  if (key !== undefined) words.push(`for ${key}`);
-  if (from !== undefined) words.push(`from ${from}`);
-  if (to !== undefined) words.push(`to ${to}`);
-  if (what === "delay") words.push(`by ${formatDuration(by ?? 0)}`);
-  return words.join(" ");
+  const text = [what, which, message ?? "message"];
+  if (nth !== undefined && times !== undefined) text.push(`(${times} of them)`);
+  if (key !== undefined) text.push(`for ${key}`);
+  if (from !== undefined) text.push(`from ${from}`);
+  if (to !== undefined) text.push(`to ${to}`);
+  if (what === "delay") text.push(`by ${formatDuration(by ?? 0)}`);
+  return text.join(" ");
 }
 
 function describeDisk({ node, slow, full, fail, tear, rot }: ValueOf<"disk">): string {

@@ -1,4 +1,5 @@
 /** Tells scenario files from the other files that people open, such as logs. A broken scenario is a scenario too. */
+import { parseJson } from "../text/json.ts";
 
 export const hasScenarioEnding = (name: string): boolean => /\.ya?ml(\.txt)?$/i.test(name);
 
@@ -6,12 +7,8 @@ export const hasScenarioEnding = (name: string): boolean => /\.ya?ml(\.txt)?$/i.
 export function looksLikeScenario(text: string): boolean {
   if (/^["']?cluster["']? *:[ \t]*(\r?$|[{#&])/m.test(text)) return true;
   if (!text.includes('"cluster"')) return false;
-  try {
-    const { cluster } = JSON.parse(text) as { readonly cluster?: { readonly nodes?: unknown } };
-    return cluster?.nodes !== undefined;
-  } catch {
-    return false;
-  }
+  const json = parseJson(text) as { readonly cluster?: { readonly nodes?: unknown } } | undefined;
+  return json?.cluster?.nodes !== undefined;
 }
 
 export const clusterFileAdvice =

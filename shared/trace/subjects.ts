@@ -12,6 +12,7 @@
  * given separately ({@link addEarlierEvents}).
  */
 import type { Key, NodeId, RequestId } from "../ids.ts";
+import { oncePer } from "../memoise.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, timeOrder } from "./history.ts";
@@ -106,13 +107,7 @@ function putBefore(earlier: Lists, later: Lists): void {
   }
 }
 
-const known = new WeakMap<History, Subjects>();
-
-function subjectsOf(history: History): Subjects {
-  let subjects = known.get(history);
-  if (subjects === undefined) known.set(history, (subjects = new Subjects(history)));
-  return subjects;
-}
+const subjectsOf = oncePer((history: History) => new Subjects(history));
 
 /** Everything that names the key, in the order of time. */
 export const eventsOfKey = (history: History, key: Key) => subjectsOf(history).ofKey(key);

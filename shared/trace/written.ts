@@ -2,6 +2,7 @@
  * The words for the events of another program. What its file says stands as it was written. What the lab knows besides
  * follows in sentences of its own, because nobody can tell how another's words would fit into one.
  */
+import { capitalised } from "../text/phrases.ts";
 import { duration } from "../text/time.ts";
 import type { RecordedEvent, TraceEvent } from "./event.ts";
 import type { History } from "./history.ts";
@@ -52,9 +53,9 @@ export const describeNoAnswer = (call: Span | undefined): string =>
 export function writtenHappening(event: RecordedEvent, history: History): string {
   const step = stepEventOf(history, event);
   const [span, failure] = [spanAround(history, step), failureOf(step)];
-  const words = writtenText(step);
+  const label = writtenText(step);
   if (span?.end !== step || span.start === step)
-    return failure === null ? words : `${words} (${describeFailure(failure)})`;
+    return failure === null ? label : `${label} (${describeFailure(failure)})`;
   const how = `${failure === null ? "ended" : "failed"} after ${duration(durationOfSpan(span)!)}`;
   return `${writtenText(span.start)} ${how}${failure ? `: ${failure}` : ""}`;
 }
@@ -65,7 +66,7 @@ function messageRemark(event: RecordedEvent, history: History): string | null {
   const [send, receives] = [history.send(message), history.receives(message)];
   const kind = messageKindOf(history, event);
   const isGuessed = (type === "receive" ? [event] : receives).some((end) => guessedMessage(end) !== null);
-  const what = isGuessed ? `Guessed ${kind}` : kind[0]!.toUpperCase() + kind.slice(1);
+  const what = isGuessed ? `Guessed ${kind}` : capitalised(kind);
   const other = peer === undefined ? "" : ` ${type === "receive" ? "from" : "to"} ${laneName(history, peer)}`;
   if (type === "lost") return `${what}${other}, which was lost.`;
   if (type === "send") return `${what}${other}${receives.length === 0 ? ", with no recorded arrival" : ""}.`;
@@ -88,7 +89,7 @@ export function writtenRemarks(event: RecordedEvent, history: History): string {
     .join(" ");
 }
 
-export const withFullStop = (words: string): string => (/[.!?…。！？]$/.test(words) ? words : `${words}.`);
+export const withFullStop = (label: string): string => (/[.!?…。！？]$/.test(label) ? label : `${label}.`);
 
 export function writtenSentence(event: RecordedEvent, history: History): string {
   const happening = writtenHappening(event, history) || "an event without words";

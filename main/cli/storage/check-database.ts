@@ -3,8 +3,8 @@
  * have their own checksums and are checked by other modules.
  */
 import { statSync } from "node:fs";
-import { plural } from "../../../shared/checks/describe.ts";
 import { asNodeId } from "../../../shared/ids.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { checkFormat } from "../../storage/node-database.ts";
 import { NodeStoreError } from "../../storage/node-store-error.ts";

@@ -1,6 +1,6 @@
 /** The part of `validate` for a log: one report for each segment, with the damage in it. */
-import { plural } from "../../../shared/checks/describe.ts";
 import { compareText } from "../../../shared/text/canonical.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 import type { Damage, LogScan, SegmentInfo } from "../../storage/log/transaction-log.ts";
 import { findingOf } from "./describe-damage.ts";
 import { fileReport, type FileReport } from "./report.ts";

@@ -1,7 +1,6 @@
 /** Checks a snapshot from its first byte to its last, with every checksum. Only one piece at a time is in memory. */
 import { closeSync, fstatSync, openSync } from "node:fs";
-import { plural } from "../../../shared/checks/describe.ts";
-import { asSentence } from "../../../shared/text/phrases.ts";
+import { asSentence, plural } from "../../../shared/text/phrases.ts";
 import {
   type DecodedHead,
   FrameError,

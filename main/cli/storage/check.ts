@@ -24,7 +24,7 @@ export interface CheckHooks {
   /** Called between pieces of work, so that the process can handle signals. Throws to end the check. */
   readonly pause: () => Promise<void>;
   /** Receives a description of what is being checked. */
-  readonly progress: (words: string) => void;
+  readonly progress: (text: string) => void;
 }
 
 interface Part {

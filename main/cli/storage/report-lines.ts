@@ -1,5 +1,5 @@
 /** Formats a report of `validate` for people: one line for each file, then each damaged place, then the verdict. */
-import { plural } from "../../../shared/checks/describe.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 import { logTables } from "../../storage/log/sqlite-tables.ts";
 import { describeLoss } from "../../storage/recovery/describe.ts";
 import { aligned } from "../../terminal/print.ts";

@@ -1,5 +1,5 @@
 /** Formats the counts of `inspect` for people. */
-import { plural } from "../../../shared/checks/describe.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 import type { Damage, SegmentInfo } from "../../storage/log/transaction-log.ts";
 import { describeLoss } from "../../storage/recovery/describe.ts";
 import { aligned } from "../../terminal/print.ts";

@@ -1,9 +1,9 @@
 /** `lightcone snapshot`: takes a snapshot of a node's tables, in its data directory or as a separate file. */
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
-import { plural } from "../../../shared/checks/describe.ts";
 import { builtInModules } from "../../../shared/store/tables/modules.ts";
 import { Schema } from "../../../shared/node/tables/schema.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 import { isDirectoryInUse } from "../../storage/directory-lock.ts";
 import { recover } from "../../storage/recovery/recover.ts";
 import type { SnapshotInfo } from "../../storage/snapshots/snapshot-store.ts";

@@ -19,6 +19,7 @@ import { notedReach } from "../../storage/log-reach.ts";
 import { scanFiles } from "../../storage/log/file-scan.ts";
 import { logFolder } from "../../storage/log/segment-files.ts";
 import { scanTables } from "../../storage/log/sqlite-scan.ts";
+import { hasTable } from "../../storage/log/sqlite-tables.ts";
 import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { databasePath } from "../../storage/node-database.ts";
 import { openQuietly } from "../../storage/quiet-database.ts";
@@ -227,6 +228,3 @@ function quarantinedTables(database: Database.Database | null): StorageView["set
     return { file: name, bytes, at: Number.isNaN(at) ? 0 : at };
   });
 }
-
-const hasTable = (database: Database.Database, name: string) =>
-  database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(name) !== undefined;

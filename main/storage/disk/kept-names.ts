@@ -7,8 +7,9 @@
  * milliseconds at best, and of two seconds on some file systems. So the files of a folder that changed a moment ago are
  * checked one by one each time (git does the same with files that are as new as its index).
  */
-import { readdirSync, type Stats, statSync } from "node:fs";
+import { type Stats, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { namesIn } from "../../files/size.ts";
 
 /** Returns null when nothing has this name. */
 function statOf(path: string): Stats | null {
@@ -66,14 +67,6 @@ export class KeptNames {
       if (missing !== null) return missing;
     }
     return null;
-  }
-}
-
-function namesIn(dir: string): string[] {
-  try {
-    return readdirSync(dir);
-  } catch {
-    return []; // The folder does not exist yet: it is made with its first file.
   }
 }
 

@@ -58,11 +58,6 @@ export class FieldWriter {
     return this.bytes.subarray(0, this.length);
   }
 
-  u8(value: number): void {
-    this.reserve(1);
-    this.bytes[this.length++] = value;
-  }
-
   u32(value: number): void {
     this.reserve(4);
     this.length = this.bytes.writeUInt32LE(value >>> 0, this.length);
@@ -163,10 +158,6 @@ export class FieldReader {
   from(bytes: Buffer, at: number): void {
     this.bytes = bytes;
     this.at = at;
-  }
-
-  u8(): number {
-    return this.bytes[this.at++]!;
   }
 
   u32(): number {

@@ -7,6 +7,7 @@
 import { basename, join } from "node:path";
 import type { Committed, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
+import { finished } from "../steps.ts";
 import {
   badHead,
   type FoundDamage,
@@ -70,11 +71,7 @@ const relistsMax = 20;
 
 /** Throws LogError "foreign", "newer_format" or "io". */
 export function scanFiles(options: ScanOptions): FileScan {
-  const steps = scanSteps(options);
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
+  return finished(scanSteps(options));
 }
 
 /** A segment that was just read. */

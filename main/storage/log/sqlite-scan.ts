@@ -1,6 +1,7 @@
 /** Reads a log in SQLite and reports what is sound and what is damaged. Changes nothing. */
 import type Database from "better-sqlite3";
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
+import { finished } from "../steps.ts";
 import { type FoundDamage, missingStart, rowsGone } from "./damage.ts";
 import { RecordReader } from "./record-read.ts";
 import { checkHead } from "./segment-files.ts";
@@ -93,11 +94,7 @@ function scanHere(
   after: Position | null,
   reached: Position,
 ): LogScan {
-  const rows = soundRowsIn(database, owner, after, reached);
-  for (;;) {
-    const step = rows.next();
-    if (step.done === true) return step.value;
-  }
+  return finished(soundRowsIn(database, owner, after, reached));
 }
 
 /** Yields the sound rows after the position, and returns what was found on the way. */

@@ -64,9 +64,10 @@ export function prepareLog(database: Database.Database) {
   };
 }
 
-export const hasLogTables = (database: Database.Database): boolean =>
-  database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(headTable) !==
-  undefined;
+export const hasLogTables = (database: Database.Database): boolean => hasTable(database, headTable);
+
+export const hasTable = (database: Database.Database, name: string): boolean =>
+  database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(name) !== undefined;
 
 /** Makes the tables of a log that begins after this position. */
 export function makeLogTables(

@@ -9,7 +9,7 @@ import type { Position } from "../../../shared/node/tables/types.ts";
 import { flagsAt, seedAt, ordinalAt, positionAt, soundAt, synced, typeAt } from "./record-read.ts";
 import { flag, recordType, startMark } from "./record.ts";
 
-export type Step =
+export type WalkStep =
   /** A whole transaction, from `at` to `next`. */
   | "transaction"
   | "versions"
@@ -51,7 +51,7 @@ export class Walk {
     this.dataEnd = Math.max(at, lastByteOf(bytes));
   }
 
-  step(): Step {
+  step(): WalkStep {
     this.at = this.next;
     if (this.at >= this.dataEnd) {
       this.records = 0;
@@ -73,7 +73,7 @@ export class Walk {
   badAt = 0;
 
   /** Finds the whole transaction, or other entry of the log, at this place; null when there is none. */
-  #unit(at: number): Step | null {
+  #unit(at: number): WalkStep | null {
     const length = this.#sound(at);
     this.badAt = at;
     if (length <= 0) return null;
@@ -122,7 +122,7 @@ export class Walk {
   }
 
   /** Finds the next whole transaction or other entry, and makes the stretch up to there the newest step. */
-  #unsound(): Step {
+  #unsound(): WalkStep {
     const { at, position, synced } = this;
     if (this.#sealed) this.badAt = at;
     const badAt = this.badAt;

@@ -8,6 +8,7 @@
 import { isAscii } from "node:buffer";
 import type { IncomingMessage } from "node:http";
 import { gunzipSync } from "node:zlib";
+import { parseJson } from "../../../shared/text/json.ts";
 import { decodeText, TextError } from "../../files/text.ts";
 import { HttpError, type RequestHead } from "./http.ts";
 import { uploads } from "../limits/uploads.ts";
@@ -60,11 +61,9 @@ export function decodeJson(request: RequestHead, bytes: Buffer, expected: string
   if (bytes.length === 0) return undefined;
   const text = textOf(request, bytes);
   if (text.trim() === "") return undefined;
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    throw new HttpError("bad_input", expected);
-  }
+  const json = parseJson(text);
+  if (json === undefined) throw new HttpError("bad_input", expected);
+  return json;
 }
 
 /**

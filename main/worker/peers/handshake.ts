@@ -137,7 +137,7 @@ export function readIntroduction(frame: unknown, me: Identity): Introduction {
 }
 
 /** The frame with which `role` proves that it knows the secret. */
-export function prove(
+export function proofOf(
   secret: string,
   role: "dialer" | "acceptor",
   hello: Introduction,

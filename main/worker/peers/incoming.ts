@@ -20,7 +20,7 @@ import {
   introduce,
   type Introduction,
   peerUpgrade,
-  prove,
+  proofOf,
   readIntroduction,
   refuse,
   wasMyself,
@@ -76,9 +76,9 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
       hello = readIntroduction(frame, me);
       socket.write(encodeFrame(challenge));
     } else {
-      checkProof(frame, prove(owner.secret, "dialer", hello, challenge));
+      checkProof(frame, proofOf(owner.secret, "dialer", hello, challenge));
       clearTimeout(timeout);
-      socket.write(encodeFrame(prove(owner.secret, "acceptor", hello, challenge)));
+      socket.write(encodeFrame(proofOf(owner.secret, "acceptor", hello, challenge)));
       if (decoder.pendingBytes > 0) throw new HandshakeError("it sent messages before it was welcome");
       proved = hello.node;
       decoder = new FrameDecoder();

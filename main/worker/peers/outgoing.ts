@@ -27,7 +27,7 @@ import {
   type Introduction,
   peerPath,
   peerUpgrade,
-  prove,
+  proofOf,
   readIntroduction,
 } from "./handshake.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
@@ -200,10 +200,10 @@ export class Outgoing {
     const onFrame = (frame: unknown) => {
       if (challenge === null) {
         challenge = readIntroduction(frame, me);
-        socket.write(encodeFrame(prove(this.#owner.secret, "dialer", hello, challenge)));
+        socket.write(encodeFrame(proofOf(this.#owner.secret, "dialer", hello, challenge)));
         return;
       }
-      checkProof(frame, prove(this.#owner.secret, "acceptor", hello, challenge));
+      checkProof(frame, proofOf(this.#owner.secret, "acceptor", hello, challenge));
       socket.removeListener("data", onData);
       // From now on, the peer sends only confirmations.
       socket.on("data", () => this.#stopWaiting());

@@ -20,6 +20,7 @@ import {
 } from "../../../shared/store/tables/subscription-messages.ts";
 import { subscribe, Subscription, resubscribeAdvice } from "../../../shared/store/tables/subscriptions.ts";
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
+import { parseJson } from "../../../shared/text/json.ts";
 import { LogError } from "../../storage/log/transaction-log.ts";
 import { asked } from "./subscription-query.ts";
 
@@ -205,12 +206,7 @@ class Reader {
   }
 
   #received(data: RawData): void {
-    let message: unknown;
-    try {
-      message = JSON.parse(textOf(data));
-    } catch {
-      message = undefined;
-    }
+    const message = parseJson(textOf(data));
     const parsed = subscriberMessageSchema.safeParse(message);
     if (parsed.success) this.obey(parsed.data);
     else this.#refuse(null, "bad_message", badMessage);

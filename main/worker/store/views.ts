@@ -5,6 +5,7 @@ import { asKey } from "../../../shared/ids.ts";
 import { formatDot, liveVersions } from "../../../shared/clock/dotted.ts";
 import type { Replica } from "../../../shared/store/replica/replica.ts";
 import { pageOf } from "../../../shared/store/tables/page.ts";
+import { compareText } from "../../../shared/text/canonical.ts";
 import type { MemberStatus } from "../../../shared/trace/names.ts";
 import { membershipOf, type StoreOptions } from "./options.ts";
 import { startedAt, uptimeMs, wallTime } from "../wall-time.ts";
@@ -146,7 +147,7 @@ function conflict(replica: Replica, key: Key) {
 
 /** One page of the keys that this node stores, in their order, each with its whole state, tombstones included. */
 export function keys({ node, replica }: Subject, after: string | null, limit: number) {
-  const names = [...replica.keys.keys()].filter((key) => after === null || key > after).toSorted(inOrder);
+  const names = [...replica.keys.keys()].filter((key) => after === null || key > after).toSorted(compareText);
   const shown = pageOf(names, limit, (key) => {
     const { context, versions } = replica.keys.get(key)!;
     return {
@@ -162,8 +163,6 @@ export function keys({ node, replica }: Subject, after: string | null, limit: nu
     next: names.length > shown.length ? shown.at(-1)!.key : null,
   };
 }
-
-const inOrder = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 
 /** The whole ring. With a key, also its place and its owners. */
 export function ring({ node, options, replica }: Subject, key: string | null) {

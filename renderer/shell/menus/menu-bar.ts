@@ -6,6 +6,7 @@ import {
   type MenuCommand,
   menuNames,
 } from "../../../shared/contract/bridge.ts";
+import { capitalised } from "../../../shared/text/phrases.ts";
 import {
   commandsByRank,
   findCommand,
@@ -69,7 +70,7 @@ const supportedAt = (id: string, moment: Moment): readonly WindowCommand[] =>
 /** One of several, such as "Theme: dark", stands in a submenu that names the topic. There it is "Dark". */
 function withoutTopic(title: string): string {
   const rest = title.replace(/^[\w ]+: /, "");
-  return rest.slice(0, 1).toUpperCase() + rest.slice(1);
+  return capitalised(rest);
 }
 
 function entriesAt(spot: Spot, moment: Moment): readonly MenuBarEntry[] {

@@ -50,13 +50,13 @@ function Status() {
         {shows === "last good" ? "This is the last good picture." : "The picture leaves it out."}
       </p>
     );
-  const words = describeSelection(run.sketch, selected);
+  const text = describeSelection(run.sketch, selected);
   const hint = ["Click an event for its cone.", "Shift+click a second event to compare the two."][
     selected.length
   ];
   return (
     <p>
-      <output>{words}</output> {run.sketch.items.length > 0 && <span className={styles["hint"]}>{hint}</span>}
+      <output>{text}</output> {run.sketch.items.length > 0 && <span className={styles["hint"]}>{hint}</span>}
     </p>
   );
 }

@@ -89,12 +89,12 @@ export function coneLabels({ ctx, layout, scene, selection, tokens }: Picture) {
 /** Writes "past" and "future" above the lanes, on both sides of the selected event. */
 export function paintConeLabels(picture: Picture): void {
   const { ctx, layout, tokens } = picture;
-  const words = coneLabels(picture);
+  const text = coneLabels(picture);
   ctx.textBaseline = "middle";
   ctx.textAlign = "left";
   // Below them, there may be the name of the selected event.
   const bottom = layout.flagsBottom - tokens.size * 0.5;
-  for (const { word, left, right } of words) {
+  for (const { word, left, right } of text) {
     ctx.fillStyle = tokens.surface;
     ctx.fillRect(left - 2, layout.axisBottom + 1, right - left + 4, bottom - layout.axisBottom - 1);
     ctx.fillStyle = tokens.accent;

@@ -33,10 +33,10 @@ export function paintCuts(picture: Picture): void {
     ctx.stroke();
     const named = crossings.find(({ x }) => x >= free && x < layout.width);
     if (named === undefined) continue;
-    const words = `snapshot ${epoch}`;
-    const { width } = ctx.measureText(words);
+    const text = `snapshot ${epoch}`;
+    const { width } = ctx.measureText(text);
     const left = Math.min(named.x + tokens.size * 0.4, layout.width - width);
-    ctx.fillText(words, left, Math.max(layout.top, named.y - reach - tokens.size * 0.6));
+    ctx.fillText(text, left, Math.max(layout.top, named.y - reach - tokens.size * 0.6));
     free = left + width;
   }
   ctx.restore();

@@ -22,8 +22,8 @@ export function paintAxis({ ctx, layout, ticks, tokens, view }: Picture): void {
       ctx.fillStyle = tokens.line;
       ctx.fillRect(x - 0.5, layout.axisBottom - 5, 1, 5);
     }
-    const words = isBreak === true ? `⋯ ${label} ⋯` : label;
-    const half = ctx.measureText(words).width / 2 + tokens.size * 0.3;
+    const text = isBreak === true ? `⋯ ${label} ⋯` : label;
+    const half = ctx.measureText(text).width / 2 + tokens.size * 0.3;
     const next = byPlace[index + 1];
     const room =
       isBreak !== true && next?.isBreak === true
@@ -32,7 +32,7 @@ export function paintAxis({ ctx, layout, ticks, tokens, view }: Picture): void {
     if (x - half < free || x + half > room) continue;
     free = x + half;
     ctx.fillStyle = isBreak === true ? tokens.text : tokens.text2;
-    ctx.fillText(words, x, layout.axisBottom / 2);
+    ctx.fillText(text, x, layout.axisBottom / 2);
   }
 }
 
@@ -86,10 +86,10 @@ export function paintFlags(picture: Picture): void {
     ctx.fill();
     const next = scene.flags[index + 1]?.x ?? layout.width;
     const left = flag.x + r * 1.9;
-    const words = flag.more === 0 ? flag.text : `${flag.text} +${flag.more}`;
-    const right = left + ctx.measureText(words).width;
+    const text = flag.more === 0 ? flag.text : `${flag.text} +${flag.more}`;
+    const right = left + ctx.measureText(text).width;
     const isFree = taken.every((word) => word.right < left || word.left > right);
-    if (right < next - 4 && isFree) ctx.fillText(words, left, y);
+    if (right < next - 4 && isFree) ctx.fillText(text, left, y);
   });
   ctx.restore();
 }

@@ -130,7 +130,7 @@ function paintOpinion(picture: Picture, row: Row): void {
   }
   // A count alone would read as the name of a node.
   const of = `of ${counts.alive + counts.suspect + counts.dead}`;
-  const words =
+  const text =
     counts.dead > 0
       ? `${counts.dead} ${of}: dead`
       : counts.suspect > 0
@@ -142,7 +142,7 @@ function paintOpinion(picture: Picture, row: Row): void {
   ctx.font = `500 ${tokens.size * 0.72}px ${tokens.font}`;
   ctx.fillStyle = counts.dead > 0 ? tokens.dead : isBad ? tokens.suspect : tokens.text3;
   const y = Math.min((row.stripeTop + row.bottom) / 2, row.bottom - tokens.size * 0.5);
-  ctx.fillText(words, tokens.size * 0.9, y, layout.names - tokens.size * 1.2);
+  ctx.fillText(text, tokens.size * 0.9, y, layout.names - tokens.size * 1.2);
 }
 
 /** Writes the state of a node below its name, at the right end of the view, unless it is simply running. */

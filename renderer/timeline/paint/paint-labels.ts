@@ -75,8 +75,8 @@ export function shortName(event: RecordedEvent): string {
   return name === "event" || name === "raft-request" ? shortened(said) : `${name} ${shortened(said)}`;
 }
 
-const shortened = (words: string, most = textMax) =>
-  words.length > most ? `${words.slice(0, most - 1)}…` : words;
+const shortened = (phrase: string, most = textMax) =>
+  phrase.length > most ? `${phrase.slice(0, most - 1)}…` : phrase;
 
 /**
  * The clock of an event. For events that the application stamped, it is the application's clock, which counts as in
@@ -128,11 +128,11 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
       if (!isAlone) below.put(countLabel(picture, mark), false);
       else if (clock !== null) below.put(clock, true);
     };
-    for (const { text: words, left, right, isLeader } of ribbonsIn(picture, row))
+    for (const { text: phrase, left, right, isLeader } of ribbonsIn(picture, row))
       if (right - left > picture.tokens.size * (isLeader ? 1 : 4))
-        above.putNotch({ text: words, left: left + 8, tone: "consensus" }, row);
-    for (const { row: faulty, text: words, left } of strips)
-      if (faulty.index === row.index) below.putNotch({ text: words, left: left + 8, tone: "cut" }, row);
+        above.putNotch({ text: phrase, left: left + 8, tone: "consensus" }, row);
+    for (const { row: faulty, text: phrase, left } of strips)
+      if (faulty.index === row.index) below.putNotch({ text: phrase, left: left + 8, tone: "cut" }, row);
     const claiming = claims.filter(({ claim }) => claim > 0).length;
     marks.slice(0, claiming).forEach(label);
     for (const notch of notchesIn(picture, row)) above.putNotch(notch, row);
@@ -218,11 +218,11 @@ class Shelves {
     if (away !== null) paintParts(this.#picture, label, left, label.mark.row.y + away);
   }
 
-  putNotch({ text: words, left: start, tone }: Notch, row: Row): void {
+  putNotch({ text: phrase, left: start, tone }: Notch, row: Row): void {
     const { ctx, layout, tokens } = this.#picture;
     if (start > layout.width || start < 0) return;
     ctx.font = `600 ${smallOf(this.#picture)}px ${tokens.font}`;
-    const { width } = ctx.measureText(words);
+    const { width } = ctx.measureText(phrase);
     const left = Math.min(start, layout.width - width - 4);
     const away = this.#take(left, left + width, row, true);
     if (away === null) return;
@@ -231,9 +231,9 @@ class Shelves {
     ctx.lineJoin = "round";
     ctx.lineWidth = tokens.stroke * 2.4;
     ctx.strokeStyle = tokens.surface;
-    ctx.strokeText(words, left, row.y + away);
+    ctx.strokeText(phrase, left, row.y + away);
     ctx.fillStyle = tokens[tone];
-    ctx.fillText(words, left, row.y + away);
+    ctx.fillText(phrase, left, row.y + away);
   }
 
   /** Reserves room between two positions. Returns the distance from the lane, or null when there is no room. */

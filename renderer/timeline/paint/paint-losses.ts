@@ -31,8 +31,8 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
   ctx.fillStyle = tokens.danger;
   for (const arrows of together(lost, size * 4)) {
     const [first, last] = [arrows[0]!, arrows.at(-1)!];
-    const words = `to ${[...new Set(arrows.map(({ event }) => event.peer ?? "?"))].join(", ")}`;
-    const { width } = ctx.measureText(words);
+    const text = `to ${[...new Set(arrows.map(({ event }) => event.peer ?? "?"))].join(", ")}`;
+    const { width } = ctx.measureText(text);
     // The cross may lie on the torn line of a partition, so the sides of that line come first.
     const beyond = Math.sign(first.y2 - first.y1) * size * 0.9;
     const box = [beyond, -beyond, 0]
@@ -46,8 +46,8 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
       .find(isFree);
     if (box === undefined) continue;
     taken.push(box);
-    ctx.strokeText(words, box.left, box.y);
-    ctx.fillText(words, box.left, box.y);
+    ctx.strokeText(text, box.left, box.y);
+    ctx.fillText(text, box.left, box.y);
   }
 }
 

@@ -17,11 +17,11 @@ export interface NoteBox {
 }
 
 /** Cuts a text so that it fits a width in the present font. */
-export function cutToFit(ctx: CanvasRenderingContext2D, words: string, room: number): string {
-  const { width } = ctx.measureText(words);
-  if (width <= room) return words;
-  const length = Math.floor((words.length * room) / width) - 2;
-  return length < 2 ? "" : `${words.slice(0, length).trimEnd()}…`;
+export function cutToFit(ctx: CanvasRenderingContext2D, label: string, room: number): string {
+  const { width } = ctx.measureText(label);
+  if (width <= room) return label;
+  const length = Math.floor((label.length * room) / width) - 2;
+  return length < 2 ? "" : `${label.slice(0, length).trimEnd()}…`;
 }
 
 export function paintBookmark(ctx: CanvasRenderingContext2D, x: number, top: number, height: number): void {
@@ -58,13 +58,13 @@ export function paintNotes(
     const text = note.text.replaceAll(/\s+/g, " ");
     const [before, after] = [x - taken - em * 1.4, (inSight[index + 1]?.x ?? layout.width) - x - em * 1.4];
     const isBefore = before > after && ctx.measureText(text).width > after;
-    const words = cutToFit(ctx, text, isBefore ? before : after);
-    const { width } = ctx.measureText(words);
+    const label = cutToFit(ctx, text, isBefore ? before : after);
+    const { width } = ctx.measureText(label);
     const left = isBefore ? x - em * 0.7 - width : x + em * 0.7;
     ctx.fillStyle = tokens.surface;
     ctx.fillRect(left, top, width, em);
     ctx.fillStyle = tokens.text;
-    ctx.fillText(words, left, top + em * 0.5);
+    ctx.fillText(label, left, top + em * 0.5);
     ctx.fillStyle = tokens.warning;
     paintBookmark(ctx, x, top, em);
     taken = Math.max(x + em * 0.6, left + width);

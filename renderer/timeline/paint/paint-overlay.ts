@@ -155,20 +155,20 @@ function paintCursor({ ctx, cursor, layout, tokens }: OverlayPicture): void {
   const height = cursor.isEnd ? layout.axisBottom : layout.height;
   ctx.fillRect(cursor.x - tokens.stroke * 0.75, 0, tokens.stroke * 1.5, height);
   // A cursor out of view has its text at the edge, which must not be read as the time there.
-  const words =
+  const label =
     cursor.x < layout.gutter
       ? `← ${cursor.text}`
       : cursor.x > layout.width
         ? `${cursor.text} →`
         : cursor.text;
-  tag(ctx, tokens, words, cursor.x, layout.axisBottom / 2, layout);
+  tag(ctx, tokens, label, cursor.x, layout.axisBottom / 2, layout);
 }
 
 /** Draws text on a background, inside the picture. */
 function tag(
   ctx: CanvasRenderingContext2D,
   tokens: TimelineTokens,
-  words: string,
+  label: string,
   x: number,
   y: number,
   layout: Layout,
@@ -176,12 +176,12 @@ function tag(
   ctx.font = `600 ${tokens.size * 0.82}px ${tokens.mono}`;
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
-  const half = ctx.measureText(words).width / 2 + tokens.size * 0.5;
+  const half = ctx.measureText(label).width / 2 + tokens.size * 0.5;
   const middle = Math.min(Math.max(x, layout.gutter + half), layout.width - half);
   ctx.fillStyle = tokens.accent;
   ctx.beginPath();
   ctx.roundRect(middle - half, y - tokens.size * 0.75, half * 2, tokens.size * 1.5, tokens.size * 0.3);
   ctx.fill();
   ctx.fillStyle = tokens.surface;
-  ctx.fillText(words, middle, y);
+  ctx.fillText(label, middle, y);
 }

@@ -7,9 +7,10 @@
  * For a counter, the check asks whether some choice of the open parts gives the value that was read.
  */
 import { memoise } from "../../memoise.ts";
+import { asSentence } from "../../text/phrases.ts";
 import type { Operation } from "../types.ts";
 import { canonical, isList, parseJson, type Value } from "../value.ts";
-import { did, sentence } from "../describe.ts";
+import { did } from "../describe.ts";
 import {
   isInTime,
   isPut,
@@ -86,7 +87,7 @@ function wrongSum(
       open.length === 0
         ? "Nothing else may have been counted."
         : `Besides, each of these may have been counted or not: ${open.join(", ")}.`,
-      sentence(did(read.operation)),
+      asSentence(did(read.operation)),
     ],
   };
 }
@@ -135,7 +136,7 @@ const isBack = (read: ClientOperation, element: string, adds: readonly Part<stri
   proof: [...adds.map(({ write }): Operation => write.operation), read.operation],
   why: [
     `Whoever took ${element} out had read it, and was acknowledged.`,
-    sentence(`after that ${did(read.operation)}`),
+    asSentence(`after that ${did(read.operation)}`),
   ],
 });
 

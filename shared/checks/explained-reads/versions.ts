@@ -9,8 +9,9 @@
  * Where the last write wins, "after" depends on clocks that may be wrong, so any other write may have replaced the
  * value.
  */
+import { asSentence } from "../../text/phrases.ts";
 import { inShort } from "../value.ts";
-import { did, sentence } from "../describe.ts";
+import { did } from "../describe.ts";
 import {
   isDelete,
   isInTime,
@@ -100,9 +101,9 @@ export function outOfNowhere({ failed }: KeyHistory, read: ClientOperation, valu
     summary: `A read found ${inShort(value)}, which nobody had written.`,
     proof: [...(refused ? [refused.operation] : []), read.operation],
     why: [
-      sentence(did(read.operation)),
+      asSentence(did(read.operation)),
       refused
-        ? sentence(
+        ? asSentence(
             `the only write of it was refused, and its client told that it had no effect: ${did(refused.operation)}`,
           )
         : "Nobody had asked to write it when the read returned.",
@@ -115,8 +116,8 @@ export const isLost = (read: ClientOperation, write: ClientOperation, why: strin
   isLoss: true,
   proof: [write.operation, read.operation],
   why: [
-    sentence(`${did(write.operation)}, and was acknowledged`),
-    sentence(`after that ${did(read.operation)}`),
+    asSentence(`${did(write.operation)}, and was acknowledged`),
+    asSentence(`after that ${did(read.operation)}`),
     why,
   ],
 });
@@ -130,14 +131,14 @@ const isBack = (
   summary: `${inShort(source.operation.input)} had been replaced and is back.`,
   proof: [source.operation, between.operation, read.operation],
   why: [
-    sentence(did(source.operation)),
-    sentence(`${did(between.operation)} ${how}`),
-    sentence(`after that ${did(read.operation)}`),
+    asSentence(did(source.operation)),
+    asSentence(`${did(between.operation)} ${how}`),
+    asSentence(`after that ${did(read.operation)}`),
   ],
 });
 
 const notOne = (read: ClientOperation, sources: readonly ClientOperation[]): Unexplained => ({
   summary: `A read of ${read.operation.key} found ${sources.length} values, and only the last one is kept there.`,
   proof: [...sources, read].map(({ operation }) => operation),
-  why: [sentence(did(read.operation))],
+  why: [asSentence(did(read.operation))],
 });

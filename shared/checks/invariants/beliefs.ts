@@ -5,10 +5,11 @@
  *
  * Source: Das, Gupta, Motivala 2002, "SWIM", §4.2.
  */
+import { plural } from "../../text/phrases.ts";
 import { number, text } from "../../trace/detail.ts";
 import type { TraceEvent } from "../../trace/event.ts";
 import type { Verdict } from "../types.ts";
-import { invalid, plural, valid } from "../describe.ts";
+import { invalid, valid } from "../describe.ts";
 
 const checker = "beliefs";
 

@@ -8,11 +8,12 @@
  * context and never answered, nobody knows which ones it replaced, and the verdict on those is unknown.
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
-import { type Dot, formatDot } from "../../clock/dotted.ts";
+import { type Dot, formatDot, isSeen, parseDot } from "../../clock/dotted.ts";
+import { asSentence, plural } from "../../text/phrases.ts";
 import type { FinalState } from "../convergence.ts";
 import { inShort, type Value } from "../value.ts";
 import type { Operation, Verdict } from "../types.ts";
-import { asked, did, invalid, plural, sentence, unknown, valid } from "../describe.ts";
+import { asked, did, invalid, unknown, valid } from "../describe.ts";
 
 const checker = "durability";
 
@@ -49,7 +50,7 @@ export function checkDurability(writes: readonly WrittenVersion[], states: reado
     return unknown(
       checker,
       writes.length,
-      sentence(
+      asSentence(
         `${did(doubtful.operation)} and is gone; a write that was sent without a context and never answered may have overwritten it, or it is lost`,
       ),
     );
@@ -87,7 +88,7 @@ interface Missing {
    * this delete had removed it.
    */
   readonly fate: "lost" | "doubtful" | "returned";
-  readonly alive?: Held;
+  readonly alive?: StoredVersions;
 }
 
 /** The acknowledged writes that no replica holds and whose absence is not explained for certain. */
@@ -130,7 +131,7 @@ function withOneDot(writes: readonly WrittenVersion[]): readonly [WrittenVersion
 const isAgain = (a: Operation, b: Operation) =>
   a.token !== undefined && a.token === b.token && a.key === b.key;
 
-interface Held {
+interface StoredVersions {
   readonly dot: Dot;
   readonly value: string | null;
   /**
@@ -143,8 +144,8 @@ interface Held {
   readonly contexts: (VectorClock | undefined)[];
 }
 
-function heldVersions(key: string, states: readonly FinalState[]): Map<string, Held> {
-  const held = new Map<string, Held>();
+function heldVersions(key: string, states: readonly FinalState[]): Map<string, StoredVersions> {
+  const held = new Map<string, StoredVersions>();
   const ofKey = states.map(({ node, keys }) => ({ node, state: keys.find(([name]) => name === key)?.[1] }));
   const hasReplaced = (dot: Dot) =>
     ofKey.some(
@@ -171,13 +172,6 @@ const isDelete = ({ f }: Operation) => f === "delete";
 const covers = ({ overwrote, dot: own }: WrittenVersion, dot: Dot) =>
   overwrote !== null && isSeen(dot, overwrote) && formatDot(dot) !== own;
 
-const isSeen = (dot: Dot, context: VectorClock) => dot.counter <= (context[dot.node] ?? 0);
-
-function parseDot(text: string): Dot {
-  const colon = text.lastIndexOf(":");
-  return { node: text.slice(0, colon) as Dot["node"], counter: Number(text.slice(colon + 1)) };
-}
-
 /**
  * The dots of all versions whose absence is explained, and of those that are held. A version may be gone when it was
  * overwritten by a write that is held, that was rightly overwritten itself, or that is a delete. With `believe`, a held
@@ -185,7 +179,7 @@ function parseDot(text: string): Dot {
  */
 function keptDots(
   writes: readonly WrittenVersion[],
-  held: ReadonlyMap<string, Held>,
+  held: ReadonlyMap<string, StoredVersions>,
   believe: boolean,
 ): Set<string> {
   const kept = new Set(held.keys());
@@ -224,11 +218,11 @@ function keptDots(
  * The tombstone of a delete may be gone by now. The delete still explains why the versions that it had seen are gone,
  * unless one of them is still alive.
  */
-const isHonoured = (write: WrittenVersion, held: ReadonlyMap<string, Held>) =>
+const isHonoured = (write: WrittenVersion, held: ReadonlyMap<string, StoredVersions>) =>
   isDelete(write.operation) && returnedFrom(write, held) === undefined;
 
 /** A version that this delete had seen, but that readers will still find. */
-const returnedFrom = (write: WrittenVersion, held: ReadonlyMap<string, Held>) =>
+const returnedFrom = (write: WrittenVersion, held: ReadonlyMap<string, StoredVersions>) =>
   [...held.values()].find(
     ({ dot, value, isOutdated }) => value !== null && !isOutdated && covers(write, dot),
   );
@@ -244,8 +238,8 @@ function reused(
     `Two writes were acknowledged as ${first.dot}.`,
     [first.operation, second.operation],
     [
-      sentence(`${did(first.operation)}, acknowledged as ${first.dot}`),
-      sentence(`${did(second.operation)}, acknowledged as ${second.dot} as well`),
+      asSentence(`${did(first.operation)}, acknowledged as ${first.dot}`),
+      asSentence(`${did(second.operation)}, acknowledged as ${second.dot} as well`),
       "A dot names one write; replicas take the two for the same, and one of them is lost.",
     ],
   );
@@ -267,10 +261,10 @@ function lost(
   return invalid(
     checker,
     writes.length,
-    sentence(`${did(operation)}, was acknowledged, and is lost`),
+    asSentence(`${did(operation)}, was acknowledged, and is lost`),
     [operation],
     [
-      sentence(`${did(operation)}; it was acknowledged as ${dot}`),
+      asSentence(`${did(operation)}; it was acknowledged as ${dot}`),
       `At the end the replicas hold for ${key}: ${found.join("; ")}.`,
       overwriters.length === 0
         ? "No write that had seen it took its place."
@@ -283,13 +277,13 @@ function returned(
   writes: readonly WrittenVersion[],
   deleted: WrittenVersion,
   ofKey: readonly WrittenVersion[],
-  { dot, value, nodes }: Held,
+  { dot, value, nodes }: StoredVersions,
 ): Verdict {
   const source = ofKey.find((write) => write.dot === formatDot(dot));
   const proof = [...(source ? [source.operation] : []), deleted.operation];
   return invalid(checker, writes.length, `${inShort(value)} was deleted and is back.`, proof, [
-    ...(source ? [sentence(did(source.operation))] : []),
-    sentence(`${did(deleted.operation)}, having seen ${formatDot(dot)}, and was acknowledged`),
+    ...(source ? [asSentence(did(source.operation))] : []),
+    asSentence(`${did(deleted.operation)}, having seen ${formatDot(dot)}, and was acknowledged`),
     `At the end ${nodes.join(", ")} ${nodes.length === 1 ? "holds" : "hold"} ${inShort(value)} all the same, and the tombstone is gone.`,
   ]);
 }

@@ -9,9 +9,11 @@
  *
  * Source: Gifford 1979, "Weighted Voting for Replicated Data"; the regular register of Lamport 1986.
  */
+import { parseDot } from "../../clock/dotted.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
+import { asSentence, plural } from "../../text/phrases.ts";
 import type { Operation, Verdict } from "../types.ts";
-import { did, invalid, plural, sentence, valid } from "../describe.ts";
+import { did, invalid, valid } from "../describe.ts";
 
 const checker = "fresh-reads";
 
@@ -69,7 +71,7 @@ function stale(operations: number, write: Access, read: Access): Verdict {
     `A read of ${read.operation.key} missed a write that was acknowledged before it began.`,
     [write.operation, read.operation],
     [
-      `${sentence(did(write.operation)).slice(0, -1)}, as ${write.dot}, and was acknowledged.`,
+      `${asSentence(did(write.operation)).slice(0, -1)}, as ${write.dot}, and was acknowledged.`,
       `After that ${did(read.operation)}, and the answer had not seen ${write.dot}.`,
       "The replicas that acknowledged the one and those that answered the other have none in common.",
     ],
@@ -80,7 +82,5 @@ const invoked = ({ operation }: Access) => operation.invoked;
 const returned = ({ access }: Written) => access.operation.returned;
 
 function writtenBy(access: Access): Written[] {
-  if (access.dot === null) return [];
-  const colon = access.dot.lastIndexOf(":");
-  return [{ access, node: access.dot.slice(0, colon), counter: Number(access.dot.slice(colon + 1)) }];
+  return access.dot === null ? [] : [{ access, ...parseDot(access.dot) }];
 }

@@ -14,10 +14,11 @@
  *   observer that was down or paused during that time does not have to notice. But a pause of the observer does not
  *   excuse its own verdicts: a node that wakes up and calls everybody dead has a bug.
  */
+import { plural } from "../../text/phrases.ts";
 import { isRecord, number, text, texts } from "../../trace/detail.ts";
 import { type Detail, labLane, type TraceEvent } from "../../trace/event.ts";
 import type { EventRef, Verdict } from "../types.ts";
-import { invalid, plural, valid } from "../describe.ts";
+import { invalid, valid } from "../describe.ts";
 
 export interface MembershipBounds {
   /** How long after a fault its effects may still appear. */

@@ -9,10 +9,11 @@
  *
  * Source: Ongaro and Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", figure 3 and §5.
  */
+import { plural } from "../../text/phrases.ts";
 import type { Json } from "../../trace/event.ts";
 import type { EventRef, Verdict } from "../types.ts";
 import { canonical, inShort } from "../value.ts";
-import { invalid, plural, valid } from "../describe.ts";
+import { invalid, valid } from "../describe.ts";
 
 interface Fact {
   readonly node: string;

@@ -2,6 +2,7 @@
  * Explains in sentences why no order exists: which operations are ordered by their times, and where each possible order
  * fails. The explanation is meant for a small counter-example. For a large one it leaves out these details.
  */
+import { asSentence } from "../../text/phrases.ts";
 import type { Action, CompiledObject, LinearizableModelName, Model } from "../models/model.ts";
 import { shortened } from "../models/model.ts";
 import type { Operation } from "../types.ts";
@@ -41,8 +42,6 @@ function namesOf(operations: readonly Operation[]): readonly string[] {
   });
 }
 
-const sentence = (text: string) => `${text[0]!.toUpperCase()}${text.slice(1)}.`;
-
 const precedes = (a: Operation, b: Operation) => a.outcome === "ok" && a.returned < b.invoked;
 
 /** Sentences for the pairs that are ordered by their times, without pairs that follow from two others. */
@@ -51,13 +50,13 @@ function orderSentences(operations: readonly Operation[], names: readonly string
   operations.forEach((a, index) => {
     operations.forEach((b, other) => {
       if (!precedes(a, b) || operations.some((c) => precedes(a, c) && precedes(c, b))) return;
-      sentences.push(sentence(`${names[index]} had returned before ${names[other]} began`));
+      sentences.push(asSentence(`${names[index]} had returned before ${names[other]} began`));
     });
   });
   operations.forEach((operation, index) => {
     if (operation.outcome === "ok") return;
     sentences.push(
-      sentence(`${names[index]} got no answer: it may take effect at any time after it began, or never`),
+      asSentence(`${names[index]} got no answer: it may take effect at any time after it began, or never`),
     );
   });
   return sentences;
@@ -119,7 +118,7 @@ function endSentence(
       ? `${names[index]!} could not have succeeded`
       : `${names[index]!} ${answerOf(operation)}`;
   });
-  return sentence(`${when} ${object} ${compiled.show(end.state)}, but ${listed(stuck, "and")}`);
+  return asSentence(`${when} ${object} ${compiled.show(end.state)}, but ${listed(stuck, "and")}`);
 }
 
 /** The explanation in short sentences. `others` is the number of other operations on this object. */

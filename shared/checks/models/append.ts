@@ -5,6 +5,7 @@
  * is not the beginning of any answer can never be read again. All such states are one state (`lost`), and only a put
  * leaves it. If there is no put, the longest answer fixes the order of everything before it.
  */
+import { lowerBound } from "../../trace/history.ts";
 import type { Operation } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
 import {
@@ -32,14 +33,7 @@ type Request =
 function beginningsOf(answers: readonly string[]): (text: string) => string | null {
   const sorted = [...new Set(answers)].sort((a, b) => (a < b ? -1 : 1));
   return (text) => {
-    let low = 0;
-    let high = sorted.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (sorted[middle]! < text) low = middle + 1;
-      else high = middle;
-    }
-    const found = sorted[low];
+    const found = sorted[lowerBound(sorted, (answer) => answer < text)];
     return found?.startsWith(text) === true ? found.slice(0, text.length) : null;
   };
 }

@@ -16,9 +16,10 @@
  *
  * Source: Kingsbury and Alvaro 2020, "Elle: Inferring Isolation Anomalies from Experimental Observations", §4.
  */
+import { asSentence, plural } from "../../text/phrases.ts";
 import type { History, Limits, Operation, Verdict } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
-import { invalid, outOfTime, plural, sentence, unknown, valid } from "../describe.ts";
+import { invalid, outOfTime, unknown, valid } from "../describe.ts";
 import { type Edge, Graph } from "./graph.ts";
 import { stepsOf } from "./steps.ts";
 
@@ -104,7 +105,7 @@ function transactionOf(operation: Operation): Transaction | Anomaly {
           summary: "A transaction does not see its own appends, or sees a list change under it.",
           proof: [operation],
           why: [
-            sentence(`${named(operation)} read ${key} as ${shown(list)}`),
+            asSentence(`${named(operation)} read ${key} as ${shown(list)}`),
             `After its own steps before that it had to read ${shown(expected)}.`,
           ],
         };
@@ -184,7 +185,7 @@ class Lists {
       if (strange !== undefined) return this.#strange(key, strange, reader);
       if (twin !== undefined) {
         const why = [
-          sentence(`${named(reader)} read ${key} as ${shown(list)}`),
+          asSentence(`${named(reader)} read ${key} as ${shown(list)}`),
           `${twin} was appended once.`,
         ];
         return { summary: `A read shows ${twin} twice.`, proof: [reader], why };
@@ -199,8 +200,8 @@ class Lists {
           summary: `Two reads show the appends to ${key} in different orders.`,
           proof: readers,
           why: [
-            sentence(`${named(transaction.operation)} read ${key} as ${shown(list)}`),
-            sentence(`${named(longest.reader)} read it as ${shown(longest.list)}`),
+            asSentence(`${named(transaction.operation)} read ${key} as ${shown(list)}`),
+            asSentence(`${named(longest.reader)} read it as ${shown(longest.list)}`),
             "A list only grows, so the shorter one must be the beginning of the longer one.",
           ],
         };
@@ -215,9 +216,9 @@ class Lists {
       summary: `A read shows ${element} in ${key}, which nobody appended.`,
       proof: failed ? [failed, reader] : [reader],
       why: [
-        sentence(`${named(reader)} read ${element} in ${key}`),
+        asSentence(`${named(reader)} read ${element} in ${key}`),
         failed
-          ? sentence(
+          ? asSentence(
               `It was appended by ${named(failed)}, which was recorded as failed: if it only got no answer in time, record it as info`,
             )
           : `No transaction of the history appends ${element} to ${key}.`,
@@ -318,12 +319,12 @@ function becauseOf({ from, why, key, element }: Edge, next: Edge, happened: read
   const [a, b] = [happened[from]!.operation, happened[next.from]!.operation];
   switch (why) {
     case "read":
-      return sentence(`${named(b)} read ${element} in ${key}, which ${named(a)} had appended`);
+      return asSentence(`${named(b)} read ${element} in ${key}, which ${named(a)} had appended`);
     case "missed":
-      return sentence(`${named(a)} read ${key} without ${element}, which ${named(b)} appended`);
+      return asSentence(`${named(a)} read ${key} without ${element}, which ${named(b)} appended`);
     case "appended":
-      return sentence(`${named(b)} appended ${element} to ${key} after what ${named(a)} had appended`);
+      return asSentence(`${named(b)} appended ${element} to ${key} after what ${named(a)} had appended`);
     case "time":
-      return sentence(`${named(a)} had returned before ${named(b)} began`);
+      return asSentence(`${named(a)} had returned before ${named(b)} began`);
   }
 }

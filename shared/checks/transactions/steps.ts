@@ -7,7 +7,7 @@ import { placeOf } from "../models/model.ts";
 import type { History, Operation } from "../types.ts";
 import { inShort, isList, type Value } from "../value.ts";
 
-export interface Step {
+export interface MicroOperation {
   readonly kind: "append" | "r" | "w";
   readonly key: string;
   /** The value that was written or read. */
@@ -20,7 +20,7 @@ export const isTransaction = ({ f }: Operation) => f === "txn";
  * The steps from the answer if there is one, otherwise from the request. Throws an Error with one sentence when the
  * value is not a list of steps.
  */
-export function stepsOf(operation: Operation): readonly Step[] {
+export function stepsOf(operation: Operation): readonly MicroOperation[] {
   const { outcome, input, output } = operation;
   const steps = outcome === "ok" ? (output ?? input) : input;
   const wrong = (found: Value) =>
@@ -28,7 +28,7 @@ export function stepsOf(operation: Operation): readonly Step[] {
       `A transaction is a list of steps such as ["append","x",1], ["r","x",null] or ["w","x",1], not ${inShort(found)} (${placeOf(operation)}).`,
     );
   if (!isList(steps)) throw wrong(steps);
-  return steps.map((step): Step => {
+  return steps.map((step): MicroOperation => {
     const [kind, key, value = null] = isList(step) ? step : [];
     if ((kind !== "append" && kind !== "r" && kind !== "w") || key === undefined) throw wrong(step);
     return { kind, key: nameOf(key), value };

@@ -23,14 +23,14 @@ export function eventText(history: History, event: RecordedEvent): string {
   const { node, type, key, peer, op, detail } = event;
   const name = writtenName(history, event) || event.name;
   const about = node === labLane ? text(detail?.["node"]) : null;
-  const words = [
+  const label = [
     ...(type === "local" ? [] : [type]),
     ...(name === "request" || name === "reply" ? [name, op] : [name]),
     ...(key === undefined ? [] : [key]),
     ...(about === null ? [] : [about]),
     ...(peer === undefined ? [] : [type === "receive" ? "from" : "to", laneName(history, peer)]),
   ];
-  return lineOf(words.join(" "));
+  return lineOf(label.join(" "));
 }
 
 /** The window's sentence about an event, for a note at its lane. An event of another program keeps its own words. */
@@ -51,8 +51,8 @@ export const lineLettersMax = 600;
 export function describeInStory(history: History, event: RecordedEvent): string | null {
   if (isRequest(event)) return requestLabel(event, true, lettersMax);
   if (!isReply(event)) {
-    const words = eventLabel(event, lettersMax) ?? beliefLabel(event);
-    return words?.trim() ?? (event.name === "raft-role" ? raftLabel(event) : null);
+    const label = eventLabel(event, lettersMax) ?? beliefLabel(event);
+    return label?.trim() ?? (event.name === "raft-role" ? raftLabel(event) : null);
   }
   return `${requestLabel(requestFor(history, event), true, lettersMax)}: ${outcomeLabel(event, lettersMax)}`;
 }

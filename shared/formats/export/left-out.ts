@@ -25,7 +25,7 @@ function conditionsOf({ history }: Pick<Source, "history">, part: SessionPart): 
     to !== undefined && `until ${duration(to)}`,
     filter !== "" && `matches of “${filter}”`,
     events !== undefined && `${counted(events.length)} that were picked`,
-  ].filter((words) => words !== false);
+  ].filter((text) => text !== false);
 }
 
 /** `missing`: the events that were chosen and are not drawn. */

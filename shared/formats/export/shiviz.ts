@@ -23,9 +23,9 @@ function descriptionOf(history: History, wording: Wording, event: RecordedEvent)
   const { type, message, peer } = event;
   const send = message === undefined ? undefined : history.send(message);
   if (send === undefined || peer === undefined) return eventText(history, event);
-  const { words } = wording.message(send, send.peer ?? event.node);
+  const { phrase } = wording.message(send, send.peer ?? event.node);
   const [verb, way] = type === "send" ? ["sends", "to"] : ["receives", "from"];
-  return [verb, words && `“${words}”`, way, laneName(history, peer)].filter(Boolean).join(" ");
+  return [verb, phrase && `“${phrase}”`, way, laneName(history, peer)].filter(Boolean).join(" ");
 }
 
 export function* shiviz({ history, causality, isWanted }: Source): Generator<string> {
@@ -49,7 +49,7 @@ export function* shiviz({ history, causality, isWanted }: Source): Generator<str
     }
     const faults = lineOf(faultsText(history, event));
     // A second space keeps a description like "stored {a}" from being read as a host and its clock.
-    const words = lineOf(descriptionOf(history, wording, event)).replace(/^(\S*) \{/, "$1  {");
-    yield `${words}${faults === "" ? "" : ` [faults: ${faults}]`}\n${event.node} ${JSON.stringify(clock)}\n`;
+    const phrase = lineOf(descriptionOf(history, wording, event)).replace(/^(\S*) \{/, "$1  {");
+    yield `${phrase}${faults === "" ? "" : ` [faults: ${faults}]`}\n${event.node} ${JSON.stringify(clock)}\n`;
   }
 }

@@ -42,7 +42,7 @@ function setLinks(
   const pairs = links.map(({ from, to }) => [from, to] as const);
   const act = network.undoable(() => network.setLinks(pairs, withoutAbsent(settings)));
   if (act !== null) {
-    const which = linkWords(links);
+    const which = describeLink(links);
     undo.push({
       label: `Set ${which} back`,
       now: `${which} ${links.length === 1 ? "is as it was" : "are as they were"}`,
@@ -51,7 +51,7 @@ function setLinks(
   }
 }
 
-function linkWords(links: readonly LinkPair[]): string {
+function describeLink(links: readonly LinkPair[]): string {
   const [{ from, to } = { from: "", to: "" }] = links;
   if (links.length === 1) return `the link ${from} → ${to}`;
   if (links.every((link) => [link.from, link.to].includes(from) && [link.from, link.to].includes(to)))

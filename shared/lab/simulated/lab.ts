@@ -11,6 +11,7 @@ import { LabError } from "../../contract/errors.ts";
 import type { Handlers } from "../../contract/handlers.ts";
 import type { Pace } from "../../contract/state.ts";
 import type { TimeMs } from "../../ids.ts";
+import { messageOf } from "../../text/phrases.ts";
 import { clusterHandlers } from "../commands.ts";
 import { checkCommand } from "../needs.ts";
 import { Streams } from "../../simulation/streams.ts";
@@ -66,8 +67,7 @@ export class SimulatedLab {
     try {
       this.#cluster?.advance(virtualMs);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      this.#failure = `The simulated cluster has stopped because of an error in Lightcone (${why}): start a new cluster.`;
+      this.#failure = `The simulated cluster has stopped because of an error in Lightcone (${messageOf(error)}): start a new cluster.`;
       this.#cluster?.close();
       this.#options.onNotice({ level: "error", text: this.#failure });
     }

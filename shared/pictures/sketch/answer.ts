@@ -59,7 +59,7 @@ function orderAnswer(sketch: Sketch, { pair, claim }: Extract<Topic, { kind: "or
   const [first, last] = relation === "after" ? [pair[1], pair[0]] : pair;
   const isOrdered = relation !== "concurrent";
   const reason = isOrdered
-    ? wayWords(sketch, stamps, first, last)
+    ? describePath(sketch, stamps, first, last)
     : ". No chain of messages leads from one to the other.";
   const sentence = yesOrNo(claim === null ? null : claim === relation) + claims[right]! + reason;
   return {
@@ -67,13 +67,13 @@ function orderAnswer(sketch: Sketch, { pair, claim }: Extract<Topic, { kind: "or
     right,
     sentence,
     proof: pair,
-    why: clockWords(sketch, stamps, [first, last], isOrdered),
+    why: describeClocks(sketch, stamps, [first, last], isOrdered),
   };
 }
 
 const namesMax = 4;
 
-function wayWords({ items }: Sketch, stamps: ReadonlyMap<Item, Stamp>, first: Item, last: Item): string {
+function describePath({ items }: Sketch, stamps: ReadonlyMap<Item, Stamp>, first: Item, last: Item): string {
   const knows = (item: Item) =>
     (stamps.get(item)!.vector[first.lane.id] ?? 0) >= stamps.get(first)!.vector[first.lane.id]!;
   const names: string[] = [];
@@ -89,7 +89,7 @@ function wayWords({ items }: Sketch, stamps: ReadonlyMap<Item, Stamp>, first: It
   return `, by way of ${names.length === 1 ? "a message" : `${names.length} messages`}.`;
 }
 
-function clockWords(
+function describeClocks(
   sketch: Sketch,
   stamps: ReadonlyMap<Item, Stamp>,
   pair: readonly Item[],

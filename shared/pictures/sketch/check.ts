@@ -8,15 +8,15 @@ export type Checked =
 
 /** `item` is not a crash. Brackets, spaces and a leading "L =" do not matter. */
 export function checkClock(sketch: Sketch, item: Item, kind: "lamport" | "vector", written: string): Checked {
-  const words = written
+  const label = written
     .normalize("NFKC")
     .replace(/^\s*\w+\s*=/, "")
     .split(/[\s,;<>()[\]{}⟨⟩〈〉‹›]+/)
     .filter((word) => word !== "");
-  if (words.length === 0) return { verdict: "empty" };
+  if (label.length === 0) return { verdict: "empty" };
   const { lamport, vector } = stampsOf(sketch).get(item)!;
   const right = kind === "lamport" ? [lamport] : sketch.lanes.map(({ id }) => vector[id] ?? 0);
-  if (words.length !== right.length || !words.every((word) => /^\d+$/.test(word))) {
+  if (label.length !== right.length || !label.every((word) => /^\d+$/.test(word))) {
     const order = sketch.lanes.map(({ name }) => name).join(", ");
     const hint =
       kind === "lamport"
@@ -24,7 +24,7 @@ export function checkClock(sketch: Sketch, item: Item, kind: "lamport" | "vector
         : `A vector clock has one whole number for each lane, in the order ${order}.`;
     return { verdict: "unreadable", hint };
   }
-  const wrong = right.flatMap((entry, index) => (entry === Number(words[index]) ? [] : [index]));
+  const wrong = right.flatMap((entry, index) => (entry === Number(label[index]) ? [] : [index]));
   if (wrong.length === 0) return { verdict: "right" };
   const isOwnOnly = wrong.every((index) => sketch.lanes[index] === item.lane);
   const isFirst = sketch.items.find((other) => other.lane === item.lane && other.kind !== "crash") === item;

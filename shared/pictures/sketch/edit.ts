@@ -57,8 +57,8 @@ export function withMessage(text: string, from: Spot, to: Spot, isLost = false):
 
 /** Adds a lane below the others. */
 export function withLane(text: string): Edit {
-  const words = parseSketch(text).sketch.lanes.map(({ word }) => word);
-  return checked(text, withLanes(text, [...words, freeName(words, "PQRSTUVWXYZ", "P")]));
+  const label = parseSketch(text).sketch.lanes.map(({ word }) => word);
+  return checked(text, withLanes(text, [...label, freeName(label, "PQRSTUVWXYZ", "P")]));
 }
 
 export const withClocks = (text: string, clocks: ClockKind): string =>
@@ -129,10 +129,10 @@ function inserted(text: string, sketch: Sketch, added: readonly (readonly [numbe
   for (const [gap, line] of added.toReversed())
     lines.splice(gap, 0, indentOf(lines[Math.max(gap, sketch.items[0]?.line ?? 0) - 1]) + line);
   const edit = { text: joined(text, lines), line: added[0]![0] + 1 };
-  const words = sketch.lanes.map(({ word }) => word);
-  if (parseSketch(edit.text).sketch.lanes.every(({ word }, index) => word === words[index]))
+  const label = sketch.lanes.map(({ word }) => word);
+  if (parseSketch(edit.text).sketch.lanes.every(({ word }, index) => word === label[index]))
     return checked(text, edit);
-  const ordered = withLanes(edit.text, words);
+  const ordered = withLanes(edit.text, label);
   const isMoved = linesOf(ordered.text).length > lines.length && ordered.line <= edit.line;
   return checked(text, { text: ordered.text, line: edit.line + (isMoved ? 1 : 0) });
 }
@@ -147,8 +147,8 @@ function checked(before: string, edit: { text: string; line: number }): Edit {
   };
 }
 
-const withLanes = (text: string, words: readonly string[]) =>
-  withSetting(text, "lanes", words.map(spelled).join(", "));
+const withLanes = (text: string, label: readonly string[]) =>
+  withSetting(text, "lanes", label.map(spelled).join(", "));
 
 /** Replaces the line of the setting, or adds one below the title. */
 function withSetting(text: string, name: Setting, value: string): { text: string; line: number } {

@@ -38,8 +38,8 @@ export function drawPanels(
     const start = left + (isStacked || index === 0 ? margin : margin / 4);
     const box = { left: start, right: start + room, top: top + 2, bottom: top + used };
     const ground: Shape = { kind: "box", box, radius: 6, fill: isChanged ? "accent-soft" : "surface-2" };
-    const words = heading.words.map((shape) => moved(shape, [start + padding, box.top]));
-    return { layers: [...placed, [ground], words], missing };
+    const text = heading.words.map((shape) => moved(shape, [start + padding, box.top]));
+    return { layers: [...placed, [ground], text], missing };
   });
   return { layers: drawn.flatMap(({ layers }) => layers), missing: drawn.flatMap(({ missing }) => missing) };
 }

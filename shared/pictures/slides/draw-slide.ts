@@ -33,18 +33,18 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
   const slide = deck.slides[index]!;
   const room = width - 2 * margin;
   const { lines, font } = headline(slide.caption, room, measure);
-  const words = [...head(deck, index, canvas, doing), ...paragraph(lines, margin, 64, font, "text")];
+  const label = [...head(deck, index, canvas, doing), ...paragraph(lines, margin, 64, font, "text")];
   const top = 64 + heightOf(lines, font) + 8;
   const textFont = { size: 26, weight: 450 };
   const text = slide.text === null ? [] : wrap(slide.text, textFont, room, measure);
-  words.push(...paragraph(text, margin, top + 10, textFont, "text-2"));
+  label.push(...paragraph(text, margin, top + 10, textFont, "text-2"));
   // A picture stays where it is, whether its headline has one line or two.
   const below =
     text.length > 0 ? top + heightOf(text, textFont) + 24 : Math.max(top, slide.kind === "change" ? 0 : 157);
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
   if (slide.kind !== "question" || deck.choices.length === 0) {
     const drawn = drawPanels(slide.panels(), body, measure, doing.selected ?? null);
-    return { layers: [...drawn.layers, words], missing: drawn.missing, choices: [], top };
+    return { layers: [...drawn.layers, label], missing: drawn.missing, choices: [], top };
   }
   const keepsPicture = slide.keepsPicture === true;
   const choices = keepsPicture ? choicesBelow(deck, body, measure) : choiceBoxes(deck.choices.length, body);
@@ -54,7 +54,7 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
     measure,
     null,
   );
-  const layers = [...picture.layers, ...drawChoices(deck, choices, measure, doing).layers, words];
+  const layers = [...picture.layers, ...drawChoices(deck, choices, measure, doing).layers, label];
   return { layers, missing: picture.missing, choices, top };
 }
 

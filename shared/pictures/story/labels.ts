@@ -6,8 +6,8 @@ import type { RecordedEvent } from "../../trace/event.ts";
 const valueMax = 18;
 const labelMax = 32;
 
-export const shortened = (words: string, most: number): string => {
-  const line = words.replaceAll(/\s+/g, " ");
+export const shortened = (label: string, most: number): string => {
+  const line = label.replaceAll(/\s+/g, " ");
   return line.length > most ? `${line.slice(0, most - 1).toWellFormed()}…` : line;
 };
 

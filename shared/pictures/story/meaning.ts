@@ -57,8 +57,8 @@ export function meaningOf(history: History, step: NodeStep, chosen: Chosen, valu
 
 /** A request that is answered in its own step has no bar, so its label tells the outcome, unless that is a plain ok. */
 function requestMarkLabel(request: RecordedEvent, { events }: NodeStep, { keys }: Chosen): string {
-  const words = requestLabel(request, keys.length > 1 || request.key !== keys[0]);
+  const text = requestLabel(request, keys.length > 1 || request.key !== keys[0]);
   const reply = events.find((event) => isReply(event) && requestOf(event) === requestOf(request));
   const outcome = reply === undefined ? "ok" : outcomeLabel(reply);
-  return outcome === "ok" ? words : `${words}: ${outcome}`;
+  return outcome === "ok" ? text : `${text}: ${outcome}`;
 }

@@ -42,7 +42,7 @@ export function arrowOf(
   if (send.name === "FORWARD_REPLY" && send.op === "get" && send.key === key) {
     const [read, ...others] = readValues(to.events.find(isReply) ?? send) ?? [];
     const value =
-      heldAt(values, send).find(({ text: words }) => words === read && others.length === 0) ?? null;
+      heldAt(values, send).find(({ text: phrase }) => phrase === read && others.length === 0) ?? null;
     return { from, to, value, label: value?.text ?? null };
   }
   const isCarried = to.kind !== "write" && send.op !== "consensus" && to.value !== null;

@@ -58,10 +58,10 @@ export function storedValues(
     if (!values.has(dot)) {
       const write = copies.writes.get(dot);
       const digest = text(history.event(write?.request ?? 0)?.detail?.["digest"]);
-      const words = write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest);
+      const label = write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest);
       values.set(dot, {
         id: dot,
-        text: words,
+        text: label,
         tone: toneOf(dot),
         ...(write?.op === "delete" && { isTombstone: true }),
       });

@@ -25,10 +25,10 @@ import type { Meaning } from "./meaning.ts";
 import type { Arrow, Mark, SpanBar } from "./types.ts";
 import { shortened } from "./labels.ts";
 
-const wordsMax = 48;
+const labelLettersMax = 48;
 const callerMax = 20;
 
-const short = (words: string): string => shortened(words, wordsMax);
+const short = (text: string): string => shortened(text, labelLettersMax);
 
 /** Whether the event's words name its message: both ends have the same, or the other end is not in the file. */
 function namesMessage(history: History, event: RecordedEvent): boolean {

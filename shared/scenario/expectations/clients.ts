@@ -65,9 +65,9 @@ export const isWrite = ({ call: { request } }: CallRecord): boolean =>
   request.kind === "data" && request.op !== "get";
 
 export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) => {
-  const words = `a new write is acknowledged within ${formatDuration(within)} after "${after}"`;
+  const text = `a new write is acknowledged within ${formatDuration(within)} after "${after}"`;
   const since = subject.labelled(after);
-  if ("found" in since) return result(words, since.verdict, since.found);
+  if ("found" in since) return result(text, since.verdict, since.found);
   const writes = subject.record.calls.filter(isWrite);
   const askedAt = new Map(
     writes.flatMap(({ call, answer }) => (answer?.ok ? [[answer.request, call.node] as const] : [])),
@@ -77,10 +77,10 @@ export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) 
   );
   const begun = new Set(later.filter(({ name }) => name === "request").map(({ request }) => request));
   const reply = later.find(({ name, request }) => name === "reply" && begun.has(request));
-  if (reply === undefined) return result(words, "violated", "No later write was acknowledged.", [since]);
+  if (reply === undefined) return result(text, "violated", "No later write was acknowledged.", [since]);
   const took = reply.at - since.at;
   const found = `${reply.node} acknowledged one after ${formatDuration(Math.round(took))}.`;
-  return result(words, took <= within ? "holds" : "violated", found, [since, reply]);
+  return result(text, took <= within ? "holds" : "violated", found, [since, reply]);
 };
 
 export const judgeCheck: Judge<"check"> = (value, subject) => {
@@ -94,16 +94,16 @@ export function judgeHistory(
   calls: readonly CallRecord[],
   toHistory: (record: Subject["record"]) => History,
 ): ExpectationResult {
-  const words = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;
+  const text = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;
   if (model === "list-append" && calls.length === 0)
-    return result(words, "unknown", `This model checks the action "append", and no client used it.`);
+    return result(text, "unknown", `This model checks the action "append", and no client used it.`);
   if (!calls.some((call) => call.outcome === "ok"))
-    return result(words, "unknown", "No operation of a client succeeded, so there is nothing to check.");
+    return result(text, "unknown", "No operation of a client succeeded, so there is nothing to check.");
   try {
     const history = toHistory({ ...subject.record, calls });
-    return asResult(words, checkModel(model, history, subject.limits), subject, is);
+    return asResult(text, checkModel(model, history, subject.limits), subject, is);
   } catch (error) {
     // The checker has thrown because the model does not understand an operation of this history.
-    return result(words, "unknown", (error as Error).message);
+    return result(text, "unknown", (error as Error).message);
   }
 }

@@ -14,16 +14,16 @@ const proofMax = 100;
 export const judgeEvent: Judge<"event"> = (value, subject) => {
   const { count, "at-least": least, "at-most": most, nth, ...match } = value;
   const range = rangeOf({ count, "at-least": least, "at-most": most }, nth ?? 1);
-  const words = `${amountOf(range, "event")}: ${describeMatch(match)}`;
+  const text = `${amountOf(range, "event")}: ${describeMatch(match)}`;
   const events = subject.inTime.filter((event) => matches(event, match));
   const found = events.length === 1 ? "There was 1." : `There were ${events.length}.`;
-  return result(words, verdictOn(range, events.length), found, events.slice(0, proofMax));
+  return result(text, verdictOn(range, events.length), found, events.slice(0, proofMax));
 };
 
 export const judgeOrder: Judge<"order"> = (names, subject) => {
-  const words = names.join(", then ");
+  const text = names.join(", then ");
   const events = subject.allLabelled(names);
-  if ("found" in events) return result(words, events.verdict, events.found);
+  if ("found" in events) return result(text, events.verdict, events.found);
   let verdict: "holds" | "unknown" = "holds";
   let found = "They happened in this order.";
   for (let index = 1; index < events.length; index++) {
@@ -40,56 +40,55 @@ export const judgeOrder: Judge<"order"> = (names, subject) => {
       found = `${one} and ${other} have the same time and neither caused the other.`;
       continue;
     }
-    return result(words, "violated", `${other} came ${describeLead(ms)} ${one}.`, [b, a]);
+    return result(text, "violated", `${other} came ${describeLead(ms)} ${one}.`, [b, a]);
   }
-  return result(words, verdict, found, events);
+  return result(text, verdict, found, events);
 };
 
 const describeLead = (ms: number) => (ms < 0 ? `${(-ms).toFixed(1)} ms before` : "before");
 
 export const judgeBefore: Judge<"before"> = (names, subject) => {
-  const words = names.join(" → ");
+  const text = names.join(" → ");
   const events = subject.allLabelled(names);
-  if ("found" in events) return result(words, events.verdict, events.found);
+  if ("found" in events) return result(text, events.verdict, events.found);
   for (let index = 1; index < events.length; index++) {
     const [a, b] = [events[index - 1]!, events[index]!];
     const { relation, hole } = related(subject, a, b);
     if (relation === "before") continue;
     const pair = `${names[index - 1]} and ${names[index]}`;
-    if (relation === "concurrent" && hole !== null) return result(words, "unknown", hole, [a, b]);
+    if (relation === "concurrent" && hole !== null) return result(text, "unknown", hole, [a, b]);
     return result(
-      words,
+      text,
       "violated",
       `${pair}: ${describeRelation(relation, names[index - 1]!, names[index]!)}`,
       [a, b],
     );
   }
-  return result(words, "holds", "A chain of messages leads from each to the next.", events);
+  return result(text, "holds", "A chain of messages leads from each to the next.", events);
 };
 
 export const judgeConcurrent: Judge<"concurrent"> = (names, subject) => {
-  const words = names.join(" ∥ ");
+  const text = names.join(" ∥ ");
   const events = subject.allLabelled(names);
-  if ("found" in events) return result(words, events.verdict, events.found);
+  if ("found" in events) return result(text, events.verdict, events.found);
   let hole: string | null = null;
   for (const [index, a] of events.entries()) {
     for (const [offset, b] of events.slice(index + 1).entries()) {
       const other = names[index + 1 + offset]!;
       const relation = related(subject, a, b);
       if (relation.relation === "concurrent") hole ??= relation.hole;
-      else
-        return result(words, "violated", describeRelation(relation.relation, names[index]!, other), [a, b]);
+      else return result(text, "violated", describeRelation(relation.relation, names[index]!, other), [a, b]);
     }
   }
-  if (hole !== null) return result(words, "unknown", hole, events);
-  return result(words, "holds", "No chain of messages leads from one to another.", events);
+  if (hole !== null) return result(text, "unknown", hole, events);
+  return result(text, "holds", "No chain of messages leads from one to another.", events);
 };
 
 export const judgePast: Judge<"past"> = ({ of, is }, subject) => {
-  const words = `among the labelled events the past of ${of} is ${listed(is)}`;
+  const text = `among the labelled events the past of ${of} is ${listed(is)}`;
   const names = [of, ...Object.keys(subject.scenario.label).filter((name) => name !== of)];
   const events = subject.allLabelled([...new Set([...names, ...is])]);
-  if ("found" in events) return result(words, events.verdict, events.found);
+  if ("found" in events) return result(text, events.verdict, events.found);
   const target = events[0]!;
   const past: string[] = [];
   const proof: RecordedEvent[] = [target];
@@ -105,9 +104,9 @@ export const judgePast: Judge<"past"> = ({ of, is }, subject) => {
   const found = `Its past is ${listed(past.sort())}.`;
   const surplus = past.filter((name) => !is.includes(name));
   const isWhole = is.every((name) => past.includes(name));
-  if (surplus.length > 0) return result(words, "violated", found, proof);
-  if (hole !== null) return result(words, "unknown", hole, proof);
-  return result(words, isWhole ? "holds" : "violated", found, proof);
+  if (surplus.length > 0) return result(text, "violated", found, proof);
+  if (hole !== null) return result(text, "unknown", hole, proof);
+  return result(text, isWhole ? "holds" : "violated", found, proof);
 };
 
 interface Related {

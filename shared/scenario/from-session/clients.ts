@@ -80,9 +80,9 @@ export class Clients {
     });
   }
 
-  #name(words: string): string {
-    let name = words;
-    for (let count = 2; this.#taken.has(name); count++) name = `${words} (${count})`;
+  #name(label: string): string {
+    let name = label;
+    for (let count = 2; this.#taken.has(name); count++) name = `${label} (${count})`;
     this.#taken.add(name);
     return name;
   }

@@ -32,7 +32,7 @@ export const transactionOf = ({
   failure: failure.map(stepOf),
 });
 
-const wordsOf = (value: string | null): string[] => value?.split(" ") ?? [];
+const describeSteps = (value: string | null): string[] => value?.split(" ") ?? [];
 
 export const listsRead = (keys: readonly string[]): TransactionRequest => ({
   kind: "transaction",
@@ -47,7 +47,7 @@ export const listsAppended = ({ results }: TransactionResult, word: string): Tra
     compare: results.map(({ key, version }) => ({ key, version })),
     success: results.map(({ key, value = null }) => ({
       put: key,
-      value: [...wordsOf(value), word].join(" "),
+      value: [...describeSteps(value), word].join(" "),
     })),
     failure: results.map(({ key }) => ({ get: key })),
   },
@@ -61,9 +61,9 @@ export function historySteps({ body, isOfLists }: TransactionRequest, result?: T
     const { key } = step;
     if (step.kind === "delete") return ["w", key, null];
     if (step.kind === "put")
-      return isOfLists ? ["append", key, wordsOf(step.value).at(-1)!] : ["w", key, step.value];
+      return isOfLists ? ["append", key, describeSteps(step.value).at(-1)!] : ["w", key, step.value];
     const read = result?.results[index]?.value ?? null;
-    return ["r", key, isOfLists && result ? wordsOf(read) : read];
+    return ["r", key, isOfLists && result ? describeSteps(read) : read];
   });
 }
 

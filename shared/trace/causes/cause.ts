@@ -75,8 +75,8 @@ function actClause(
     return `the scenario ${ruleVerbs[text(detail?.["do"]) ?? ""] ?? "delayed"} messages on purpose`;
   if (name !== "disk") return null;
   const node = text(detail?.["node"]) ?? "a node";
-  const words = faultsOfNode(history, node, reply).find(({ part }) => part === "disk")?.words ?? "";
-  return `the disk of ${node} was ${/^(slow|full)/.test(words) ? words.split(", ")[0] : "faulty"}`;
+  const label = faultsOfNode(history, node, reply).find(({ part }) => part === "disk")?.words ?? "";
+  return `the disk of ${node} was ${/^(slow|full)/.test(label) ? label.split(", ")[0] : "faulty"}`;
 }
 
 function fateClause(event: RecordedEvent, reply: RecordedEvent): string | null {

@@ -7,7 +7,7 @@
  * That there is no path from a to b is proved by the edge of b's past in a's lane: it lies before a.
  */
 import type { NodeId } from "../../ids.ts";
-import { plural } from "../../checks/describe.ts";
+import { plural } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import type { Causality } from "../causality.ts";
 import { carriesDataIn } from "../data-messages.ts";
@@ -147,11 +147,11 @@ function nameOf(history: History, event: RecordedEvent): string {
 function hopSentence(history: History, { send, receive }: Hop): Sentence {
   const [from, to] = [laneName(history, send.node), laneName(history, receive.node)];
   const delay = isTimed(history, send, receive) ? ` ${duration(receive.at - send.at)} later` : "";
-  const words =
+  const text =
     isWritten(send) && send.name !== receive.name
       ? `From ${nounOf(history, send)}, ${guessedMessage(receive) === null ? "a" : "a guessed"} message led to ${nounOf(history, receive)}${delay}.`
       : `${from} sent ${nameOf(history, send)}${send.key === undefined ? "" : ` for key ${send.key}`}, and ${to} received it${delay}.`;
-  return say(words, send, receive);
+  return say(text, send, receive);
 }
 
 function noPath(

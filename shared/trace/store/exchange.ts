@@ -57,7 +57,7 @@ export interface ExchangeMessage {
   readonly lost: RecordedEvent | null;
 }
 
-export interface Exchange {
+export interface MerkleExchange {
   readonly id: string;
   readonly asker: NodeId;
   readonly peer: NodeId;
@@ -81,7 +81,7 @@ export interface Exchange {
 }
 
 /** Comparisons that had begun by then, newest first, at most `limit` of them. */
-export function exchangesAt(history: History, at: TimeMs | null, limit: number): Exchange[] {
+export function exchangesAt(history: History, at: TimeMs | null, limit: number): MerkleExchange[] {
   const begun: { readonly id: string; readonly at: TimeMs }[] = [];
   for (const [id, events] of exchangeEvents(history)) {
     const [first] = events;
@@ -93,7 +93,7 @@ export function exchangesAt(history: History, at: TimeMs | null, limit: number):
     .flatMap(({ id }) => exchangeOf(history, id, at) ?? []);
 }
 
-export function exchangeOf(history: History, id: string, at: TimeMs | null = null): Exchange | null {
+export function exchangeOf(history: History, id: string, at: TimeMs | null = null): MerkleExchange | null {
   return exchangeFrom(history, id, exchangeEvents(history).get(id) ?? [], at);
 }
 
@@ -102,7 +102,7 @@ function exchangeFrom(
   id: string,
   all: readonly RecordedEvent[],
   at: TimeMs | null,
-): Exchange | null {
+): MerkleExchange | null {
   const events = at === null ? all : all.filter((event) => event.at <= at);
   const began = events.find(({ name, type }) => name === "exchange" && type === "local");
   if (began === undefined) return null;
@@ -139,7 +139,7 @@ function messageOf(history: History, send: RecordedEvent, at: TimeMs | null): Ex
   };
 }
 
-function endOf(event: RecordedEvent): Exchange["ended"] {
+function endOf(event: RecordedEvent): MerkleExchange["ended"] {
   const { detail = {} } = event;
   const count = (name: string) => number(detail[name]) ?? 0;
   return {
@@ -154,13 +154,13 @@ function endOf(event: RecordedEvent): Exchange["ended"] {
 }
 
 /** Whether the roots differed, as far as the asking node has heard. */
-export const foundIn = (exchange: Exchange): boolean =>
+export const foundIn = (exchange: MerkleExchange): boolean =>
   exchange.messages.some(
     (message) => message.kind === "COMPARED" && message.hashes > 0 && wasReceived(exchange, message),
   );
 
 /** False for a message that was lost, or that had not arrived when the asking node gave up. */
-export function wasReceived({ ended }: Exchange, { lost, arrivedAt }: ExchangeMessage): boolean {
+export function wasReceived({ ended }: MerkleExchange, { lost, arrivedAt }: ExchangeMessage): boolean {
   if (ended?.outcome !== "given up") return lost === null;
   return arrivedAt !== null && arrivedAt <= ended.event.at;
 }
@@ -177,7 +177,7 @@ type OpenBranch = Open<Omit<Branch, "branches" | "keys">> & { branches: OpenBran
  * tree of its range, in hexadecimal digits: the messages name leaves and keys, but not which key is under which leaf.
  */
 export function treesAfter(
-  exchange: Exchange,
+  exchange: MerkleExchange,
   count: number,
   digitsOf: (key: string) => string,
 ): Branch | null {

@@ -5,6 +5,7 @@ import type {
   SnapshotResults,
   SnapshotSummary,
 } from "../../../../shared/contract/snapshots.ts";
+import { parseJson } from "../../../../shared/text/json.ts";
 import type { SnapshotFolder } from "../../../storage/store/cluster-snapshots/folder.ts";
 import {
   checkedManifest,
@@ -119,11 +120,9 @@ export class SnapshotClient {
   }
 
   #parse(bytes: Buffer): unknown {
-    try {
-      return JSON.parse(bytes.toString());
-    } catch {
-      throw this.#notANode();
-    }
+    const json = parseJson(bytes.toString());
+    if (json === undefined) throw this.#notANode();
+    return json;
   }
 
   #notANode(): LabError {

@@ -13,6 +13,7 @@ import type { Claim } from "../../../../shared/store/membership/types.ts";
 import type { DurableRecord } from "../../../../shared/store/replica/types.ts";
 import type { TopologyRecord } from "../../../../shared/store/replication/rebalance/records.ts";
 import type { LogEntry } from "../../../../shared/store/replication/types.ts";
+import { parseJson } from "../../../../shared/text/json.ts";
 import { parseOld, type StoredState, unpackState } from "./states.ts";
 
 /** The formats that this module reads. */
@@ -58,12 +59,8 @@ export function readOldClock(database: Database.Database, node: string): VectorC
   if (!hasTable) return null;
   const text = database.prepare("SELECT counters FROM clock WHERE node = ?").pluck().get(node);
   if (typeof text !== "string") return null;
-  try {
-    const clock: unknown = JSON.parse(text);
-    return isVectorClock(clock) ? clock : null;
-  } catch {
-    return null;
-  }
+  const clock = parseJson(text);
+  return isVectorClock(clock) ? clock : null;
 }
 
 function* metaRecords(database: Database.Database): Generator<DurableRecord> {

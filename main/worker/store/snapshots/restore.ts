@@ -6,7 +6,6 @@
  * finds the differences that remain.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import { plural } from "../../../../shared/checks/describe.ts";
 import { merge } from "../../../../shared/clock/vector-clock.ts";
 import type { RestoreProgress } from "../../../../shared/contract/snapshots.ts";
 import { Strategies } from "../../../../shared/store/replication/strategies/behaviours.ts";
@@ -27,6 +26,7 @@ import {
 } from "../../../../shared/store/cluster-snapshots/changes.ts";
 import { Content } from "../../../../shared/store/cluster-snapshots/content.ts";
 import { listed } from "../../../../shared/text/listed.ts";
+import { plural } from "../../../../shared/text/phrases.ts";
 import type { Manifest } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { readHead, readRows } from "../../../storage/snapshots/frames.ts";
 import type { StoreHost } from "../service.ts";

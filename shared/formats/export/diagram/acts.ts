@@ -53,16 +53,16 @@ export class Acts {
       return some.filter((fault) => !known.has(describeBegin(history, fault)));
     };
     const changes = [
-      ...without(before, standing).map((fault) => ({ fault, words: describeEnd(history, fault, standing) })),
-      ...without(standing, before).map((fault) => ({ fault, words: describeBegin(history, fault) })),
-    ].filter(({ words }) => words !== null);
+      ...without(before, standing).map((fault) => ({ fault, phrase: describeEnd(history, fault, standing) })),
+      ...without(standing, before).map((fault) => ({ fault, phrase: describeBegin(history, fault) })),
+    ].filter(({ phrase }) => phrase !== null);
     if (changes.length === 0) return [];
     const nodes = new Set(changes.map(({ fault }) => ("node" in fault ? (fault.node as NodeId) : null)));
     const node = nodes.size === 1 ? [...nodes][0]! : null;
     const down = standing.flatMap((fault) =>
       fault.kind === "process" && isDown(fault.status) ? (fault.node as NodeId) : [],
     );
-    return [{ kind: "fault", node, lines: changes.map(({ words }) => words!), down, standing }];
+    return [{ kind: "fault", node, lines: changes.map(({ phrase }) => phrase!), down, standing }];
   }
 
   /** `caption` takes the place of a step's actions, which the rows below it show. */

@@ -106,14 +106,14 @@ class Layout implements Figure {
   #step(row: StepRow): void {
     const { node, received, lines, sent } = row;
     const from = received && this.#sends.get(received)!;
-    const words = [
+    const phrase = [
       ...(received?.atArrival ? [received.atArrival] : []),
       ...(received?.isGuessed === true ? ["(guessed message)"] : []),
       ...lines,
       ...new Set(sent.flatMap(({ atSend }) => atSend || [])),
     ];
     const least = Math.max((this.#lanes.get(node) ?? 0) + gaps.lane, (from?.[1] ?? -Infinity) + gaps.message);
-    const at = this.#place(row, this.xOf(node), least, from, words);
+    const at = this.#place(row, this.xOf(node), least, from, phrase);
     this.#lanes.set(node, at[1]);
     for (const message of sent) {
       this.#sends.set(message, at);
@@ -127,8 +127,8 @@ class Layout implements Figure {
     const [from, goal] = [this.#sends.get(message)!, this.xOf(message.to)];
     const x = goal - (Math.sign(goal - from[0]) || -1) * this.pitch * 0.5;
     const name = this.#diagram.lanes.find(({ node }) => node === message.to)!.name;
-    const words = `${message.atSend === null ? message.words : ""} to ${name}: ${fate}`;
-    this.#place(row, x, from[1] + gaps.lane, from, [words]);
+    const phrase = `${message.atSend === null ? message.phrase : ""} to ${name}: ${fate}`;
+    this.#place(row, x, from[1] + gaps.lane, from, [phrase]);
   }
 
   #fault(row: FaultRow): void {
@@ -150,7 +150,7 @@ class Layout implements Figure {
     [this.#y, this.#used.left, this.#used.right] = [box.bottom + gaps.any, box.bottom + 1, box.bottom + 1];
   }
 
-  #place(row: Row, x: number, least: number, from: Point | null, words: readonly string[]): Point {
+  #place(row: Row, x: number, least: number, from: Point | null, phrase: readonly string[]): Point {
     const off = x - this.width / 2;
     const isLeft = Math.abs(off) < 1 ? this.#used.left < this.#used.right : off < 0;
     const side = isLeft ? "left" : "right";
@@ -158,7 +158,7 @@ class Layout implements Figure {
     const edge = outer + (isLeft ? -gaps.beside : gaps.beside);
     const room = (isLeft ? edge : this.width - edge) - 1;
     const isInner = Math.abs(x - outer) > 1;
-    const lines = broken(isInner && row.kind === "step" ? this.#named(row, words) : words, room);
+    const lines = broken(isInner && row.kind === "step" ? this.#named(row, phrase) : phrase, room);
     const free = lines.length === 0 ? 0 : this.#used[side] + gaps.labels + leading / 2;
     this.#y = Math.max(this.#y + gaps.any, least, free);
     const at: Point = [x, this.#y];
@@ -166,7 +166,7 @@ class Layout implements Figure {
     if (label !== null) this.#used[side] = label.box.bottom;
     const placed = { row, at, from, label };
     this.placed.push(placed);
-    if (label?.leader) this.#innerLabels.set(placed, words);
+    if (label?.leader) this.#innerLabels.set(placed, phrase);
     return at;
   }
 
@@ -185,9 +185,9 @@ class Layout implements Figure {
         ? { left: 0, right: this.width, top: y - 0.5, bottom: y + 0.5 }
         : { left: x - 4, right: x + 4, top: y - 4, bottom: y + 4 },
     ]);
-    for (const [placed, words] of this.#innerLabels) {
-      const [[x, y], inner] = [placed.at, broken(words, this.pitch - gaps.beside - 3)];
-      if (placed.row.kind !== "step" || inner.length > words.length) continue;
+    for (const [placed, phrase] of this.#innerLabels) {
+      const [[x, y], inner] = [placed.at, broken(phrase, this.pitch - gaps.beside - 3)];
+      if (placed.row.kind !== "step" || inner.length > phrase.length) continue;
       const others = taken.filter((box) => box.top !== y - 0.5);
       const label = [false, true]
         .map((isLeft) => labelAt([x + (isLeft ? -gaps.beside : 6), y], inner, isLeft, null))

@@ -12,23 +12,24 @@ const isShortened = (label: string | null): boolean => label?.includes("…") ==
 
 /** `isJoined`: the mark has an arrow or a stub, which may have its words. */
 export function quotedLines(history: History, { label, lead }: Mark, isJoined: boolean): string[] {
-  const words = isShortened(label) || (label === null && !isJoined) ? writtenHappening(lead, history) : label;
+  const phrase =
+    isShortened(label) || (label === null && !isJoined) ? writtenHappening(lead, history) : label;
   const { key, type } = lead;
   const isKeySaid = key === undefined || type === "receive" || writtenText(lead).includes(key);
-  const said = words === "" ? "an event without words" : words;
+  const said = phrase === "" ? "an event without words" : phrase;
   return [...(said === null ? [] : [shortened(said, lineLettersMax)]), ...(isKeySaid ? [] : [`key ${key}`])];
 }
 
 /** `arrow` is absent when the message does not arrive in the diagram. */
 export function quotedMessage(history: History, send: RecordedEvent, arrow?: Arrow): Message {
   const label = arrow === undefined ? writtenMessageLabel(history, send) : arrow.label;
-  const words = isShortened(label) ? shortened(writtenText(send), lineLettersMax) : label;
+  const phrase = isShortened(label) ? shortened(writtenText(send), lineLettersMax) : label;
   return {
     from: send.node,
     to: arrow?.to.node ?? send.peer!,
-    words: words ?? "",
-    atSend: arrow?.role === "answer" ? null : words,
-    atArrival: arrow?.role === "call" ? null : words,
+    phrase: phrase ?? "",
+    atSend: arrow?.role === "answer" ? null : phrase,
+    atArrival: arrow?.role === "call" ? null : phrase,
     isQuoted: true,
     isGuessed: arrow?.guess !== undefined,
     tone: null,

@@ -110,17 +110,17 @@ class Sequence {
     return [{ kind: wasBusy ? "deactivate" : "activate", lane: this.#places.get(node)!, lines: [] }];
   }
 
-  #sendLines({ words, to, isQuoted }: Message, sends: string): string[] {
+  #sendLines({ phrase, to, isQuoted }: Message, sends: string): string[] {
     const receiver = this.#diagram.lanes[this.#places.get(to)!]!.name;
-    if (words === "") return [`${sends} to ${receiver}`];
-    return isQuoted ? [`${sends} to ${receiver}:`, words] : [`${sends} “${words}” to ${receiver}`];
+    if (phrase === "") return [`${sends} to ${receiver}`];
+    return isQuoted ? [`${sends} to ${receiver}:`, phrase] : [`${sends} “${phrase}” to ${receiver}`];
   }
 
   #arrow(message: Message, loss: string | null): Statement {
     const number = this.#numbers.get(message);
-    const words = [
+    const phrase = [
       number !== undefined && `(${number})`,
-      message.words,
+      message.phrase,
       loss,
       message.isGuessed && "(guessed)",
     ];
@@ -130,7 +130,7 @@ class Sequence {
       to: this.#places.get(message.to)!,
       isNumbered: number !== undefined,
       isLost: loss !== null,
-      lines: broken([words.filter(Boolean).join(" ")], widths.lane),
+      lines: broken([phrase.filter(Boolean).join(" ")], widths.lane),
     };
   }
 

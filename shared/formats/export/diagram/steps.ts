@@ -138,16 +138,18 @@ export class Steps {
     if (mark.kind === "join" && event === mark.lead) return mark.label;
     if (isRequest(event)) return this.#requestLines(event, mark);
     if (isReply(event)) return this.#replyLines(event);
-    const words = describeInStory(this.#history, event);
-    if (words === "") return "event";
+    const phrase = describeInStory(this.#history, event);
+    if (phrase === "") return "event";
     const needsText = this.#partStory.isLiteral || isForeign(this.#history);
-    return words ?? (needsText ? noteText(this.#history, event) : null);
+    return phrase ?? (needsText ? noteText(this.#history, event) : null);
   }
 
   #requestLines(request: RecordedEvent, mark: Mark): string[] {
     const open = this.#asked.get(mark)?.find(({ answered }) => answered === null);
-    const words = describeInStory(this.#history, request)!;
-    return [open === undefined ? words : `${words}: ${open.outcome === "open" ? "under way" : "no answer"}`];
+    const phrase = describeInStory(this.#history, request)!;
+    return [
+      open === undefined ? phrase : `${phrase}: ${open.outcome === "open" ? "under way" : "no answer"}`,
+    ];
   }
 
   #replyLines(reply: RecordedEvent): string[] {
@@ -163,9 +165,9 @@ export class Steps {
 
   #withoutArrow(receive: RecordedEvent): string {
     const send = this.#history.send(receive.message!);
-    const words = send === undefined ? receive.name : this.#wording.message(send, receive.node).words;
+    const phrase = send === undefined ? receive.name : this.#wording.message(send, receive.node).phrase;
     const from = receive.peer === undefined ? "" : ` from ${this.#partStory.story.nameOf(receive.peer)}`;
-    return `receives “${words}”${from}, sent before this part`;
+    return `receives “${phrase}”${from}, sent before this part`;
   }
 }
 

@@ -11,7 +11,7 @@ export interface Message {
   readonly from: NodeId;
   readonly to: NodeId;
   /** Along a level arrow. */
-  readonly words: string;
+  readonly phrase: string;
   /** At the two ends of a slanted arrow. Null where the steps there say enough. */
   readonly atSend: string | null;
   readonly atArrival: string | null;

@@ -93,25 +93,25 @@ export class Wording {
     const ends = { from: send.node, to };
     const plain = { ...ends, atSend: null, atArrival: null, isQuoted: false, isGuessed: false, tone: null };
     const said = text(send.detail?.["text"]);
-    if (send.name === "BROADCAST" && said !== null) return { ...plain, words: said };
+    if (send.name === "BROADCAST" && said !== null) return { ...plain, phrase: said };
     if (send.name === "TELL" && said !== null)
       return {
         ...plain,
-        words: said,
+        phrase: said,
         atSend: said && `sends ${said}`,
         atArrival: said && `receives ${said}`,
       };
     return { ...plain, ...this.#describeMessage(send, topic) };
   }
 
-  #describeMessage(send: RecordedEvent, topic?: Key): Pick<Message, "words" | "atArrival" | "tone"> {
+  #describeMessage(send: RecordedEvent, topic?: Key): Pick<Message, "phrase" | "atArrival" | "tone"> {
     const { name, key, node } = send;
     const values = key && this.#values.get(key);
     if (name === "READ_REPLY" && values) {
       const held = this.#holding(key, heldAt(values, send));
-      const words = `has ${this.describeHolding(held, topic)}`;
+      const phrase = `has ${this.describeHolding(held, topic)}`;
       const tone = held.versions.length === 1 ? held.versions[0]!.tone : null;
-      return { words, atArrival: `${node} ${words}`, tone };
+      return { phrase, atArrival: `${node} ${phrase}`, tone };
     }
     const special = messageLabel(send);
     const own = isForeign(this.#history) ? name : name.toLowerCase().replaceAll("_", " ");
@@ -120,15 +120,15 @@ export class Wording {
     if (carried !== null) {
       const held = this.#holding(this.#keys.get(requestOf(send)!)!, [carried]);
       return {
-        words: `${word} ${this.describeHolding(held, topic)}`,
+        phrase: `${word} ${this.describeHolding(held, topic)}`,
         atArrival: special && `${special} from ${node}`,
         tone: held.versions[0]!.tone,
       };
     }
-    const words =
+    const phrase =
       key === undefined || key === topic || this.hasOneKey ? word : `${word} ${valueLabel(key, lettersMax)}`;
     const isOfRequest = requestOf(send) !== undefined && special === null;
-    return { words, atArrival: isOfRequest ? null : `${words} from ${node}`, tone: null };
+    return { phrase, atArrival: isOfRequest ? null : `${phrase} from ${node}`, tone: null };
   }
 
   #holding(key: Key, values: readonly Value[]): Holding {
@@ -140,10 +140,10 @@ export class Wording {
     const request = this.#requests.get(value);
     const asked = request && eventsOfRequest(this.#history, request).find(isRequest);
     const whole = text(asked?.detail?.["value"]);
-    const words = whole === null ? value.text : valueLabel(whole, lettersMax);
-    const name = `${key} ${words}`;
+    const phrase = whole === null ? value.text : valueLabel(whole, lettersMax);
+    const name = `${key} ${phrase}`;
     if (!this.#tones.has(name)) this.#tones.set(name, `value-${(this.#tones.size % 4) + 1}` as ValueTone);
-    return { text: words, tone: this.#tones.get(name)! };
+    return { text: phrase, tone: this.#tones.get(name)! };
   }
 }
 

@@ -16,7 +16,7 @@ export function relabel(meaning: Meaning, { chosen }: NodeStep): Meaning {
   const describers = isRequest(lead)
     ? [true, false].map((hasKey) => (most?: number) => requestLabel(lead, hasKey, most))
     : [(most?: number) => eventLabel(lead, most) ?? ""];
-  const own = describers.find((words) => words().includes("…") && label?.startsWith(words()) === true);
+  const own = describers.find((text) => text().includes("…") && label?.startsWith(text()) === true);
   return own === undefined ? meaning : { ...meaning, label: own(lettersMax) + label!.slice(own().length) };
 }
 

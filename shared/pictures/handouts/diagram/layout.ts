@@ -170,10 +170,10 @@ function packed(bars: readonly Bar[], px: (x: number) => number, paper: Paper): 
   const ends: number[] = [];
   const places = new Map<Bar, BarPlace>();
   for (const bar of bars) {
-    const words = paper.measure(bar.text, fonts.bar) + em;
+    const label = paper.measure(bar.text, fonts.bar) + em;
     let [left, right] = [px(bar.from), Math.max(px(bar.from) + em, px(bar.to ?? Infinity))];
     if (paper.measure(bar.text, fonts.bar) + em * 0.5 > right - left)
-      [left, right] = right + words < px(Infinity) ? [left, right + words] : [left - words, right];
+      [left, right] = right + label < px(Infinity) ? [left, right + label] : [left - label, right];
     const free = ends.findIndex((end) => end + em * 0.4 < left);
     const row = free === -1 ? ends.length : free;
     if (row >= barRowsMax) continue;

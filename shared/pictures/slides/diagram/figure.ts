@@ -23,8 +23,8 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
       const found = longer.all.filter((event) => matches(event, match));
       return match.nth === undefined ? found : found.slice(match.nth - 1, match.nth);
     });
-  const said = Object.entries(options.say ?? {}).flatMap(([name, words]) =>
-    all([name]).map((event) => [event.id, filledIn(words, event, shot)] as const),
+  const said = Object.entries(options.say ?? {}).flatMap(([name, text]) =>
+    all([name]).map((event) => [event.id, filledIn(text, event, shot)] as const),
   );
   return new Diagram(history, {
     whole,

@@ -22,8 +22,8 @@ function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
 /** A name in braces that is not a detail of the event stays as it is written. */
 export function filledIn(said: Said, event: RecordedEvent, shot: Shot): Said {
   const { detail = {} } = event;
-  const fill = (words: string) =>
-    words.replaceAll(/\{(\w+)\}/g, (written, name: string) => {
+  const fill = (text: string) =>
+    text.replaceAll(/\{(\w+)\}/g, (written, name: string) => {
       if (name === "wall") return wallClock(event, shot);
       if (!Object.hasOwn(detail, name)) return written;
       return [detail[name]]

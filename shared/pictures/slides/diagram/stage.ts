@@ -21,7 +21,7 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones }:
   const along = (part: Arrow | Stub) =>
     endsOf(part)
       .map(({ id }) => said?.get(id))
-      .find((words) => words?.on === "message")?.text;
+      .find((phrase) => phrase?.on === "message")?.text;
   const reworded = <Part extends Arrow | Stub>(part: Part): Part => {
     const text = along(part);
     return text === undefined ? part : { ...part, label: text || null, isNamed: true };
@@ -96,7 +96,7 @@ function stressOf(
   for (const event of look) {
     const mark = story.markOf.get(event.id);
     if (mark === undefined) continue;
-    const words = said?.get(event.id);
+    const phrase = said?.get(event.id);
     const bar = story.bars.find(({ asked, answered }) => asked === mark || answered === mark);
     const messages = [...story.arrows, ...story.stubs].filter(
       (part) =>
@@ -105,8 +105,8 @@ function stressOf(
     const usual =
       mark.kind === "discard" || bar?.outcome === "failed" ? "danger" : toneOf(mark.value ?? bar?.value);
     const colour =
-      words?.tone === undefined ? (usual ?? toneOf(messages[0]?.value) ?? "text") : tones[words.tone];
-    const isAlong = (words?.on === "message" && stressesEnds !== true) || event.type === "lost";
+      phrase?.tone === undefined ? (usual ?? toneOf(messages[0]?.value) ?? "text") : tones[phrase.tone];
+    const isAlong = (phrase?.on === "message" && stressesEnds !== true) || event.type === "lost";
     for (const part of [...(isAlong ? [] : [mark, ...(bar === undefined ? [] : [bar])]), ...messages])
       stress.set(
         part,

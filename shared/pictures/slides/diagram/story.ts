@@ -65,7 +65,7 @@ function chosenBy(history: History, script: Script): Chosen {
 function reworded(meaning: Meaning, { events }: NodeStep, { said, clients }: Script): Meaning {
   const own = events
     .map(({ id }) => said?.get(id))
-    .find((words) => words !== undefined && words.on !== "message");
+    .find((text) => text !== undefined && text.on !== "message");
   const usual =
     clients !== undefined && isRequest(meaning.lead) ? meaning.label : usualLabel(meaning, events, clients);
   const label =

@@ -13,7 +13,7 @@ export const fonts = {
   loudest: { size: 32, weight: 700 },
 } as const satisfies Record<string, Font>;
 
-export interface Words {
+export interface TextRun {
   readonly text: string;
   readonly font: Font;
   readonly fill: string;
@@ -57,25 +57,25 @@ export class Easel {
     this.margin = width < 600 ? 22 : 40;
   }
 
-  widthOf({ text, font }: Pick<Words, "text" | "font">): number {
+  widthOf({ text, font }: Pick<TextRun, "text" | "font">): number {
     return this.#measure(text, font);
   }
 
   /** One line, with its middle at the height of the point. */
-  write(words: Words, [x, y]: Point, { align = "left", event }: Placing = {}): void {
-    const left = x - this.widthOf(words) * (typeof align === "number" ? align : shares[align]);
-    this.texts.push({ kind: "text", at: [left, y], ...words, ...aimedAt(event) });
+  write(label: TextRun, [x, y]: Point, { align = "left", event }: Placing = {}): void {
+    const left = x - this.widthOf(label) * (typeof align === "number" ? align : shares[align]);
+    this.texts.push({ kind: "text", at: [left, y], ...label, ...aimedAt(event) });
   }
 
   /** Breaks the words into lines of this width. */
-  wrapped(parts: readonly Words[], width: number): Words[] {
+  wrapped(parts: readonly TextRun[], width: number): TextRun[] {
     return parts.flatMap((part) =>
       wrap(part.text, part.font, width, this.#measure).map((text) => ({ ...part, text })),
     );
   }
 
   /** Lines below each other. `share` tells which part of them is at the point: 0 is their top, 1 their bottom. */
-  writeAll(lines: readonly Words[], [x, y]: Point, share: number, placing: Placing = {}): void {
+  writeAll(lines: readonly TextRun[], [x, y]: Point, share: number, placing: Placing = {}): void {
     let top = y - heightOfLines(lines) * share;
     for (const line of lines) {
       const height = heightOfLines([line]);
@@ -114,5 +114,5 @@ export class Easel {
   }
 }
 
-export const heightOfLines = (lines: readonly Words[]): number =>
+export const heightOfLines = (lines: readonly TextRun[]): number =>
   lines.reduce((sum, { text, font }) => sum + heightOf([text], font), 0);

@@ -53,15 +53,15 @@ export function sketchDiagram(run: SketchRun, changes: Script = {}, last?: Item)
 }
 
 export const saidOf = (run: SketchRun, items: readonly Item[]): ReadonlyMap<number, Said> =>
-  new Map(items.flatMap((item) => wordsOf(item, run)));
+  new Map(items.flatMap((item) => describeItem(item, run)));
 
 /** By the ids of the item's events. */
-function wordsOf(item: Item, { ofItem }: SketchRun): (readonly [number, Said])[] {
+function describeItem(item: Item, { ofItem }: SketchRun): (readonly [number, Said])[] {
   const [first, ...rest] = ofItem.get(item)!;
   if (item.kind === "local") return [[first!.id, { text: item.text }]];
   if (item.kind === "restart") return [[first!.id, { text: "restarted" }]];
   if (item.kind !== "send") return [];
-  if (item.copies.length === 1) return [[first!.id, { text: alongWords(item), on: "message" }]];
+  if (item.copies.length === 1) return [[first!.id, { text: arrowLabel(item), on: "message" }]];
   // A broadcast has its name once, at its sender.
   return [
     [first!.id, { text: item.text }],
@@ -75,7 +75,7 @@ function wordsOf(item: Item, { ofItem }: SketchRun): (readonly [number, Said])[]
 }
 
 /** An arrow that ends early does not show its receiver. */
-function alongWords({ text, copies: [copy] }: Send): string {
+function arrowLabel({ text, copies: [copy] }: Send): string {
   if (copy!.fate === "arrived") return text;
   return text === "" ? `to ${copy!.to.name}` : `${text}, to ${copy!.to.name}`;
 }

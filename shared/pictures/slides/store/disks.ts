@@ -41,12 +41,12 @@ export function disksOf(options: DisksOptions, shot: Shot): Figure {
     });
     return `${node}: ${states.join(", ")}.`;
   });
-  const told = scene.notes.map(
+  const noteTexts = scene.notes.map(
     ({ moment, text, note = "" }) => `At ${moment.node}: ${`${text} ${note}`.trim()}.`,
   );
   return {
     isWide: false,
-    words: [...told, ...held].join(" "),
+    words: [...noteTexts, ...held].join(" "),
     draw(canvas, selected) {
       const easel = new Easel(canvas);
       draw(easel, scene);

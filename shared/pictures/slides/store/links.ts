@@ -7,7 +7,7 @@ import { drawGraph, type Graph } from "./raft/draw-graph.ts";
 import { type Link, linksIn, placesIn } from "./raft/network.ts";
 import { Pen } from "./raft/pen.ts";
 import { chipRowHeight, type ChipRow, clientsOf, drawChips, leadersOf } from "./raft/progress.ts";
-import { type Remark, remarksOf, remarkWords, spoken } from "./raft/remarks.ts";
+import { type Remark, remarksOf, describeRemark, spoken } from "./raft/remarks.ts";
 
 export function linksOf(options: LinksOptions, shot: Shot): Figure {
   const cast = castOf(shot);
@@ -19,8 +19,8 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
   const pairs = links.map(([a, b]) => `${a.node} and ${b.node}`).join(", ");
   const sentences = [
     cast.length === 0 ? noGroup : `The links that work: ${pairs || "none"}`,
-    ...[...roles, ...remarks].map(remarkWords),
-    ...rows.map(rowWords),
+    ...[...roles, ...remarks].map(describeRemark),
+    ...rows.map(describeRow),
   ];
   return {
     isWide: false,
@@ -86,7 +86,7 @@ function drawKey(pen: Pen, text: string, left: number, y: number): void {
   pen.write(lines, [start, y], 0);
 }
 
-const rowWords = ({ name, chips }: ChipRow): string =>
+const describeRow = ({ name, chips }: ChipRow): string =>
   chips.length === 0 ? "" : `The ${name}: ${chips.map(({ forms }) => forms[0]).join("; ")}`;
 
 const about = ({ node, event }: Actor, { history }: Shot) =>

@@ -6,10 +6,10 @@ import type { Canvas, Drawn, Figure } from "../types.ts";
 import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
 import { drawTable, footHeight, type Grid, headHeight } from "./raft/draw-cells.ts";
 import { drawMessage, drawNotes, hasRoomAlong, listOf, type Stage } from "./raft/draw-notes.ts";
-import { cellWords, type LogTable, logTableOf } from "./raft/log-table.ts";
+import { describeCell, type LogTable, logTableOf } from "./raft/log-table.ts";
 import { heightOfLines } from "../figures/easel.ts";
 import { Pen } from "./raft/pen.ts";
-import { type Remark, remarksOf, remarkWords, spoken, withOutcome } from "./raft/remarks.ts";
+import { type Remark, remarksOf, describeRemark, spoken, withOutcome } from "./raft/remarks.ts";
 
 interface Logs {
   readonly cast: readonly Actor[];
@@ -27,10 +27,10 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
   const table = logTableOf(options, shot, cast);
   const remarks = remarksOf(options.say, shot).map(withOutcome);
   const rows = cast.map(({ node }, row) => {
-    const cells = table.rows[row]!.toSorted((a, b) => a.from - b.from).map(cellWords);
+    const cells = table.rows[row]!.toSorted((a, b) => a.from - b.from).map(describeCell);
     return `${[node, ...roles[row]!].join(" ")}: ${cells.join(", ") || "none of these entries"}`;
   });
-  const sentences = [cast.length === 0 ? noGroup : "The Raft logs", ...rows, ...remarks.map(remarkWords)];
+  const sentences = [cast.length === 0 ? noGroup : "The Raft logs", ...rows, ...remarks.map(describeRemark)];
   return {
     isWide: false,
     words: spoken(sentences),

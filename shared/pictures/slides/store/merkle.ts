@@ -4,7 +4,7 @@ import type { MerkleOptions } from "../../../scenario/store/schema/pictures/merk
 import type { Box, Point } from "../../story/picture/shapes.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
-import { Easel, fonts, withCommas, type Words } from "../figures/easel.ts";
+import { Easel, fonts, withCommas, type TextRun } from "../figures/easel.ts";
 import { type Comparison, comparisonOf, type Twig } from "./merkle/comparison.ts";
 import { cardHeight, drawCard } from "./merkle/draw-card.ts";
 import { drawClosed, drawLevels, drawRoot, placesOf } from "./merkle/draw-tree.ts";
@@ -15,7 +15,7 @@ export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   const comparison = comparisonOf(shot, nth);
   return {
     isWide: false,
-    words: comparison === null ? nothing : inWords(comparison),
+    words: comparison === null ? nothing : describeComparison(comparison),
     draw(canvas, selected) {
       const easel = new Easel(canvas);
       if (comparison === null) easel.note(nothing);
@@ -36,7 +36,7 @@ function drawComparison(easel: Easel, comparison: Comparison): void {
   if (levels.length > 1) drawLevels(easel, levels, places);
   else drawClosed(easel, { ...room, bottom: bottom - 30 }, step);
   drawRoot(easel, levels[0]?.[0], places[0]![0]!);
-  drawWords(easel, comparison, room, step);
+  drawExplanation(easel, comparison, room, step);
   if (differences.length === 0) return;
   const found = levels.flatMap((level, index) =>
     level.flatMap(({ key, verdict }, at) =>
@@ -62,18 +62,18 @@ function cardBox({ isNarrow, margin }: Easel, found: readonly Point[], room: Box
   return { left, right, top: room.bottom + 44, bottom: room.bottom + 44 + cardHeight };
 }
 
-function drawWords(easel: Easel, comparison: Comparison, room: Box, step: number): void {
+function drawExplanation(easel: Easel, comparison: Comparison, room: Box, step: number): void {
   const { levels, ended, pair, keys } = comparison;
   const { margin, isNarrow } = easel;
   const [strong, plain] = isNarrow ? [fonts.strong, fonts.small] : [fonts.loud, fonts.note];
   const middle = (room.left + room.right) / 2;
   const verdict = levels[0]?.[0]?.verdict ?? "open";
   const fill = { open: "text-3", equal: "ok", differs: "danger" }[verdict];
-  const top: Words = { text: rootWords(comparison), font: strong, fill };
+  const top: TextRun = { text: describeRoots(comparison), font: strong, fill };
   easel.writeAll(easel.wrapped([top], Math.min(middle - margin - 40, 270)), [margin, room.top], 0.5);
   for (const [index, level] of levels.entries()) {
     if (index === 0) continue;
-    const lines = levelWords(level).map((text) => ({ text, font: plain, fill: "text-2" }));
+    const lines = describeLevel(level).map((text) => ({ text, font: plain, fill: "text-2" }));
     const fitted = easel.wrapped(isNarrow ? lines.slice(0, 1) : lines, room.left - margin);
     easel.writeAll(fitted, [margin, room.top + index * step], 0.5);
   }
@@ -98,13 +98,13 @@ function drawWords(easel: Easel, comparison: Comparison, room: Box, step: number
   });
 }
 
-function rootWords({ levels, pair: [a, b] }: Comparison): string {
+function describeRoots({ levels, pair: [a, b] }: Comparison): string {
   const verdict = levels[0]?.[0]?.verdict ?? "open";
   if (verdict === "open") return "the root: one hash over all keys";
   return `the root hashes of ${a}\u00a0and\u00a0${b} ${verdict === "equal" ? "are equal" : "differ"}`;
 }
 
-function levelWords(level: readonly Twig[]): string[] {
+function describeLevel(level: readonly Twig[]): string[] {
   const areKeys = level.every(({ key }) => key !== null);
   if (level.every(({ verdict }) => verdict === "open"))
     return [`${level.length} ${areKeys ? "keys" : "branches"}`];
@@ -112,12 +112,12 @@ function levelWords(level: readonly Twig[]): string[] {
   return areKeys ? [`${equal} keys equal`] : [`${equal} equal`, "so not opened"];
 }
 
-function inWords(comparison: Comparison): string {
+function describeComparison(comparison: Comparison): string {
   const { pair, keys, levels, differences, ended } = comparison;
   return [
     `The Merkle trees of ${pair.join(" and ")} over ${withCommas(keys)} keys`,
-    `At the top, ${rootWords(comparison)}`,
-    ...levels.slice(1).map((level, index) => `Level ${index + 1}: ${levelWords(level).join(" ")}`),
+    `At the top, ${describeRoots(comparison)}`,
+    ...levels.slice(1).map((level, index) => `Level ${index + 1}: ${describeLevel(level).join(" ")}`),
     ...differences
       .slice(0, 3)
       .map(

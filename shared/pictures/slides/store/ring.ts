@@ -5,9 +5,9 @@ import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
 import { Easel, fonts, heightOfLines } from "../figures/easel.ts";
 import { barsHeight, drawMoved, drawShares } from "./ring/draw-bars.ts";
-import { drawModulo, moduloWords } from "./ring/draw-modulo.ts";
+import { drawModulo, describeModulo } from "./ring/draw-modulo.ts";
 import { drawRing } from "./ring/draw-ring.ts";
-import { type Join, joinOf, movedWords } from "./ring/join.ts";
+import { type Join, joinOf, describeMoved } from "./ring/join.ts";
 
 const rule = "A key belongs to the next node clockwise.";
 
@@ -15,7 +15,7 @@ export function ringOf({ bars = "none", placing = "ring" }: RingOptions, shot: S
   const join = joinOf(shot);
   return {
     isWide: false,
-    words: placing === "ring" ? ringWords(join, bars) : `With the hash modulo n, ${moduloWords(join)}.`,
+    words: placing === "ring" ? describeRing(join, bars) : `With the hash modulo n, ${describeModulo(join)}.`,
     draw(canvas, selected) {
       const easel = new Easel(canvas);
       if (placing === "modulo") drawModulo(easel, join);
@@ -55,15 +55,15 @@ function drawAbove(easel: Easel, join: Join, bars: Bars): void {
   barDrawers[bars](easel, join, { left: margin, right: width - margin, top: bottom, bottom: height });
 }
 
-function ringWords(join: Join, bars: Bars): string {
+function describeRing(join: Join, bars: Bars): string {
   const { after, keys, newcomer } = join;
-  const moved = movedWords(join);
+  const moved = describeMoved(join);
   const shares = after.nodes.map((node) => `${node} has ${Math.round(after.share(node) * 100)} %`);
   return [
     `A ring with ${listed(after.nodes)}, and ${keys.length} keys. ${rule}`,
     ...(newcomer === null ? [] : [`${newcomer.node} is new.`]),
     ...(moved === null ? [] : [`${moved.join(" ")}.`]),
-    ...(bars === "moved" ? [`With the hash modulo n, ${moduloWords(join)}.`] : []),
+    ...(bars === "moved" ? [`With the hash modulo n, ${describeModulo(join)}.`] : []),
     ...(bars === "shares" ? [`Of the ring, ${listed(shares)}.`] : []),
   ].join(" ");
 }

@@ -26,7 +26,7 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
       const easel = new Easel(canvas);
       if (source === undefined && hearers.length === 0) drawNodes(easel, rumour);
       else {
-        const top = drawWords(easel, rumour, remark);
+        const top = drawExplanation(easel, rumour, remark);
         drawRounds(easel, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
       }
       return easel.finish(selected);
@@ -54,7 +54,7 @@ function remarkOn({ lost, sent, fanout, repeats, hearers }: Rumour, hasRepeats: 
 }
 
 /** Returns where the words end. */
-function drawWords(easel: Easel, { hearers, listeners, counts }: Rumour, remark: Remark): number {
+function drawExplanation(easel: Easel, { hearers, listeners, counts }: Rumour, remark: Remark): number {
   const { width, margin, isNarrow } = easel;
   const isOver = hearers.length === listeners;
   const result = {

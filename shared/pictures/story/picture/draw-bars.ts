@@ -58,7 +58,7 @@ export function drawBars(sheet: Sheet): void {
         bar.text,
         outcome,
         ...beginnings,
-      ].find((words) => fits(sheet, words, right - left)) ?? bar.text;
+      ].find((label) => fits(sheet, label, right - left)) ?? bar.text;
     const isInside = fits(sheet, text, right - left);
     const places: Places = (width, height) =>
       (isInside ? [(left + right - width) / 2] : [right + em * 0.4, left - em * 0.4 - width]).map((x) => [

@@ -78,7 +78,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
 
     const more = band.values.length - values.length;
     if (!fits && index < values.length - 1) continue;
-    const words = fits
+    const label = fits
       ? index === 0 && more > 0
         ? `${text} and ${more} more`
         : text
@@ -86,7 +86,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
     sheet.labels.push({
       lines: [
         {
-          text: words,
+          text: label,
           fill: tone,
           isStruck: discarded.includes(id),
           font: sheet.font(

@@ -194,12 +194,12 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
     : isLoud(sheet, mark)
       ? sheet.font(1.15, 650)
       : sheet.font(1.05, 450);
-  const words = text === null ? [] : [{ text, fill, font }];
-  if (!isSelected) return words;
+  const phrase = text === null ? [] : [{ text, fill, font }];
+  if (!isSelected) return phrase;
   const clock = shownClock(story, focus.selected, mark);
   const clockFont = clock.isOwn ? sheet.font(1.3, 700) : { size: em * 1.08, weight: 500, isMono: true };
   // Between lanes that are close together there is room for one line only.
   if (text !== null && sheet.rows.pitch < em * 3)
     return [{ text: `${text} ${clock.text}`, fill, font: sheet.font(1.1, 650) }];
-  return [...words, { text: clock.text, fill, font: clockFont }];
+  return [...phrase, { text: clock.text, fill, font: clockFont }];
 }

@@ -44,13 +44,13 @@ export function drawMessages(sheet: Sheet): void {
       isMarked ||
       (story.key === null && !["consensus", "membership"].includes(to.events[0]!.op));
     const plain = way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
-    const words = isAnswer && !counts ? null : (label ?? (isAsked ? errandLabel(to.events[0]!) : null));
+    const phrase = isAnswer && !counts ? null : (label ?? (isAsked ? errandLabel(to.events[0]!) : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
       !isAnswer &&
       story.key !== null &&
-      said.size === said.add(`${words} ${to.request} ${Math.floor(to.x / 12)}`).size;
-    drawArrow(sheet, arrow, { colour: hasColour ? value.tone : plain, isLoud }, isRepeated ? null : words);
+      said.size === said.add(`${phrase} ${to.request} ${Math.floor(to.x / 12)}`).size;
+    drawArrow(sheet, arrow, { colour: hasColour ? value.tone : plain, isLoud }, isRepeated ? null : phrase);
   }
   for (const stub of story.stubs) {
     const isLoud =
@@ -116,18 +116,18 @@ const penFor = ({ role, from }: Arrow, pen: Pen): Pen =>
     : pen;
 
 /** The bars of spans tell the outcome of an answer. A guess is always called one. */
-export function labelFor({ role, guess }: Arrow, words: string | null): string | null {
+export function labelFor({ role, guess }: Arrow, phrase: string | null): string | null {
   if (guess !== undefined)
-    return role === "answer" || words === null ? `guessed ${role ?? "message"}` : `${words} (guessed)`;
-  return role === "answer" ? null : words;
+    return role === "answer" || phrase === null ? `guessed ${role ?? "message"}` : `${phrase} (guessed)`;
+  return role === "answer" ? null : phrase;
 }
 
 export const dashOf = ({ em }: Sheet, { guess }: Arrow): readonly number[] | undefined =>
   guess === undefined ? undefined : [em * 0.4, em * 0.45];
 
-function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, words: string | null, isOptional = false): void {
+function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null, isOptional = false): void {
   const { from, to, guess } = arrow;
-  const [pen, label] = [penFor(arrow, given), labelFor(arrow, words)];
+  const [pen, label] = [penFor(arrow, given), labelFor(arrow, phrase)];
   const [start, end] = [sheet.pointOf(from), sheet.pointOf(to)];
   if (start === null || end === null || start[1] === end[1]) return;
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;

@@ -114,7 +114,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
           top + (font.size * leading) / 2,
         ];
         top += font.size * leading;
-        const words: Shape = {
+        const phrase: Shape = {
           kind: "text",
           at,
           text,
@@ -125,8 +125,8 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
         };
         const points: Point[] = [at, [at[0] + widths[index]!, at[1]]];
         return isStruck === true
-          ? [words, { kind: "path", points, stroke: fill, width: font.size / 9 }]
-          : [words];
+          ? [phrase, { kind: "path", points, stroke: fill, width: font.size / 9 }]
+          : [phrase];
       });
     });
 }

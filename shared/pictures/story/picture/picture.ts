@@ -99,9 +99,9 @@ function drawMoments(sheet: Sheet): void {
     layers.lanes.push(lineAt(x, "warning"));
     layers.marks.push({ kind: "path", points: flag, isClosed: true, fill: "warning", target });
     if (text === "") continue;
-    const words = text.length > noteMax ? `${text.slice(0, noteMax - 1).toWellFormed()}…` : text;
+    const phrase = text.length > noteMax ? `${text.slice(0, noteMax - 1).toWellFormed()}…` : text;
     sheet.labels.push({
-      lines: [{ text: words, fill: "warning", font: sheet.font(1, 550) }],
+      lines: [{ text: phrase, fill: "warning", font: sheet.font(1, 550) }],
       importance: 88,
       // Beside its line, as high as there is room.
       places: (width) =>

@@ -37,8 +37,8 @@ export function strongValues(
   const toneOf = tonesInTurn(coloured.map(({ request }) => request));
   for (const version of versions) {
     const tone = toneOf(version.request);
-    const words = version.value === null ? "deleted" : valueLabel(version.value);
-    written.set(version.request, { id: String(version.index), text: words, tone });
+    const label = version.value === null ? "deleted" : valueLabel(version.value);
+    written.set(version.request, { id: String(version.index), text: label, tone });
   }
   const at = ({ name, detail }: RecordedEvent): Value | null => {
     const value = name === "raft-apply" ? written.get(text(detail?.["request"]) as RequestId) : undefined;

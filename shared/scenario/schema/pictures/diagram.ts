@@ -2,11 +2,11 @@
 import { z } from "zod";
 import { eventMatchSchema, key, label, nodeIds } from "../terms.ts";
 
-const words = z.string().max(60);
+const phrase = z.string().max(60);
 
 export const saidSchema = z.strictObject({
-  text: words.optional().describe("Replaces the usual words. {name} is that detail of the event."),
-  note: words.optional().describe("A second, smaller line."),
+  text: phrase.optional().describe("Replaces the usual words. {name} is that detail of the event."),
+  note: phrase.optional().describe("A second, smaller line."),
   tone: z.enum(["good", "bad"]).optional(),
   on: z
     .enum(["mark", "message"])
@@ -25,7 +25,7 @@ export const diagramSchema = z
     hide: z.array(eventMatchSchema).describe("Events that are left out, with their messages."),
     also: z.array(eventMatchSchema).describe("Events that are drawn although they carry no data."),
     only: z.array(label).describe("No other events are drawn, except those under look and say."),
-    say: z.record(label, z.union([words.transform((text): Said => ({ text })), saidSchema])),
+    say: z.record(label, z.union([phrase.transform((text): Said => ({ text })), saidSchema])),
     clients: z.boolean().describe("Whether clients have rows of their own."),
     roles: z.boolean().describe("Whether leaders and candidates are shown on their lanes."),
     clocks: z.enum(["none", "lamport", "vector"]),

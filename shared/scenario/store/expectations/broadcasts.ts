@@ -28,11 +28,11 @@ interface Violation {
 export const judgeDeliveryViolations: Judge<"delivery-violations"> = ({ of, order, ...numbers }, subject) => {
   const range = rangeOf(numbers);
   const among = order === undefined ? "" : ` among broadcasts sent "${order}"`;
-  const words = `${amountOf(range, "delivery", "deliveries")} out of ${of === "fifo" ? "FIFO" : of} order${among}`;
+  const label = `${amountOf(range, "delivery", "deliveries")} out of ${of === "fifo" ? "FIFO" : of} order${among}`;
   const application = applicationIn(subject.history);
   const [twice] = application.ambiguous;
   if (twice !== undefined) {
-    return result(words, "unknown", `Broadcast ${twice} was sent twice, so its order has no meaning.`);
+    return result(label, "unknown", `Broadcast ${twice} was sent twice, so its order has no meaning.`);
   }
   const deliveries = new Map<NodeId, readonly Delivery[]>();
   for (const [node, all] of application.deliveries) {
@@ -43,14 +43,14 @@ export const judgeDeliveryViolations: Judge<"delivery-violations"> = ({ of, orde
     if (meant.length > 0) deliveries.set(node, meant);
   }
   const total = [...deliveries.values()].reduce((sum, list) => sum + list.length, 0);
-  if (total === 0) return result(words, "unknown", "Nothing was delivered.");
+  if (total === 0) return result(label, "unknown", "Nothing was delivered.");
   const violations = of === "total" ? totalViolations(deliveries, subject) : early(deliveries, of, subject);
-  if (violations === null) return result(words, "unknown", `Comparing ${total} deliveries takes too long.`);
+  if (violations === null) return result(label, "unknown", `Comparing ${total} deliveries takes too long.`);
   const first = violations[0];
   const example = first === undefined ? "" : ` ${first.sentence}`;
   const found = `${plural(violations.length, "violation")} in ${plural(total, "delivery", "deliveries")}.${example}`;
   const proof = violations.flatMap((violation) => violation.proof).slice(0, proofMax);
-  return result(words, verdictOn(range, violations.length), found, proof);
+  return result(label, verdictOn(range, violations.length), found, proof);
 };
 
 /** Deliveries that came before a broadcast that they must follow. */
@@ -138,7 +138,7 @@ const describe = ({ origin, number, event }: Broadcast) => {
 export const judgeHeld: Judge<"held"> = ({ node, ...numbers }, subject) => {
   const range = rangeOf(numbers);
   const where = node === undefined ? "" : ` on ${node}`;
-  const words = `${amountOf(range, "broadcast")} received and held back${where}`;
+  const label = `${amountOf(range, "broadcast")} received and held back${where}`;
   const isHere = (event: RecordedEvent) => node === undefined || event.node === node;
   const held = subject.inTime.filter(
     (event) => event.type === "local" && event.op === "internal" && event.name === "held" && isHere(event),
@@ -147,9 +147,9 @@ export const judgeHeld: Judge<"held"> = ({ node, ...numbers }, subject) => {
     (event) => event.type === "receive" && event.name === "BROADCAST" && isHere(event),
   );
   if (held.length === 0 && received.length === 0) {
-    return result(words, "unknown", `No broadcast was received${where}.`);
+    return result(label, "unknown", `No broadcast was received${where}.`);
   }
   const names = new Set(held.map(broadcastOf).map((about) => `${about?.origin} ${about?.number}`));
   const found = `${names.size} of ${plural(received.length, "broadcast")} received had to wait.`;
-  return result(words, verdictOn(range, names.size), found, held.slice(0, proofMax));
+  return result(label, verdictOn(range, names.size), found, held.slice(0, proofMax));
 };

@@ -48,13 +48,13 @@ export function judgeStoreHistory(
 }
 
 export const judgeUniqueIds: Judge<"unique-ids"> = (areUnique, subject) => {
-  const words = areUnique ? "no id is handed out twice" : "an id is handed out twice";
+  const label = areUnique ? "no id is handed out twice" : "an id is handed out twice";
   const calls = subject.record.calls.filter(isMint);
   if (!calls.some((call) => call.outcome === "ok")) {
-    return result(words, "unknown", "No id was handed out.");
+    return result(label, "unknown", "No id was handed out.");
   }
   const verdict = checkUniqueIds(storeHistoryOf({ ...subject.record, calls }));
-  const judged = asResult(words, verdict, subject, areUnique ? "valid" : "invalid");
+  const judged = asResult(label, verdict, subject, areUnique ? "valid" : "invalid");
   const twice = verdict.counterExample?.operations[0]?.output;
   if (twice === undefined) return { ...judged, proof: [] };
   const minted = subject.inTime.filter(
@@ -73,18 +73,18 @@ function replicasAtEnd({ scenario, record }: Subject): number {
 }
 
 export const judgeConverged: Judge<"converged"> = (_, subject) => {
-  const words = "at the end all running replicas of every key agree";
+  const label = "at the end all running replicas of every key agree";
   const ring = commonRing(subject.running);
   if (ring === null) {
     const why =
       subject.running.length === 0
         ? "No node was running at the end."
         : "At the end the running nodes do not agree who is on the ring.";
-    return result(words, "unknown", why);
+    return result(label, "unknown", why);
   }
   const n = replicasAtEnd(subject);
   return asResult(
-    words,
+    label,
     checkConvergence(subject.running, (key) => ring.owners(key as Key, n), forgettingIn(subject)),
     subject,
   );
@@ -128,19 +128,19 @@ export const judgeMembership: Judge<"membership"> = (which, subject) => {
   const seconds = `${(bounds.noticeMs / 1_000).toFixed(1)} s`;
   const judged: ExpectationResult[] = [];
   if (which !== "complete") {
-    const words = "nobody convicts a node that runs and can be reached";
-    judged.push(asResult(words, checkAccuracy(subject.record.events, bounds), subject));
+    const label = "nobody convicts a node that runs and can be reached";
+    judged.push(asResult(label, checkAccuracy(subject.record.events, bounds), subject));
     const steady = "nobody takes back a belief without a higher incarnation";
     judged.push(asResult(steady, checkBeliefs(subject.inTime), subject));
   }
   if (which !== "accurate") {
-    const words = `everybody notices within ${seconds} that a node is down`;
+    const label = `everybody notices within ${seconds} that a node is down`;
     const verdict = checkCompleteness(subject.record.events, bounds);
     const isIdle = verdict.verdict === "valid" && verdict.operations === 0;
     judged.push(
       isIdle
-        ? result(words, "unknown", `No node was down for ${seconds}.`)
-        : asResult(words, verdict, subject),
+        ? result(label, "unknown", `No node was down for ${seconds}.`)
+        : asResult(label, verdict, subject),
     );
   }
   const worst = (verdict: string) => judged.find((one) => one.verdict === verdict);

@@ -12,15 +12,15 @@ const sumOf = (clock: VectorClock) => Object.values(clock).reduce((sum, counter)
 export const judgeStamps: Judge<"stamps"> = (wanted, subject) => {
   const { nodes } = subject.record;
   const names = Object.keys(wanted);
-  const words = names.map((name) => `${name}⟨${wanted[name]!.join(",")}⟩`).join(" ");
+  const text = names.map((name) => `${name}⟨${wanted[name]!.join(",")}⟩`).join(" ");
   const events = subject.allLabelled(names);
-  if ("found" in events) return result(words, events.verdict, events.found);
+  if ("found" in events) return result(text, events.verdict, events.found);
   const wrong: string[] = [];
   const proof: RecordedEvent[] = [];
   for (const [index, event] of events.entries()) {
     const name = names[index]!;
     const vector = vectorOf(event);
-    if (vector === null) return result(words, "unknown", `${name} has no stamp of the application.`, [event]);
+    if (vector === null) return result(text, "unknown", `${name} has no stamp of the application.`, [event]);
     const isListed = Object.keys(vector).every((node) => (nodes as readonly string[]).includes(node));
     if (
       isListed &&
@@ -33,8 +33,8 @@ export const judgeStamps: Judge<"stamps"> = (wanted, subject) => {
     wrong.push(`${name} has ${format(vector, nodes)}`);
     proof.push(event);
   }
-  if (wrong.length > 0) return result(words, "violated", `${wrong.join("; ")}.`, proof);
-  return result(words, "holds", "Every stamp is as expected.", events);
+  if (wrong.length > 0) return result(text, "violated", `${wrong.join("; ")}.`, proof);
+  return result(text, "holds", "Every stamp is as expected.", events);
 };
 
 const sameCounters = (a: readonly number[], b: readonly number[]) =>
@@ -42,18 +42,18 @@ const sameCounters = (a: readonly number[], b: readonly number[]) =>
 
 export const judgeEarlierByWallClock: Judge<"earlier-by-wall-clock"> = (names, subject) => {
   const [first, second] = names;
-  const words = `the timestamp of ${first} is below that of ${second}`;
+  const text = `the timestamp of ${first} is below that of ${second}`;
   const events = subject.allLabelled(names);
-  if ("found" in events) return result(words, events.verdict, events.found);
+  if ("found" in events) return result(text, events.verdict, events.found);
   const [a, b] = events.map(wallOf);
   if (a === null || b === null || a === undefined || b === undefined) {
     const bare = a === null || a === undefined ? first : second;
-    return result(words, "unknown", `${bare} bears no timestamp of its node.`, events);
+    return result(text, "unknown", `${bare} bears no timestamp of its node.`, events);
   }
   const ms = Math.abs(b - a).toFixed(1);
   const side = a < b ? "below" : b < a ? "above" : "equal to";
   const found = a === b ? "They are equal." : `It is ${side} it, by ${ms} ms.`;
-  return result(words, a < b ? "holds" : "violated", found, events);
+  return result(text, a < b ? "holds" : "violated", found, events);
 };
 
 const keysOf: Readonly<Record<"wall" | "lamport" | "vector", (event: RecordedEvent) => number | null>> = {
@@ -72,29 +72,29 @@ const clockLabels = { wall: "wall clock", lamport: "Lamport clock", vector: "vec
 
 export const judgeSortedBy: Judge<"sorted-by"> = ({ clock, reversals }, subject) => {
   const range = rangeOf(reversals);
-  const words = `sorted by ${clockLabels[clock]}, ${amountOf(range, "pair")} of cause and effect ${isSingular(range) ? "stands" : "stand"} the wrong way round`;
+  const text = `sorted by ${clockLabels[clock]}, ${amountOf(range, "pair")} of cause and effect ${isSingular(range) ? "stands" : "stand"} the wrong way round`;
   const pairs = pairsWhere(
     subject,
     keysOf[clock],
     (earlier, later) => applicationIn(subject.history).causality.relation(later.id, earlier.id) === "before",
   );
-  if (typeof pairs === "string") return result(words, "unknown", pairs);
+  if (typeof pairs === "string") return result(text, "unknown", pairs);
   const found = `${plural(pairs.count, "pair")} of ${plural(pairs.examined, "pair")} of events.`;
-  return result(words, verdictOn(range, pairs.count), found, pairs.proof);
+  return result(text, verdictOn(range, pairs.count), found, pairs.proof);
 };
 
 export const judgeLamportWithoutCause: Judge<"lamport-without-cause"> = (numbers, subject) => {
   const range = rangeOf(numbers);
-  const words = `${amountOf(range, "pair")} with L(a) < L(b) although a is not a cause of b`;
+  const text = `${amountOf(range, "pair")} with L(a) < L(b) although a is not a cause of b`;
   const pairs = pairsWhere(
     subject,
     lamportOf,
     (lower, higher) =>
       applicationIn(subject.history).causality.relation(lower.id, higher.id) === "concurrent",
   );
-  if (typeof pairs === "string") return result(words, "unknown", pairs);
+  if (typeof pairs === "string") return result(text, "unknown", pairs);
   const found = `${plural(pairs.count, "pair")} of ${plural(pairs.examined, "pair")} of events.`;
-  return result(words, verdictOn(range, pairs.count), found, pairs.proof);
+  return result(text, verdictOn(range, pairs.count), found, pairs.proof);
 };
 
 interface Pairs {

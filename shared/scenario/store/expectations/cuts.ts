@@ -10,13 +10,13 @@ import { plural } from "../../../text/phrases.ts";
 import { result } from "../../expectations/subject.ts";
 import type { Judge } from "./subject.ts";
 
-const words = "no message is sent after the cut of a snapshot and received before it";
+const text = "no message is sent after the cut of a snapshot and received before it";
 /** After these acts of the lab, a node cannot know that it has cut. */
 const losses: readonly string[] = ["wipe", "old-disk", "damage"];
 
 export const judgeCuts: Judge<"consistent-cuts"> = (_, { history }) => {
   const cuts = cutsIn(history);
-  if (cuts.size === 0) return result(words, "violated", "No node made a cut.");
+  if (cuts.size === 0) return result(text, "violated", "No node made a cut.");
   const sentAfter = cutsBeforeSends(history);
   for (const node of history.lanes) {
     let reached = 0;
@@ -25,11 +25,11 @@ export const judgeCuts: Judge<"consistent-cuts"> = (_, { history }) => {
       const cut = event.type === "receive" ? sentAfter.get(event.message!) : undefined;
       if (cut === undefined || epochOfCut(cut)! <= reached) continue;
       const found = `${cut.node} sent ${event.name} after its cut for snapshot ${epochOfCut(cut)}, and ${node} received it before its own.`;
-      return result(words, "violated", found, [cut, history.send(event.message!)!, event]);
+      return result(text, "violated", found, [cut, history.send(event.message!)!, event]);
     }
   }
   const found = `The nodes cut for ${plural(cuts.size, "snapshot")}, and no message crossed a cut backwards.`;
-  return result(words, "holds", found, [...cuts.get(Math.max(...cuts.keys()))!.values()]);
+  return result(text, "holds", found, [...cuts.get(Math.max(...cuts.keys()))!.values()]);
 };
 
 /** For each message: the last cut that its sender had made. */

@@ -9,8 +9,9 @@ import { unexplainedIn } from "../../../checks/explained-reads/check.ts";
 import type { Unexplained } from "../../../checks/explained-reads/key-history.ts";
 import type { Access } from "../../../checks/invariants/fresh-reads.ts";
 import type { Operation } from "../../../checks/types.ts";
-import { did, sentence } from "../../../checks/describe.ts";
+import { did } from "../../../checks/describe.ts";
 import { emptyClock, merge } from "../../../clock/vector-clock.ts";
+import { asSentence } from "../../../text/phrases.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { isStrongCall } from "../strong.ts";
 import { judgeStoreHistory } from "./checkers.ts";
@@ -76,7 +77,7 @@ function usedAgain(accesses: readonly Access[]): Doubt[] {
     const colon = dot.lastIndexOf(":");
     const [writer, counter] = [dot.slice(0, colon), Number(dot.slice(colon + 1))];
     if (counter > (seen[writer] ?? 0)) continue;
-    const how = sentence(`${did(operation)} as ${dot}, after an answer had seen ${writer}:${seen[writer]}`);
+    const how = asSentence(`${did(operation)} as ${dot}, after an answer had seen ${writer}:${seen[writer]}`);
     const found = `The dots cannot be believed, because ${writer} has counted from the beginning again. ${how} Use "explained-reads", which judges by values.`;
     return [{ isLoss: false, found, proof: [operation] }];
   }

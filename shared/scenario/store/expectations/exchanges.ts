@@ -17,7 +17,7 @@ export const judgeExchange: Judge<"exchange"> = (
 ) => {
   const keyRange = rangeOf(keys ?? {}, 0);
   const hashRange = rangeOf(hashes ?? {}, 0);
-  const words = [
+  const label = [
     `comparison ${nth} of ${node ?? "any node"}${peer === undefined ? "" : ` with ${peer}`}`,
     ...(outcome === undefined ? [] : [`ends ${outcome}`]),
     ...(keys === undefined ? [] : [`transfers ${keyRange.words} keys`]),
@@ -30,7 +30,7 @@ export const judgeExchange: Judge<"exchange"> = (
       (peer === undefined || event.detail?.["peer"] === peer),
   );
   const event = endings[nth - 1];
-  if (event === undefined) return result(words, "violated", `There were ${endings.length}.`);
+  if (event === undefined) return result(label, "violated", `There were ${endings.length}.`);
   const transferred = event.detail?.["keys"];
   const count = Array.isArray(transferred) ? transferred.length : 0;
   const compared = numberIn(event, "hashes");
@@ -40,5 +40,5 @@ export const judgeExchange: Judge<"exchange"> = (
   const isOutcome = outcome === undefined || event.detail?.["outcome"] === outcome;
   const isMet =
     isOutcome && verdictOn(keyRange, count) === "holds" && verdictOn(hashRange, compared) === "holds";
-  return result(words, isMet ? "holds" : "violated", found, [event]);
+  return result(label, isMet ? "holds" : "violated", found, [event]);
 };

@@ -26,7 +26,7 @@ import { asResult, result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
 import { dataCallsOf } from "./writes.ts";
 
-const words = "what clients read can be explained by what clients were told";
+const text = "what clients read can be explained by what clients were told";
 
 /** The strategies whose result can be predicted from the operations of clients. */
 const kinds: ReadonlySet<string> = new Set<KeyKind>(["siblings", "last-write-wins", "counter", "set"]);
@@ -68,8 +68,8 @@ export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
   const keys = every
     .filter(({ key }) => !lost.includes(key))
     .map(({ kind, all, finalRead }): KeyOperations => ({ kind, all: [...all, ...finalRead] }));
-  if (keys.length === 0) return result(words, "unknown", "No client wrote a key that can be judged.");
-  const judged = asResult(words, checkExplainedReads(keys, meetsIn(subject, callOf)), subject);
+  if (keys.length === 0) return result(text, "unknown", "No client wrote a key that can be judged.");
+  const judged = asResult(text, checkExplainedReads(keys, meetsIn(subject, callOf)), subject);
   if (lost.length === 0) return judged;
   return {
     ...judged,

@@ -14,28 +14,28 @@ function groupsAtEnd({ scenario, record, running }: Subject): RaftGroups {
 }
 
 export const judgeLeader: Judge<"leader"> = (value, subject) => {
-  const words = `at the end ${[value.is].flat().join(" or ")} is the leader${ofGroup(value)}`;
+  const text = `at the end ${[value.is].flat().join(" or ")} is the leader${ofGroup(value)}`;
   const groups = groupsAtEnd(subject);
   const amiss = groups.unled(value.is, value.group);
-  if (amiss !== null) return result(words, "violated", `${amiss}.`);
+  if (amiss !== null) return result(text, "violated", `${amiss}.`);
   const { node, term } = groups.leaderOf(value.group)!;
-  return result(words, "holds", `${node} leads term ${term}.`);
+  return result(text, "holds", `${node} leads term ${term}.`);
 };
 
 export const judgeCaughtUp: Judge<"caught-up"> = (_, subject) => {
-  const words = "at the end every running node has the whole Raft log";
+  const text = "at the end every running node has the whole Raft log";
   const lag = groupsAtEnd(subject).lag(subject.running.map(({ node }) => node));
   return lag === null
-    ? result(words, "holds", "All of it is committed.")
-    : result(words, "violated", `${lag}.`);
+    ? result(text, "holds", "All of it is committed.")
+    : result(text, "violated", `${lag}.`);
 };
 
 export const judgeNewTerms: Judge<"new-terms"> = (value, subject) => {
   const { after, group = 0 } = value;
   const range = rangeOf(value);
-  const words = `${amountOf(range, "new term")}${ofGroup(value)} after "${after}"`;
+  const text = `${amountOf(range, "new term")}${ofGroup(value)} after "${after}"`;
   const since = subject.labelled(after);
-  if ("found" in since) return result(words, since.verdict, since.found);
+  if ("found" in since) return result(text, since.verdict, since.found);
   let [before, highest] = [0, 0];
   const rises: number[] = [];
   for (const recorded of subject.inTime) {
@@ -45,8 +45,8 @@ export const judgeNewTerms: Judge<"new-terms"> = (value, subject) => {
     if (byTime(recorded, since) <= 0) before = highest;
     else rises.push(recorded.id);
   }
-  if (highest === 0) return result(words, "unknown", `Raft group ${group} never had an election.`);
+  if (highest === 0) return result(text, "unknown", `Raft group ${group} never had an election.`);
   const found =
     highest === before ? `The term stayed ${before}.` : `The term rose from ${before} to ${highest}.`;
-  return result(words, verdictOn(range, highest - before), found, rises);
+  return result(text, verdictOn(range, highest - before), found, rises);
 };

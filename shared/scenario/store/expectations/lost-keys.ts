@@ -25,7 +25,7 @@ export function lostKeys(inTime: readonly RecordedEvent[], w: number): ReadonlyS
   const writes = new Map<string, Copies>();
   const removed = new Set<string>();
   /** Pairs of a node and a removed node whose leave it carries out. */
-  const takenOut = new Set<string>();
+  const evicted = new Set<string>();
   for (const event of inTime) {
     const { node, name, key, detail = {} } = event;
     if (name === "stored" && key !== undefined) {
@@ -42,12 +42,12 @@ export function lostKeys(inTime: readonly RecordedEvent[], w: number): ReadonlyS
     } else if (name === "move" && detail["kind"] === "leave") {
       const about = text(detail["about"]) ?? "";
       const isOver = detail["phase"] === "done" || detail["phase"] === "given up";
-      if (isOver) takenOut.delete(`${node} ${about}`);
-      else if (about !== node && removed.has(about)) takenOut.add(`${node} ${about}`);
+      if (isOver) evicted.delete(`${node} ${about}`);
+      else if (about !== node && removed.has(about)) evicted.add(`${node} ${about}`);
     } else if (name === "may-be-lost") {
       const named = texts(detail["nodes"]);
       for (const copies of writes.values()) {
-        const isGone = [...copies.now].every((holder) => takenOut.has(`${node} ${holder}`));
+        const isGone = [...copies.now].every((holder) => evicted.has(`${node} ${holder}`));
         if (isGone && named.filter((each) => copies.ever.has(each)).length >= w) lost.add(copies.key);
       }
     }

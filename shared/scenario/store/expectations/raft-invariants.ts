@@ -17,21 +17,21 @@ import type { Judge } from "./subject.ts";
 type Source = Pick<RaftFact, "node" | "event">;
 
 export const judgeRaftInvariants: Judge<"raft-invariants"> = (wanted, subject) => {
-  const words = wanted === "hold" ? "Raft's invariants hold" : "an invariant of Raft is broken";
+  const label = wanted === "hold" ? "Raft's invariants hold" : "an invariant of Raft is broken";
   const verdictIf = (found: typeof wanted) => (found === wanted ? "holds" : "violated");
   const trace = new Trace(subject.scenario.cluster);
   for (const event of subject.inTime) trace.see(event);
-  if (trace.groups.size === 0) return result(words, "unknown", "No Raft group was founded.");
+  if (trace.groups.size === 0) return result(label, "unknown", "No Raft group was founded.");
   let count = 0;
   for (const { facts } of trace.groups.values()) {
     const verdict = checkRaft(facts);
     if (verdict.verdict === "invalid")
-      return asResult(words, verdict, subject, wanted === "hold" ? "valid" : "invalid");
+      return asResult(label, verdict, subject, wanted === "hold" ? "valid" : "invalid");
     count += facts.length;
   }
   if (trace.report !== null)
-    return result(words, verdictIf("broken"), trace.report.found, [trace.report.event]);
-  return result(words, verdictIf("hold"), `${plural(count, "change")} of terms, votes and logs broke none.`);
+    return result(label, verdictIf("broken"), trace.report.found, [trace.report.event]);
+  return result(label, verdictIf("hold"), `${plural(count, "change")} of terms, votes and logs broke none.`);
 };
 
 class Trace {

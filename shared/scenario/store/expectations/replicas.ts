@@ -12,14 +12,14 @@ import type { Judge } from "./subject.ts";
 
 export const judgeState: Judge<"state"> = ({ node, key, values }, { running, scenario }) => {
   const wanted = [...values].sort();
-  const words = `at the end ${node} holds ${quoted(wanted)} for key ${key}`;
+  const text = `at the end ${node} holds ${quoted(wanted)} for key ${key}`;
   const view = running.find((one) => one.node === node);
-  if (view === undefined) return result(words, "unknown", `${node} was not running at the end.`);
+  if (view === undefined) return result(text, "unknown", `${node} was not running at the end.`);
   const [, state] = view.keys.find(([name]) => name === key) ?? [key, absentKey];
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
   const held = [...behaviourOf(strategies.of(key as Key)).values(state)].sort();
   const isSame = held.length === wanted.length && held.every((value, index) => value === wanted[index]);
-  return result(words, isSame ? "holds" : "violated", `It holds ${quoted(held)}.`);
+  return result(text, isSame ? "holds" : "violated", `It holds ${quoted(held)}.`);
 };
 
 const percent = (share: number) => `${(100 * share).toFixed(1)} %`;
@@ -27,20 +27,20 @@ const between = ([low, high]: readonly [number, number]) => `${percent(low)} to 
 
 export const judgeMoved: Judge<"moved"> = (value, { record }) => {
   const { from, to, keys, ring, modulo, "gained-only-by": gainer } = value;
-  const words =
+  const text =
     `from ${from} to ${to} the ring moves ${between(ring)} of ${keys} keys, modulo ${between(modulo)}` +
     (gainer === undefined ? "" : `, and only ${gainer} gains`);
   const rings: Ring[] = [];
   for (const name of [from, to]) {
     const views = record.snapshots.get(name);
-    if (views === undefined) return result(words, "violated", `There is no snapshot "${name}".`);
+    if (views === undefined) return result(text, "violated", `There is no snapshot "${name}".`);
     const common = commonRing(views);
     if (common === null) {
-      return result(words, "unknown", `In snapshot "${name}" the nodes do not agree who is on the ring.`);
+      return result(text, "unknown", `In snapshot "${name}" the nodes do not agree who is on the ring.`);
     }
     rings.push(common);
   }
-  if (keys === 0) return result(words, "unknown", "No key was placed.");
+  if (keys === 0) return result(text, "unknown", "No key was placed.");
   const found = place(rings[0]!, rings[1]!, keys);
   const others = found.gained.filter((node) => node !== gainer);
   const isRing = found.ring >= ring[0] && found.ring <= ring[1];
@@ -48,7 +48,7 @@ export const judgeMoved: Judge<"moved"> = (value, { record }) => {
   const isGain = gainer === undefined || (others.length === 0 && found.gained.length > 0);
   const sentence = `The ring moves ${percent(found.ring)}, modulo ${percent(found.modulo)}; ${listed(found.gained)} gained on the ring.`;
   return {
-    ...result(words, isRing && isModulo && isGain ? "holds" : "violated", sentence),
+    ...result(text, isRing && isModulo && isGain ? "holds" : "violated", sentence),
     detail: { ring: found.ring, modulo: found.modulo, gained: found.gained },
   };
 };

@@ -14,7 +14,7 @@ import type { CallRecord } from "../../run.types.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import type { Judge } from "./subject.ts";
 
-const words = "who asks for causal consistency is never shown less than it has seen or done";
+const text = "who asks for causal consistency is never shown less than it has seen or done";
 
 const isCausal = ({ call: { request } }: CallRecord) =>
   request.kind === "data" && request.consistency === "causal";
@@ -26,7 +26,7 @@ export const judgeCausalSessions: Judge<"causal-sessions"> = (_, subject) => {
     .filter(({ call: { request } }) => request.kind === "data" && strategies.of(request.key) === "siblings")
     .sort((a, b) => a.invoked - b.invoked);
   if (!calls.some((call) => isCausal(call) && call.outcome === "ok")) {
-    return result(words, "unknown", "No causal request succeeded.");
+    return result(text, "unknown", "No causal request succeeded.");
   }
   const left = leftBehind(record.calls.filter(isCausal));
   const history = storeHistoryOf({ calls, events: record.events }).flatMap((operation, index) => {
@@ -35,7 +35,7 @@ export const judgeCausalSessions: Judge<"causal-sessions"> = (_, subject) => {
     const { process } = operation;
     return operation.f === "get" ? [] : { ...operation, process: `${process} (${operation.id})` };
   });
-  return asResult(words, checkSession(oneWritePerToken(history), limits), subject);
+  return asResult(text, checkSession(oneWritePerToken(history), limits), subject);
 };
 
 /** All attempts of the named writes that are not part of their client's session. */

@@ -17,23 +17,23 @@ import { isBelief, statusOf } from "./views.ts";
 
 export const judgeSpread: Judge<"spread"> = (value, subject) => {
   const { about, status, rounds, "s-curve": wantsCurve, after } = value;
-  const words =
+  const text =
     `that ${about} is ${status} reaches every node within ${rounds} rounds of gossip` +
     (wantsCurve ? ", slowly, then fast, then slowly" : "");
   const since = after === undefined ? null : subject.labelled(after);
-  if (since !== null && "found" in since) return result(words, since.verdict, since.found);
+  if (since !== null && "found" in since) return result(text, since.verdict, since.found);
   const first = new Map<NodeId, RecordedEvent>();
   for (const event of subject.inTime) {
     if (!isBelief(event, about) || statusOf(event) !== status || first.has(event.node)) continue;
     if (since === null || byTime(event, since) > 0) first.set(event.node, event);
   }
   const [begin] = first.values();
-  if (begin === undefined) return result(words, "violated", `Nobody ever saw ${about} as ${status}.`);
+  if (begin === undefined) return result(text, "violated", `Nobody ever saw ${about} as ${status}.`);
   const listeners = listenersTo(begin, about, subject);
-  if (listeners.length === 0) return result(words, "unknown", "No node ran from then to the end.");
+  if (listeners.length === 0) return result(text, "unknown", "No node ran from then to the end.");
   const deaf = listeners.filter((node) => !first.has(node));
   const arrivals = [...first.values()].filter(({ node }) => node === about || listeners.includes(node));
-  if (deaf.length > 0) return result(words, "violated", `It never reached ${listed(deaf)}.`, arrivals);
+  if (deaf.length > 0) return result(text, "violated", `It never reached ${listed(deaf)}.`, arrivals);
   const interval = membershipOf(subject).gossipInterval;
   const took = (arrivals.at(-1)!.at - begin.at) / interval;
   const sizes = generations(arrivals, subject);
@@ -41,7 +41,7 @@ export const judgeSpread: Judge<"spread"> = (value, subject) => {
   const isHeld = took <= rounds && (!wantsCurve || isCurved(sizes));
   const curve = arrivals.map((event) => Math.round(((event.at - begin.at) / interval) * 100) / 100);
   return {
-    ...result(words, isHeld ? "holds" : "violated", found, arrivals),
+    ...result(text, isHeld ? "holds" : "violated", found, arrivals),
     detail: { rounds: curve, generations: sizes },
   };
 };

@@ -20,8 +20,8 @@ const mayReplace = (other: Operation, write: Operation) =>
   other !== write && other.outcome !== "fail" && other.returned >= write.invoked;
 
 export const judgeLatestValues: Judge<"latest-values"> = (_, subject) => {
-  const words = "the last value written to a key is still there";
-  if (subject.running.length === 0) return result(words, "unknown", "No node was running at the end.");
+  const text = "the last value written to a key is still there";
+  if (subject.running.length === 0) return result(text, "unknown", "No node was running at the end.");
   const calls: CallRecord[] = subject.record.calls.filter(isWrite).sort((a, b) => a.invoked - b.invoked);
   const byKey = Map.groupBy(storeHistoryOf({ ...subject.record, calls }), ({ key }) => key);
   const strategies = new Strategies(subject.scenario.cluster.replication?.conflicts ?? {});
@@ -45,9 +45,9 @@ export const judgeLatestValues: Judge<"latest-values"> = (_, subject) => {
       !values(states.reduce(merge)).includes(last.input as string);
     if (isKept && !isHidden) continue;
     const found = `Process ${last.process} wrote ${JSON.stringify(last.input)} to ${key} and was acknowledged; nobody wrote the key after it, and ${isHidden ? "a read of all running nodes does not find" : "no running node has"} the value.`;
-    return result(words, "violated", found);
+    return result(text, "violated", found);
   }
   if (looked === 0)
-    return result(words, "unknown", "No key had an acknowledged write that was certainly its last.");
-  return result(words, "holds", `${looked} keys were looked at.`);
+    return result(text, "unknown", "No key had an acknowledged write that was certainly its last.");
+  return result(text, "holds", `${looked} keys were looked at.`);
 };

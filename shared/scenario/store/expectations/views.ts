@@ -10,9 +10,9 @@ export const isBelief = (event: RecordedEvent, about: string) =>
 export const statusOf = (event: RecordedEvent) => text(event.detail?.["status"]) ?? "";
 
 export const judgeSameView: Judge<"same-view"> = ({ node, about, statuses, after }, subject) => {
-  const words = `after ${listed(after)} ${node} sees ${about} go through the same: ${statuses.join(", ")}`;
+  const label = `after ${listed(after)} ${node} sees ${about} go through the same: ${statuses.join(", ")}`;
   const turns = subject.allLabelled(after);
-  if ("found" in turns) return result(words, turns.verdict, turns.found);
+  if ("found" in turns) return result(label, turns.verdict, turns.found);
   const proof: RecordedEvent[] = [];
   for (const [index, turn] of turns.entries()) {
     const end = turns[index + 1];
@@ -32,18 +32,18 @@ export const judgeSameView: Judge<"same-view"> = ({ node, about, statuses, after
     const found = `After ${after[index]} ${node} saw ${about} ${first.length === 0 ? "as before" : first.map(statusOf).join(", ")}.`;
     const isCutShort = isAlike && end === undefined;
     return result(
-      words,
+      label,
       isCutShort ? "unknown" : "violated",
       isCutShort ? `${found} Then the run ended.` : found,
       first,
     );
   }
-  return result(words, "holds", `It was the same ${turns.length} times.`, proof);
+  return result(label, "holds", `It was the same ${turns.length} times.`, proof);
 };
 
 export const judgeSettled: Judge<"settled"> = (_, { running, inTime }) => {
-  const words = "at the end every running node sees the running ones alive, and no others";
-  if (running.length === 0) return result(words, "unknown", "No node was running at the end.");
+  const label = "at the end every running node sees the running ones alive, and no others";
+  if (running.length === 0) return result(label, "unknown", "No node was running at the end.");
   const nodes = running.map((view) => view.node);
   for (const { node, members } of running) {
     const alive = new Set(members.flatMap((member) => (member.status === "alive" ? [member.node] : [])));
@@ -53,7 +53,7 @@ export const judgeSettled: Judge<"settled"> = (_, { running, inTime }) => {
     const last = inTime.findLast((event) => event.node === node && isBelief(event, other));
     const is = nodes.includes(other) ? "runs" : "does not run";
     const found = `For ${node}, ${other} is ${status}, but it ${is}.`;
-    return result(words, "violated", found, last === undefined ? [] : [last]);
+    return result(label, "violated", found, last === undefined ? [] : [last]);
   }
-  return result(words, "holds", `${listed(nodes)} agree.`);
+  return result(label, "holds", `${listed(nodes)} agree.`);
 };

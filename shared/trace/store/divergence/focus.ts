@@ -7,7 +7,7 @@
  */
 import type { Key, TimeMs } from "../../../ids.ts";
 import { texts } from "../../detail.ts";
-import { type Exchange, exchangesAt, foundIn } from "../exchange.ts";
+import { type MerkleExchange, exchangesAt, foundIn } from "../exchange.ts";
 import type { History } from "../../history.ts";
 import type { SessionModel } from "../../model.ts";
 import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
@@ -27,7 +27,7 @@ export interface Wishes {
   /** The pair that a person has chosen. */
   readonly pair: Pair | null;
   /** The comparison that a person has chosen. */
-  readonly exchange: Exchange | null;
+  readonly exchange: MerkleExchange | null;
   /** What was shown last. */
   readonly before: { readonly pair: Pair; readonly key: Key | null } | null;
 }
@@ -40,7 +40,7 @@ export interface Focus {
   readonly lead: LeafPosition | null;
   /** The moment of which the lead's values are shown. */
   readonly at: TimeMs;
-  readonly exchange: Exchange | null;
+  readonly exchange: MerkleExchange | null;
   /** What repaired the difference, if it was not a comparison. `isMeanwhile`: a comparison had seen it. */
   readonly mended: { readonly by: Carrier; readonly isMeanwhile: boolean } | null;
 }
@@ -69,7 +69,7 @@ export function focusAt(
 }
 
 /** The hint or read repair that changed a key of both nodes while they were comparing; null when there was none. */
-export function mendDuring(history: History, exchange: Exchange): Change | null {
+export function mendDuring(history: History, exchange: MerkleExchange): Change | null {
   const { asker, peer, began, ended } = exchange;
   const ledger = ledgerOf(history);
   const mends = ledger.mendsBetween(began.at, ended?.event.at ?? began.at);
@@ -82,8 +82,8 @@ export function mendDuring(history: History, exchange: Exchange): Change | null 
 export const isUnderLoad = ({ load, operations }: SessionModel): boolean =>
   load?.running === true || operations.put.perSecond >= 2;
 
-const pairIn = ({ asker, peer }: Exchange) => pairOf(asker, peer);
-const repairsIn = ({ messages }: Exchange) => messages.filter(({ kind }) => kind === "REPAIR");
+const pairIn = ({ asker, peer }: MerkleExchange) => pairOf(asker, peer);
+const repairsIn = ({ messages }: MerkleExchange) => messages.filter(({ kind }) => kind === "REPAIR");
 
 /** The first item that fulfils the first wish that any fulfils, and so on for the further wishes. */
 function best<Item>(items: readonly Item[], ...wishes: ((item: Item) => boolean)[]): Item | undefined {
@@ -97,7 +97,7 @@ class Chooser {
   readonly #model: SessionModel;
   readonly #survey: Survey;
   readonly #wishes: Wishes;
-  readonly #recent: readonly Exchange[];
+  readonly #recent: readonly MerkleExchange[];
 
   constructor(history: History, model: SessionModel, survey: Survey, wishes: Wishes) {
     this.#history = history;
@@ -124,7 +124,7 @@ class Chooser {
   }
 
   /** Nodes compare all the time, and under load their roots often differ by a write that is under way. */
-  #isWorthShowing(exchange: Exchange): boolean {
+  #isWorthShowing(exchange: MerkleExchange): boolean {
     const { ended, reason } = exchange;
     if (repairsIn(exchange).length > 0) return true;
     if (ended?.outcome === "equal" && foundIn(exchange) && mendDuring(this.#history, exchange)) return false;
@@ -147,7 +147,7 @@ class Chooser {
     return newest;
   }
 
-  compared(exchange: Exchange): Focus {
+  compared(exchange: MerkleExchange): Focus {
     const { placement } = this.#survey;
     const diff = surveyAt(this.#history, placement, exchange.began.at).diffOf(pairIn(exchange));
     const repairs = repairsIn(exchange).map(({ send }) => ({ send, keys: texts(send.detail?.["keys"]) }));

@@ -9,6 +9,7 @@
  * a node that starts with many keys does not list them all.
  */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import { oncePer } from "../../../memoise.ts";
 import { dottedCopiesAt } from "../copies.ts";
 import { isRecord, number, text, texts } from "../../detail.ts";
 import { labLane, type RecordedEvent } from "../../event.ts";
@@ -330,12 +331,11 @@ function carrierOf({ request }: RecordedEvent, received: RecordedEvent | undefin
   return received?.name === "REPAIR" || received?.name === "REPAIRED" ? "comparison" : "other";
 }
 
-const ledgers = new WeakMap<History, Ledger>();
+const ledgers = oncePer((history: History) => new Ledger(history));
 
 /** The ledger of a history, with every event that it has now. */
 export function ledgerOf(history: History): Ledger {
-  let ledger = ledgers.get(history);
-  if (ledger === undefined) ledgers.set(history, (ledger = new Ledger(history)));
+  const ledger = ledgers(history);
   ledger.catchUp();
   return ledger;
 }

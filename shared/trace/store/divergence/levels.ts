@@ -6,6 +6,7 @@
  * the branch on the way are listed. If the nodes share only one range, its root and the overall root are one level.
  */
 import { depthMax, fanout, leafMax } from "../../../store/merkle/tree.ts";
+import { compareText } from "../../../text/canonical.ts";
 import type { Branch, KeyPair, Verdict } from "../exchange.ts";
 import type { PairDiff, SharedKey } from "./differences.ts";
 import type { LeafPosition } from "./placement.ts";
@@ -62,7 +63,7 @@ export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
     keys = byPrefix.get(prefix) ?? [];
   }
   const twigs = keys
-    .toSorted((a, b) => byDigits(a.place.digits, b.place.digits))
+    .toSorted((a, b) => compareText(a.place.digits, b.place.digits))
     .map((each) => twigOf(each.place.key, [each]));
   return twigs.length === 0 ? levels : [...levels, levelOf("keys", twigs, lead.key)];
 }
@@ -73,7 +74,6 @@ const isInner = (keys: readonly SharedKey[]) =>
 
 const childrenOf = (prefix: string) =>
   Array.from({ length: fanout }, (_, digit) => prefix + digit.toString(16));
-const byDigits = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 
 const levelOf = (kind: Level["kind"], twigs: readonly Twig[], way: string | undefined): Level => ({
   kind,
@@ -117,7 +117,7 @@ export function comparedLevels(
         isEmpty: true,
         differing: 0,
       }));
-    const twigs = [...asked, ...empty].sort((a, b) => byDigits(a.name, b.name));
+    const twigs = [...asked, ...empty].sort((a, b) => compareText(a.name, b.name));
     levels.push(levelOf("ranges", twigs, branch?.range));
   }
   while (branch !== undefined && branch.branches.length > 0) {
@@ -126,7 +126,7 @@ export function comparedLevels(
     levels.push(levelOf("branches", twigs, branch?.prefix));
   }
   if (branch !== undefined && branch.keys.length > 0) {
-    const keys = branch.keys.toSorted((a, b) => byDigits(digitsOf(a.key), digitsOf(b.key)));
+    const keys = branch.keys.toSorted((a, b) => compareText(digitsOf(a.key), digitsOf(b.key)));
     const level = levelOf("keys", keys.map(keyTwig), lead?.key);
     // A key that only the answering node holds is not in the question.
     if (level.way >= 0 || lead === null || keys.every(({ verdict }) => verdict !== "open"))

@@ -7,7 +7,7 @@ import {
   peerPath,
   peerUpgrade,
   protocolVersion,
-  prove,
+  proofOf,
 } from "../../../../main/worker/peers/handshake.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { eventually, TestCluster, type TestNode } from "../cluster.ts";
@@ -127,13 +127,13 @@ describe("a stranger", () => {
     const hello = introduce(me);
     other.send(hello);
     const challenge = (await other.next(1)) as unknown as ReturnType<typeof introduce>;
-    other.send(prove("lightcone", "acceptor", hello, challenge));
+    other.send(proofOf("lightcone", "acceptor", hello, challenge));
     await other.closed();
     await strangerEvent(node, /does not know the cluster's secret/);
     const replayed = await peer(node);
     replayed.send(hello);
     await replayed.next(1);
-    replayed.send(prove("lightcone", "dialer", hello, challenge));
+    replayed.send(proofOf("lightcone", "dialer", hello, challenge));
     expect(String((await replayed.next(2))["refused"])).toMatch(/secret/);
   });
 
@@ -151,8 +151,8 @@ describe("a stranger", () => {
     const hello = introduce(me);
     other.send(hello);
     const challenge = (await other.next(1)) as unknown as ReturnType<typeof introduce>;
-    other.send(prove("lightcone", "dialer", hello, challenge));
-    expect(await other.next(2)).toEqual(prove("lightcone", "acceptor", hello, challenge));
+    other.send(proofOf("lightcone", "dialer", hello, challenge));
+    expect(await other.next(2)).toEqual(proofOf("lightcone", "acceptor", hello, challenge));
     const body = { kind: "GOSSIP", rumours: [] };
     other.send({ id: "m1", from: "node-9", address: me.address, clock: {}, body });
     await eventually("the message to arrive", () =>

@@ -4,7 +4,7 @@ import { Ring } from "../../../../shared/store/ring/ring.ts";
 import type { Detail } from "../../../../shared/trace/event.ts";
 import {
   type Branch,
-  type Exchange,
+  type MerkleExchange,
   exchangeOf,
   exchangesAt,
   treesAfter as treesThen,
@@ -67,7 +67,7 @@ function repair(): Talk {
 
 /** Keys that begin alike lie together. */
 const digitsOf = (key: string) => (key === "plum" ? "f1" : "f0");
-const treesAfter = (exchange: Exchange, count: number) => treesThen(exchange, count, digitsOf);
+const treesAfter = (exchange: MerkleExchange, count: number) => treesThen(exchange, count, digitsOf);
 
 function drawn(branch: Branch, depth = 0): string {
   const { range, prefix, verdict, asked, answered, isLeaf, branches, keys } = branch;

@@ -1,7 +1,7 @@
 /** Draws notes side by side in a strip above or below the rows, each with a line to its moment. */
 import type { Point } from "../../../story/picture/shapes.ts";
 import { spread } from "../../../story/picture/spread.ts";
-import { type Easel, fonts, heightOfLines, type Words } from "../../figures/easel.ts";
+import { type Easel, fonts, heightOfLines, type TextRun } from "../../figures/easel.ts";
 import type { Note } from "./notes.ts";
 
 export interface Strip {
@@ -56,12 +56,12 @@ export function stripOf(easel: Easel, notes: readonly Note[]): Strip {
   };
 }
 
-const widthOf = (easel: Easel, lines: readonly Words[]) =>
+const widthOf = (easel: Easel, lines: readonly TextRun[]) =>
   Math.max(...lines.map((line) => easel.widthOf(line))) + gap;
 
 /** The notes in the longest lines with which they fit side by side. No word is broken. */
-function fitted(easel: Easel, notes: readonly Note[], room: number): Words[][] {
-  const parts = notes.map((note): Words[] => {
+function fitted(easel: Easel, notes: readonly Note[], room: number): TextRun[][] {
+  const parts = notes.map((note): TextRun[] => {
     const [first, second] = !note.isLoud
       ? easel.isNarrow
         ? [fonts.small, fonts.small]

@@ -79,7 +79,7 @@ function drawBand(easel: Easel, band: Band, box: Box, lookOf: Look, marks: reado
   const event = band.moment?.event;
   if (band.state !== "off")
     easel.back.push({ kind: "box", box, radius: 4, fill: `${tone}-soft`, ...aimedAt(event) });
-  const words = {
+  const label = {
     text,
     font: easel.isNarrow || box.bottom - box.top < 34 ? fonts.strong : fonts.loud,
     fill: tone,
@@ -87,10 +87,10 @@ function drawBand(easel: Easel, band: Band, box: Box, lookOf: Look, marks: reado
   const stops = [box.left, ...marks.filter((x) => x > box.left && x < box.right), box.right];
   const clear = easel.isNarrow ? 11 : 17;
   const end = stops.findLast(
-    (x, index) => index > 0 && x - stops[index - 1]! > easel.widthOf(words) + 2 * clear,
+    (x, index) => index > 0 && x - stops[index - 1]! > easel.widthOf(label) + 2 * clear,
   );
   if (end !== undefined)
-    easel.write(words, [end - clear, (box.top + box.bottom) / 2], { align: "right", event });
+    easel.write(label, [end - clear, (box.top + box.bottom) / 2], { align: "right", event });
 }
 
 /** `toneOf`: the colour of the value that a moment is about. */

@@ -25,15 +25,15 @@ export function notesOf(moments: readonly Moment[], say: DisksOptions["say"] = {
   const momentOf = (event: RecordedEvent | undefined) => event && nearest(moments, event, history);
   const loud = shot.look.map(momentOf);
   const notes = new Map<number, Note>();
-  const add = (moment: Moment, words: Partial<Note>) =>
+  const add = (moment: Moment, label: Partial<Note>) =>
     notes.set(moment.column, {
       moment,
-      ...usualWords(moment, history),
+      ...usualNote(moment, history),
       isLoud: loud.some((each) => each?.column === moment.column),
-      ...words,
+      ...label,
     });
   for (const moment of moments.toSorted((a, b) => a.node.localeCompare(b.node)))
-    if (moment.column > 0 && usualWords(moment, history).text !== "") add(moment, {});
+    if (moment.column > 0 && usualNote(moment, history).text !== "") add(moment, {});
   for (const [name, said] of Object.entries(say)) {
     const event = shot.labelled(name);
     const moment = momentOf(event);
@@ -54,7 +54,7 @@ function nearest(moments: readonly Moment[], event: RecordedEvent, history: Hist
   );
 }
 
-function usualWords({ kind, event }: Moment, history: History): Pick<Note, "text" | "note"> {
+function usualNote({ kind, event }: Moment, history: History): Pick<Note, "text" | "note"> {
   switch (kind) {
     case "write":
       return {

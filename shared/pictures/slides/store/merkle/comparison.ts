@@ -7,7 +7,7 @@ import { isRecord, text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import {
   type Branch,
-  type Exchange,
+  type MerkleExchange,
   exchangeOf,
   type KeyPair,
   treesAfter,
@@ -46,7 +46,7 @@ export interface Comparison {
   readonly depth: number;
   /** The keys that differ by now, whether the comparison has found them yet or not. */
   readonly differences: readonly Difference[];
-  readonly ended: Exchange["ended"];
+  readonly ended: MerkleExchange["ended"];
 }
 
 const digitsOf = (key: string): string =>
@@ -77,7 +77,7 @@ export function comparisonOf({ history, whole }: Shot, nth: number): Comparison 
   };
 }
 
-function levelsOf(exchange: Exchange | null): Twig[][] {
+function levelsOf(exchange: MerkleExchange | null): Twig[][] {
   const root = exchange && treesAfter(exchange, exchange.messages.length, digitsOf);
   if (exchange === null || root === null) return [];
   const asking = (field: string, name: string) =>
@@ -105,8 +105,8 @@ function levelsOf(exchange: Exchange | null): Twig[][] {
 function differenceOf(
   history: History,
   key: Key,
-  { asker, peer, began }: Exchange,
-  ended: Exchange["ended"],
+  { asker, peer, began }: MerkleExchange,
+  ended: MerkleExchange["ended"],
 ): Difference[] {
   const { copies, writes, newest } = dottedCopiesAt(history, key, began.at, [asker, peer]);
   const sides = [asker, peer].map((node) => copies.find((copy) => copy.node === node)!);

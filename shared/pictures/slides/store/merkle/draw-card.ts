@@ -38,14 +38,14 @@ function drawValues(easel: Easel, difference: Difference, pair: Comparison["pair
   ];
   for (const [side, place] of sides.entries()) {
     const fill = side === newer ? "value-1" : "value-old";
-    const words = {
+    const text = {
       text: `${pair[side]}: ${values[side]}`,
       font: easel.isNarrow ? fonts.strong : fonts.loud,
       fill,
     };
     easel.lines.push({ kind: "box", box: place, radius: 6, fill: `${fill}-soft` });
-    if (easel.widthOf(words) > place.right - place.left) easel.missing.push(words.text);
-    else easel.write(words, [(place.left + place.right) / 2, y], { align: "centre", event });
+    if (easel.widthOf(text) > place.right - place.left) easel.missing.push(text.text);
+    else easel.write(text, [(place.left + place.right) / 2, y], { align: "centre", event });
   }
   const reach = (gap - 8) * (newer === 1 ? -1 : 1);
   if (isRepaired && newer !== null)

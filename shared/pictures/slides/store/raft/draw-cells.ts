@@ -96,22 +96,22 @@ function drawCell(pen: Pen, cell: Cell, box: Box, isLoud: boolean): void {
 
 /** The ways to write a cell, the best one first. The shorter ones leave the key out. */
 function formsOf({ kind, text, term }: Cell, fill: string): Line[][] {
-  const line = (words: string, size: number, weight = 700): Line => ({
-    text: words,
+  const line = (label: string, size: number, weight = 700): Line => ({
+    text: label,
     font: { size, weight },
     fill,
   });
   if (kind === "folded") return [[line(text, 24, 500)], [line(text, sizeMin, 500)], [line("…", 24)]];
-  return [text, text.replace(/^.*? = /, "")].flatMap((words) =>
+  return [text, text.replace(/^.*? = /, "")].flatMap((label) =>
     term === null
-      ? [28, 24, sizeMin].map((size) => [line(words, size)])
+      ? [28, 24, sizeMin].map((size) => [line(label, size)])
       : [
-          [line(`${words}, term ${term}`, 24, 650)],
+          [line(`${label}, term ${term}`, 24, 650)],
           ...[28, 24, sizeMin].map((size) => [
-            line(words, size),
+            line(label, size),
             line(`term ${term}`, Math.max(sizeMin, size - 6), 500),
           ]),
-          [line(`${words}, term ${term}`, sizeMin, 650)],
+          [line(`${label}, term ${term}`, sizeMin, 650)],
         ],
   );
 }

@@ -8,7 +8,7 @@ import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
 import type { LogTable } from "./log-table.ts";
 import { heightOfLines } from "../../figures/easel.ts";
 import { middleOf, type Pen } from "./pen.ts";
-import { type Remark, remarkWords } from "./remarks.ts";
+import { type Remark, describeRemark } from "./remarks.ts";
 
 export interface Stage {
   readonly grid: Grid;
@@ -70,15 +70,15 @@ export const hasRoomAlong = (pen: Pen, stage: Stage, remark: Remark): boolean =>
 
 export function drawMessage(pen: Pen, stage: Stage, remark: Remark): void {
   const { colour, isLoud, event, message } = remark;
-  const [way, words] = [wayOf(stage, remark), along(pen, stage, remark)];
+  const [way, text] = [wayOf(stage, remark), along(pen, stage, remark)];
   if (way.length > 0) pen.arrow(way, colour, isLoud, event.id, message?.isLost);
-  if (words !== null) pen.write(words.lines, words.at, 0, event.id);
+  if (text !== null) pen.write(text.lines, text.at, 0, event.id);
 }
 
 /** In the list, each remark is one sentence that names its place. */
 export const listOf = (pen: Pen, remarks: readonly Remark[]): Note[] =>
   remarks.map((remark) => ({
-    lines: pen.linesOf({ ...remark, text: remarkWords(remark), note: null }, pen.width - 2 * pen.margin),
+    lines: pen.linesOf({ ...remark, text: describeRemark(remark), note: null }, pen.width - 2 * pen.margin),
     event: remark.event.id,
   }));
 

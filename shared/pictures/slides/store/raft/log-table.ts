@@ -142,7 +142,7 @@ function blocksOf(spans: readonly Span[], { node, member }: Actor, { history }: 
   return covered < 0 ? folded : [{ ...snapshot, kind: "snapshot" }, ...folded];
 }
 
-export function cellWords({ kind, text, term, isCommitted }: Cell): string {
+export function describeCell({ kind, text, term, isCommitted }: Cell): string {
   const entry = term === null ? text : `${text} of term ${term}`;
   if (kind === "lost") return `${entry} (lost)`;
   return kind === "entry" ? `${entry} (${isCommitted ? "committed" : "not committed"})` : text;

@@ -29,21 +29,21 @@ const tones = { good: "value-1", bad: "danger" } as const;
 /** One for each event under `say` or `look` that has happened. */
 export function remarksOf(say: Readonly<Record<string, Said>> = {}, shot: Shot): Remark[] {
   const said = new Map<RecordedEvent, Said>();
-  for (const [name, words] of Object.entries(say)) {
+  for (const [name, label] of Object.entries(say)) {
     const event = shot.labelled(name);
-    if (event !== undefined) said.set(event, filledIn(words, event, shot));
+    if (event !== undefined) said.set(event, filledIn(label, event, shot));
   }
   return [...new Set([...said.keys(), ...shot.look])]
     .filter(({ id }) => shot.history.event(id) !== undefined)
     .map((event) => {
-      const { text: words = null, note = null, tone, on } = said.get(event) ?? {};
+      const { text: label = null, note = null, tone, on } = said.get(event) ?? {};
       const [isLoud, message] = [shot.look.includes(event), messageOf(event, shot)];
       const usual = message?.isLost === true ? "cut" : isLoud ? "text" : "text-2";
       return {
         event,
         node: event.node === labLane ? text(event.detail?.["node"]) : event.node,
         message: on === "mark" ? null : message,
-        text: words,
+        text: label,
         note,
         colour: tone === undefined ? usual : tones[tone],
         isLoud,
@@ -66,9 +66,9 @@ export function withOutcome(remark: Remark): Remark {
 }
 
 /** The remark as one sentence that names its place, once. Empty when it has no words. */
-export function remarkWords({ node, message, text: words, note }: Remark): string {
+export function describeRemark({ node, message, text: label, note }: Remark): string {
   const place = message === null ? node : `${message.from} to ${message.to}`;
-  const said = [words, note].filter(Boolean).join(", ");
+  const said = [label, note].filter(Boolean).join(", ");
   return said === "" || place === null || said.split(" ").includes(place) ? said : `${place}: ${said}`;
 }
 

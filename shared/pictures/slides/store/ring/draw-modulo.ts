@@ -4,7 +4,7 @@ import type { Box } from "../../../story/picture/shapes.ts";
 import { aimedAt, type Easel, fonts } from "../../figures/easel.ts";
 import { type Join, movesByModulo, type PlacedKey } from "./join.ts";
 
-export const moduloWords = ({ keys }: Join): string =>
+export const describeModulo = ({ keys }: Join): string =>
   `${keys.filter(movesByModulo).length} of ${keys.length} keys move`;
 
 export function drawModulo(easel: Easel, join: Join): void {
@@ -17,7 +17,7 @@ export function drawModulo(easel: Easel, join: Join): void {
     const font = easel.isNarrow ? fonts.strong : fonts.loud;
     easel.write({ text: `hash modulo ${nodes.length}`, font, fill: "text" }, [margin, top - 26]);
     if (row === 1)
-      easel.write({ text: moduloWords(join), font, fill: "danger" }, [width - margin, top - 26], {
+      easel.write({ text: describeModulo(join), font, fill: "danger" }, [width - margin, top - 26], {
         align: "right",
       });
     for (const [index, node] of nodes.entries()) {

@@ -2,8 +2,8 @@
 import { type Arc, arcsOf, movesBetween, turnOf } from "../../../../store/ring/arcs.ts";
 import type { Point } from "../../../story/picture/shapes.ts";
 import { warpFor } from "../../../story/picture/spread.ts";
-import { aimedAt, type Easel, fonts, type Words } from "../../figures/easel.ts";
-import { type Join, movedWords } from "./join.ts";
+import { aimedAt, type Easel, fonts, type TextRun } from "../../figures/easel.ts";
+import { type Join, describeMoved } from "./join.ts";
 
 /** With more tokens, their discs would cover the arcs. */
 const discsMax = 16;
@@ -13,7 +13,7 @@ const dotPitch = 17;
 const dotRowsMax = 3;
 
 /** The point at a share of a full turn, at this distance outside the ring. */
-type Place = (turn: number, outside?: number) => Point;
+type PointAt = (turn: number, outside?: number) => Point;
 
 const hasDiscs = ({ after }: Join): boolean => after.points.length <= discsMax;
 
@@ -21,7 +21,7 @@ export function drawRing(easel: Easel, join: Join, centre: Point, radius: number
   const turns = join.after.points.map(({ position }) => turnOf(position));
   const gap = Math.min((discRadius * 2.1) / (2 * Math.PI * radius), 0.9 / turns.length);
   const warp = hasDiscs(join) ? warpFor(turns, gap) : (turn: number) => turn;
-  const place: Place = (turn, outside = 0) => [
+  const place: PointAt = (turn, outside = 0) => [
     centre[0] + (radius + outside) * Math.sin(warp(turn) * 2 * Math.PI),
     centre[1] - (radius + outside) * Math.cos(warp(turn) * 2 * Math.PI),
   ];
@@ -34,14 +34,14 @@ export function drawRing(easel: Easel, join: Join, centre: Point, radius: number
   }
   drawKeys(easel, join, place, Math.min(1, radius / 222));
   if (hasDiscs(join)) drawTokens(easel, join, place);
-  easel.writeAll(easel.wrapped(centreWords(join, radius), radius * (radius < 190 ? 1 : 1.2)), centre, 0.5, {
+  easel.writeAll(easel.wrapped(centreLabel(join, radius), radius * (radius < 190 ? 1 : 1.2)), centre, 0.5, {
     align: "centre",
   });
 }
 
 function along(
   { from, to }: Pick<Arc, "from" | "to">,
-  place: Place,
+  place: PointAt,
   outside: number,
   perTurn = 120,
 ): Point[] {
@@ -51,7 +51,7 @@ function along(
   );
 }
 
-function drawKeys(easel: Easel, { keys, newcomer, toneOf }: Join, place: Place, scale: number): void {
+function drawKeys(easel: Easel, { keys, newcomer, toneOf }: Join, place: PointAt, scale: number): void {
   const lasts: Point[] = [];
   const pitch = dotPitch * scale;
   for (const { turn, owner, hasMoved, event } of keys) {
@@ -71,7 +71,7 @@ function drawKeys(easel: Easel, { keys, newcomer, toneOf }: Join, place: Place, 
   }
 }
 
-function drawTokens(easel: Easel, { before, after, newcomer, toneOf }: Join, place: Place): void {
+function drawTokens(easel: Easel, { before, after, newcomer, toneOf }: Join, place: PointAt): void {
   for (const { node, position } of after.points) {
     const [centre, fill] = [place(turnOf(position)), toneOf(node)];
     const event = node === newcomer?.node ? newcomer.added : undefined;
@@ -88,9 +88,9 @@ function drawTokens(easel: Easel, { before, after, newcomer, toneOf }: Join, pla
   if (move === undefined) return;
   const fill = toneOf(newcomer.node);
   const outside = (text: string, turn: number, distance: number) => {
-    const words = { text, font: easel.isNarrow ? fonts.strong : fonts.loud, fill };
-    const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (easel.widthOf(words) / 2 - 12);
-    easel.write(words, place(turn, distance + reach), { align: "centre", event: newcomer.added });
+    const label = { text, font: easel.isNarrow ? fonts.strong : fonts.loud, fill };
+    const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (easel.widthOf(label) / 2 - 12);
+    easel.write(label, place(turn, distance + reach), { align: "centre", event: newcomer.added });
   };
   outside("new", move.to, discRadius + 22);
   if (move.to - move.from < 0.15) return;
@@ -99,8 +99,8 @@ function drawTokens(easel: Easel, { before, after, newcomer, toneOf }: Join, pla
   easel.arrow(way, "on-node", 3.5);
 }
 
-function centreWords(join: Join, radius: number): Words[] {
-  const [moved, isSmall] = [movedWords(join), radius < 190];
+function centreLabel(join: Join, radius: number): TextRun[] {
+  const [moved, isSmall] = [describeMoved(join), radius < 190];
   const fill = moved === null ? "text-3" : join.toneOf(join.newcomer!.node);
   const [count, way = ""] = moved ?? [`${join.keys.length} keys`];
   return [

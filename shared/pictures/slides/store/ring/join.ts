@@ -61,7 +61,7 @@ export function joinOf({ scenario, history }: Shot): Join {
 export const movesByModulo = ({ byModulo: [from, to] }: PlacedKey): boolean => from !== to;
 
 /** "5 of 30 keys" and "move from C to E"; null while no key has moved. */
-export function movedWords({ keys, newcomer }: Join): readonly [count: string, way: string] | null {
+export function describeMoved({ keys, newcomer }: Join): readonly [count: string, way: string] | null {
   const moved = keys.filter(({ hasMoved }) => hasMoved);
   if (newcomer === null || moved.length === 0) return null;
   const givers = [...new Set(moved.map(({ owner }) => owner))].sort();

@@ -70,9 +70,9 @@ function drawColumn(
     easel.marks.push({ kind: "circle", centre: at(round, index), radius, fill, ...aimedAt(hearer.event) });
   }
   const [x, top] = at(round, count - 1);
-  const words = { text: String(count), font: easel.isNarrow ? fonts.small : fonts.loud, fill: tones.hearer };
-  const isCounted = count > 0 && easel.widthOf(words) < pitch - 2;
-  if (isCounted) easel.write(words, [x, top - radius - 18], { align: "centre" });
+  const label = { text: String(count), font: easel.isNarrow ? fonts.small : fonts.loud, fill: tones.hearer };
+  const isCounted = count > 0 && easel.widthOf(label) < pitch - 2;
+  if (isCounted) easel.write(label, [x, top - radius - 18], { align: "centre" });
   for (let index = count; index < listeners; index++) {
     const centre = at(round, index);
     if (!isCounted || centre[1] < top - radius - 36)
@@ -81,12 +81,12 @@ function drawColumn(
 }
 
 function drawAxis(easel: Easel, { pitch, at }: Grid, rounds: number): void {
-  const words = (text: string) => ({ text, font: easel.isNarrow ? fonts.small : fonts.note, fill: "text-3" });
+  const label = (text: string) => ({ text, font: easel.isNarrow ? fonts.small : fonts.note, fill: "text-3" });
   const y = at(0, 0)[1] + 36;
-  easel.write(words("round"), [easel.margin, y]);
-  const [every, least] = [Math.ceil(30 / pitch), easel.margin + easel.widthOf(words("round")) + 14];
+  easel.write(label("round"), [easel.margin, y]);
+  const [every, least] = [Math.ceil(30 / pitch), easel.margin + easel.widthOf(label("round")) + 14];
   for (let round = every; round <= rounds; round += every)
-    if (at(round, 0)[0] > least) easel.write(words(String(round)), [at(round, 0)[0], y], { align: "centre" });
+    if (at(round, 0)[0] > least) easel.write(label(String(round)), [at(round, 0)[0], y], { align: "centre" });
 }
 
 function drawSource(easel: Easel, { pitch, radius, at }: Grid, { source, about }: Rumour): void {
@@ -99,9 +99,9 @@ function drawSource(easel: Easel, { pitch, radius, at }: Grid, { source, about }
     fill: tones.source,
     ...aimedAt(source),
   });
-  const words = { text: about, font: easel.isNarrow ? fonts.strong : fonts.loud, fill: tones.source };
-  if (easel.margin + easel.widthOf(words) < x + pitch - 24)
-    easel.write(words, [easel.margin, y - 42], { event: source });
+  const label = { text: about, font: easel.isNarrow ? fonts.strong : fonts.loud, fill: tones.source };
+  if (easel.margin + easel.widthOf(label) < x + pitch - 24)
+    easel.write(label, [easel.margin, y - 42], { event: source });
 }
 
 /** Before the news begins there are no rounds, only the nodes in a circle. */
