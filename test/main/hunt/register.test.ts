@@ -24,7 +24,7 @@ it("finds a history that is not linearizable, and saves a smaller scenario that 
     jobs: 1,
     stopAtFirst: true,
     minimiseMax: 1,
-    minimiseBudget: 30,
+    minimiseBudget: 8,
     workerEntry,
     signal: new AbortController().signal,
     onProgress: () => {},
