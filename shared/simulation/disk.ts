@@ -236,7 +236,7 @@ export class SimulatedDisk {
   #flush(): void {
     const { operations } = this.#content;
     for (const item of this.#unflushed) operations.push(item);
-    this.#unflushed.length = 0;
+    if (this.#unflushed.length > 0) this.#unflushed = [];
     if (operations.length > 2 * operationsMax) operations.splice(0, operations.length - operationsMax);
     this.#flushedClock = this.#content.clock;
     this.#flushedTables = null;

@@ -85,6 +85,7 @@ export class SimulatedHost {
   readonly #owner: HostOwner;
   readonly #time: VirtualTime;
   readonly #disk: SimulatedDisk;
+  readonly #requestPrefix: string;
   readonly #replies = new Map<RequestId, Caller<Outcome>>();
   #inbox: Waiting[] = [];
   /** The turn that is being flushed, with the clock at its end. */
@@ -99,6 +100,7 @@ export class SimulatedHost {
   constructor(kind: NodeKind, context: NodeContext, found: Disk, disk: SimulatedDisk, owner: HostOwner) {
     this.node = context.node;
     this.life = context.life;
+    this.#requestPrefix = `${this.node}.${this.life.toString(36)}.`;
     this.kind = kind;
     this.core = kind.create(context, found, owner.time.now);
     this.agreement = kind.agreement(context.settings);
@@ -142,7 +144,7 @@ export class SimulatedHost {
   /** `Answer` is the outcome that the node's kind gives to this request. */
   request<Request extends Tagged, Answer extends Outcome>(request: Request, caller: Caller<Answer>): void {
     this.#requests += 1;
-    const id = asRequestId(`${this.node}.${this.life.toString(36)}.${this.#requests}`);
+    const id = asRequestId(this.#requestPrefix + this.#requests);
     this.#replies.set(id, caller);
     this.input({ kind: "request", id, request });
   }

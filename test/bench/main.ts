@@ -6,6 +6,7 @@ import setup from "../setup.ts";
 import { checkKvSound, checkKvUnsound, checkRegister } from "./check.ts";
 import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
 import { faults } from "./faults.ts";
+import { huntBesideRelease } from "./hunt.ts";
 import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
 import { importGrowth } from "./import.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
@@ -74,6 +75,7 @@ const benches: Record<string, () => Promise<void>> = {
   "check-kv-unsound": checkKvUnsound,
   "check-register": checkRegister,
   "sim-5": simulateFive,
+  "hunt-release": huntBesideRelease,
   "sim-memory": simulateForAnHour,
   "swim-1000": thousandMembers,
   demonstrations: allDemonstrations,

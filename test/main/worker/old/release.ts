@@ -1,6 +1,6 @@
 /**
- * The node program of the release 139d98c, for the upgrade test and for benches. It is kept here as it was built, so that
- * neither needs the history of the repository. `pack.ts` says how the archive is made.
+ * The node program and the hunt worker of the release 139d98c, for the upgrade test and for benches. They are kept
+ * here as they were built, so that neither needs the history of the repository. `pack.ts` says how the archive is made.
  */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
