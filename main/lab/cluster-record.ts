@@ -14,7 +14,7 @@ import { readWhole, replaceWhole } from "../storage/disk/whole-file.ts";
 
 const recordName = "cluster.json";
 /** Format 2 names a kind of node. A cluster of the store is written in format 1, which earlier versions can resume. */
-const formatMax = 2;
+export const clusterFormatMax = 2;
 
 const whole = z.number().int().min(0);
 
@@ -59,7 +59,7 @@ export type ClusterRecord = z.infer<typeof recordSchema>;
 
 /** Durable on return. */
 export function writeRecord(folder: string, record: ClusterRecord): void {
-  const format = record.settings.kind === undefined ? 1 : formatMax;
+  const format = record.settings.kind === undefined ? 1 : clusterFormatMax;
   const text = `${JSON.stringify({ format, ...record }, null, 2)}\n`;
   replaceWhole(new RealDisk(), join(folder, recordName), Buffer.from(text));
 }
@@ -71,7 +71,7 @@ export function readRecord(folder: string): ClusterRecord | string | null {
   if (!disk.exists(path)) return null;
   try {
     const found = JSON.parse(Buffer.from(readWhole(disk, path)).toString()) as { format?: unknown };
-    if (typeof found.format === "number" && found.format > formatMax)
+    if (typeof found.format === "number" && found.format > clusterFormatMax)
       return "A newer Lightcone has made it: resume it with that one.";
     return recordSchema.parse(found);
   } catch {

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { clusterFormatMax } from "../../main/lab/cluster-record.ts";
 import { logFormat } from "../../main/storage/log/segment-head.ts";
 import { nodeFormatVersion } from "../../main/storage/node-database.ts";
 import { snapshotFormatVersion } from "../../main/storage/snapshots/frames.ts";
@@ -18,5 +19,6 @@ it("docs/stability.md has the present number of each format", () => {
     "source of a session": sourceSchema.shape.format.value,
     "[exported page](export.md)": pageVersion,
     "protocol between nodes": protocolVersion,
+    "`cluster.json` of a lab": clusterFormatMax,
   });
 });
