@@ -35,6 +35,8 @@ async function seedsPerSecond(folder: string): Promise<number> {
   return (2 * seedsOfEach * 1_000) / (performance.now() - from);
 }
 
+const rounded = (rates: readonly number[]) => rates.map((rate) => Number(rate.toFixed(1)));
+
 export async function huntBesideRelease(): Promise<void> {
   const dir = mkdtempSync(join(tmpdir(), "lightcone-bench-"));
   try {
@@ -43,7 +45,6 @@ export async function huntBesideRelease(): Promise<void> {
       () => seedsPerSecond(join(root, "dist/main")),
       () => seedsPerSecond(old),
     );
-    const rounded = (rates: readonly number[]) => rates.map((rate) => Number(rate.toFixed(1)));
     report({
       bench: "hunt-release",
       value: median(own.map((rate, pair) => rate / peer[pair]!)),
