@@ -107,7 +107,7 @@ function Failures({
   );
 }
 
-/** Each reason for a guess is told once. */
+/** Each reason for a guess is shown once. */
 function Guesses({ events }: { readonly events: readonly RecordedEvent[] }) {
   if (events.length === 0) return null;
   const guesses = events.flatMap((event) => guessesOf(event).map((reason) => ({ reason, id: event.id })));

@@ -68,7 +68,7 @@ export class SubscriptionFeed {
       const reader = new Reader(line, this.#log, this.#modules);
       this.#readers.add(reader);
       line.on("close", () => this.#readers.delete(reader));
-      if (first !== null) reader.obey(first);
+      if (first !== null) reader.handle(first);
     });
   }
 
@@ -98,7 +98,7 @@ class Reader {
     line.on("message", (data) => this.#received(data));
   }
 
-  obey(message: SubscriberMessage): void {
+  handle(message: SubscriberMessage): void {
     if (message.kind === "unsubscribe") this.#unsubscribe(message.id);
     else this.#subscribe(message);
     this.pump();
@@ -208,7 +208,7 @@ class Reader {
   #received(data: RawData): void {
     const message = parseJson(textOf(data));
     const parsed = subscriberMessageSchema.safeParse(message);
-    if (parsed.success) this.obey(parsed.data);
+    if (parsed.success) this.handle(parsed.data);
     else this.#refuse(null, "bad_message", badMessage);
   }
 

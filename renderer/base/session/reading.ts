@@ -120,7 +120,7 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     this.#queue = [];
     const isFirst = this.history.size === 0;
     for (const { events, keyframe } of pieces) this.history.append(events, keyframe);
-    // Piece by piece this is not noticed. Left to the first click on an event, it would be.
+    // Index now, so that the first click on an event does not stall.
     if (pieces.length > 0 && !isFirst) indexed(this.events);
     else if (pieces.length > 0) void indexLater(this.events);
     this.events = { ...this.events, historyVersion: this.history.version };

@@ -59,7 +59,7 @@ export class SessionPager {
   }
 
   lookAt(from: TimeMs, to: TimeMs): void {
-    // While the cursor waits at the edge for its part, the view follows it there. That is not a new wish.
+    // Ignore view changes that the loading itself caused: the view follows a cursor that waits for its part.
     if (from < to && this.#coming !== null && this.#viewed?.from === this.#viewed?.to) return;
     // A view may reach back before the session began.
     const { first } = labStore.getState().history;

@@ -43,8 +43,6 @@ type Blindness =
       readonly held: readonly string[];
       /** Why the other version was not there; null when no event of the trace explains it. */
       readonly reason: Reason | null;
-      /** The coordinator had heard later news from the other one's node, but not this write. */
-      readonly heardOfLater: boolean;
     };
 
 export interface Reason {
@@ -177,7 +175,7 @@ function blindnessOf(
     (event) => event.node === write.node && event.name === "stored" && programOrder(event, stored) < 0,
   );
   if (earlier.some((event) => text(event.detail?.["dot"]) === other.dot)) return null;
-  return { kind: "apart", held: heldBefore(earlier), reason: null, heardOfLater: relation === "after" };
+  return { kind: "apart", held: heldBefore(earlier), reason: null };
 }
 
 /** The versions after the newest "stored" event of one node. */

@@ -171,7 +171,7 @@ export class Steps {
   }
 }
 
-/** A request that is answered at once is told once, with its outcome. */
+/** A request that is answered at once is shown once, with its outcome. */
 const withoutRepeats = (lines: readonly string[]): string[] =>
   lines.filter((line, index) => lines[index + 1]?.startsWith(`${line}: `) !== true);
 
