@@ -75,8 +75,9 @@ const withRun = (file: string, use: (run: Run) => void) =>
 function simulated({ title, scenario: id, seed }: PairedRun, version: string): Run {
   const { scenario } = new Library([shippedScenarios]).load(id);
   const buggify = takesRarePaths(scenario);
-  const history = new History();
-  history.append(simulate({ scenario, seed, version, buggify, hasher: nativeHasher() }).record.events);
+  const history = History.of(
+    simulate({ scenario, seed, version, buggify, hasher: nativeHasher() }).record.events,
+  );
   return { title, history };
 }
 

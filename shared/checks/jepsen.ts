@@ -14,12 +14,10 @@
  */
 import { nameOf, parseEdn, parseEdnStart } from "./edn.ts";
 import { Forms } from "./forms.ts";
-import { HistoryError } from "./history-error.ts";
 import { edn, historyLine, nemesis } from "./history-line.ts";
+import { HistoryParser } from "./history-parser.ts";
 import type { LineOrder } from "./line-order.ts";
 import { isRemark, type Line, Lines } from "./lines.ts";
-import { Pairing } from "./pairing.ts";
-import type { HistoryParser } from "./read-history.ts";
 import type { History, Operation } from "./types.ts";
 import { isList, isNumber, type Value } from "./value.ts";
 
@@ -27,50 +25,43 @@ import { isList, isNumber, type Value } from "./value.ts";
 const slackNs = 1e9;
 
 /** Pairs the operations that the readers below find. */
-class JepsenOperations {
-  readonly file: string;
-  readonly #pairing: Pairing;
+abstract class JepsenOperations extends HistoryParser {
   /** False as soon as one invocation has a value that is not a tuple [k v]. */
   #hasTuples = true;
-  nemesisLines = 0;
 
   constructor(file: string, order?: LineOrder) {
-    this.file = file;
-    this.#pairing = new Pairing(file, { ...(order && { order }), slackNs });
+    super(file, order, slackNs);
   }
 
   protected take(map: Value, line: number): void {
     const found = historyLine(this.file, line, map, edn);
-    if (found.process === nemesis) {
-      this.nemesisLines += 1;
-      return;
-    }
-    if (found.type === "invoke" && !isTuple(found.f, found.value)) this.#hasTuples = false;
-    this.#pairing.add(found);
+    const { process, type, f, value } = found;
+    if (process !== nemesis && type === "invoke" && !isTuple(f, value)) this.#hasTuples = false;
+    this.add(found);
   }
 
   protected parsed<Result>(parse: (text: string) => Result, { text, line }: Line): Result {
     try {
       return parse(text);
     } catch (error) {
-      throw new HistoryError(this.file, line, `this EDN cannot be read (${(error as Error).message})`);
+      throw this.error(line, `this EDN cannot be read (${(error as Error).message})`);
     }
   }
 
   protected finish(): History {
-    const history = this.#pairing.finish();
+    const history = this.pairing.finish();
     return this.#hasTuples ? history.map(byKey) : history;
   }
 }
 
-/** Reads `history.edn` in pieces: call `push` as the file arrives, then `end`. Both throw HistoryError. */
-export class JepsenReader extends JepsenOperations implements HistoryParser {
+/** Reads `history.edn`. */
+export class JepsenReader extends JepsenOperations {
   readonly #forms = new Forms(this.file, "edn");
 
   push(chunk: string): void {
     for (const form of this.#forms.push(chunk)) {
       if (/^#_[\s,]*#_/.test(form.text))
-        throw new HistoryError(this.file, form.line, "write #_ right before each map it leaves out");
+        throw this.error(form.line, "write #_ right before each map it leaves out");
       const [map] = this.parsed(parseEdn, form);
       if (map !== undefined) this.take(map, form.line);
     }
@@ -88,8 +79,8 @@ export const textLine = /^\s*:?([\w.-]+)\s+:(invoke|ok|fail|info)\s(.*)/s;
 /** What stands before such a line in `jepsen.log`. */
 export const logPrefix = /\bjepsen\.util[ :-]+(?=(?:\d+|:nemesis)\s+:)/;
 
-/** Reads `history.txt` in the same way. */
-export class JepsenTextReader extends JepsenOperations implements HistoryParser {
+/** Reads `history.txt`. */
+export class JepsenTextReader extends JepsenOperations {
   readonly #lines = new Lines(this.file);
   /** Jepsen prints an error as it is, so it may continue on further lines. */
   #isInError = false;
@@ -112,8 +103,7 @@ export class JepsenTextReader extends JepsenOperations implements HistoryParser 
     const text = this.partOf(whole);
     const [, process, type = "", call = ""] = textLine.exec(text) ?? [];
     const wrong = () =>
-      new HistoryError(
-        this.file,
+      this.error(
         line,
         "a line of history.txt has a process, a type, a function and a value, such as 0 :invoke :read nil",
       );
@@ -133,8 +123,7 @@ export class JepsenTextReader extends JepsenOperations implements HistoryParser 
     this.#isInError = rest.trim() !== "";
     // Half of a value must not be taken for the whole.
     if (this.#isInError && (type === "invoke" || type === "ok") && !/^ *\t|^ {2}/.test(rest))
-      throw new HistoryError(
-        this.file,
+      throw this.error(
         line,
         "something stands behind the value; a text needs quotes, and an error a tab before it",
       );

@@ -12,13 +12,10 @@
  * Other fields are ignored, and so are empty lines and lines that begin with # or //.
  */
 import { Forms } from "./forms.ts";
-import { HistoryError } from "./history-error.ts";
-import { historyLine, json, nemesis } from "./history-line.ts";
+import { historyLine, json } from "./history-line.ts";
+import { HistoryParser } from "./history-parser.ts";
 import { nameTwice } from "./json-names.ts";
-import type { LineOrder } from "./line-order.ts";
 import { isRemark, type Line, Lines } from "./lines.ts";
-import { Pairing } from "./pairing.ts";
-import type { HistoryParser } from "./read-history.ts";
 import type { History, Operation } from "./types.ts";
 import { parseJson, type Value } from "./value.ts";
 
@@ -33,43 +30,23 @@ function noNumber(text: string): string | null {
 }
 
 /** Pairs the operations that the readers below find. */
-class JsonOperations {
-  readonly file: string;
-  readonly #pairing: Pairing;
-  nemesisLines = 0;
-
-  constructor(file: string, order?: LineOrder) {
-    this.file = file;
-    this.#pairing = new Pairing(file, { ...(order && { order }), slackNs: 0 });
-  }
-
+abstract class JsonOperations extends HistoryParser {
   protected take(text: string, line: number, problem = notJson): void {
     let value: Value;
     try {
       value = parseJson(text);
     } catch (error) {
       const isSyntax = error instanceof SyntaxError;
-      throw new HistoryError(
-        this.file,
-        line,
-        isSyntax ? (noNumber(text) ?? problem) : (error as Error).message,
-      );
+      throw this.error(line, isSyntax ? (noNumber(text) ?? problem) : (error as Error).message);
     }
     const twice = nameTwice(text, value);
-    if (twice !== null)
-      throw new HistoryError(this.file, line, `"${twice}" stands twice in one object; keep one`);
-    const found = historyLine(this.file, line, value, json);
-    if (found.process === nemesis) this.nemesisLines += 1;
-    else this.#pairing.add(found);
-  }
-
-  protected finish(): History {
-    return this.#pairing.finish();
+    if (twice !== null) throw this.error(line, `"${twice}" stands twice in one object; keep one`);
+    this.add(historyLine(this.file, line, value, json));
   }
 }
 
-/** Reads a history in pieces: call `push` as the file arrives, then `end`. Both throw HistoryError. */
-export class JsonLinesReader extends JsonOperations implements HistoryParser {
+/** Reads one operation from each line. */
+export class JsonLinesReader extends JsonOperations {
   readonly #lines = new Lines(this.file);
 
   push(chunk: string): void {
@@ -81,7 +58,7 @@ export class JsonLinesReader extends JsonOperations implements HistoryParser {
       this.#lines.end(),
       "the file ends in the middle of this line; record it again, or take the line away to check what came before",
     );
-    return this.finish();
+    return this.pairing.finish();
   }
 
   #read({ text, line }: Line, problem: string): void {
@@ -90,13 +67,8 @@ export class JsonLinesReader extends JsonOperations implements HistoryParser {
 }
 
 /** Reads an array of operations, or operations that are printed over several lines. */
-export class JsonFormsReader extends JsonOperations implements HistoryParser {
-  readonly #forms: Forms;
-
-  constructor(file: string, order?: LineOrder) {
-    super(file, order);
-    this.#forms = new Forms(file, "json");
-  }
+export class JsonFormsReader extends JsonOperations {
+  readonly #forms = new Forms(this.file, "json");
 
   push(chunk: string): void {
     for (const { text, line } of this.#forms.push(chunk)) this.take(text, line);
@@ -104,7 +76,7 @@ export class JsonFormsReader extends JsonOperations implements HistoryParser {
 
   end(): History {
     this.#forms.end();
-    return this.finish();
+    return this.pairing.finish();
   }
 }
 

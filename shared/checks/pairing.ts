@@ -153,19 +153,8 @@ export class Pairing {
     this.#underWay.set(process, operation);
   }
 
-  #return({
-    line,
-    process,
-    type,
-    f,
-    key,
-    value,
-    time,
-    isMismatch,
-    version,
-    node,
-    events,
-  }: HistoryLine): void {
+  #return(ending: HistoryLine): void {
+    const { line, process, type, f, key, value, time, isMismatch, version, node, events } = ending;
     const operation = this.#underWay.get(process);
     if (operation === undefined) {
       throw this.#error(

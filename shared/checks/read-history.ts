@@ -3,17 +3,11 @@
  * over several lines, EDN, or Jepsen's history.txt. The first characters decide; comment lines before them are skipped.
  */
 import { HistoryError } from "./history-error.ts";
+import type { HistoryParser } from "./history-parser.ts";
 import { JepsenLogReader, JepsenReader, JepsenTextReader, logPrefix, textLine } from "./jepsen.ts";
 import { JsonFormsReader, JsonLinesReader } from "./json-lines.ts";
 import type { LineOrder } from "./line-order.ts";
 import type { History } from "./types.ts";
-
-export interface HistoryParser {
-  push(chunk: string): void;
-  end(): History;
-  /** Number of nemesis lines so far. They are left out of the history, because the nemesis is not a client. */
-  readonly nemesisLines: number;
-}
 
 const parsers = {
   lines: JsonLinesReader,

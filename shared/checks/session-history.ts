@@ -82,39 +82,28 @@ export class SessionHistory {
    * `needsSessions` is true and it does not name the clients.
    */
   finish(needsSessions: boolean): History {
+    const error = (problem: string) => new HistoryError(this.#file, null, problem);
     const calls = [...this.#calls.values()];
     if (calls.length === 0) {
-      throw new HistoryError(
-        this.#file,
-        null,
-        "nothing was asked of the cluster in this session, so there is nothing to check",
-      );
+      throw error("nothing was asked of the cluster in this session, so there is nothing to check");
     }
-    const silent = calls.find((call) => !saysValues(call));
-    const silentKeys = new Set([
-      ...calls.filter((call) => !saysValues(call)).map(keyOf),
-      ...this.#inTransactions,
-    ]);
+    const silents = calls.filter((call) => !saysValues(call));
+    const [silent] = silents;
+    const silentKeys = new Set([...silents.map(keyOf), ...this.#inTransactions]);
     const recorded = calls.filter((call) => !silentKeys.has(keyOf(call)));
     if (silent !== undefined && recorded.length === 0) {
       const { op, key } = silent.request;
-      throw new HistoryError(
-        this.#file,
-        null,
+      throw error(
         `the events of this session do not say which value the ${op} of ${key ?? "a key"} ${op === "put" ? "wrote" : "returned"}; check the history.jsonl of the run instead`,
       );
     }
     if (recorded.length === 0) {
-      throw new HistoryError(
-        this.#file,
-        null,
+      throw error(
         "transactions used all keys of this session, and its events do not hold their values; take the history.jsonl of the run instead",
       );
     }
     if (needsSessions && recorded.some(({ request }) => text(request.detail?.["client"]) === null)) {
-      throw new HistoryError(
-        this.#file,
-        null,
+      throw error(
         "the events of this session do not say which client asked, which this model needs to know; check the history.jsonl of the run instead",
       );
     }

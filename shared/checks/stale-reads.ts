@@ -6,6 +6,8 @@ import { lowerBound } from "../trace/history.ts";
 import type { Access, Accesses } from "./accesses.ts";
 import type { CausalOrder } from "./causal-order.ts";
 
+const byLane = (writes: readonly Access[]) => Map.groupBy(writes, ({ lane }) => lane);
+
 export class StaleReads {
   readonly #order: CausalOrder;
   readonly #deletes: Accesses["deletes"];
@@ -20,14 +22,8 @@ export class StaleReads {
     this.#whole = whole;
     this.#deletes = accesses.deletes;
     this.#accessOf = new Map(accesses.all.map((access) => [access.operation.id, access]));
-    for (const access of accesses.all) {
-      if (access.kind !== "write") continue;
-      let lanes = this.#writes.get(access.key);
-      if (lanes === undefined) this.#writes.set(access.key, (lanes = new Map()));
-      const lane = lanes.get(access.lane);
-      if (lane === undefined) lanes.set(access.lane, [access]);
-      else lane.push(access);
-    }
+    const writes = accesses.all.filter(({ kind }) => kind === "write");
+    for (const [key, ofKey] of Map.groupBy(writes, ({ key }) => key)) this.#writes.set(key, byLane(ofKey));
   }
 
   /** True when everything that `read` returned is older than `write`. Both must have the same key. */

@@ -12,24 +12,23 @@ import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, timeOrder } from "./history.ts";
-import type { ModelNodeStatus } from "./model.ts";
+import type { ModelNodeStatus, ModelPartition } from "./model.ts";
 import { foldNetwork, isOfNetwork, linkOf, type NetworkState } from "./network.ts";
 import { type DownStatus, isDown, type ProcessTurn, turnOf } from "./processes.ts";
 
-/** `to` is null while it lasts. `event` is the id of the event that began it. */
-export type Band =
-  | {
+export type Band = {
+  readonly from: TimeMs;
+  /** Null while it lasts. */
+  readonly to: TimeMs | null;
+  /** The id of the event that began it. */
+  readonly event: number;
+} & (
+  | (Omit<ModelPartition, "kind"> & {
       readonly kind: "partition";
-      readonly id: number;
       readonly shape: string;
-      readonly groups: readonly (readonly NodeId[])[];
-      readonly cut: readonly string[];
       /** Links of the cut that were opened before the partition ended, and when. */
       readonly opened: Readonly<Record<string, TimeMs>>;
-      readonly from: TimeMs;
-      readonly to: TimeMs | null;
-      readonly event: number;
-    }
+    })
   /** The node's process did not run. */
   | {
       readonly kind: "down";
@@ -37,17 +36,8 @@ export type Band =
       readonly how: DownStatus;
       /** What was known of that before, and since when: a killed node may be removed later. */
       readonly signs: readonly { readonly how: DownStatus; readonly at: TimeMs }[];
-      readonly from: TimeMs;
-      readonly to: TimeMs | null;
-      readonly event: number;
     }
-  | {
-      readonly kind: "paused";
-      readonly node: NodeId;
-      readonly from: TimeMs;
-      readonly to: TimeMs | null;
-      readonly event: number;
-    }
+  | { readonly kind: "paused"; readonly node: NodeId }
   /** A later life of the node began here. It is drawn as a notch: `from` equals `to`. */
   | {
       readonly kind: "restart";
@@ -55,21 +45,11 @@ export type Band =
       readonly clock: "restored" | "lost" | "new";
       /** Number of keys that the node found on its disk. */
       readonly keys: number;
-      readonly from: TimeMs;
       readonly to: TimeMs;
-      readonly event: number;
     }
-  /**
-   * A single link was blocked, or set to delay, drop, repeat or reorder messages. Each such link has a band of its own.
-   */
-  | {
-      readonly kind: "link";
-      readonly link: string;
-      readonly isBlocked: boolean;
-      readonly from: TimeMs;
-      readonly to: TimeMs | null;
-      readonly event: number;
-    };
+  /** A single link was blocked, or set to delay, drop, repeat or reorder messages. Each has a band of its own. */
+  | { readonly kind: "link"; readonly link: string; readonly isBlocked: boolean }
+);
 
 type Of<Kind extends Band["kind"]> = Mutable<Extract<Band, { readonly kind: Kind }>>;
 
@@ -77,38 +57,28 @@ type Of<Kind extends Band["kind"]> = Mutable<Extract<Band, { readonly kind: Kind
 export const isTurn = (event: RecordedEvent) =>
   turnOf(event, () => undefined) !== null || (event.node === labLane && isOfNetwork(event));
 
-class Turns {
-  readonly #history: History;
-  readonly #following: Following;
-  #turns: RecordedEvent[] = [];
-  #bands: readonly Band[] | null = null;
+const followerOf = memoise((history: History) => {
+  let turns: RecordedEvent[] = [];
+  let folded: readonly Band[] | null = null;
+  const again = () => {
+    turns = history.lasting.filter(isTurn).sort(timeOrder);
+    folded = null;
+  };
+  const later = (event: RecordedEvent) => {
+    if (!isTurn(event) || history.isLasting(event)) return;
+    insertSorted(turns, event, timeOrder);
+    folded = null;
+  };
+  const following = new Following(history, { again, earlier: (events) => events.forEach(later), later });
+  again();
+  return () => {
+    following.catchUp();
+    return (folded ??= new Fold().over(turns));
+  };
+});
 
-  constructor(history: History) {
-    this.#history = history;
-    this.#following = new Following(history, {
-      again: () => this.#begin(),
-      earlier: (events) => events.forEach((event) => this.#take(event)),
-      later: (event) => this.#take(event),
-    });
-    this.#begin();
-  }
-
-  bands(): readonly Band[] {
-    this.#following.catchUp();
-    return (this.#bands ??= new Fold().over(this.#turns));
-  }
-
-  #begin(): void {
-    this.#turns = this.#history.lasting.filter(isTurn).sort(timeOrder);
-    this.#bands = null;
-  }
-
-  #take(event: RecordedEvent): void {
-    if (!isTurn(event) || this.#history.isLasting(event)) return;
-    insertSorted(this.#turns, event, timeOrder);
-    this.#bands = null;
-  }
-}
+/** The band of an event begins with it. */
+const begunBy = ({ at, id }: RecordedEvent) => ({ from: at, to: null, event: id });
 
 /** Follows the state of network and processes, and begins and ends bands where that changes. */
 class Fold {
@@ -139,14 +109,14 @@ class Fold {
   }
 
   #turned({ node, status }: ProcessTurn, event: RecordedEvent): void {
-    const { at, id } = event;
+    const { at } = event;
     this.#statuses.set(node, status);
     const paused = this.#paused.get(node);
     if (status !== "paused" && paused !== undefined) {
       paused.to = at;
       this.#paused.delete(node);
     } else if (status === "paused" && paused === undefined)
-      this.#paused.set(node, this.#begin({ kind: "paused", node, from: at, to: null, event: id }));
+      this.#paused.set(node, this.#begin({ kind: "paused", node, ...begunBy(event) }));
     const down = this.#down.get(node);
     if (isDown(status)) {
       // The first sign of the end counts: the lab's act, the node's own last event, or the report of the operating
@@ -154,16 +124,8 @@ class Fold {
       const sign = { how: status, at };
       if (down !== undefined) [down.how, down.signs] = [status, [...down.signs, sign]];
       else {
-        const band = {
-          kind: "down",
-          node,
-          how: status,
-          signs: [sign],
-          from: at,
-          to: null,
-          event: id,
-        } as const;
-        this.#down.set(node, this.#begin<Of<"down">>({ ...band }));
+        const band: Of<"down"> = { kind: "down", node, how: status, signs: [sign], ...begunBy(event) };
+        this.#down.set(node, this.#begin(band));
       }
     } else if (status !== "starting" && down !== undefined) {
       down.to = at;
@@ -178,18 +140,12 @@ class Fold {
     if (before === undefined || before === life) return;
     const reported = detail?.["clock"];
     const clock = reported === "lost" || reported === "new" ? reported : "restored";
-    this.#begin({
-      kind: "restart",
-      node,
-      clock,
-      keys: Number(detail?.["keys"] ?? 0),
-      from: at,
-      to: at,
-      event: id,
-    });
+    const keys = Number(detail?.["keys"] ?? 0);
+    this.#begin({ kind: "restart", node, clock, keys, from: at, to: at, event: id });
   }
 
-  #followPartition({ name, at, id }: RecordedEvent): void {
+  #followPartition(event: RecordedEvent): void {
+    const { name, at } = event;
     const { partition } = this.#network;
     const open = this.#partition;
     if (open !== null && (name === "partition" || partition === null)) {
@@ -201,18 +157,8 @@ class Fold {
           open.opened = { ...open.opened, [link]: at };
     }
     if (name !== "partition" || partition === null) return;
-    const { id: number, kind: shape, groups, cut } = partition;
-    const band: Of<"partition"> = {
-      kind: "partition",
-      id: number,
-      shape,
-      groups,
-      cut,
-      opened: {},
-      from: at,
-      to: null,
-      event: id,
-    };
+    const { kind: shape, ...sides } = partition;
+    const band: Of<"partition"> = { kind: "partition", ...sides, shape, opened: {}, ...begunBy(event) };
     this.#partition = this.#begin(band);
   }
 
@@ -227,16 +173,13 @@ class Fold {
       if (open !== undefined) open.to = event.at;
       this.#links.delete(link);
       if (settings === undefined) continue;
-      const { at: from, id } = event;
-      this.#links.set(link, this.#begin({ kind: "link", link, isBlocked, from, to: null, event: id }));
+      this.#links.set(link, this.#begin({ kind: "link", link, isBlocked, ...begunBy(event) }));
     }
   }
 }
 
-const turnsOf = memoise((history: History) => new Turns(history));
-
 /** Every band of the session, in the order in which they began. The same array until a band is added or ends. */
-export const bands = (history: History): readonly Band[] => turnsOf(history).bands();
+export const bands = (history: History): readonly Band[] => followerOf(history)();
 
 /** The bands as they were at a moment: nothing in them tells of what happened later. */
 export const bandsUntil = (all: readonly Band[], at: TimeMs): readonly Band[] =>

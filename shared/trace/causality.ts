@@ -126,24 +126,6 @@ export class Causality {
     return past;
   }
 
-  /** Every event that happened after this one, losses of messages included. */
-  future(id: number): ReadonlySet<number> {
-    const future = new Set<number>();
-    const event = this.#known(id);
-    const place = this.#rows.place(event);
-    if (place === null) return future;
-    for (const lane of this.#rows.lanes) {
-      for (let position = this.#rows.reached(place, lane); position < lane.chain.length; position++) {
-        const effect = lane.chain[position]!;
-        future.add(effect.id);
-        const lost = effect.type === "send" ? this.#history.lost(effect.message!) : undefined;
-        if (lost !== undefined) future.add(lost.id);
-      }
-    }
-    future.delete(id);
-    return future;
-  }
-
   /** Number of events that this event could have known, could have influenced, and neither. O(lanes × log events). */
   counts(id: number): { readonly past: number; readonly future: number; readonly concurrent: number } {
     const event = this.#known(id);

@@ -84,17 +84,11 @@ const ordinal = (nth: number) => {
   return `${nth}${ending}`;
 };
 
-export function describeDiskFailure({
-  operation,
-  nth,
-  lasts,
-}: {
-  operation: string;
-  nth: number;
-  lasts: string;
-}): string {
+export function describeDiskFailure(failure: Detail): string {
+  const operation = text(failure["operation"]) ?? "write";
+  const nth = number(failure["nth"]) ?? 1;
   const what = operationLabels[operation] ?? operation;
-  if (lasts === "always")
+  if (failure["lasts"] === "always")
     return nth === 1 ? `every ${what} fails` : `every ${what} from the ${ordinal(nth)} on fails`;
   return nth === 1 ? `the next ${what} fails` : `the ${ordinal(nth)} ${what} fails`;
 }
@@ -109,14 +103,7 @@ export function describeDiskFaults(detail: Detail | undefined): string[] {
   if (slow !== null && slow > 0) faults.push(describeSlowDisk(slow));
   if (detail["full"] === true) faults.push("the disk is full");
   const failing = detail["fail"];
-  if (isRecord(failing))
-    faults.push(
-      describeDiskFailure({
-        operation: text(failing["operation"]) ?? "write",
-        nth: number(failing["nth"]) ?? 1,
-        lasts: text(failing["lasts"]) ?? "once",
-      }),
-    );
+  if (isRecord(failing)) faults.push(describeDiskFailure(failing));
   if (detail["tear"] === true) faults.push("the next crash loses what was not flushed");
   const rot = number(detail["rot"]);
   if (rot !== null && rot > 0)

@@ -1,6 +1,6 @@
 /** Names a fault in a few words, and tells which nodes and links it is about. */
 import { duration } from "../text/time.ts";
-import { isRecord, number, text } from "./detail.ts";
+import { isRecord, number } from "./detail.ts";
 import { describeDiskFailure } from "./describe-disk.ts";
 import type { Detail } from "./event.ts";
 import type { Fault } from "./faults.ts";
@@ -83,11 +83,6 @@ function linksLabel(links: readonly string[]): string {
 }
 
 function diskLabel({ slow, fail }: Detail): string {
-  if (!isRecord(fail))
-    return slow === undefined ? "disk full" : `disk slow by ${duration(number(slow) ?? 0)}`;
-  return describeDiskFailure({
-    operation: text(fail["operation"]) ?? "write",
-    nth: number(fail["nth"]) ?? 1,
-    lasts: text(fail["lasts"]) ?? "once",
-  });
+  if (isRecord(fail)) return describeDiskFailure(fail);
+  return slow === undefined ? "disk full" : `disk slow by ${duration(number(slow) ?? 0)}`;
 }

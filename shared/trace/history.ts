@@ -129,6 +129,12 @@ export class History {
     for (const node of Object.keys(opening?.lanes ?? {})) if (node !== labLane) this.#laneOf(node as NodeId);
   }
 
+  static of(events: readonly RecordedEvent[]): History {
+    const history = new History();
+    history.append(events);
+    return history;
+  }
+
   /**
    * Adds events in any order; known ones (with the same id) are ignored. `keyframe` is the state before the first of
    * them.
@@ -153,15 +159,12 @@ export class History {
   #prepend(events: readonly RecordedEvent[]): void {
     this.#all = events.concat(this.#all);
     this.#earlier += events.length;
-    const lanes = new Map<NodeId, RecordedEvent[]>();
     for (const event of events) {
       this.#measure(event);
-      const lane = lanes.get(event.node);
-      if (lane === undefined) lanes.set(event.node, [event]);
-      else insertSorted(lane, event, programOrder);
       if (event.node === labLane) this.#announce(event);
     }
-    for (const [node, lane] of lanes) {
+    for (const [node, lane] of Map.groupBy(events, ({ node }) => node)) {
+      lane.sort(programOrder);
       if (node === labLane) this.#lab = joined(lane, this.#lab, programOrder);
       else this.#lanes.set(node, joined(lane, this.#laneOf(node), programOrder));
     }

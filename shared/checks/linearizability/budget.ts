@@ -7,15 +7,13 @@ export type Shortage = "states" | "time";
 const clockEvery = 256;
 
 export class Budget {
-  readonly #states: number;
+  readonly #limits: Limits;
   #spent = 0;
   #shortage: Shortage | null = null;
-  readonly #isTimeUp: () => boolean;
   readonly #whole: Budget | null;
 
   constructor(limits: Limits, whole: Budget | null = null) {
-    this.#states = limits.states;
-    this.#isTimeUp = () => limits.isTimeUp();
+    this.#limits = limits;
     this.#whole = whole;
   }
 
@@ -31,8 +29,8 @@ export class Budget {
   /** Spends one state. Returns false when no state is left or the time is up. */
   spend(): boolean {
     if (this.#shortage !== null) return false;
-    if (this.#spent >= this.#states) this.#shortage = "states";
-    else if (this.#whole === null && this.#spent % clockEvery === 0 && this.#isTimeUp())
+    if (this.#spent >= this.#limits.states) this.#shortage = "states";
+    else if (this.#whole === null && this.#spent % clockEvery === 0 && this.#limits.isTimeUp())
       this.#shortage = "time";
     else if (this.#whole?.spend() === false) this.#shortage = this.#whole.shortage;
     else this.#spent++;
@@ -41,6 +39,6 @@ export class Budget {
 
   /** A budget of at most `states` for a part of the work. States that it spends are also spent here. */
   part(states: number): Budget {
-    return new Budget({ states, isTimeUp: this.#isTimeUp }, this);
+    return new Budget({ states, isTimeUp: () => this.#limits.isTimeUp() }, this);
   }
 }

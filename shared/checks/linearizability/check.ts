@@ -57,13 +57,8 @@ export function checkLinearizable(history: History, usual: Model, limits: Limits
  * failed operations.
  */
 function objectsOf(history: History): ReadonlyMap<string | null, readonly Operation[]> {
-  const objects = new Map<string | null, Operation[]>();
-  for (const operation of history) {
-    if (operation.outcome === "fail") continue;
-    const operations = objects.get(operation.key);
-    if (operations) operations.push(operation);
-    else objects.set(operation.key, [operation]);
-  }
+  const possible = history.filter(({ outcome }) => outcome !== "fail");
+  const objects = Map.groupBy(possible, ({ key }) => key);
   for (const operations of objects.values()) operations.sort((a, b) => a.invoked - b.invoked);
   return objects;
 }
@@ -89,11 +84,7 @@ function decideObject(
     const decision = decide(part, model.compile(part), budget);
     if (decision.verdict === "unknown") verdict = "unknown";
     if (decision.verdict !== "invalid") continue;
-    return {
-      operations: part,
-      witness: decision.witness,
-      statesSpent: budget.spent - before,
-    };
+    return { operations: part, witness: decision.witness, statesSpent: budget.spent - before };
   }
   return verdict;
 }

@@ -5,7 +5,7 @@
  * cause is an operation that cannot be in the counter-example, because it is recorded as never having happened. So each
  * failed operation is tried: would it explain the answers if it had taken effect?
  */
-import type { Model } from "../models/model.ts";
+import { type Model, placeOf } from "../models/model.ts";
 import type { Operation } from "../types.ts";
 import { Budget } from "./budget.ts";
 import { decide } from "./decide.ts";
@@ -36,9 +36,8 @@ export function failuresSeen(
     .slice(-triedMax)
     .filter(explains)
     .slice(-namedMax)
-    .map((failure) => {
-      const { line, id } = failure;
-      const place = line === undefined ? `operation ${id}` : `line ${line}`;
-      return `The ${nameOf(failure)} (${place}) was recorded as failed, and yet its effect is seen: if it only got no answer in time, record it as info.`;
-    });
+    .map(
+      (failure) =>
+        `The ${nameOf(failure)} (${placeOf(failure)}) was recorded as failed, and yet its effect is seen: if it only got no answer in time, record it as info.`,
+    );
 }

@@ -10,7 +10,7 @@
  * leave with the first such dequeue: if there is no order even then, the history is invalid. Then each value is given
  * its own dequeue: if there is an order then, the history is valid. Otherwise this way cannot decide.
  */
-import type { Call, Decision } from "./search.ts";
+import { type Call, type Decision, invalid } from "./search.ts";
 
 interface Element {
   readonly enqueue: number;
@@ -55,11 +55,6 @@ export function decideQueueOrder(calls: readonly Call[]): Decision | null {
   left.forEach((element, index) => (element.from = anything[index] ?? never));
   return conflictAmong(all, calls) === null ? { verdict: "valid" } : null;
 }
-
-const invalid = (...calls: readonly (number | null)[]): Decision => ({
-  verdict: "invalid",
-  witness: calls.filter((index) => index !== null).sort((a, b) => a - b),
-});
 
 /**
  * Compares each element, in the order in which the enqueues began, with one element that was put in before it: the one

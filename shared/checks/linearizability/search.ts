@@ -36,6 +36,11 @@ export type Decision =
   | { readonly verdict: "invalid"; readonly witness: readonly number[] }
   | { readonly verdict: "unknown"; readonly shortage: Shortage };
 
+export const invalid = (...calls: readonly (number | null)[]): Decision => ({
+  verdict: "invalid",
+  witness: [...new Set(calls)].filter((index) => index !== null).sort((a, b) => a - b),
+});
+
 /** A place in the search: the state, and the candidates from `next` to `end` that are still to be tried there. */
 interface Frame {
   readonly state: string;

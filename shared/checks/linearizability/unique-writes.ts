@@ -8,7 +8,7 @@
  *
  * Source: Gibbons and Korach 1997, "Testing Shared Memories" (zones).
  */
-import type { Call, Decision } from "./search.ts";
+import { type Call, type Decision, invalid } from "./search.ts";
 
 interface Cluster {
   /** Index of the write. Null for the initial value, and for a value that nobody wrote. */
@@ -19,11 +19,6 @@ interface Cluster {
   lastToBegin: number | null;
   lastBegin: number;
 }
-
-const invalid = (...calls: readonly (number | null)[]): Decision => ({
-  verdict: "invalid",
-  witness: [...new Set(calls)].filter((index) => index !== null).sort((a, b) => a - b),
-});
 
 /**
  * `calls` are in the order of invocation. Returns null when this way does not apply: a value was written twice, or

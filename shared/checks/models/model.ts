@@ -41,6 +41,13 @@ export interface Action {
   readonly queue?: { readonly kind: "enqueue" | "dequeue" | "anything"; readonly value: string };
 }
 
+/** A read that is possible only in this state. Null is no state. */
+export const reading = (value: string | null): Action => ({
+  effect: `read ${value}`,
+  isRead: true,
+  apply: (state) => (state === value ? state : null),
+});
+
 export interface CompiledObject {
   readonly initial: string;
   /** One action for each operation. Null when the operation can be left out without changing the verdict. */

@@ -9,6 +9,7 @@ import {
   lost,
   type LinearizableModelName,
   type Model,
+  reading,
   shortened,
   unknownFunction,
   wrongShape,
@@ -39,39 +40,16 @@ function neededBy(request: Request): string | null {
 
 function actionOf(request: Request, seen: ReadonlySet<string>): Action {
   const kept = (value: string) => (seen.has(value) ? value : lost);
-  if (request.kind === "read") {
-    const { value } = request;
-    return {
-      effect: `read ${value}`,
-      isRead: true,
-      apply: (state) => (state === value ? state : null),
-      register: { kind: "read", value },
-    };
-  }
+  if (request.kind === "read") return { ...reading(request.value), register: request };
   if (request.kind === "write") {
-    const { value } = request;
-    const after = kept(value);
-    return {
-      effect: `write ${after}`,
-      isRead: false,
-      apply: () => after,
-      register: { kind: "write", value },
-    };
+    const after = kept(request.value);
+    return { effect: `write ${after}`, isRead: false, apply: () => after, register: request };
   }
   const { from, swapped } = request;
   const after = kept(request.to);
-  if (!swapped) {
-    return {
-      effect: `not ${from}`,
-      isRead: true,
-      apply: (state) => (state === from ? null : state),
-    };
-  }
-  return {
-    effect: `cas ${from} ${after}`,
-    isRead: false,
-    apply: (state) => (state === from ? after : null),
-  };
+  if (!swapped)
+    return { effect: `not ${from}`, isRead: true, apply: (state) => (state === from ? null : state) };
+  return { effect: `cas ${from} ${after}`, isRead: false, apply: (state) => (state === from ? after : null) };
 }
 
 function compile(

@@ -9,6 +9,7 @@ import {
   type Action,
   isUnknown,
   type Model,
+  reading,
   shortened,
   unknownFunction,
   wrongInitial,
@@ -32,12 +33,7 @@ function readOf(operation: Operation, indexOf: ReadonlyMap<string, number>): Act
   const digits = Array.from({ length: indexOf.size }, () => "0");
   for (const element of elements) digits[indexOf.get(element)!] = "1";
   // An answer that shows an element twice is not a set, so no state explains it.
-  const value = new Set(elements).size === elements.length ? digits.join("") : null;
-  return {
-    effect: `read ${value}`,
-    isRead: true,
-    apply: (state) => (state === value ? state : null),
-  };
+  return reading(new Set(elements).size === elements.length ? digits.join("") : null);
 }
 
 function actionOf(operation: Operation, indexOf: ReadonlyMap<string, number>): Action | null {
@@ -68,9 +64,8 @@ function parts(operations: readonly Operation[]): ReturnType<NonNullable<Model["
   const byElement = new Map<string, { element: Value; operations: Operation[] }>();
   const partOf = (element: Value) => {
     const text = canonical(element);
-    const known = byElement.get(text) ?? { element, operations: [] };
-    byElement.set(text, known);
-    return known;
+    if (!byElement.has(text)) byElement.set(text, { element, operations: [] });
+    return byElement.get(text)!;
   };
   for (const operation of operations) {
     if (operation.f !== "read") partOf(operation.input).operations.push(operation);

@@ -18,9 +18,7 @@ export function* playingChanges({ kind, text, file, seed }: Source): Work<Change
     do yield index / changes.length;
     while (simulation.virtualMs < virtualMsMax && simulation.advance(virtualMsMax, happeningsAtOnce));
     const { record, verdict } = simulation.result();
-    const history = new History();
-    history.append(record.events);
-    runs.push({ history, holds: verdict.verdict === "holds" });
+    runs.push({ history: History.of(record.events), holds: verdict.verdict === "holds" });
   }
   return runs;
 }

@@ -62,15 +62,13 @@ export class Run {
     if (event === undefined) return this.history;
     const last = event.node === labLane ? event : stepOf(this.history, event).at(-1)!;
     if (!this.#parts.has(last.id)) {
-      const part = new History();
       // The sender's network drops a message at once, but the loss is recorded after the step that sent it.
       const momentOf = (each: RecordedEvent): RecordedEvent =>
         each.type === "lost" && each.detail?.["reason"] !== "unreachable"
           ? (this.history.send(each.message!) ?? each)
           : each;
       const isIn = (each: RecordedEvent): boolean => timeOrder(momentOf(each), last) <= 0;
-      part.append(this.history.all.filter(isIn));
-      this.#parts.set(last.id, part);
+      this.#parts.set(last.id, History.of(this.history.all.filter(isIn)));
     }
     return this.#parts.get(last.id)!;
   }

@@ -47,10 +47,7 @@ export class Subject<View extends NodeView = NodeView> {
   }
 
   get history(): History {
-    if (this.#history !== null) return this.#history;
-    this.#history = new History();
-    this.#history.append(this.record.events);
-    return this.#history;
+    return (this.#history ??= History.of(this.record.events));
   }
 
   /** The causal order of the whole trace, including gossip. */

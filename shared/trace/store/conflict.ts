@@ -15,8 +15,7 @@
  * If one write truly came before the other (according to message edges; see causality.ts), the earlier one needs no
  * explanation: it could not read what did not exist.
  *
- * `proves` decides independently whether a set of events is a proof, so that the result can be checked: without any one
- * of its events it is no longer a proof, and no smaller set is one.
+ * Without any one of its events the result is no longer a proof, and no smaller set is one.
  *
  * Source: Preguiça et al. 2012, "Dotted Version Vectors", §3 (a version's past is what was read, not what was there).
  */
@@ -101,29 +100,12 @@ export function proofOf(
   };
 }
 
-/** Whether these events alone prove that the two versions had to stand side by side. */
-export function proves(
-  history: History,
-  causality: Causality,
-  key: Key,
-  dots: readonly [string, string],
-  events: ReadonlySet<number>,
-): boolean {
-  const question = questionOf(history, causality, key, dots);
-  if (question === null) return false;
-  const { writes, needs } = question;
-  return (
-    writes.every(({ stored }) => events.has(stored)) &&
-    needs.every((need) => need.length === 0 || need.some((id) => events.has(id)))
-  );
-}
-
 /** All pairs of versions that exist side by side somewhere, each once. */
 export function pairsOf(dots: readonly string[]): (readonly [string, string])[] {
   return dots.flatMap((dot, index) => dots.slice(index + 1).map((other) => [dot, other] as const));
 }
 
-function questionOf(
+export function questionOf(
   history: History,
   causality: Causality,
   key: Key,

@@ -133,12 +133,7 @@ class Folded {
   #recovered(event: RecordedEvent): void {
     const dots = recoveredDots(event, this.#key);
     if (dots === null) return;
-    const { node, at, id } = event;
-    const before = this.copies.get(node) ?? [];
-    const versions = dots.map(
-      (dot) => before.find((version) => version.dot === dot) ?? { dot, at, event: id },
-    );
-    this.#hold(event, node, versions);
+    this.#hold(event, event.node, versionsOf(dots, this.copies.get(event.node) ?? [], event));
   }
 
   #hold(event: RecordedEvent, node: NodeId, versions: readonly Version[], met: Context = none): void {
@@ -269,10 +264,15 @@ function receivedBefore(history: History, said: RecordedEvent, name: string): Re
 function keptOf(event: RecordedEvent, all: readonly Version[]): readonly Version[] {
   const dots = event.detail?.["dots"];
   if (dots === undefined) return all.slice(-Math.max(1, number(event.detail?.["siblings"]) ?? 1));
-  return texts(dots).map(
-    (dot) => all.find((version) => version.dot === dot) ?? { dot, at: event.at, event: event.id },
-  );
+  return versionsOf(texts(dots), all, event);
 }
+
+/** Versions that are not known yet were gained at this event. */
+const versionsOf = (
+  dots: readonly string[],
+  known: readonly Version[],
+  { at, id }: RecordedEvent,
+): Version[] => dots.map((dot) => known.find((version) => version.dot === dot) ?? { dot, at, event: id });
 
 export function lossOf(event: RecordedEvent, dot: string): Loss {
   const { node, at, id, key = "" } = event;

@@ -250,7 +250,3 @@ function replyOf(reply: RecordedEvent, events: readonly RecordedEvent[]): NonNul
     repeated: events.some(({ name }) => name === "repeated"),
   };
 }
-
-/** Number of answers that completed the request, the coordinator's own included. */
-export const countedIn = ({ legs, own }: RequestFlow) =>
-  new Set(legs.filter(({ counted }) => counted).map(({ to }) => to)).size + (own?.counted === true ? 1 : 0);

@@ -22,6 +22,21 @@ function lessonOne() {
   return { trace, a, b, c, d, e, f, g };
 }
 
+/** The events inside the future cone of an event, with the losses of their messages. */
+function futureOf(history: History, causality: Causality, id: number): Set<number> {
+  const future = new Set<number>();
+  for (const [node, { firstFuture }] of causality.cone(id)) {
+    const lane = history.lane(node).filter(({ type }) => type !== "lost");
+    for (const event of firstFuture === null ? [] : lane.slice(lane.indexOf(firstFuture))) {
+      future.add(event.id);
+      const lost = event.type === "send" ? history.lost(event.message!) : undefined;
+      if (lost !== undefined) future.add(lost.id);
+    }
+  }
+  future.delete(id);
+  return future;
+}
+
 describe("lesson 1, happened-before", () => {
   const { trace, a, b, c, d, e, f, g } = lessonOne();
   const history = new History();
@@ -39,7 +54,7 @@ describe("lesson 1, happened-before", () => {
     expect(causality.relation(f, a)).toBe("after");
     expect(causality.relation(f, f)).toBe("same");
     expect(sorted(causality.past(f))).toEqual(sorted([a, b, c, d, e]));
-    expect(sorted(causality.future(b))).toEqual(sorted([c, d, f, g]));
+    expect(sorted(futureOf(history, causality, b))).toEqual(sorted([c, d, f, g]));
     expect(causality.counts(d)).toEqual({ past: 3, future: 1, concurrent: 2 });
   });
 
@@ -169,7 +184,7 @@ describe("causality against the definition", () => {
           for (const a of arrivals) {
             expect(sorted(causality.past(a.id))).toEqual(sorted(past.get(a.id)!));
             const future = arrivals.filter((b) => past.get(b.id)!.has(a.id)).map((b) => b.id);
-            expect(sorted(causality.future(a.id))).toEqual(sorted(future));
+            expect(sorted(futureOf(history, causality, a.id))).toEqual(sorted(future));
             for (const b of arrivals) {
               const wanted =
                 a.id === b.id

@@ -14,9 +14,8 @@ export interface SketchRun extends SketchEvents {
 }
 
 export function runOf(sketch: Sketch): SketchRun {
-  const [recorded, history] = [sketchEvents(sketch), new History()];
-  history.append(recorded.events);
-  return { ...recorded, sketch, history };
+  const recorded = sketchEvents(sketch);
+  return { ...recorded, sketch, history: History.of(recorded.events) };
 }
 
 /** A screen reader also hears the messages, which are the point of a sketch. */
@@ -37,8 +36,7 @@ class SketchDiagram extends Diagram {
 /** The whole sketch with its own clocks and its cut, unless `changes` say otherwise. `last`: nothing later is drawn. */
 export function sketchDiagram(run: SketchRun, changes: Script = {}, last?: Item): Diagram {
   const { sketch, history, events, ofItem } = run;
-  const part = last === undefined ? history : new History();
-  if (last !== undefined) part.append(events.slice(0, ofItem.get(last)!.at(-1)!.id));
+  const part = last === undefined ? history : History.of(events.slice(0, ofItem.get(last)!.at(-1)!.id));
   const script: Script = {
     whole: history,
     lanes: sketch.lanes.map(({ id, name }) => ({ name, nodes: [id] })),

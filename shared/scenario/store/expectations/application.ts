@@ -71,8 +71,7 @@ export class Application {
   constructor(trace: History) {
     this.events = trace.all.filter(isOfApplication);
     this.#ids = new Set(this.events.map((event) => event.id));
-    const history = new History();
-    history.append(this.events.map(tied));
+    const history = History.of(this.events.map(tied));
     this.causality = new Causality(history);
     const broadcasts = new Map<string, Broadcast>();
     const ambiguous: string[] = [];
@@ -137,9 +136,7 @@ function sentTo(
     if (event.type !== "send" || event.name !== "BROADCAST" || event.peer === undefined) continue;
     const name = byStamp.get(`${event.node} ${vectorOf(event)?.[event.node]}`);
     if (name === undefined) continue;
-    const names = sent.get(event.peer);
-    if (names === undefined) sent.set(event.peer, new Set([name]));
-    else names.add(name);
+    sent.set(event.peer, (sent.get(event.peer) ?? new Set<string>()).add(name));
   }
   return sent;
 }

@@ -1,14 +1,31 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { asKey } from "../../../../shared/ids.ts";
+import { asKey, type Key } from "../../../../shared/ids.ts";
 import type { Causality } from "../../../../shared/trace/causality.ts";
-import { type ConflictProof, pairsOf, proofOf, proves } from "../../../../shared/trace/store/conflict.ts";
+import { type ConflictProof, pairsOf, proofOf, questionOf } from "../../../../shared/trace/store/conflict.ts";
 import { text, texts } from "../../../../shared/trace/detail.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import { recorded, TraceBuilder } from "../events.ts";
 import { Driver, nodes, play, story } from "../simulated.ts";
 
 const key = asKey("k");
+
+/** Whether these events alone prove that the two versions had to stand side by side. */
+function proves(
+  history: History,
+  causality: Causality,
+  key: Key,
+  dots: readonly [string, string],
+  events: ReadonlySet<number>,
+): boolean {
+  const question = questionOf(history, causality, key, dots);
+  if (question === null) return false;
+  const { writes, needs } = question;
+  return (
+    writes.every(({ stored }) => events.has(stored)) &&
+    needs.every((need) => need.length === 0 || need.some((id) => events.has(id)))
+  );
+}
 
 type Trace = { readonly history: History; readonly causality: Causality };
 

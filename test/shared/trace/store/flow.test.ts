@@ -1,10 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asRequestId } from "../../../../shared/ids.ts";
-import { countedIn, flowOf } from "../../../../shared/trace/store/flow.ts";
+import { flowOf } from "../../../../shared/trace/store/flow.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import { recorded } from "../events.ts";
 import { Driver, nodes, play, story } from "../simulated.ts";
+import { countedIn } from "./counted.ts";
 
 const requestsOf = (history: History) =>
   history.all
