@@ -9,35 +9,26 @@ import { asSentence, plural } from "../text/phrases.ts";
 import { type Fraction, fractionOf, sumOf, valueOfFraction } from "./exact.ts";
 import type { History, Operation, Verdict } from "./types.ts";
 import { canonical, isMap, isNumber, Numeral, type Value } from "./value.ts";
-import { did, invalid, unknown, valid } from "./describe.ts";
+import { did, verdictsOf } from "./describe.ts";
 
-const checker = "bank";
 export const bankFunctions = ["transfer", "read"] as const;
 
-interface BankRules {
-  /** The sum of all balances. When absent, the total of the first read counts. */
-  readonly total?: number;
-  readonly mayOverdraw?: boolean;
-}
-
-export function checkBank(history: History, { total, mayOverdraw = false }: BankRules = {}): Verdict {
-  let first: { readonly total: string; readonly read: Operation | null } | null =
-    total === undefined ? null : { total: canonical(total), read: null };
+export function checkBank(history: History): Verdict {
+  const verdicts = verdictsOf("bank", history.length);
+  let first: { readonly total: string; readonly read: Operation } | null = null;
   let reads = 0;
   for (const read of history) {
     if (read.f !== "read" || read.outcome !== "ok") continue;
     const balances = balancesOf(read.output);
     if (balances === null) {
       const summary = `${did(read)}, where a bank answers with balances by account such as {"0":10,"1":5}`;
-      return unknown(checker, history.length, asSentence(summary));
+      return verdicts.unknown(asSentence(summary));
     }
     reads += 1;
-    const wrong = balances.find(([, balance]) => isWrong(balance, mayOverdraw));
+    const wrong = balances.find(([, balance]) => isWrong(balance));
     if (wrong !== undefined) {
       const [account, balance] = wrong;
-      return invalid(
-        checker,
-        history.length,
+      return verdicts.invalid(
         `Account ${account} stands at ${canonical(balance)}.`,
         [read],
         [
@@ -49,24 +40,19 @@ export function checkBank(history: History, { total, mayOverdraw = false }: Bank
     const sum = totalOf(balances);
     if (first === null) first = { total: sum, read };
     else if (first.total !== sum) {
-      return invalid(
-        checker,
-        history.length,
+      return verdicts.invalid(
         `The total was ${first.total} and is ${sum}.`,
-        first.read ? [first.read, read] : [read],
+        [first.read, read],
         [
-          first.read
-            ? asSentence(`${did(first.read)}, together ${first.total}`)
-            : `All accounts together hold ${first.total}.`,
+          asSentence(`${did(first.read)}, together ${first.total}`),
           asSentence(`${did(read)}, together ${sum}`),
           "Transfers move money; none makes or destroys it.",
         ],
       );
     }
   }
-  if (reads === 0)
-    return unknown(checker, history.length, "No balances were read, so there is nothing to add up.");
-  return valid(checker, history.length, `All ${plural(reads, "read")} add up to ${first!.total}.`);
+  if (reads === 0) return verdicts.unknown("No balances were read, so there is nothing to add up.");
+  return verdicts.valid(`All ${plural(reads, "read")} add up to ${first!.total}.`);
 }
 
 type Balance = readonly [account: string, balance: number | Numeral];
@@ -77,10 +63,10 @@ function balancesOf(output: Value): Balance[] | null {
   return balances.every((entry): entry is [string, number | Numeral] => isNumber(entry[1])) ? balances : null;
 }
 
-function isWrong(balance: number | Numeral, mayOverdraw: boolean): boolean {
-  if (typeof balance === "number") return balance < 0 && !mayOverdraw;
+function isWrong(balance: number | Numeral): boolean {
+  if (typeof balance === "number") return balance < 0;
   const amount = fractionOf(balance);
-  return amount === null || (amount.count < 0n && !mayOverdraw);
+  return amount === null || amount.count < 0n;
 }
 
 /** The total as text. Equal totals have equal texts. */

@@ -20,9 +20,7 @@ import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { canonical, type Value } from "./value.ts";
-import { asked, deed, did, invalid, outOfTime, unknown, valid } from "./describe.ts";
-
-const checker = "causal";
+import { asked, deed, did, type Verdicts, verdictsOf } from "./describe.ts";
 
 type Kind = "CyclicCO" | "WriteCOInitRead" | "WriteCORead";
 
@@ -45,13 +43,12 @@ interface Newer {
 
 /** Time and memory grow with accesses × sessions. `limits.states` bounds the memory. */
 export function checkCausal(history: History, limits: Limits, initial: Value = null): Verdict {
+  const verdicts = verdictsOf("causal", history.length);
   const accesses = accessesOf(history, undefined, initial);
   const { thinAir, repeated } = accesses;
   if (thinAir) {
     const { operation, value, failed } = thinAir;
-    return invalid(
-      checker,
-      history.length,
+    return verdicts.invalid(
       "A read returned a value that nobody wrote (ThinAirRead).",
       [operation],
       [
@@ -66,32 +63,24 @@ export function checkCausal(history: History, limits: Limits, initial: Value = n
     ({ f, input }) => initial !== null && isWriting(f) && canonical(input) === accesses.writes.initial,
   );
   if (again) {
-    return unknown(
-      checker,
-      history.length,
+    return verdicts.unknown(
       asSentence(`${did(again)}, which stood there at first, so it is not certain which one a read returned`),
     );
   }
   if (repeated) {
-    return unknown(
-      checker,
-      history.length,
+    return verdicts.unknown(
       `Two operations ${asked(repeated[0])} (${repeated.map(placeOf).join(" and ")}), so it is not certain which one a read returned; write every value once.`,
     );
   }
   const order = CausalOrder.of(accesses, limits);
-  if (order === null) return outOfTime(checker, history.length);
+  if (order === null) return verdicts.outOfTime();
   const stale = order instanceof CausalOrder ? new StaleReads(accesses, order, null) : null;
   const pattern = findPattern(accesses, limits, order, stale);
-  if (pattern === "limit") return outOfTime(checker, history.length);
+  if (pattern === "limit") return verdicts.outOfTime();
   if (pattern === null) {
-    return valid(
-      checker,
-      history.length,
-      `Every read agrees with its causal past (${plural(history.length, "operation")}).`,
-    );
+    return verdicts.valid(`Every read agrees with its causal past (${plural(history.length, "operation")}).`);
   }
-  return refute(history, accesses.writes, pattern, stale);
+  return refute(verdicts, accesses.writes, pattern, stale);
 }
 
 const placeOf = ({ line, process }: Operation) =>
@@ -149,7 +138,7 @@ export const unlimited: Limits = { states: Number.POSITIVE_INFINITY, isTimeUp: (
 
 /** The verdict for a pattern, with the fewest of its operations that still show a pattern. */
 function refute(
-  history: History,
+  verdicts: Verdicts,
   writes: Accesses["writes"],
   pattern: Pattern,
   whole: StaleReads | null,
@@ -172,7 +161,7 @@ function refute(
     (part) => shows(part) !== null,
   );
   const minimal = shows(operations) ?? pattern;
-  return invalid(checker, history.length, summaryOf(minimal), operations, explain(minimal));
+  return verdicts.invalid(summaryOf(minimal), operations, explain(minimal));
 }
 
 function summaryOf({ kind, read }: Pattern): string {

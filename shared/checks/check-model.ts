@@ -16,7 +16,7 @@ import { isTransaction, stepsOf } from "./transactions/steps.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { checkUniqueIds, uniqueIdsFunctions } from "./unique-ids.ts";
 import type { Value } from "./value.ts";
-import { did, unknown } from "./describe.ts";
+import { did, verdictsOf } from "./describe.ts";
 
 type Check = (history: History, limits: Limits, initial?: Value) => Verdict;
 
@@ -99,7 +99,7 @@ export const models: Readonly<Record<ModelName, NamedModel>> = {
     "bank",
     bankFunctions,
     "Transfers between accounts; every read of all balances has the same total, none is below zero.",
-    (history) => checkBank(history),
+    checkBank,
   ),
   "set-full": other(
     "set-full",
@@ -115,8 +115,11 @@ export const models: Readonly<Record<ModelName, NamedModel>> = {
     "pn-counter",
     "The same, under Maelstrom's name for a counter that also goes down.",
   ),
-  "unique-ids": other("unique-ids", uniqueIdsFunctions, "Ids that are handed out: none twice.", (history) =>
-    checkUniqueIds(history),
+  "unique-ids": other(
+    "unique-ids",
+    uniqueIdsFunctions,
+    "Ids that are handed out: none twice.",
+    checkUniqueIds,
   ),
 };
 
@@ -178,11 +181,10 @@ export function checkModel(name: string, history: History, limits: Limits, initi
   const { history: seen, unjudged } = asModelSees(name, history, initial);
   const verdict = model.check(seen, limits, initial);
   if (verdict.verdict !== "valid") return verdict;
-  if (unjudged.length > 0) return unknown(name, history.length, notJudged(name, unjudged));
+  const verdicts = verdictsOf(name, history.length);
+  if (unjudged.length > 0) return verdicts.unknown(notJudged(name, unjudged));
   if (seen.some(isEvidence)) return verdict;
-  return unknown(
-    name,
-    history.length,
+  return verdicts.unknown(
     name === "unique-ids"
       ? "No id was handed out, so there is nothing to compare."
       : "No read was answered, so nothing shows what became of the writes; let a client read at the end.",

@@ -12,9 +12,7 @@ import type { VectorClock } from "../clock/vector-clock.ts";
 import { plural } from "../text/phrases.ts";
 import { inShort } from "./value.ts";
 import type { Verdict } from "./types.ts";
-import { invalid, unknown, valid } from "./describe.ts";
-
-const checker = "convergence";
+import { verdictsOf } from "./describe.ts";
 
 /** The versions of one key on one replica at the end. A null value is a tombstone. */
 export interface FinalState {
@@ -44,6 +42,7 @@ export function checkConvergence(
 ): Verdict {
   const byNode = new Map(states.map(({ node, keys }) => [node, new Map(keys)]));
   const keys = new Set(states.flatMap((state) => state.keys.map(([key]) => key)));
+  const verdicts = verdictsOf("convergence", keys.size);
   let compared = 0;
   for (const key of [...keys].sort()) {
     const wanted = replicas?.(key) ?? [...byNode.keys()];
@@ -56,9 +55,7 @@ export function checkConvergence(
     const prints = versions.map((held) => fingerprint(held.filter(counts)));
     const other = prints.findIndex((print) => print !== prints[0]);
     if (other < 0) continue;
-    return invalid(
-      checker,
-      keys.size,
+    return verdicts.invalid(
       `Replicas of ${key} differ at the end.`,
       [],
       [
@@ -70,9 +67,9 @@ export function checkConvergence(
     );
   }
   if (compared === 0) {
-    return unknown(checker, keys.size, "No key has two replicas that run, so there is nothing to compare.");
+    return verdicts.unknown("No key has two replicas that run, so there is nothing to compare.");
   }
-  return valid(checker, keys.size, `All replicas agree on ${plural(keys.size, "key")}.`);
+  return verdicts.valid(`All replicas agree on ${plural(keys.size, "key")}.`);
 }
 
 const fingerprint = (versions: readonly FinalVersion[]) =>

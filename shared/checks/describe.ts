@@ -1,18 +1,11 @@
 /** Words for operations and verdicts, the same in every checker. */
 import { inShort } from "./value.ts";
-import type { CounterExample, EventRef, Operation, Verdict } from "./types.ts";
-
-const place = (key: string | null) => (key === null ? "" : ` ${key}`);
+import type { EventRef, History, Operation, Verdict } from "./types.ts";
 
 /** The request in a few words: "write 1 to x". */
 export function asked({ f, key, input }: Operation): string {
-  switch (f) {
-    case "write":
-    case "put":
-      return `${f} ${inShort(input)}${key === null ? "" : ` to ${key}`}`;
-    default:
-      return `${f}${place(key)}${input === null ? "" : ` ${inShort(input)}`}`;
-  }
+  if (f === "write" || f === "put") return `${f} ${inShort(input)}${key === null ? "" : ` to ${key}`}`;
+  return `${f}${key === null ? "" : ` ${key}`}${input === null ? "" : ` ${inShort(input)}`}`;
 }
 
 /** The answer in a few words. */
@@ -45,34 +38,22 @@ function describeCall(operation: Operation): string {
   return `did ${asked(operation)}${output === null ? "" : ` and was answered ${inShort(output)}`}`;
 }
 
-const eventsOf = (operations: readonly Operation[]): EventRef[] =>
-  operations.flatMap((operation) => operation.events ?? []);
+export type Verdicts = ReturnType<typeof verdictsOf>;
 
-export function valid(checker: string, operations: number, summary: string): Verdict {
-  return { verdict: "valid", checker, summary, operations };
-}
-
-export function unknown(checker: string, operations: number, summary: string): Verdict {
-  return { verdict: "unknown", checker, summary, operations };
-}
-
-export const outOfTime = (checker: string, operations: number) =>
-  unknown(
-    checker,
-    operations,
-    "The limits were reached before the check was done; allow it more time or memory.",
-  );
-
-/** An "invalid" verdict. `proof` may be in any order; it is shown in the order of invocation. */
-export function invalid(
-  checker: string,
-  operations: number,
-  summary: string,
-  proof: readonly Operation[],
-  why: readonly string[],
-  events?: readonly EventRef[],
-): Verdict {
-  const ordered = [...proof].sort((a, b) => a.invoked - b.invoked);
-  const counterExample: CounterExample = { operations: ordered, why, events: events ?? eventsOf(ordered) };
-  return { verdict: "invalid", checker, summary, operations, counterExample };
+/** The verdicts that a checker can give on this number of operations. */
+export function verdictsOf(checker: string, operations: number) {
+  const unknown = (summary: string): Verdict => ({ verdict: "unknown", checker, summary, operations });
+  return {
+    valid: (summary: string): Verdict => ({ verdict: "valid", checker, summary, operations }),
+    unknown,
+    outOfTime: () =>
+      unknown("The limits were reached before the check was done; allow it more time or memory."),
+    /** `proof` may be in any order; it is shown in the order of invocation. */
+    invalid(summary: string, proof: History, why: readonly string[], events?: readonly EventRef[]): Verdict {
+      const ordered = proof.toSorted((a, b) => a.invoked - b.invoked);
+      events ??= ordered.flatMap((operation) => operation.events ?? []);
+      const counterExample = { operations: ordered, why, events };
+      return { verdict: "invalid", checker, summary, operations, counterExample };
+    },
+  };
 }

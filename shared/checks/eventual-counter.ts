@@ -12,12 +12,13 @@ import { commonOver, type Fraction, fraction, fractionOf, valueOfFraction } from
 import { wrongShape } from "./models/model.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { canonical, isNumber } from "./value.ts";
-import { did, invalid, outOfTime, unknown, valid } from "./describe.ts";
+import { did, verdictsOf } from "./describe.ts";
 
 export const eventualCounterFunctions = ["add", "inc", "read"] as const;
 
 /** `checker` is the name of the model. Time grows with unanswered additions × their different sums. */
 export function checkEventualCounter(checker: string, history: History, limits: Limits): Verdict {
+  const verdicts = verdictsOf(checker, history.length);
   const isMarked = history.some(({ isFinal }) => isFinal);
   let finalReads = 0;
   for (const operations of Map.groupBy(history, ({ key }) => key).values()) {
@@ -30,15 +31,13 @@ export function checkEventualCounter(checker: string, history: History, limits: 
     const { ok = [], unknown: unanswered = [] } = Object.groupBy(additions, ({ outcome }) => outcome);
     const certain = ok.reduce((sum, addition) => sum + unitsOf(addition), 0n);
     const sums = possibleSums(certain, unanswered.map(unitsOf), limits);
-    if (sums === null) return outOfTime(checker, history.length);
+    if (sums === null) return verdicts.outOfTime();
     const wrong = reads.find((read) => !sums.has(unitsOf(read)));
     finalReads += reads.length;
     if (wrong === undefined) continue;
     const total = canonical(valueOfFraction(fraction(certain, over)));
     const answer = canonical(wrong.output);
-    return invalid(
-      checker,
-      history.length,
+    return verdicts.invalid(
       `A final read answered ${answer}, but the acknowledged additions make ${total}.`,
       [wrong],
       [
@@ -55,12 +54,8 @@ export function checkEventualCounter(checker: string, history: History, limits: 
     );
   }
   return finalReads === 0
-    ? unknown(
-        checker,
-        history.length,
-        "No final read was answered; let each client read once more at the end.",
-      )
-    : valid(checker, history.length, `The additions explain ${plural(finalReads, "final read")}.`);
+    ? verdicts.unknown("No final read was answered; let each client read once more at the end.")
+    : verdicts.valid(`The additions explain ${plural(finalReads, "final read")}.`);
 }
 
 /** The last operation of each process, if it began after all additions. */

@@ -24,7 +24,7 @@ import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import type { Value } from "./value.ts";
-import { asked, did, invalid, outOfTime, valid } from "./describe.ts";
+import { asked, did, type Verdicts, verdictsOf } from "./describe.ts";
 
 const checker = "session";
 
@@ -50,6 +50,7 @@ interface Breach {
 
 /** As for {@link checkCausal}, no value may be written twice to a key; otherwise the verdict is unknown. */
 export function checkSession(history: History, limits: Limits, initial: Value = null): Verdict {
+  const verdicts = verdictsOf(checker, history.length);
   const accesses = accessesOf(history, undefined, initial);
   const order = CausalOrder.of(accesses, limits);
   // "Older" has no meaning when it is not certain which write a read returned, or when an operation comes before
@@ -57,12 +58,12 @@ export function checkSession(history: History, limits: Limits, initial: Value = 
   if (accesses.thinAir || accesses.repeated || (order !== null && !(order instanceof CausalOrder))) {
     return { ...checkCausal(history, limits, initial), checker };
   }
-  if (order === null) return outOfTime(checker, history.length);
+  if (order === null) return verdicts.outOfTime();
   const stale = new StaleReads(accesses, order, null);
   const breach = findBreach(accesses, order, stale, limits);
-  if (breach === "limit") return outOfTime(checker, history.length);
+  if (breach === "limit") return verdicts.outOfTime();
   if (breach === null) return checkChains(history, limits, initial);
-  return refute(history, accesses.writes, breach, stale);
+  return refute(verdicts, accesses.writes, breach, stale);
 }
 
 /** Finds violations over several sessions that no single guarantee shows: an effect was seen without its cause. */
@@ -70,7 +71,7 @@ function checkChains(history: History, limits: Limits, initial: Value): Verdict 
   const { counterExample, ...causal } = checkCausal(history, limits, initial);
   if (causal.verdict === "valid") {
     const summary = `All four session guarantees hold (${plural(history.length, "operation")}).`;
-    return valid(checker, history.length, summary);
+    return verdictsOf(checker, history.length).valid(summary);
   }
   if (counterExample === undefined) return { ...causal, checker };
   const why = [
@@ -179,7 +180,7 @@ function* earlierWrites({ before }: Access, key: string, stale: StaleReads): Gen
   if (before !== null) yield* stale.lastWrites(key, (lane) => (lane === before.lane ? before.at : 0));
 }
 
-function refute(history: History, writes: Accesses["writes"], breach: Breach, whole: StaleReads): Verdict {
+function refute(verdicts: Verdicts, writes: Accesses["writes"], breach: Breach, whole: StaleReads): Verdict {
   const { read, write } = breach;
   const involved = new Set(breach.because.map((access) => access.operation));
   for (const source of read.sources) {
@@ -197,9 +198,7 @@ function refute(history: History, writes: Accesses["writes"], breach: Breach, wh
     (part) => shows(part) !== null,
   );
   const minimal = shows(operations) ?? breach;
-  return invalid(
-    checker,
-    history.length,
+  return verdicts.invalid(
     asSentence(`${did(minimal.read.operation)}, which breaks ${minimal.guarantee}`),
     operations,
     explain(minimal),

@@ -13,10 +13,9 @@
  */
 import { asSentence, plural } from "../text/phrases.ts";
 import { canonical, inShort, isList, type Value } from "./value.ts";
-import type { History, Limits, Operation, Verdict } from "./types.ts";
-import { did, invalid, outOfTime, unknown, valid } from "./describe.ts";
+import type { Anomaly, History, Limits, Operation, Verdict } from "./types.ts";
+import { did, type Verdicts, verdictsOf } from "./describe.ts";
 
-const checker = "set-full";
 export const setFullFunctions = ["add", "broadcast", "remove", "read", "get"] as const;
 
 /** One element of one set, with all its changes. */
@@ -40,6 +39,7 @@ interface Fault {
 
 /** Time grows with reads × elements. */
 export function checkSetFull(history: History, limits: Limits): Verdict {
+  const verdicts = verdictsOf("set-full", history.length);
   const sets = Map.groupBy(history, (operation) => operation.key ?? "");
   let stale = 0;
   let elements = 0;
@@ -54,23 +54,21 @@ export function checkSetFull(history: History, limits: Limits): Verdict {
     for (const read of operations.filter(isAnsweredRead)) {
       const held = read.output ?? [];
       if (!isList(held)) {
-        return unknown(
-          checker,
-          history.length,
+        return verdicts.unknown(
           asSentence(`${did(read)}, which is not a list, so this is not a history of a set`),
         );
       }
       const names = held.map(canonical);
       const reading = { read, elements: new Set(names) };
       const strange = strangerIn(reading, held, set, operations) ?? twinIn(reading, names);
-      if (strange) return invalid(checker, history.length, strange.summary, strange.proof, strange.why);
+      if (strange) return verdicts.invalid(strange.summary, strange.proof, strange.why);
       readings.push(reading);
     }
     elements += set.size;
     for (const [name, element] of set) {
-      if (limits.isTimeUp()) return outOfTime(checker, history.length);
+      if (limits.isTimeUp()) return verdicts.outOfTime();
       const judged = judge(name, element, readings);
-      if (judged.last !== null) return refute(history, judged.last);
+      if (judged.last !== null) return refute(verdicts, judged.last);
       if (judged.isStale) stale += 1;
       if (element.changes.every(({ outcome }) => outcome !== "ok")) continue;
       changed += 1;
@@ -78,9 +76,7 @@ export function checkSetFull(history: History, limits: Limits): Verdict {
     }
   }
   if (changed > 0 && observed === 0) {
-    return unknown(
-      checker,
-      history.length,
+    return verdicts.unknown(
       `No read began after an element had been added or removed, so nothing shows whether ${changed === 1 ? "it was" : "they were"} kept; read the set once more at the end.`,
     );
   }
@@ -90,9 +86,7 @@ export function checkSetFull(history: History, limits: Limits): Verdict {
       : `; no read could tell of ${changed - observed} more, added or removed too late`;
   const staleText =
     stale === 0 ? "" : `; ${plural(stale, "was", "were")} missing or still there for a while (stale)`;
-  return valid(
-    checker,
-    history.length,
+  return verdicts.valid(
     `No element is lost, back or doubled among ${elements - changed + observed}${staleText}${unobserved}.`,
   );
 }
@@ -112,12 +106,6 @@ function elementsOf(operations: readonly Operation[]): Map<string, Element> {
     set.set(name, element);
   }
   return set;
-}
-
-interface Anomaly {
-  readonly summary: string;
-  readonly proof: readonly Operation[];
-  readonly why: readonly string[];
 }
 
 /** Finds an element in the read that nobody can have added before the read returned. */
@@ -200,12 +188,10 @@ function decider({ changes }: Element, read: Operation): Operation | null {
   return null;
 }
 
-function refute(history: History, { element, read, change }: Fault): Verdict {
+function refute(verdicts: Verdicts, { element, read, change }: Fault): Verdict {
   const value = inShort(element.value);
   const isLost = isAdd(change);
-  return invalid(
-    checker,
-    history.length,
+  return verdicts.invalid(
     isLost ? `Element ${value} was acknowledged and is lost.` : `Element ${value} was removed and is back.`,
     [change, read],
     [

@@ -100,3 +100,10 @@ export interface Verdict {
   /** What was left out of the check, and other possible causes, one sentence each. */
   readonly notes?: readonly string[];
 }
+
+/** A read that cannot be explained, with the operations that prove it. */
+export interface Anomaly {
+  readonly summary: string;
+  readonly proof: readonly Operation[];
+  readonly why: readonly string[];
+}

@@ -1,5 +1,6 @@
 /** The handlers of the commands that work on any running cluster, real or simulated. */
 import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
+import { plural } from "../text/phrases.ts";
 import { kindHandlers, listKinds } from "./kinds.ts";
 import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
@@ -34,7 +35,7 @@ function tempoHandlers(cluster: () => LabCluster) {
       const after = { running, opsPerSecond: opsPerSecond ?? before.opsPerSecond };
       if (after.running === before.running && after.opsPerSecond === before.opsPerSecond) return;
       tempo.setLoad(after.running, after.opsPerSecond);
-      const rate = `${before.opsPerSecond} operation${before.opsPerSecond === 1 ? "" : "s"} a second`;
+      const rate = `${plural(before.opsPerSecond, "operation")} a second`;
       undo.push({
         ...(before.running
           ? { label: `Go back to ${rate}`, now: `the load is ${rate} again` }

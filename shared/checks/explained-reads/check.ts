@@ -11,7 +11,7 @@
  */
 import { plural } from "../../text/phrases.ts";
 import type { Operation, Verdict } from "../types.ts";
-import { invalid, unknown, valid } from "../describe.ts";
+import { verdictsOf } from "../describe.ts";
 import { KeyHistory, type ClientOperation, type Unexplained } from "./key-history.ts";
 import { unexplainedElement, unexplainedSum } from "./parts.ts";
 import { unexplainedVersion } from "./versions.ts";
@@ -56,18 +56,15 @@ export function checkExplainedReads(
     const history = new KeyHistory(all, meets);
     const found = judges[kind](history);
     if (found === "unsaid") unsaid += 1;
-    else if (found !== null) return invalid(checker, operations, found.summary, found.proof, found.why);
+    else if (found !== null)
+      return verdictsOf(checker, operations).invalid(found.summary, found.proof, found.why);
     else if (history.writes.length > 0) reads += history.reads.length;
   }
-  if (reads === 0)
-    return unknown(checker, operations, "No key was both written and read, so nothing can be said.");
+  const verdicts = verdictsOf(checker, operations);
+  if (reads === 0) return verdicts.unknown("No key was both written and read, so nothing can be said.");
   const left =
     unsaid === 0
       ? ""
       : ` ${plural(unsaid, "counter")} could not be judged: writes did not say what their clients had read.`;
-  return valid(
-    checker,
-    operations,
-    `${plural(reads, "read")} can be explained by what clients were told.${left}`,
-  );
+  return verdicts.valid(`${plural(reads, "read")} can be explained by what clients were told.${left}`);
 }

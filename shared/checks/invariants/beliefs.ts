@@ -9,7 +9,7 @@ import { plural } from "../../text/phrases.ts";
 import { number, text } from "../../trace/detail.ts";
 import type { TraceEvent } from "../../trace/event.ts";
 import type { Verdict } from "../types.ts";
-import { invalid, valid } from "../describe.ts";
+import { verdictsOf } from "../describe.ts";
 
 const checker = "beliefs";
 
@@ -38,9 +38,7 @@ export function checkBeliefs(events: readonly TraceEvent[]): Verdict {
     // A member that left is forgotten after a while. Later news about it then counts as the first.
     const isFirst = before === undefined || event.detail?.["previous"] === null;
     if (isFirst || isAbove({ status, incarnation }, before)) continue;
-    return invalid(
-      checker,
-      changes,
+    return verdictsOf(checker, changes).invalid(
       `${event.node} took back what it believed of ${about}.`,
       [],
       [
@@ -51,7 +49,7 @@ export function checkBeliefs(events: readonly TraceEvent[]): Verdict {
       [before.event, event].map(({ node, life, seq }) => ({ node, life, seq })),
     );
   }
-  return valid(checker, changes, `${plural(changes, "belief")}: none was ever taken back.`);
+  return verdictsOf(checker, changes).valid(`${plural(changes, "belief")}: none was ever taken back.`);
 }
 
 function isAbove(belief: Pick<Belief, "status" | "incarnation">, before: Belief): boolean {

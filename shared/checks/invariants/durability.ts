@@ -13,9 +13,7 @@ import { asSentence, plural } from "../../text/phrases.ts";
 import type { FinalState } from "../convergence.ts";
 import { inShort, type Value } from "../value.ts";
 import type { Operation, Verdict } from "../types.ts";
-import { asked, did, invalid, unknown, valid } from "../describe.ts";
-
-const checker = "durability";
+import { asked, did, type Verdicts, verdictsOf } from "../describe.ts";
 
 /** What a client knows about one of its puts or deletes. */
 export interface WrittenVersion {
@@ -35,21 +33,19 @@ export interface WrittenVersion {
  * the end.
  */
 export function checkDurability(writes: readonly WrittenVersion[], states: readonly FinalState[]): Verdict {
+  const verdicts = verdictsOf("durability", writes.length);
   const acknowledged = writes.filter(({ operation }) => operation.outcome === "ok");
-  if (states.length === 0)
-    return unknown(checker, writes.length, "No replica runs at the end, so nothing can be found.");
+  if (states.length === 0) return verdicts.unknown("No replica runs at the end, so nothing can be found.");
   const twins = withOneDot(acknowledged);
-  if (twins !== null) return reused(writes, twins);
+  if (twins !== null) return reused(verdicts, twins);
   let doubtful: WrittenVersion | null = null;
   for (const { write, ofKey, fate, alive } of missing(writes, states)) {
-    if (fate === "returned") return returned(writes, write, ofKey, alive!);
-    if (fate === "lost") return lost(writes, write, ofKey, states);
+    if (fate === "returned") return returned(verdicts, write, ofKey, alive!);
+    if (fate === "lost") return lost(verdicts, write, ofKey, states);
     doubtful ??= write;
   }
   if (doubtful !== null) {
-    return unknown(
-      checker,
-      writes.length,
+    return verdicts.unknown(
       asSentence(
         `${did(doubtful.operation)} and is gone; a write that was sent without a context and never answered may have overwritten it, or it is lost`,
       ),
@@ -57,15 +53,11 @@ export function checkDurability(writes: readonly WrittenVersion[], states: reado
   }
   const silent = acknowledged.filter(({ dot }) => dot === null).length;
   if (silent > 0) {
-    return unknown(
-      checker,
-      writes.length,
+    return verdicts.unknown(
       `${plural(silent, "acknowledged write")} came back without a dot, so nothing can be said of them.`,
     );
   }
-  return valid(
-    checker,
-    writes.length,
+  return verdicts.valid(
     `All ${plural(acknowledged.length, "acknowledged write")} are there or were overwritten.`,
   );
 }
@@ -227,14 +219,9 @@ const returnedFrom = (write: WrittenVersion, held: ReadonlyMap<string, StoredVer
     ({ dot, value, isOutdated }) => value !== null && !isOutdated && covers(write, dot),
   );
 
-function reused(
-  writes: readonly WrittenVersion[],
-  twins: readonly [WrittenVersion, WrittenVersion],
-): Verdict {
+function reused(verdicts: Verdicts, twins: readonly [WrittenVersion, WrittenVersion]): Verdict {
   const [first, second] = twins;
-  return invalid(
-    checker,
-    writes.length,
+  return verdicts.invalid(
     `Two writes were acknowledged as ${first.dot}.`,
     [first.operation, second.operation],
     [
@@ -246,7 +233,7 @@ function reused(
 }
 
 function lost(
-  writes: readonly WrittenVersion[],
+  verdicts: Verdicts,
   write: WrittenVersion,
   ofKey: readonly WrittenVersion[],
   states: readonly FinalState[],
@@ -258,9 +245,7 @@ function lost(
     const versions = keys.find(([name]) => name === key)?.[1].versions ?? [];
     return `${node} ${versions.length === 0 ? "nothing" : versions.map(({ value }) => inShort(value)).join(", ")}`;
   });
-  return invalid(
-    checker,
-    writes.length,
+  return verdicts.invalid(
     asSentence(`${did(operation)}, was acknowledged, and is lost`),
     [operation],
     [
@@ -274,14 +259,14 @@ function lost(
 }
 
 function returned(
-  writes: readonly WrittenVersion[],
+  verdicts: Verdicts,
   deleted: WrittenVersion,
   ofKey: readonly WrittenVersion[],
   { dot, value, nodes }: StoredVersions,
 ): Verdict {
   const source = ofKey.find((write) => write.dot === formatDot(dot));
   const proof = [...(source ? [source.operation] : []), deleted.operation];
-  return invalid(checker, writes.length, `${inShort(value)} was deleted and is back.`, proof, [
+  return verdicts.invalid(`${inShort(value)} was deleted and is back.`, proof, [
     ...(source ? [asSentence(did(source.operation))] : []),
     asSentence(`${did(deleted.operation)}, having seen ${formatDot(dot)}, and was acknowledged`),
     `At the end ${nodes.join(", ")} ${nodes.length === 1 ? "holds" : "hold"} ${inShort(value)} all the same, and the tombstone is gone.`,

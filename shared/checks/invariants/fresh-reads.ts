@@ -13,9 +13,7 @@ import { parseDot } from "../../clock/dotted.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import { asSentence, plural } from "../../text/phrases.ts";
 import type { Operation, Verdict } from "../types.ts";
-import { did, invalid, valid } from "../describe.ts";
-
-const checker = "fresh-reads";
+import { did, type Verdicts, verdictsOf } from "../describe.ts";
 
 /** One acknowledged put, delete or get. */
 export interface Access {
@@ -34,13 +32,10 @@ interface Written {
 
 /** Accesses without an answer may be left out, because the rule does not concern them. */
 export function checkFreshReads(accesses: readonly Access[]): Verdict {
-  for (const { read, missed } of staleReads(accesses)) return stale(accesses.length, missed, read);
+  const verdicts = verdictsOf("fresh-reads", accesses.length);
+  for (const { read, missed } of staleReads(accesses)) return stale(verdicts, missed, read);
   const reads = accesses.filter(({ dot }) => dot === null).length;
-  return valid(
-    checker,
-    accesses.length,
-    `${plural(reads, "read")}: each had seen every write acknowledged before it began.`,
-  );
+  return verdicts.valid(`${plural(reads, "read")}: each had seen every write acknowledged before it began.`);
 }
 
 /** Every read that missed an acknowledged write, with one write that it missed. */
@@ -64,10 +59,8 @@ export function* staleReads(
   }
 }
 
-function stale(operations: number, write: Access, read: Access): Verdict {
-  return invalid(
-    checker,
-    operations,
+function stale(verdicts: Verdicts, write: Access, read: Access): Verdict {
+  return verdicts.invalid(
     `A read of ${read.operation.key} missed a write that was acknowledged before it began.`,
     [write.operation, read.operation],
     [

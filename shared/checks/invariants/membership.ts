@@ -18,7 +18,7 @@ import { plural } from "../../text/phrases.ts";
 import { isRecord, number, text, texts } from "../../trace/detail.ts";
 import { type Detail, labLane, type TraceEvent } from "../../trace/event.ts";
 import type { EventRef, Verdict } from "../types.ts";
-import { invalid, valid } from "../describe.ts";
+import { verdictsOf } from "../describe.ts";
 
 export interface MembershipBounds {
   /** How long after a fault its effects may still appear. */
@@ -230,11 +230,10 @@ export function checkAccuracy(
   const ordered = inTime(events);
   const faults = new Faults(ordered, slowMs);
   const convictions = [...beliefsOf(ordered).values()].flat().filter(({ status }) => status === "dead");
+  const verdicts = verdictsOf("membership accuracy", convictions.length);
   for (const { about, at: time, event } of convictions.sort((a, b) => a.at - b.at)) {
     if (!faults.isWell(about, time - settleMs, time)) continue;
-    return invalid(
-      "membership accuracy",
-      convictions.length,
+    return verdicts.invalid(
       `${event.node} convicted ${about}, which ran and could be reached.`,
       [],
       [
@@ -244,11 +243,7 @@ export function checkAccuracy(
       [refOf(event)],
     );
   }
-  return valid(
-    "membership accuracy",
-    convictions.length,
-    `No verdict without cause (${plural(convictions.length, "conviction")}).`,
-  );
+  return verdicts.valid(`No verdict without cause (${plural(convictions.length, "conviction")}).`);
 }
 
 /**
@@ -275,9 +270,7 @@ export function checkCompleteness(
           .get(observer)
           ?.findLast((belief) => belief.about === node && belief.at <= until);
         if (belief === undefined || belief.status === "dead" || belief.status === "left") continue;
-        return invalid(
-          "membership completeness",
-          judged,
+        return verdictsOf("membership completeness", judged).invalid(
           `${observer} did not notice that ${node} was down.`,
           [],
           [
@@ -289,9 +282,7 @@ export function checkCompleteness(
       }
     }
   }
-  return valid(
-    "membership completeness",
-    judged,
+  return verdictsOf("membership completeness", judged).valid(
     `Everybody noticed in time (${plural(judged, "member")} down).`,
   );
 }

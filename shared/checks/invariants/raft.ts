@@ -13,7 +13,7 @@ import { plural } from "../../text/phrases.ts";
 import type { Json } from "../../trace/event.ts";
 import type { EventRef, Verdict } from "../types.ts";
 import { canonical, inShort } from "../value.ts";
-import { invalid, valid } from "../describe.ts";
+import { verdictsOf } from "../describe.ts";
 
 interface Fact {
   readonly node: string;
@@ -317,14 +317,12 @@ export function checkRaft(facts: Iterable<RaftFact>): Verdict {
     const violation = judge.take(fact);
     if (violation === null) continue;
     const events = violation.facts.flatMap(({ event }) => (event ? [event] : []));
-    return invalid(
-      "raft",
-      count,
+    return verdictsOf("raft", count).invalid(
       `Raft's "${violation.invariant}" does not hold.`,
       [],
       violation.why,
       events,
     );
   }
-  return valid("raft", count, `Raft's invariants hold (${plural(count, "fact")}).`);
+  return verdictsOf("raft", count).valid(`Raft's invariants hold (${plural(count, "fact")}).`);
 }

@@ -17,13 +17,12 @@
  * Source: Kingsbury and Alvaro 2020, "Elle: Inferring Isolation Anomalies from Experimental Observations", §4.
  */
 import { asSentence, plural } from "../../text/phrases.ts";
-import type { History, Limits, Operation, Verdict } from "../types.ts";
+import { placeOf } from "../models/model.ts";
+import type { Anomaly, History, Limits, Operation, Verdict } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
-import { invalid, outOfTime, unknown, valid } from "../describe.ts";
+import { verdictsOf } from "../describe.ts";
 import { type Edge, Graph } from "./graph.ts";
 import { stepsOf } from "./steps.ts";
-
-const checker = "list-append";
 
 interface Transaction {
   readonly operation: Operation;
@@ -33,40 +32,32 @@ interface Transaction {
   readonly before: Map<string, readonly string[]>;
 }
 
-/** A read that no order explains, whatever the other transactions did. */
-interface Anomaly {
-  readonly summary: string;
-  readonly proof: readonly Operation[];
-  readonly why: readonly string[];
-}
-
 export function checkSerializable(history: History, limits: Limits): Verdict {
   const count = history.length;
+  const verdicts = verdictsOf("list-append", count);
   const transactions: Transaction[] = [];
   for (const operation of history) {
     const found = transactionOf(operation);
-    if ("why" in found) return invalid(checker, count, found.summary, found.proof, found.why);
+    if ("why" in found) return verdicts.invalid(found.summary, found.proof, found.why);
     transactions.push(found);
   }
   const lists = new Lists(transactions);
-  if (lists.twice !== null) return unknown(checker, count, lists.twice);
+  if (lists.twice !== null) return verdicts.unknown(lists.twice);
   const anomaly = lists.findAnomaly();
-  if (anomaly !== null) return invalid(checker, count, anomaly.summary, anomaly.proof, anomaly.why);
+  if (anomaly !== null) return verdicts.invalid(anomaly.summary, anomaly.proof, anomaly.why);
   const happened = transactions.filter((transaction) => lists.hasHappened(transaction));
   for (const isStrict of [false, true]) {
     const graph = new Graph(happened.length);
-    if (!lists.addOrder(graph, happened, limits)) return outOfTime(checker, count);
+    if (!lists.addOrder(graph, happened, limits)) return verdicts.outOfTime();
     if (isStrict) addTimes(graph, happened);
     const cycle = graph.shortestCycle(limits);
-    if (cycle === "limit") return outOfTime(checker, count);
+    if (cycle === "limit") return verdicts.outOfTime();
     if (cycle === null) continue;
     const proof = [...new Set(cycle.map(({ from }) => happened[from]!.operation))];
     const nodes = cycle.map((edge, index) => becauseOf(edge, cycle[(index + 1) % cycle.length]!, happened));
     const end = "So each of them comes before itself, which no order allows.";
     const those = `${proof.length} of the ${plural(count, "transaction")}`;
-    return invalid(
-      checker,
-      count,
+    return verdicts.invalid(
       isStrict
         ? `Not strictly serializable: an order explains the answers, but it contradicts the times of ${those}.`
         : `Not serializable: no order explains the answers of ${those}.`,
@@ -74,15 +65,13 @@ export function checkSerializable(history: History, limits: Limits): Verdict {
       [...nodes, end],
     );
   }
-  return valid(
-    checker,
-    count,
+  return verdicts.valid(
     `Strictly serializable: ${plural(count, "transaction")} can be put in an order that explains every answer.`,
   );
 }
 
-const named = ({ process, line, id }: Operation) =>
-  `the transaction of process ${process} (${line === undefined ? `operation ${id}` : `line ${line}`})`;
+const named = (operation: Operation) =>
+  `the transaction of process ${operation.process} (${placeOf(operation)})`;
 const shown = (list: readonly string[]) => `[${list.slice(-8).join(", ")}]`;
 
 /**
@@ -290,6 +279,7 @@ function* seenBy({
  * number of edges grows with the number of transactions and not with its square.
  */
 function addTimes(graph: Graph, happened: readonly Transaction[]): void {
+  const add = (from: number, to: number) => graph.add({ from, to, why: "time", key: "", element: "" });
   const returns = happened
     .flatMap(({ operation }, index) =>
       operation.outcome === "ok" ? [{ at: operation.returned, index }] : [],
@@ -297,21 +287,17 @@ function addTimes(graph: Graph, happened: readonly Transaction[]): void {
     .sort((a, b) => a.at - b.at);
   const moments = returns.map(({ index }) => {
     const moment = graph.addNode();
-    graph.add({ from: index, to: moment, why: "time", key: "", element: "" });
+    add(index, moment);
     return moment;
   });
-  for (let at = 1; at < moments.length; at++) {
-    graph.add({ from: moments[at - 1]!, to: moments[at]!, why: "time", key: "", element: "" });
-  }
+  for (let at = 1; at < moments.length; at++) add(moments[at - 1]!, moments[at]!);
   const byBeginning = [...happened.entries()].sort(
     ([, a], [, b]) => a.operation.invoked - b.operation.invoked,
   );
   let returned = 0;
   for (const [index, { operation }] of byBeginning) {
     while (returned < returns.length && returns[returned]!.at < operation.invoked) returned += 1;
-    if (returned > 0) {
-      graph.add({ from: moments[returned - 1]!, to: index, why: "time", key: "", element: "" });
-    }
+    if (returned > 0) add(moments[returned - 1]!, index);
   }
 }
 

@@ -171,8 +171,8 @@ describe("unique-ids", () => {
   });
 });
 
-const bank = (reads: readonly Record<string, number>[], rules = {}) =>
-  checkBank(sequential(reads.map((output) => ({ process: "A", f: "read", output }))), rules);
+const bank = (reads: readonly Record<string, number>[]) =>
+  checkBank(sequential(reads.map((output) => ({ process: "A", f: "read", output }))));
 
 describe("bank", () => {
   it.each([
@@ -181,7 +181,6 @@ describe("bank", () => {
         { a: 10, b: 0 },
         { a: 3, b: 7 },
       ],
-      {},
       "valid",
       "All 2 reads add up to 10.",
     ],
@@ -190,16 +189,13 @@ describe("bank", () => {
         { a: 10, b: 0 },
         { a: 3, b: 6 },
       ],
-      {},
       "invalid",
       "The total was 10 and is 9.",
     ],
-    [[{ a: 10, b: 0 }], { total: 12 }, "invalid", "The total was 12 and is 10."],
-    [[{ a: 11, b: -1 }], {}, "invalid", "Account b stands at -1."],
-    [[{ a: 11, b: -1 }], { mayOverdraw: true }, "valid", "All 1 read add up to 10."],
-    [[], {}, "unknown", "No balances were read, so there is nothing to add up."],
-  ])("%j under %j is %s", (reads, rules, verdict, summary) => {
-    expect(bank(reads as unknown as Record<string, number>[], rules)).toMatchObject({ verdict, summary });
+    [[{ a: 11, b: -1 }], "invalid", "Account b stands at -1."],
+    [[], "unknown", "No balances were read, so there is nothing to add up."],
+  ])("%j is %s", (reads, verdict, summary) => {
+    expect(bank(reads as unknown as Record<string, number>[])).toMatchObject({ verdict, summary });
   });
 
   it("does not judge what is no bank", () => {
