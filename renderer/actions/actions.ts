@@ -79,7 +79,7 @@ export function actionsFor(target: Target, lab: Lab): readonly Action[] {
 /** States in which the node has a process. A process that hangs while it stops can still be killed. */
 const withProcess = new Set<NodeStatus>(["starting", "running", "paused", "stopping"]);
 
-type Link = Pick<LabState["links"][number], "from" | "to">;
+export type Link = Pick<LabState["links"][number], "from" | "to">;
 
 /** Changes several links as one action, so that one undo takes it back. */
 export const setAll = (links: readonly Link[], settings: Partial<LinkSettings>): Call => ({

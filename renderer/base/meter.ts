@@ -8,14 +8,12 @@ import type { Rates } from "./store.ts";
 export function createMeter() {
   let since: number | null = null;
   let events = 0;
-  let operations = 0;
   let ahead = Number.NEGATIVE_INFINITY;
   let behindMs = Number.POSITIVE_INFINITY;
   return {
     count(batch: readonly RecordedEvent[], now: number): void {
       since ??= now;
       events += batch.length;
-      for (const event of batch) if (event.name === "reply") operations += 1;
       const newest = batch.reduce((latest, { at }) => Math.max(latest, at), Number.NEGATIVE_INFINITY);
       ahead = Math.max(ahead, newest - now);
       // Events that a node had buffered are old, but other events of the same second are not. So the smallest delay
@@ -26,13 +24,11 @@ export function createMeter() {
     read(now: number): Rates {
       const seconds = since === null ? 0 : (now - since) / 1000;
       const rates = {
-        operationsPerSecond: seconds > 0 ? operations / seconds : 0,
         eventsPerSecond: seconds > 0 ? events / seconds : 0,
         behindMs: events === 0 ? 0 : behindMs,
       };
       since = now;
       events = 0;
-      operations = 0;
       behindMs = Number.POSITIVE_INFINITY;
       return rates;
     },

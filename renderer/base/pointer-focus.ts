@@ -15,3 +15,8 @@ export function releaseFocusAfterClicks(): void {
     if (activeElement.closest("dialog") === null) activeElement.blur();
   });
 }
+
+/** After a click in the menu, the button that opened it does not get the focus back; see pointer-focus.ts. */
+export function keepFocus(event: Event): void {
+  if (usedPointer()) event.preventDefault();
+}

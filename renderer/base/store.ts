@@ -49,7 +49,6 @@ export type Overlay =
 
 /** Rates of the arriving events, measured over the last second. */
 export interface Rates {
-  readonly operationsPerSecond: number;
   readonly eventsPerSecond: number;
   /** The age of the newest events when they arrived here. */
   readonly behindMs: number;
@@ -203,7 +202,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   mode: { kind: "live" },
   session: null,
   loading: null,
-  rates: { operationsPerSecond: 0, eventsPerSecond: 0, behindMs: 0 },
+  rates: { eventsPerSecond: 0, behindMs: 0 },
   silentSeconds: 0,
   cursor: null,
   unfolding: false,
@@ -325,3 +324,5 @@ export function useLab<Picked>(selector: (state: LabStore) => Picked): Picked;
 export function useLab(selector: (state: LabStore) => unknown = (state) => state): unknown {
   return useStore(use(ShownStore), selector);
 }
+
+export const closeOverlay = (): void => labStore.getState().openOverlay(null);

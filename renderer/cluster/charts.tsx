@@ -84,7 +84,7 @@ export function StackChart<Name extends string>(
         <svg width={frame.width} height={frame.height} aria-hidden>
           <Axes {...frame} y={y} unit={props.unit} seconds={rows.length} />
           {layers.map((layer) => (
-            <g key={layer.key} className={styles[layer.key]}>
+            <g key={layer.key} className={styles[layer.key]} fill={`var(--lc-${layer.key})`}>
               {layer.map(([low, high], index) => (
                 <rect
                   key={rows[index]!.at}

@@ -5,7 +5,6 @@ import {
   type LinkSettings,
   restingLink,
 } from "../../shared/contract/state.ts";
-import { isImpaired } from "../base/nodes.ts";
 
 const number = (value: number): string => String(Math.round(value * 10) / 10);
 
@@ -21,10 +20,6 @@ function latencyText(latency: Latency): string {
 }
 
 const shareText = (share: number): string => `${number(share * 100)} %`;
-
-export function isResting(settings: LinkSettings): boolean {
-  return !settings.blocked && !isImpaired(settings);
-}
 
 /** Short texts for all settings that are not at rest, the worst first. */
 export function settingTexts(settings: LinkSettings): string[] {

@@ -3,17 +3,18 @@ import { type Latency, type LinkSettings, restingLink } from "../../shared/contr
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
+import { Form, Problem } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { act } from "../actions/act.ts";
 import styles from "./link-form.module.css";
 import { changedSettings, type LatencyKind, settingsProblem, withLatencyKind } from "./describe-link.ts";
 
-const latencyKinds: readonly { readonly kind: LatencyKind; readonly label: string }[] = [
-  { kind: "none", label: "None" },
-  { kind: "constant", label: "Constant" },
-  { kind: "uniform", label: "Uniform" },
-  { kind: "exponential", label: "Exponential" },
-];
+const latencyKinds = {
+  none: "None",
+  constant: "Constant",
+  uniform: "Uniform",
+  exponential: "Exponential",
+} satisfies Record<LatencyKind, string>;
 
 /** The form for the settings of a link from one node to another, and optionally of the link back. */
 export function LinkDialog(props: {
@@ -30,6 +31,9 @@ export function LinkDialog(props: {
   // The number fields keep what is typed, so a reset makes them anew.
   const [resets, setResets] = useState(0);
   const problem = settingsProblem(draft);
+  const share = (name: "loss" | "duplicate" | "reorder", label: string) => (
+    <ShareField label={label} value={draft[name]} onChange={(next) => setDraft({ ...draft, [name]: next })} />
+  );
 
   function save() {
     const links = [{ from, to }, ...(both ? [{ from: to, to: from }] : [])];
@@ -60,14 +64,7 @@ export function LinkDialog(props: {
         </>
       }
     >
-      <form
-        key={resets}
-        className={styles["form"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (problem === null) save();
-        }}
-      >
+      <Form key={resets} className={styles["form"]} onSubmit={() => problem === null && save()}>
         <Toggle
           label="Blocked: every message is dropped"
           checked={draft.blocked}
@@ -75,26 +72,14 @@ export function LinkDialog(props: {
         />
         <LatencyFields draft={draft} onChange={setDraft} />
         <div className={styles["row"]}>
-          <ShareField label="Lost" value={draft.loss} onChange={(loss) => setDraft({ ...draft, loss })} />
-          <ShareField
-            label="Delivered twice"
-            value={draft.duplicate}
-            onChange={(duplicate) => setDraft({ ...draft, duplicate })}
-          />
-          <ShareField
-            label="Reordered"
-            value={draft.reorder}
-            onChange={(reorder) => setDraft({ ...draft, reorder })}
-          />
+          {share("loss", "Lost")}
+          {share("duplicate", "Delivered twice")}
+          {share("reorder", "Reordered")}
         </div>
-        {problem !== null && (
-          <p className={styles["problem"]} role="alert">
-            {problem}
-          </p>
-        )}
+        <Problem className={styles["problem"]} text={problem} />
         <Toggle label={`The same from ${to} to ${from}`} checked={both} onChange={setBoth} />
         <button type="submit" hidden aria-hidden tabIndex={-1} />
-      </form>
+      </Form>
     </Dialog>
   );
 }
@@ -113,7 +98,7 @@ function LatencyFields({ draft, onChange }: Part) {
         label="Latency"
         value={latency?.kind ?? "none"}
         onValue={(next) => onChange({ ...draft, latency: withLatencyKind(latency, next) })}
-        options={latencyKinds.map(({ kind, label }) => [kind, label])}
+        options={Object.entries(latencyKinds)}
       />
       {latency?.kind === "constant" && (
         <MsField label="Delay" value={latency.ms} onChange={(ms) => set({ ...latency, ms })} />

@@ -2,6 +2,7 @@ import { useEffect, useRef } from "react";
 import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { isGoingOn, labStore, type LabStore, showsMembership } from "../base/store.ts";
+import { traceCross } from "../base/ui/glyphs.ts";
 import styles from "./cluster-map.module.css";
 import { between, trimmed } from "./geometry.ts";
 import type { MapLayout } from "./map-layout.ts";
@@ -105,10 +106,7 @@ function drawDot(
   context.lineWidth = em * 0.14;
   context.beginPath();
   if (dot.isLost && progress >= 0.5) {
-    context.moveTo(x - r, y - r);
-    context.lineTo(x + r, y + r);
-    context.moveTo(x - r, y + r);
-    context.lineTo(x + r, y - r);
+    traceCross(context, x, y, r);
     context.stroke();
   } else {
     signOf(context, dot.op, x, y, r);

@@ -5,9 +5,9 @@ import { labLane } from "../../shared/trace/event.ts";
 import { useFeature } from "../base/features.ts";
 import { plural } from "../base/format.ts";
 import { labStore } from "../base/store.ts";
-import { Aloud } from "../base/ui/aloud.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
+import { TableHead } from "../base/ui/table-head.tsx";
 import { LineChart, StackChart } from "./charts.tsx";
 import { shortCount } from "./describe-link.ts";
 import { dataOperations, type Rates, ratesOf } from "./rates.ts";
@@ -99,18 +99,7 @@ function Latency({ rates }: { readonly rates: Rates }) {
         rows={rates.seconds.map(({ at, p50, p95 }) => ({ at, low: p50, high: p95 }))}
       />
       <table className={cx(styles["numbers"], styles["latencies"])}>
-        <thead>
-          <tr>
-            <th scope="col">
-              <Aloud>Operation</Aloud>
-            </th>
-            {["p50", "p95", "p99", "longest"].map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead corner="Operation" titles={["p50", "p95", "p99", "longest"]} />
         <tbody>
           {dataOperations.map((op) => {
             const { latency } = rates.operations[op];
@@ -145,7 +134,7 @@ function Messages({ rates }: { readonly rates: Rates }) {
             </span>
             <svg aria-hidden>
               <rect
-                className={styles[op]}
+                fill={`var(--lc-${op})`}
                 height="100%"
                 width={`${most === 0 ? 0 : (rate / most) * 100}%`}
                 rx="2"
@@ -167,18 +156,7 @@ function Nodes({ rates }: { readonly rates: Rates }) {
     <ScrollPart className={styles["card"]} label="By node">
       <h3>By node</h3>
       <table className={styles["numbers"]}>
-        <thead>
-          <tr>
-            <th scope="col">
-              <Aloud>Node</Aloud>
-            </th>
-            {["events", "sent", "received", "lost"].map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead corner="Node" titles={["events", "sent", "received", "lost"]} />
         <tbody>
           {rates.nodes.map((node) => (
             <tr key={node.node}>

@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from "react";
+import { listenOn } from "../base/listen.ts";
 import { distance, type Point } from "./geometry.ts";
 
 /** The present gesture: drawing a line across links, or a line from one node to another. */
@@ -35,11 +36,7 @@ export function useMapGesture(
   useEffect(() => {
     const element = stage.current!;
     const listening = new AbortController();
-    const on = <Name extends keyof HTMLElementEventMap>(
-      name: Name,
-      listener: (event: HTMLElementEventMap[Name]) => void,
-      capture = false,
-    ) => element.addEventListener(name, listener, { signal: listening.signal, capture });
+    const on = listenOn(element, listening.signal);
     let press: { readonly at: Point; readonly node: string | null } | null = null;
     let current: Gesture | null = null;
     let dragged = false;

@@ -70,14 +70,9 @@ function OwnSessions() {
           key={side}
           aria-label={`The ${side} session`}
           value={chosen(side).session}
-          onChange={(event) => setIds({ ...ids, [side]: event.target.value })}
-        >
-          {sessions.map(({ id, name, createdAt }) => (
-            <option key={id} value={id}>
-              {name} ({dateText(createdAt)})
-            </option>
-          ))}
-        </Select>
+          onValue={(id) => setIds({ ...ids, [side]: id })}
+          options={sessions.map(({ id, name, createdAt }) => [id, `${name} (${dateText(createdAt)})`])}
+        />
       ))}
       <Button
         icon={Columns2}

@@ -2,6 +2,7 @@
 import { ChevronDown } from "lucide-react";
 import { useState } from "react";
 import { modelAt } from "../../shared/trace/model.ts";
+import type { Link } from "../actions/actions.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { actionOf, perform } from "../actions/act.ts";
 import { raftMenu } from "../actions/store/raft-actions.ts";
@@ -15,11 +16,6 @@ import { useClusterText } from "./describe-cluster.ts";
 import styles from "./lab-bar.module.css";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
 import { loadRates } from "./speeds.ts";
-
-interface Link {
-  readonly from: string;
-  readonly to: string;
-}
 
 export function ClusterMenu() {
   const text = useClusterText();

@@ -11,6 +11,7 @@ import { useFollowedKey } from "../base/followed-key.ts";
 import { shortName } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
+import { Form } from "../base/ui/form.tsx";
 import { Menu } from "../base/ui/menu.tsx";
 import { Picker } from "../base/ui/picker.tsx";
 import { Popover } from "../base/ui/popover.tsx";
@@ -63,10 +64,9 @@ function PartitionForm({ close }: { readonly close: () => void }) {
         ? "Leave at least one node on this side."
         : null;
   return (
-    <form
+    <Form
       className={styles["partition"]}
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (problem !== null) return;
         close();
         void cutOff(side, nodes);
@@ -91,7 +91,7 @@ function PartitionForm({ close }: { readonly close: () => void }) {
         {problem === null ? `Cut off ${nodesLabel(side)}` : "Cut off"}
       </Button>
       <OtherKinds nodes={nodes} close={close} />
-    </form>
+    </Form>
   );
 }
 

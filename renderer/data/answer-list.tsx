@@ -134,20 +134,17 @@ function Replicas({ answer }: { readonly answer: DataAnswer }) {
     );
   return (
     <dl className={styles["facts"]}>
-      <dt>Replicas</dt>
-      <dd>
+      <Fact name="Replicas">
         {replicaMarks(answer).map(({ node, mark }) => (
           <span key={node} className={cx(styles["replica"], styles[mark])}>
             {node} {markLabels[mark]}
           </span>
         ))}
-      </dd>
-      <dt>Coordinator</dt>
-      <dd>{answer.coordinator}</dd>
-      <dt>Context</dt>
-      <dd>
+      </Fact>
+      <Fact name="Coordinator">{answer.coordinator}</Fact>
+      <Fact name="Context">
         <code>{contextText(answer.context)}</code>
-      </dd>
+      </Fact>
     </dl>
   );
 }

@@ -8,6 +8,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
+import { Form } from "../base/ui/form.tsx";
 import { Picker } from "../base/ui/picker.tsx";
 import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
@@ -40,12 +41,9 @@ export function DataForm({ form }: { readonly form: FormName }) {
     </Button>
   );
   return (
-    <form
+    <Form
       className={styles["form"]}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isReady) void sendRequest(form, node, key, isWrite ? { value, ...context } : {});
-      }}
+      onSubmit={() => isReady && sendRequest(form, node, key, isWrite ? { value, ...context } : {})}
     >
       <KeyAndValue isWrite={isWrite} />
       <Through nodes={nodes} node={node} owners={owners} />
@@ -73,7 +71,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
           <AnswerList node={node} />
         </Fold>
       )}
-    </form>
+    </Form>
   );
 }
 

@@ -144,30 +144,22 @@ function FilterBar(props: {
         <Select
           aria-label="Operation"
           value={operation}
-          onChange={(event) => {
-            const chosen = operations.find((op) => op === event.target.value);
+          options={operations.map((op) => [op, op])}
+          onValue={(name) => {
+            const chosen = operations.find((op) => op === name);
             onChange({ ...terms, operations: new Set(chosen === undefined ? [] : [chosen]) });
           }}
         >
           <option value="">Any operation</option>
-          {operations.map((op) => (
-            <option key={op} value={op}>
-              {op}
-            </option>
-          ))}
         </Select>
       )}
       <Select
         aria-label="Node"
         value={terms.node}
-        onChange={(event) => onChange({ ...terms, node: event.target.value })}
+        onValue={(node) => onChange({ ...terms, node })}
+        options={(isImport ? lanes : [...lanes, "lab"]).map((node, index) => [node, names[index] ?? node])}
       >
         <option value="">Any node</option>
-        {(isImport ? lanes : [...lanes, "lab"]).map((node, index) => (
-          <option key={node} value={node}>
-            {names[index] ?? node}
-          </option>
-        ))}
       </Select>
       {!isImport && (
         <Input

@@ -187,12 +187,6 @@ function failureOf(error: unknown): Failure {
 export const runningOf = (running: readonly { readonly node: string }[], chosen: string | null) =>
   (running.find(({ node }) => node === chosen) ?? running[0])?.node ?? null;
 
-/** Puts a key into the form and reads it. */
-export function readKey(node: string, key: string): void {
-  useData.setState({ key });
-  void ask("get", node, key);
-}
-
 /** The "request" event of a request: the first matching one after it was sent. Undefined until it has arrived. */
 export function requestEventOf(history: History, operation: Operation): number | undefined {
   const { all } = history;

@@ -2,7 +2,7 @@
 import { modelAt } from "../../shared/trace/model.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { labStore } from "../base/store.ts";
-import { readKey, runningOf, useData } from "./operations.ts";
+import { ask, runningOf, useData } from "./operations.ts";
 import { openRequest } from "./requests.ts";
 
 export function showRead(key: string): void {
@@ -10,6 +10,6 @@ export function showRead(key: string): void {
   const running = shownNodes(modelAt(history, null)).filter(({ status }) => status === "running");
   const node = runningOf(running, useData.getState().node);
   select({ kind: "key", key });
-  if (node !== null) readKey(node, key);
+  if (node !== null) void ask("get", node, key);
   openRequest("get", key);
 }

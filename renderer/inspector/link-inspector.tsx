@@ -3,6 +3,7 @@ import { useCallback, useState } from "react";
 import { linksOf } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
 import { actionOf, perform } from "../actions/act.ts";
+import type { Link } from "../actions/actions.ts";
 import { useFaults } from "../actions/use-faults.ts";
 import { pairName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";
@@ -17,11 +18,6 @@ import { LinkDialog } from "../cluster/link-form.tsx";
 import { settingsOf } from "../cluster/network.ts";
 import parts from "./parts.module.css";
 import { Faults, NodeDot } from "./parts.tsx";
-
-interface Link {
-  readonly from: string;
-  readonly to: string;
-}
 
 export function LinkInspector({ from, to }: Link) {
   const model = useSteadyModel(250);

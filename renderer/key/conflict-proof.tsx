@@ -65,13 +65,8 @@ function PairChoice(props: {
       aria-label="Which two versions"
       value={props.chosen}
       onChange={(event) => props.onChoose(Number(event.target.value))}
-    >
-      {props.pairs.map((pair, index) => (
-        <option key={pair.join()} value={index}>
-          {pair.map(named).join(" and ")}
-        </option>
-      ))}
-    </Select>
+      options={props.pairs.map((pair, index) => [index, pair.map(named).join(" and ")])}
+    />
   );
 }
 

@@ -7,6 +7,7 @@ import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { agoText } from "../base/format.ts";
 import { Sign } from "../base/ui/sign.tsx";
+import { TableHead } from "../base/ui/table-head.tsx";
 import styles from "./key.module.css";
 
 /** Every replica of the key with its versions. Shows which replicas are owners and which are behind. */
@@ -23,13 +24,7 @@ export function CopiesTable(props: {
     .sort((a, b) => place(a.node) - place(b.node));
   return (
     <table className={styles["table"]} aria-label={`Replicas of ${props.keyName}`}>
-      <thead>
-        <tr>
-          <th scope="col">Replica</th>
-          <th scope="col">Versions</th>
-          <th scope="col">Compared with all</th>
-        </tr>
-      </thead>
+      <TableHead titles={["Replica", "Versions", "Compared with all"]} />
       <tbody>
         {rows.map((copy) => (
           <Row key={copy.node} copy={copy} {...props} />

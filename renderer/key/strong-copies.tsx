@@ -4,6 +4,7 @@ import { formatIndex } from "../../shared/trace/store/raft/state.ts";
 import { type StrongVersion, versionAt } from "../../shared/trace/store/raft/versions.ts";
 import { labStore } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
+import { TableHead } from "../base/ui/table-head.tsx";
 import styles from "./key.module.css";
 
 const listedMax = 12;
@@ -26,13 +27,7 @@ export function StrongCopies(props: {
     <>
       <div className={styles["column"]}>
         <table className={styles["table"]} aria-label={`Strong copies of ${keyName}`}>
-          <thead>
-            <tr>
-              <th scope="col">Node</th>
-              <th scope="col">Strong version</th>
-              <th scope="col">State</th>
-            </tr>
-          </thead>
+          <TableHead titles={["Node", "Strong version", "State"]} />
           <tbody>
             {group.members.map((member) => {
               const version = versionAt(member, versions);

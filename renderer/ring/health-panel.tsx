@@ -10,6 +10,7 @@ import { shownNodes } from "../base/nodes.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { plural } from "../base/format.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { cx } from "../base/ui/cx.ts";
 import { copiesWarning, healthOn, reachingGroups, type SideHealth } from "./health.ts";
 import styles from "./ring.module.css";
 
@@ -37,7 +38,7 @@ export function HealthPanel(props: {
   return (
     <section className={styles["health"]} aria-label="Keys at risk">
       {warning !== null && (
-        <p className={styles["verdictWarning"]}>
+        <p className={cx(styles["verdict"], styles["warning"])}>
           <TriangleAlert aria-hidden className={styles["icon"]} /> {warning}
         </p>
       )}
@@ -60,7 +61,7 @@ function Short(props: { readonly health: SideHealth; readonly of: number; readon
     fewer.length === more.length ? "read or written" : `${cannot}${describeRemainder(fewer, cannot)}`;
   return (
     <div>
-      <p className={styles["verdictWarning"]}>
+      <p className={cx(styles["verdict"], styles["warning"])}>
         <TriangleAlert aria-hidden className={styles["icon"]} />
         <span>
           {props.isSplit && `On the side of ${nodesLabel(side)}: `}

@@ -4,6 +4,7 @@ import type { HuntState, ScenarioInfo } from "../../shared/contract/studio.ts";
 import { labStore } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Input, Select } from "../base/ui/field.tsx";
+import { Form, Problem } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import styles from "./hunt.module.css";
 import { useStudio } from "./studio.ts";
@@ -35,25 +36,14 @@ export function HuntForm(props: {
     void run("hunt.start", { scenario: chosen.id, ...range, stopAtFirst: wish.stopAtFirst });
   };
   return (
-    <form
-      className={styles["form"]}
-      onSubmit={(event) => {
-        event.preventDefault();
-        start();
-      }}
-    >
+    <Form className={styles["form"]} onSubmit={start}>
       <Select
         aria-label="Scenario"
         data-begin="hunts"
         value={chosen.id}
-        onChange={(event) => change({ scenario: event.target.value })}
-      >
-        {scenarios.map(({ id, name, lesson }) => (
-          <option key={id} value={id}>
-            {lesson === null ? name : `${lesson}. ${name}`}
-          </option>
-        ))}
-      </Select>
+        onValue={(scenario) => change({ scenario })}
+        options={scenarios.map(({ id, name, lesson }) => [id, lesson === null ? name : `${lesson}. ${name}`])}
+      />
       <div className={styles["range"]}>
         {(["from", "to"] as const).map((end) => (
           <label key={end}>
@@ -69,11 +59,7 @@ export function HuntForm(props: {
           </label>
         ))}
       </div>
-      {problem !== null && (
-        <p id={problemId} className={styles["problem"]} role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem id={problemId} className={styles["problem"]} text={problem} />
       <div>
         {isRunning ? (
           <Button icon={X} onClick={() => void run("hunt.cancel", {})}>
@@ -90,6 +76,6 @@ export function HuntForm(props: {
         checked={wish.stopAtFirst}
         onChange={(stopAtFirst) => change({ stopAtFirst })}
       />
-    </form>
+    </Form>
   );
 }

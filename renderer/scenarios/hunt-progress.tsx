@@ -1,5 +1,6 @@
 import type { HuntState } from "../../shared/contract/studio.ts";
 import { groupedCount, plural } from "../base/format.ts";
+import { TableHead } from "../base/ui/table-head.tsx";
 import { Bar } from "./bar.tsx";
 import styles from "./hunt.module.css";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
@@ -49,13 +50,7 @@ function RarePaths({ hunt }: { readonly hunt: HuntState }) {
   return (
     <table className={styles["paths"]}>
       <caption>{plural(rows.length, "rare path")} reached, the rarest first</caption>
-      <thead>
-        <tr>
-          <th scope="col">Path</th>
-          <th scope="col">Runs</th>
-          <th scope="col">Share</th>
-        </tr>
-      </thead>
+      <TableHead titles={["Path", "Runs", "Share"]} />
       <tbody>
         {rows.map(({ path, runs, share }) => (
           <tr key={path}>

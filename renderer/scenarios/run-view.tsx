@@ -4,6 +4,7 @@ import type { ScenarioRunState } from "../../shared/contract/studio.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
+import { Problem } from "../base/ui/form.tsx";
 import { Bar } from "./bar.tsx";
 import styles from "./panel.module.css";
 import { isRevealed, openRun, startRun, useStudio, watchRun } from "./studio.ts";
@@ -40,9 +41,7 @@ function Stage({ run }: { readonly run: ScenarioRunState }) {
     case "failed":
       return (
         <>
-          <p className={styles["error"]} role="alert">
-            {run.error}
-          </p>
+          <Problem className={styles["error"]} text={run.error ?? ""} />
           <Again run={run} />
         </>
       );

@@ -4,6 +4,7 @@ import type { ScenarioInfo, World } from "../../shared/contract/studio.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Input } from "../base/ui/field.tsx";
+import { Form, Problem } from "../base/ui/form.tsx";
 import styles from "./panel.module.css";
 import { isRevealed, startRun, useStudio } from "./studio.ts";
 import { seedProblem } from "./describe.ts";
@@ -22,11 +23,7 @@ export function ScenarioStart({ scenario }: { readonly scenario: ScenarioInfo })
         {lesson !== null && <p className={styles["number"]}>Lesson {lesson}</p>}
         <h3>{name}</h3>
       </header>
-      {error !== null && (
-        <p className={styles["error"]} role="alert">
-          {error}
-        </p>
-      )}
+      <Problem className={styles["error"]} text={error} />
       {setting !== null && <p className={styles["text"]}>{setting}</p>}
       {predict !== null && (
         <p className={styles["question"]}>
@@ -51,13 +48,7 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
     if (problem === null && !isRunning) void startRun(scenario.id, world, Number(seed));
   };
   return (
-    <form
-      className={styles["form"]}
-      onSubmit={(event) => {
-        event.preventDefault();
-        start("simulated");
-      }}
-    >
+    <Form className={styles["form"]} onSubmit={() => start("simulated")}>
       <div className={styles["buttons"]}>
         <Button
           variant="primary"
@@ -91,11 +82,7 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
           onChange={(event) => useStudio.setState({ seed: event.target.value })}
         />
       </span>
-      {problem !== null && (
-        <p id={problemId} className={styles["error"]} role="alert">
-          {problem}
-        </p>
-      )}
-    </form>
+      <Problem id={problemId} className={styles["error"]} text={problem} />
+    </Form>
   );
 }

@@ -59,13 +59,8 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
             aria-label="Replay speed"
             value={speed}
             onChange={(event) => setSpeed(Number(event.target.value))}
-          >
-            {speeds.map((each) => (
-              <option key={each} value={each}>
-                {each}×
-              </option>
-            ))}
-          </Select>
+            options={speeds.map((each) => [each, `${each}×`])}
+          />
         </>
       )}
       {(isLive ? !isAtEnd || (hasOverview && !following) : true) && (

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import {
   type AnnotationChange,
   groupNameLengthMax,
@@ -7,50 +7,21 @@ import {
 import { elapsed } from "../../shared/text/time.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { annotate, useAnnotations } from "../base/session/annotations.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { closeOverlay, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, InputField, TextArea } from "../base/ui/field.tsx";
+import { FormDialog } from "../base/ui/form.tsx";
 import { selectedLane } from "../timeline/lanes/lane-commands.ts";
 import { grouped, groupOf } from "../timeline/lanes/lanes.ts";
 import { useDraft } from "../timeline/notes.ts";
 import styles from "./dialogs.module.css";
 
-const close = () => labStore.getState().openOverlay(null);
-
 /** The dialog stays open if the change cannot be saved, so that the text is not lost. */
 function finish(text: string, change: AnnotationChange): void {
-  void annotate(text, change).then((isSaved) => isSaved && close());
+  void annotate(text, change).then((isSaved) => isSaved && closeOverlay());
 }
 
-function Editor(props: {
-  readonly title: string;
-  /** Null while the form is not complete. */
-  readonly onSave: (() => void) | null;
-  readonly remove: ReactNode;
-  readonly children: ReactNode;
-}) {
-  return (
-    <Dialog title={props.title} onClose={close}>
-      <form
-        className={styles["form"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          props.onSave?.();
-        }}
-      >
-        {props.children}
-        <div className={styles["actions"]}>
-          {props.remove}
-          <Button onClick={close}>Cancel</Button>
-          <Button variant="primary" type="submit" disabled={props.onSave === null}>
-            Save
-          </Button>
-        </div>
-      </form>
-    </Dialog>
-  );
-}
+const editor = { className: styles["form"], onClose: closeOverlay, submitLabel: "Save" };
 
 export function NoteDialog() {
   const note = useDraft();
@@ -60,10 +31,11 @@ export function NoteDialog() {
   const save = () =>
     finish(isKnown ? "edit a note" : "add a note", { note: { ...note, text: note.text.trim() } });
   return (
-    <Editor
+    <FormDialog
+      {...editor}
       title="Note"
-      onSave={save}
-      remove={
+      onSubmit={save}
+      beforeCancel={
         isKnown && (
           <Button variant="danger" onClick={() => finish("delete a note", { remove: note.id })}>
             Delete
@@ -90,7 +62,7 @@ export function NoteDialog() {
           />
         )}
       </Field>
-    </Editor>
+    </FormDialog>
   );
 }
 
@@ -114,10 +86,11 @@ export function GroupDialog() {
   const toggle = (node: string) =>
     setGroup({ ...group, nodes: all.filter((each) => group.nodes.includes(each) !== (each === node)) });
   return (
-    <Editor
+    <FormDialog
+      {...editor}
       title="Group lanes"
-      onSave={name === "" || isTaken || group.nodes.length === 0 ? null : save}
-      remove={
+      onSubmit={name === "" || isTaken || group.nodes.length === 0 ? null : save}
+      beforeCancel={
         known !== null && (
           <Button onClick={() => finish(`ungroup ${known.name}`, { lanes: others })}>Ungroup</Button>
         )
@@ -150,6 +123,6 @@ export function GroupDialog() {
         />{" "}
         Collapse them into one row
       </label>
-    </Editor>
+    </FormDialog>
   );
 }

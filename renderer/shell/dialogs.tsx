@@ -1,9 +1,8 @@
 import { useState } from "react";
-import { labStore, type Overlay, useLab } from "../base/store.ts";
+import { closeOverlay, labStore, type Overlay, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { Button } from "../base/ui/button.tsx";
-import { Dialog } from "../base/ui/dialog.tsx";
 import { InputField } from "../base/ui/field.tsx";
+import { FormDialog } from "../base/ui/form.tsx";
 import { SnapshotsDialog } from "../snapshots/snapshots-dialog.tsx";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
@@ -17,15 +16,13 @@ import { Tidy } from "./tidy.tsx";
 import { dateText } from "../base/format.ts";
 import { SpeedDialog } from "../speed/speed-dialog.tsx";
 
-const close = () => labStore.getState().openOverlay(null);
-
 function Save() {
   const session = useLab((state) => state.lab?.session ?? null);
   const [name, setName] = useState(() => (session === null ? "" : `Lab of ${dateText(Date.now())}`));
   const submit = async () => {
     const saved = await labStore.getState().run("session.save", { name: name.trim() });
     if (saved === undefined) return;
-    close();
+    closeOverlay();
     showToast({
       level: "info",
       text: `Kept as “${saved.name}”. The recording goes on.`,
@@ -33,30 +30,22 @@ function Save() {
     });
   };
   return (
-    <Dialog title="Keep this recording" onClose={close}>
-      <form
-        className={styles["form"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (name.trim() !== "") void submit();
-        }}
-      >
-        <InputField
-          label="Name"
-          hint="All that was recorded so far is kept under this name, as one file."
-          data-focus
-          maxLength={100}
-          value={name}
-          onValue={setName}
-        />
-        <div className={styles["actions"]}>
-          <Button onClick={close}>Cancel</Button>
-          <Button variant="primary" type="submit" disabled={name.trim() === ""}>
-            Keep it
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title="Keep this recording"
+      className={styles["form"]}
+      onClose={closeOverlay}
+      submitLabel="Keep it"
+      onSubmit={name.trim() === "" ? null : submit}
+    >
+      <InputField
+        label="Name"
+        hint="All that was recorded so far is kept under this name, as one file."
+        data-focus
+        maxLength={100}
+        value={name}
+        onValue={setName}
+      />
+    </FormDialog>
   );
 }
 

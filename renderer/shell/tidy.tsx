@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { planTidying } from "../../shared/contract/tidy.ts";
-import { labStore } from "../base/store.ts";
+import { closeOverlay } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { SelectField } from "../base/ui/field.tsx";
@@ -9,8 +9,6 @@ import { tidyUp } from "../session/clusters.ts";
 import styles from "./dialogs.module.css";
 import { useSessions, watchSessions } from "../session/sessions.ts";
 import { bytesText, dateText, plural } from "../base/format.ts";
-
-const close = () => labStore.getState().openOverlay(null);
 
 const dayMs = 86_400_000;
 const ages = {
@@ -35,15 +33,15 @@ export function Tidy() {
   const submit = async () => {
     setBusy(true);
     await tidyUp(plan);
-    close();
+    closeOverlay();
   };
   return (
     <Dialog
       title="Tidy up"
-      onClose={close}
+      onClose={closeOverlay}
       actions={
         <>
-          <Button onClick={close}>Cancel</Button>
+          <Button onClick={closeOverlay}>Cancel</Button>
           <Button variant="danger" disabled={busy || isEmpty} onClick={() => void submit()}>
             {busy ? "Deleting…" : isEmpty ? "Delete" : `Delete ${bytesText(plan.bytes)}`}
           </Button>

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from "react";
 import { epochOfSnapshot, isRestoring, type SnapshotSummary } from "../../shared/contract/snapshots.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { cutsIn } from "../../shared/trace/store/cuts.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { closeOverlay, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { Dialog } from "../base/ui/dialog.tsx";
@@ -11,8 +11,6 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { bytesText, dateText, plural } from "../base/format.ts";
 import styles from "./snapshots.module.css";
 import { collect, refresh, remove, restoreFrom, take, useSnapshots, verify } from "./snapshots.ts";
-
-const close = (): void => labStore.getState().openOverlay(null);
 
 /** The snapshots of the running cluster, and the collected ones of any cluster. */
 export function SnapshotsDialog(): ReactNode {
@@ -24,7 +22,7 @@ export function SnapshotsDialog(): ReactNode {
     <Dialog
       title="Cluster snapshots"
       size="large"
-      onClose={close}
+      onClose={closeOverlay}
       actions={
         <>
           <output className={cx(styles["message"], isError && styles["problem"])}>{message}</output>
@@ -44,7 +42,7 @@ export function SnapshotsDialog(): ReactNode {
           timeline shows a bent line. Slow motion makes the bend easy to see.
         </EmptyState>
       ) : (
-        <ul className={styles["list"]}>
+        <ul>
           {list?.map((snapshot) => (
             <Item key={snapshot.id} snapshot={snapshot} isBusy={isBusy} />
           ))}
@@ -103,7 +101,7 @@ function ShowCut({ snapshot: { id, at, nodes } }: { readonly snapshot: SnapshotS
   const show = (): void => {
     const [from, to] = [Math.min(...times), Math.max(...times)];
     const margin = Math.max(1, (to - from) / 2);
-    close();
+    closeOverlay();
     labStore.getState().showSpan(from - margin, to + margin);
   };
   return <Button onClick={show}>Show the cut</Button>;

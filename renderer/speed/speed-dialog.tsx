@@ -5,14 +5,13 @@ import {
   speedSetting,
   throughputClients,
 } from "../../shared/contract/speed.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { closeOverlay, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { duration, groupedCount, plural } from "../base/format.ts";
 import { Bar } from "../scenarios/bar.tsx";
 import styles from "./speed.module.css";
 
-const close = () => labStore.getState().openOverlay(null);
 const plan = speedPlanSchema.parse({});
 
 /** Starts the measurement, and draws its bars as they arrive. It goes on while the dialog is closed. */
@@ -31,7 +30,7 @@ export function SpeedDialog() {
     </Button>
   );
   return (
-    <Dialog title="One node against several" size="large" onClose={close} actions={button}>
+    <Dialog title="One node against several" size="large" onClose={closeOverlay} actions={button}>
       <div className={styles["speed"]}>
         <p>{speedSetting}</p>
         <Chart nodes={nodes} rows={rows} />

@@ -82,16 +82,12 @@ export function SqlPanel() {
           <Select
             aria-label="Examples"
             value=""
-            onChange={(event) => useSql.setState({ sql: event.target.value })}
+            onValue={(example) => useSql.setState({ sql: example })}
+            options={Object.entries(examples).map(([title, example]) => [example, title])}
           >
             <option value="" disabled>
               Examples
             </option>
-            {Object.entries(examples).map(([title, example]) => (
-              <option key={title} value={example}>
-                {title}
-              </option>
-            ))}
           </Select>
         </div>
       </div>

@@ -1,10 +1,10 @@
 import { useState } from "react";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { capitalised } from "../../shared/text/phrases.ts";
-import { isSimulated, labStore, useLab } from "../base/store.ts";
-import { Button } from "../base/ui/button.tsx";
+import { closeOverlay, isSimulated, labStore, useLab } from "../base/store.ts";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
+import { FormDialog } from "../base/ui/form.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { selectedNode } from "../actions/fault-commands.ts";
 import {
@@ -15,8 +15,6 @@ import {
   describeFault,
 } from "../actions/disk-faults.ts";
 import styles from "./forms.module.css";
-
-const close = () => labStore.getState().openOverlay(null);
 
 const operations: readonly { readonly name: FaultForm["operation"]; readonly label: string }[] = [
   { name: "write", label: "Write" },
@@ -33,7 +31,7 @@ export function DiskDialog() {
   const problem = faultProblem(form);
   if (node === null || node.status !== "running")
     return (
-      <Dialog title="Break a disk" onClose={close}>
+      <Dialog title="Break a disk" onClose={closeOverlay}>
         <p>
           {node === null
             ? "Select a node first: click it on the cluster map or its name on the timeline."
@@ -44,50 +42,42 @@ export function DiskDialog() {
     );
   const submit = async () => {
     const answer = await labStore.getState().run("disk.fault", { node: node.id, fault: faultFrom(form) });
-    if (answer !== undefined) close();
+    if (answer !== undefined) closeOverlay();
   };
   return (
-    <Dialog title={`Break the disk of ${node.id}`} onClose={close}>
-      <form
-        className={styles["fields"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (problem === null) void submit();
-        }}
-      >
-        <div>
-          <Choice
-            label="Fault"
-            value={form.kind}
-            options={[
-              { name: "fail", label: "Fail" },
-              { name: "full", label: "Full" },
-              { name: "slow", label: "Slow" },
-            ]}
-            onChange={(kind) => set({ kind })}
-          />
-        </div>
-        {form.kind === "fail" && <FailFields form={form} set={set} />}
-        {form.kind === "slow" && (
-          <InputField
-            label="Longer by, ms"
-            hint={hasFiles ? "Each write and each flush." : "Each flush."}
-            inputMode="numeric"
-            value={form.ms}
-            onValue={(ms) => set({ ms })}
-          />
-        )}
-        <output className={problem === null ? styles["hint"] : styles["problem"]}>
-          {problem ?? sentence(faultFrom(form))}
-        </output>
-        <div className={styles["actions"]}>
-          <Button onClick={close}>Cancel</Button>
-          <Button variant="primary" type="submit" disabled={problem !== null}>
-            Break the disk
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title={`Break the disk of ${node.id}`}
+      className={styles["fields"]}
+      onClose={closeOverlay}
+      submitLabel="Break the disk"
+      onSubmit={problem === null ? submit : null}
+    >
+      <div>
+        <Choice
+          label="Fault"
+          value={form.kind}
+          options={[
+            { name: "fail", label: "Fail" },
+            { name: "full", label: "Full" },
+            { name: "slow", label: "Slow" },
+          ]}
+          onChange={(kind) => set({ kind })}
+        />
+      </div>
+      {form.kind === "fail" && <FailFields form={form} set={set} />}
+      {form.kind === "slow" && (
+        <InputField
+          label="Longer by, ms"
+          hint={hasFiles ? "Each write and each flush." : "Each flush."}
+          inputMode="numeric"
+          value={form.ms}
+          onValue={(ms) => set({ ms })}
+        />
+      )}
+      <output className={problem === null ? styles["hint"] : styles["problem"]}>
+        {problem ?? sentence(faultFrom(form))}
+      </output>
+    </FormDialog>
   );
 }
 

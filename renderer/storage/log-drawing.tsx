@@ -118,25 +118,24 @@ function Segments({ view, layout, top, em }: Layer) {
   const flushed = volatile ? 0 : layout.xOf((log.durable ?? log.last) + 1);
   return layout.boxes.map((box) => {
     const end = box.x + box.width;
+    const place = { x: box.x, y: top, width: box.width, height: strip * em };
     const durableEnd = Math.min(end, Math.max(box.x, flushed));
     if (box.segment === null)
       return (
         <g key={box.file}>
-          <rect className={styles["missing"]} x={box.x} y={top} width={box.width} height={strip * em} />
+          <rect className={styles["missing"]} {...place} />
           <Name box={box} text="missing" top={top} em={em} />
         </g>
       );
     return (
       <g key={box.file}>
-        <rect className={styles["written"]} x={box.x} y={top} width={box.width} height={strip * em} />
+        <rect className={styles["written"]} {...place} />
         <rect
           className={cx(styles["durable"], log.durable === null && styles["unknown"])}
-          x={box.x}
-          y={top}
+          {...place}
           width={Math.max(0, durableEnd - box.x)}
-          height={strip * em}
         />
-        <rect className={styles["edge"]} x={box.x} y={top} width={box.width} height={strip * em} />
+        <rect className={styles["edge"]} {...place} />
         <Name box={box} text={nameOf(box)} top={top} em={em} />
       </g>
     );
@@ -280,27 +279,23 @@ function Page(
 
 const lookOf = (durable: boolean | null) => (durable === null ? "unknown" : durable ? "hard" : "soft");
 
+const pattern = (id: string, side: number, degrees: number, look: string) => (
+  <pattern
+    id={id}
+    width={side}
+    height={side}
+    patternUnits="userSpaceOnUse"
+    patternTransform={`rotate(${degrees})`}
+  >
+    <path className={styles[look]} d={`M0,0V${side}`} />
+  </pattern>
+);
+
 function Patterns() {
   return (
     <defs>
-      <pattern
-        id="log-written"
-        width="6"
-        height="6"
-        patternUnits="userSpaceOnUse"
-        patternTransform="rotate(45)"
-      >
-        <path className={styles["grain"]} d="M0,0V6" />
-      </pattern>
-      <pattern
-        id="log-damage"
-        width="5"
-        height="5"
-        patternUnits="userSpaceOnUse"
-        patternTransform="rotate(-45)"
-      >
-        <path className={styles["wound"]} d="M0,0V5" />
-      </pattern>
+      {pattern("log-written", 6, 45, "grain")}
+      {pattern("log-damage", 5, -45, "wound")}
     </defs>
   );
 }

@@ -7,6 +7,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Select } from "../base/ui/field.tsx";
+import { Problem } from "../base/ui/form.tsx";
 import { Menu } from "../base/ui/menu.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { plural } from "../base/format.ts";
@@ -136,12 +137,9 @@ function Bar(props: {
       <Select
         aria-label="Node"
         value={node.id}
-        onChange={(event) => select({ kind: "node", node: event.target.value })}
-      >
-        {nodes.map(({ id }) => (
-          <option key={id}>{id}</option>
-        ))}
-      </Select>
+        onValue={(next) => select({ kind: "node", node: next })}
+        options={nodes.map(({ id }) => [id, id])}
+      />
       <span className={styles["source"]}>
         {view !== null && (
           <>
@@ -197,11 +195,7 @@ function Notices(props: {
           <UndoButton onUndone={props.onUndone} />
         </div>
       )}
-      {error !== null && !hasFailed && (
-        <p className={styles["problem"]} role="alert">
-          {error}
-        </p>
-      )}
+      {!hasFailed && <Problem className={styles["problem"]} text={error} />}
       {isBroken && (
         <div className={styles["notice"]}>
           <span>

@@ -5,15 +5,8 @@ import { Button } from "../base/ui/button.tsx";
 import { InputField, Select, SelectField } from "../base/ui/field.tsx";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { bytesText, dateText } from "../base/format.ts";
-import {
-  type BreakChoice,
-  type BreakKind,
-  breakLabels,
-  damageOf,
-  firstChoice,
-  kindsFor,
-  partnersOf,
-} from "./breaking.ts";
+import { Form } from "../base/ui/form.tsx";
+import { type BreakChoice, breakLabels, damageOf, firstChoice, kindsFor, partnersOf } from "./breaking.ts";
 import { isTable } from "./geometry.ts";
 import styles from "./storage.module.css";
 import { clockText, isDurable, describePlace, problemOf, typeLabels } from "./describe.ts";
@@ -100,30 +93,21 @@ function BreakForm(props: {
   const damage = damageOf(record, choice, table);
   const set = (part: Partial<BreakChoice>) => setChoice({ ...choice, ...part });
   return (
-    <form
+    <Form
       className={styles["break"]}
       aria-label="Break this record"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (damage !== null) props.onBreak(damage);
-      }}
+      onSubmit={() => damage !== null && props.onBreak(damage)}
     >
       <div className={styles["way"]}>
         <Select
           aria-label="How to break it"
           aria-describedby={hint}
           value={choice.kind}
-          onChange={(event) => {
-            const kind = event.target.value as BreakKind;
-            set({ kind, other: kind === "swap" ? (choice.other ?? partners.at(-1) ?? null) : choice.other });
-          }}
-        >
-          {kinds.map((kind) => (
-            <option key={kind} value={kind}>
-              {breakLabels[kind].label}
-            </option>
-          ))}
-        </Select>
+          onValue={(kind) =>
+            set({ kind, other: kind === "swap" ? (choice.other ?? partners.at(-1) ?? null) : choice.other })
+          }
+          options={kinds.map((kind) => [kind, breakLabels[kind].label])}
+        />
         <Button type="submit" variant="danger" icon={Hammer} disabled={damage === null}>
           Break it
         </Button>
@@ -154,7 +138,7 @@ function BreakForm(props: {
       {choice.kind === "swap" && (
         <Partner partners={partners} chosen={choice.other} onChoose={(other) => set({ other })} />
       )}
-    </form>
+    </Form>
   );
 }
 
@@ -170,15 +154,8 @@ function Partner(props: {
     <SelectField
       label="With record"
       value={chosen?.offset ?? ""}
-      onChange={(event) =>
-        props.onChoose(partners.find(({ offset }) => String(offset) === event.target.value) ?? null)
-      }
-    >
-      {partners.map(({ offset, position, key }) => (
-        <option key={offset} value={offset}>
-          {position} {key}
-        </option>
-      ))}
-    </SelectField>
+      onValue={(next) => props.onChoose(partners.find(({ offset }) => String(offset) === next) ?? null)}
+      options={partners.map(({ offset, position, key }) => [offset, `${position} ${key}`])}
+    />
   );
 }

@@ -5,6 +5,7 @@ import { Aloud } from "../base/ui/aloud.tsx";
 import { IconButton } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { bytesText } from "../base/format.ts";
+import { Problem } from "../base/ui/form.tsx";
 import { hasNewer, hasOlder, type RecordPager, type Shown } from "./pager.ts";
 import styles from "./storage.module.css";
 import { idOf, isDurable, describeState } from "./describe.ts";
@@ -93,11 +94,7 @@ export function RecordList({ view, shown, pager, chosen, onChoose }: ListProps) 
           onClick={() => void pager.toEnd()}
         />
       </div>
-      {error !== null && (
-        <p className={styles["problem"]} role="alert">
-          {error}
-        </p>
-      )}
+      <Problem className={styles["problem"]} text={error} />
       <ul ref={list} className={styles["list"]}>
         {records.map((record, index) => {
           const id = idOf(record);

@@ -40,12 +40,9 @@ export function RecordedStorage() {
         <Select
           aria-label="Node"
           value={node}
-          onChange={(event) => select({ kind: "node", node: event.target.value })}
-        >
-          {nodes.map((each) => (
-            <option key={each}>{each}</option>
-          ))}
-        </Select>
+          onValue={(next) => select({ kind: "node", node: next })}
+          options={nodes.map((each) => [each, each])}
+        />
         <span className={styles["source"]}>
           The files were not recorded, so the log itself cannot be shown. What was said of them:
         </span>

@@ -1,23 +1,21 @@
-import { ChevronDown, ChevronRight } from "lucide-react";
 import { useState } from "react";
 import type { NodeState } from "../../shared/contract/state.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { closeOverlay, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
+import { Disclosure } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { RecoveryChoice } from "./recovery-choice.tsx";
 import { KindFields, type StorageForm } from "./storage-fields.tsx";
 import styles from "./forms.module.css";
 
-const close = () => labStore.getState().openOverlay(null);
-
 /** Starts the selected node with the chosen settings and shows the result. */
 export function RestartDialog() {
   const node = useLab(selectedNode);
   if (node === null)
     return (
-      <Dialog title="Restart a node" onClose={close}>
+      <Dialog title="Restart a node" onClose={closeOverlay}>
         <p>Select a node first: click it on the cluster map or its name on the timeline.</p>
       </Dialog>
     );
@@ -27,23 +25,22 @@ export function RestartDialog() {
 function Restart({ node }: { readonly node: NodeState }) {
   const [form, setForm] = useState<StorageForm>({ ...node.storage, clockStore: node.clockStore });
   const [keepsClock, setKeepsClock] = useState(true);
-  const [isOpen, setOpen] = useState(false);
   const runs = node.pid !== null;
   const start = () => {
     const { run, openView } = labStore.getState();
     const { clockStore, ...storage } = form;
     const clock = keepsClock ? ("keep" as const) : ("lose" as const);
-    close();
+    closeOverlay();
     openView("storage");
     void run("node.restart", { node: node.id, clock, clockStore, storage });
   };
   return (
     <Dialog
       title={runs ? `Restart ${node.id}` : `Start ${node.id} again`}
-      onClose={close}
+      onClose={closeOverlay}
       actions={
         <>
-          <Button onClick={close}>Cancel</Button>
+          <Button onClick={closeOverlay}>Cancel</Button>
           <Button data-focus variant="primary" onClick={start}>
             {runs ? "Restart and watch" : "Start and watch"}
           </Button>
@@ -54,15 +51,9 @@ function Restart({ node }: { readonly node: NodeState }) {
         {runs && <p>Its process is killed first; what it had flushed is there when it comes back.</p>}
         <RecoveryChoice value={form.recovery} onChange={(recovery) => setForm({ ...form, recovery })} />
         <Toggle label="Keep its clock" checked={keepsClock} onChange={setKeepsClock} />
-        <Button
-          variant="quiet"
-          icon={isOpen ? ChevronDown : ChevronRight}
-          aria-expanded={isOpen}
-          onClick={() => setOpen(!isOpen)}
-        >
-          Storage settings
-        </Button>
-        {isOpen && <KindFields form={form} onChange={setForm} />}
+        <Disclosure title="Storage settings">
+          <KindFields form={form} onChange={setForm} />
+        </Disclosure>
       </div>
     </Dialog>
   );

@@ -1,5 +1,3 @@
-import { ChevronDown, ChevronRight } from "lucide-react";
-import { useState } from "react";
 import { type ClockStoreKind, clockStoreKinds } from "../../shared/contract/state.ts";
 import {
   logKinds,
@@ -7,8 +5,8 @@ import {
   type StorageSettings,
   syncPolicies,
 } from "../../shared/contract/storage.ts";
-import { Button } from "../base/ui/button.tsx";
 import { SelectField } from "../base/ui/field.tsx";
+import { Disclosure } from "../base/ui/form.tsx";
 import { RecoveryChoice } from "./recovery-choice.tsx";
 import styles from "./forms.module.css";
 import { clockLabels, logLabels, snapshotLabels, syncLabels } from "./describe.ts";
@@ -22,58 +20,23 @@ interface FieldsProps {
 
 type ChoiceLabels = Readonly<Record<string, { readonly label: string; readonly text: string }>>;
 
-function OneOf<Name extends string>(props: {
-  readonly label: string;
-  readonly names: readonly Name[];
-  readonly words: ChoiceLabels;
-  readonly value: Name;
-  readonly onChange: (name: Name) => void;
-}) {
-  const { words } = props;
-  return (
-    <SelectField
-      label={props.label}
-      hint={words[props.value]?.text}
-      value={props.value}
-      onValue={props.onChange}
-      options={props.names.map((name) => [name, words[name]?.label])}
-    />
-  );
-}
-
 /** Chooses where a node stores its log, its snapshots and its clock, and when it flushes. */
 export function KindFields({ form, onChange }: FieldsProps) {
-  const set = (part: Partial<StorageForm>) => onChange({ ...form, ...part });
+  const field = (name: keyof StorageForm, label: string, kinds: readonly string[], labels: ChoiceLabels) => (
+    <SelectField
+      label={label}
+      hint={labels[form[name]]?.text}
+      value={form[name]}
+      onValue={(kind) => onChange({ ...form, [name]: kind })}
+      options={kinds.map((kind) => [kind, labels[kind]?.label])}
+    />
+  );
   return (
     <div className={styles["kinds"]}>
-      <OneOf
-        label="Log"
-        names={logKinds}
-        words={logLabels}
-        value={form.log}
-        onChange={(log) => set({ log })}
-      />
-      <OneOf
-        label="Snapshots"
-        names={snapshotKinds}
-        words={snapshotLabels}
-        value={form.snapshots}
-        onChange={(snapshots) => set({ snapshots })}
-      />
-      <OneOf
-        label="Clock store"
-        names={clockStoreKinds}
-        words={clockLabels}
-        value={form.clockStore}
-        onChange={(clockStore) => set({ clockStore })}
-      />
-      <OneOf
-        label="Flush"
-        names={syncPolicies}
-        words={syncLabels}
-        value={form.sync}
-        onChange={(sync) => set({ sync })}
-      />
+      {field("log", "Log", logKinds, logLabels)}
+      {field("snapshots", "Snapshots", snapshotKinds, snapshotLabels)}
+      {field("clockStore", "Clock store", clockStoreKinds, clockLabels)}
+      {field("sync", "Flush", syncPolicies, syncLabels)}
     </div>
   );
 }
@@ -83,23 +46,12 @@ export function KindFields({ form, onChange }: FieldsProps) {
  * are used.
  */
 export function StorageFields({ form, onChange }: FieldsProps) {
-  const [isOpen, setOpen] = useState(false);
   return (
     <section className={styles["fields"]} aria-label="Storage">
-      <Button
-        variant="quiet"
-        icon={isOpen ? ChevronDown : ChevronRight}
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
-        Storage
-      </Button>
-      {isOpen && (
-        <>
-          <KindFields form={form} onChange={onChange} />
-          <RecoveryChoice value={form.recovery} onChange={(recovery) => onChange({ ...form, recovery })} />
-        </>
-      )}
+      <Disclosure title="Storage">
+        <KindFields form={form} onChange={onChange} />
+        <RecoveryChoice value={form.recovery} onChange={(recovery) => onChange({ ...form, recovery })} />
+      </Disclosure>
     </section>
   );
 }

@@ -1,10 +1,8 @@
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from "react";
-import { type Annotations, noAnnotations } from "../../shared/contract/annotations.ts";
+import { noAnnotations } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { Causality } from "../../shared/trace/causality.ts";
-import type { Density } from "../../shared/trace/density.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { evenScale, type Scale } from "../../shared/trace/waits.ts";
+import { evenScale } from "../../shared/trace/waits.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { walkSentence } from "../../shared/trace/causes/walk.ts";
 import { Engine, type EngineInput } from "./engine.ts";
@@ -13,53 +11,31 @@ import { Signs } from "./legend.tsx";
 import { measureOf } from "./measure.ts";
 import { besideOf, nearestIn, stepFrom } from "./navigation/navigate.ts";
 import styles from "./timeline.module.css";
-import type { TimelineTokens } from "./paint/tokens.ts";
 import { type ShowHover, Tooltip } from "./tooltip.tsx";
-import type { AxisKind, TimelineFilter, TimelineHandle, TimelineSelection, TimelineTarget } from "./types.ts";
+import type { TimelineHandle, TimelineSelection, TimelineTarget } from "./types.ts";
 
-export interface DiagramProps {
-  /** Id of the session. When another part of the same session is given, the view stays. */
-  readonly session?: string | null;
-  /** The events. The object grows in place, and the timeline watches its version. */
-  readonly history: History;
-  /** The number of events over time, for the parts that are not here. */
-  readonly density?: Density | null;
-  readonly causality: Causality;
-  /** The order that is used for the light cone. When absent, the order by all messages. */
-  readonly cones?: Causality;
-  /** The moment from which clocks are counted. When null or absent, the first request of a client. */
-  readonly clocksFrom?: TimeMs | null;
-  /** From {@link readTokens}. It must be a new object when the theme changes. */
-  readonly tokens: TimelineTokens;
-  /** True while the session is being recorded. */
-  readonly live: boolean;
+/** The parts of the input for which {@link inputOf} has a default. */
+type Optional =
+  | "session"
+  | "density"
+  | "cones"
+  | "clocksFrom"
+  | "scale"
+  | "anchor"
+  | "annotations"
+  | "unfolding";
+
+export interface DiagramProps extends Omit<EngineInput, Optional>, Partial<Pick<EngineInput, Optional>> {
   /** Why events may be missing. Null or absent when all are here. */
   readonly waitsFor?: string | null;
-  /** True when a live view keeps the present at its right edge. */
-  readonly follow: boolean;
   readonly onFollowChange: (follow: boolean) => void;
   /** Is called whenever another range of time is in view. */
   readonly onLook?: (from: TimeMs, to: TimeMs) => void;
-  readonly axis: AxisKind;
-  /** How waits are drawn on the axis of time. When absent, at their full length. */
-  readonly scale?: Scale;
-  readonly filter: TimelineFilter;
-  readonly selection: TimelineSelection | null;
   readonly onSelect: (selection: TimelineSelection | null) => void;
-  /** The event from which the ruler measures to the selected one. */
-  readonly anchor?: number | null;
-  readonly annotations?: Annotations;
   /** When absent, lanes and notes cannot be changed with the pointer. */
   readonly edits?: Edits;
-  readonly hoveredKey?: string | null;
-  /** The moment that the panels show; null for the present. */
-  readonly cursor: TimeMs | null;
-  /** True when events after the cursor are not drawn. */
-  readonly unfolding?: boolean;
   readonly onCursor: (at: TimeMs | null) => void;
-  /** Ids of the events that match the search. */
-  readonly matches: ReadonlySet<number>;
-  readonly onContextMenu: (target: TimelineTarget, point: { readonly x: number; readonly y: number }) => void;
+  readonly onContextMenu: (target: TimelineTarget) => void;
   readonly ref?: Ref<TimelineHandle>;
 }
 
@@ -178,7 +154,6 @@ function inputOf(props: Given): EngineInput {
     matches,
     anchor: props.anchor ?? null,
     annotations: props.annotations ?? noAnnotations,
-    hoveredKey: props.hoveredKey ?? null,
   };
 }
 
@@ -191,7 +166,7 @@ function handsOf(latest: Holder<Given>, hover: Holder<ShowHover | null>): Hands 
     edits: () => latest.current.edits,
     onSelect: (selection) => latest.current.onSelect(selection),
     onCursor: (at) => latest.current.onCursor(at),
-    onContextMenu: (target, point) => latest.current.onContextMenu(target, point),
+    onContextMenu: (target) => latest.current.onContextMenu(target),
     onHover: (hit, x, y, width) => hover.current?.show(hit === null ? null : { hit, x, y, width }),
   };
 }

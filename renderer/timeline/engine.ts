@@ -42,15 +42,20 @@ import { pxOf, valueAt } from "./navigation/view.ts";
 export interface EngineInput {
   /** Id of the session. Another part of the same session keeps the view. */
   readonly session: string | null;
+  /** The events. The object grows in place, and the timeline watches its version. */
   readonly history: History;
+  /** The number of events over time, for the parts that are not here. */
   readonly density: Density | null;
   readonly causality: Causality;
   /** The order of events for the light cone and the counted clocks. */
   readonly cones: Causality;
+  /** The moment from which clocks are counted. When null, the first request of a client. */
   readonly clocksFrom: TimeMs | null;
+  /** It must be a new object when the theme changes. */
   readonly tokens: TimelineTokens;
   /** True while the session is being recorded, so that time goes on. */
   readonly live: boolean;
+  /** True when a live view keeps the present at its right edge. */
   readonly follow: boolean;
   readonly axis: AxisKind;
   /** How waits are drawn on the axis of time. */
@@ -60,10 +65,11 @@ export interface EngineInput {
   /** The event from which the ruler measures to the selected one. */
   readonly anchor: number | null;
   readonly annotations: Annotations;
-  readonly hoveredKey: string | null;
+  /** The moment that the panels show; null for the present. */
   readonly cursor: TimeMs | null;
   /** True when events after the cursor are not drawn. */
   readonly unfolding: boolean;
+  /** Ids of the events that match the search. */
   readonly matches: ReadonlySet<number>;
 }
 
@@ -332,7 +338,7 @@ export class Engine {
   }
 
   #paint(ctx: CanvasRenderingContext2D, thinning: number): void {
-    const { annotations, axis, cones, hoveredKey, history, matches, selection, tokens } = this.#input;
+    const { annotations, axis, cones, history, matches, selection, tokens } = this.#input;
     this.#isStale = false;
     const { base } = this.#sheets;
     const [width, height] = [base.width / this.#dpr, base.height / this.#dpr];
@@ -354,7 +360,6 @@ export class Engine {
       ...shared,
       history,
       causality: cones,
-      hoveredKey,
       matches,
       thinning,
       foldsChains: annotations.folds.chains,

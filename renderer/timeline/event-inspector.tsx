@@ -5,7 +5,7 @@ import type { History } from "../../shared/trace/history.ts";
 import { ClockLabel } from "./clock-label.tsx";
 import { reasonOf, sentenceOf } from "../../shared/trace/sentences.ts";
 import styles from "../base/ui/inspector.module.css";
-import { Fact, Link } from "../base/ui/event-parts.tsx";
+import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
 import { shortName } from "./paint/paint-labels.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { groupedCount, duration, elapsed, timeOfDay } from "../base/format.ts";
@@ -104,8 +104,7 @@ export function EventDetails(props: EventInspectorProps) {
       <Message {...props} />
       {!inLab && <Relations {...props} />}
       {event.name !== "step" && details.length > 0 && (
-        <section>
-          <h3>Detail</h3>
+        <Section title="Detail">
           <dl className={styles["facts"]}>
             {details.map(([name, value]) => (
               <Fact key={name} name={name}>
@@ -113,7 +112,7 @@ export function EventDetails(props: EventInspectorProps) {
               </Fact>
             ))}
           </dl>
-        </section>
+        </Section>
       )}
     </>
   );
@@ -132,8 +131,7 @@ function Relations(props: EventInspectorProps) {
         {...props}
       />
       <Links title="Led to" ids={causality.effects(event.id)} empty="Nothing yet." {...props} />
-      <section>
-        <h3>What it could have known</h3>
+      <Section title="What it could have known">
         <ul className={styles["counts"]}>
           <li data-side="past">
             <b>{counts.past.toLocaleString("en")}</b> before it: it could have known them
@@ -145,7 +143,7 @@ function Relations(props: EventInspectorProps) {
             <b>{counts.concurrent.toLocaleString("en")}</b> concurrent: neither could have known the other
           </li>
         </ul>
-      </section>
+      </Section>
     </>
   );
 }
@@ -160,14 +158,13 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
   if (event.clock === null) {
     if (event.op === "lab" || isWritten(event)) return null;
     return (
-      <section>
-        <h3>The node's own clock</h3>
+      <Section title="The node's own clock">
         <p className={styles["quiet"]}>
           {event.type === "lost"
             ? "None: this happened in the network, where no node can stamp it."
             : "This event was recorded without a clock."}
         </p>
-      </section>
+      </Section>
     );
   }
   const lane = history.lane(event.node);
@@ -176,8 +173,7 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
   const mismatch = causality.mismatch(event.id);
   const differs = compare(event.clock, truth) !== "equal";
   return (
-    <section>
-      <h3>The node's own clock</h3>
+    <Section title="The node's own clock">
       <p className={styles["clock"]}>
         <ClockLabel clock={event.clock} before={before} lanes={history.lanes} />
       </p>
@@ -197,7 +193,7 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
           </p>
         </>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -208,8 +204,7 @@ function Message({ event, history, onSelectEvent }: EventInspectorProps) {
   const lost = history.lost(event.message);
   const time = (end: RecordedEvent) => (isTimed(history, end) ? elapsed(end.at - history.first, 0.001) : "");
   return (
-    <section>
-      <h3>Message</h3>
+    <Section title="Message">
       <dl className={styles["facts"]}>
         {!isWritten(event) && (
           <Fact name="Kind">
@@ -242,7 +237,7 @@ function Message({ event, history, onSelectEvent }: EventInspectorProps) {
         )}
         {receives.length === 0 && lost === undefined && <Fact name="Received">no arrival is recorded</Fact>}
       </dl>
-    </section>
+    </Section>
   );
 }
 
@@ -255,8 +250,7 @@ interface LinksProps extends EventInspectorProps {
 function Links({ title, ids, empty, event, history, onSelectEvent }: LinksProps) {
   const events = ids.map((id) => history.event(id)).filter((found) => found !== undefined);
   return (
-    <section>
-      <h3>{title}</h3>
+    <Section title={title}>
       {events.length === 0 && <p className={styles["quiet"]}>{empty}</p>}
       <ul className={styles["links"]}>
         {events.map((other) => (
@@ -270,7 +264,7 @@ function Links({ title, ids, empty, event, history, onSelectEvent }: LinksProps)
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 

@@ -10,7 +10,7 @@ import { foldChains } from "./chains.ts";
 import { type Cluster, type Column, columnPx, leadingOp, lodOf } from "./clusters.ts";
 import { fanMaxMs, fanOut } from "./fan.ts";
 import { type Flag, flagsOf } from "./flags.ts";
-import { cutBetween, type Layout, type PartitionBand, type Row } from "./lanes/layout.ts";
+import { cutBetween, type Layout, partitionIn, type Row } from "./lanes/layout.ts";
 import type { Track, Tracks } from "./lanes/tracks.ts";
 import type { TimelineSelection, View } from "./types.ts";
 import { pxOf, spanOf } from "./navigation/view.ts";
@@ -87,7 +87,6 @@ export interface SceneInput {
   /** Radius of a mark in px. */
   readonly radius: number;
   readonly selection: TimelineSelection | null;
-  readonly hoveredKey: string | null;
   readonly matches: ReadonlySet<number>;
   readonly isWarned: (event: RecordedEvent) => boolean;
   readonly foldsChains?: boolean;
@@ -167,7 +166,7 @@ function markOf(input: SceneInput, row: Row, track: Track, cluster: Cluster, con
   const { gutter } = input.layout;
   const [x1, x2] = [cluster.x1 + gutter, cluster.x2 + gutter];
   let [isWarned, isConflict, isMatch, isKey] = [false, false, false, false];
-  const wanted = input.selection?.kind === "key" ? input.selection.key : input.hoveredKey;
+  const wanted = input.selection?.kind === "key" ? input.selection.key : null;
   if (cluster.end - cluster.start <= searchedMax) {
     for (let index = cluster.start; index < cluster.end; index++) {
       const event = track.events[index]!;
@@ -367,14 +366,7 @@ function deathOf(
   peer: Row,
 ): number {
   const reason = event === send ? null : text(event.detail?.["reason"]);
-  const band = reason === "blocked" ? partitionAt(context.bands, event.at) : null;
+  const band = reason === "blocked" ? partitionIn(context.bands, event.at, event.at + 1) : null;
   const cut = band === null ? null : cutBetween(context.layout, band.groups, row.node, peer.node);
   return cut ?? (peer.y > row.y ? row.bottom : row.top);
-}
-
-function partitionAt(bands: readonly Band[], at: TimeMs): PartitionBand | null {
-  const found = bands.findLast(
-    (band) => band.kind === "partition" && band.from <= at + 1 && (band.to ?? Number.POSITIVE_INFINITY) >= at,
-  );
-  return found?.kind === "partition" ? found : null;
 }

@@ -3,6 +3,7 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { Fact } from "../base/ui/event-parts.tsx";
 import { ClockLabel } from "./clock-label.tsx";
 import { mixOf } from "./clusters.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
@@ -68,19 +69,15 @@ export function Tooltip({ ref, history, causality, countedOf }: TooltipProps) {
         {event.clock !== null && (
           <>
             {counted !== null && (
-              <>
-                <dt>clock</dt>
-                <dd>
-                  <ClockLabel clock={counted} before={null} lanes={history.lanes} />
-                  <br />
-                  steps of each node that it could have known
-                </dd>
-              </>
+              <Fact name="clock">
+                <ClockLabel clock={counted} before={null} lanes={history.lanes} />
+                <br />
+                steps of each node that it could have known
+              </Fact>
             )}
-            <dt>node’s own</dt>
-            <dd>
+            <Fact name="node’s own">
               <ClockLabel clock={event.clock} before={before} lanes={history.lanes} />
-            </dd>
+            </Fact>
           </>
         )}
       </dl>

@@ -1,6 +1,7 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { Selection } from "../base/store.ts";
 
 /** What the horizontal axis counts: 1 real time, 2 events of each lane (aligned at the selection), 3 causal depth (Lamport's order). */
 export type AxisKind = 1 | 2 | 3;
@@ -14,17 +15,11 @@ export interface View {
 export interface TimelineFilter {
   /** True when messages of membership (probes, rumours) are drawn. */
   readonly membership: boolean;
-  /** The operations to draw. When absent, all of them. */
-  readonly ops?: ReadonlySet<Operation>;
   /** With a key, only events about that key are drawn, and the starts and stops of nodes. */
   readonly key?: string | null;
 }
 
-export type TimelineSelection =
-  | { readonly kind: "event"; readonly id: number }
-  | { readonly kind: "node"; readonly node: string }
-  | { readonly kind: "key"; readonly key: string }
-  | { readonly kind: "link"; readonly from: string; readonly to: string };
+export type TimelineSelection = Selection;
 
 export type TimelineTarget =
   | { readonly kind: "event"; readonly id: number }

@@ -16,8 +16,8 @@ import { asSentence } from "../../shared/text/phrases.ts";
 import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/host/transfer-dialog.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Dialog } from "../base/ui/dialog.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
+import { FormDialog } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { useSlides } from "../slides/store.ts";
 import { copy, exportSession, save } from "./export.ts";
@@ -34,8 +34,7 @@ const widths = [
   [25, "a slide, or a page on its side"],
 ] as const;
 
-const closing = (start: () => Promise<unknown>) => (event: { preventDefault(): void }) => {
-  event.preventDefault();
+const closing = (start: () => Promise<unknown>) => () => {
   close();
   void start();
 };
@@ -78,38 +77,31 @@ export function ExportDialog({ format, isSlides = false, rows }: ExportRequest) 
   const [forSlides, forEvents] = [useSlideChoices(), useEventChoices(rows)];
   const choices = offer.isSlides ? forSlides(offer.format) : forEvents(offer.format);
   return (
-    <Dialog title="Export" onClose={close}>
-      <form className={styles["form"]} onSubmit={closing(() => choices.run())}>
-        <SelectField
-          label="Format"
-          hint={asSentence(offer.about)}
-          data-focus
-          value={offer.id}
-          onChange={({ target }) => setOffer(offers[target.selectedIndex]!)}
-        >
-          {offers.map(({ id, title, extension }) => (
-            <option key={id} value={id}>
-              {title} (.{extension})
-            </option>
-          ))}
-        </SelectField>
-        {choices.fields}
-        <div className={styles["actions"]}>
-          <Button onClick={close}>Cancel</Button>
-          {choices.actions}
-          <Button variant="primary" type="submit">
-            Export
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title="Export"
+      className={styles["form"]}
+      onClose={close}
+      submitLabel="Export"
+      onSubmit={closing(() => choices.run())}
+      beforeSubmit={choices.actions}
+    >
+      <SelectField
+        label="Format"
+        hint={asSentence(offer.about)}
+        data-focus
+        value={offer.id}
+        onChange={({ target }) => setOffer(offers[target.selectedIndex]!)}
+        options={offers.map(({ id, title, extension }) => [id, `${title} (.${extension})`])}
+      />
+      {choices.fields}
+    </FormDialog>
   );
 }
 
 function useSlideChoices(): (format: PictureFormatName) => Choices {
   const [slide, setSlide] = useState<number | undefined>();
   const [isWide, setWide] = useState(false);
-  const slides = useSlides(({ recorded }) => recorded?.deck.slides);
+  const slides = useSlides(({ recorded }) => recorded?.deck.slides) ?? [];
   return (format) => ({
     run: () => saveRecordedSlides(format, { slide, isWide }),
     fields: (
@@ -120,14 +112,11 @@ function useSlideChoices(): (format: PictureFormatName) => Choices {
 
           value={slide ?? ""}
           onChange={({ target }) => setSlide(target.value === "" ? undefined : Number(target.value))}
-        >
-          <option value="">All slides</option>
-          {slides?.map(({ caption }, index) => (
-            <option key={index} value={index}>
-              {index + 1}: {caption}
-            </option>
-          ))}
-        </SelectField>
+          options={[
+            ["", "All slides"],
+            ...slides.map(({ caption }, index) => [index, `${index + 1}: ${caption}`] as const),
+          ]}
+        />
         <Toggle label="Wide slides (16:9 instead of 4:3)" checked={isWide} onChange={setWide} />
       </>
     ),
@@ -205,12 +194,7 @@ function WidthField({ cm, onChange }: { readonly cm: number; readonly onChange: 
       hint="At this width, no text is smaller than 7 points."
       value={cm}
       onChange={({ target }) => onChange(Number(target.value))}
-    >
-      {widths.map(([value, text]) => (
-        <option key={value} value={value}>
-          {value} cm: {text}
-        </option>
-      ))}
-    </SelectField>
+      options={widths.map(([value, use]) => [value, `${value} cm: ${use}`])}
+    />
   );
 }

@@ -1,8 +1,7 @@
 import { useEffect, useState } from "react";
 import { closeTransferDialog as close, type ImportRequest } from "../base/host/transfer-dialog.ts";
-import { Button } from "../base/ui/button.tsx";
-import { Dialog } from "../base/ui/dialog.tsx";
 import { Field, InputField, TextArea } from "../base/ui/field.tsx";
+import { FormDialog, Problem } from "../base/ui/form.tsx";
 import { importFiles } from "./import.ts";
 import styles from "./transfer.module.css";
 
@@ -22,54 +21,43 @@ export function ImportDialog(request: ImportRequest) {
       .text()
       .then(setPreview, () => setPreview(""));
   }, [files]);
+  const submit = () => {
+    close();
+    void importFiles(files, { ...(pattern !== "" && { pattern }), ...(delimiter !== "" && { delimiter }) });
+  };
   return (
-    <Dialog title="Import a log with vector clocks" size="large" onClose={close}>
-      <form
-        className={styles["form"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          close();
-          void importFiles(files, {
-            ...(pattern !== "" && { pattern }),
-            ...(delimiter !== "" && { delimiter }),
-          });
-        }}
-      >
-        {error !== undefined && (
-          <p role="alert" className={styles["problem"]}>
-            {error}
-          </p>
-        )}
-        {/^[^\0]+$/.test(preview) && (
-          <Field label={`The beginning of ${files[0]!.name}`}>
-            {(control) => <TextArea {...control} readOnly rows={7} wrap="off" value={preview} />}
-          </Field>
-        )}
-        <InputField
-          label="Pattern of an event"
-          hint="A regular expression with the groups host, clock and event, and optionally timestamp or date. Leave it empty for the usual logs of ShiViz and GoVector."
+    <FormDialog
+      title="Import a log with vector clocks"
+      size="large"
+      className={styles["form"]}
+      onClose={close}
+      submitLabel="Import"
+      onSubmit={submit}
+    >
+      <Problem className={styles["problem"]} text={error ?? null} />
+      {/^[^\0]+$/.test(preview) && (
+        <Field label={`The beginning of ${files[0]!.name}`}>
+          {(control) => <TextArea {...control} readOnly rows={7} wrap="off" value={preview} />}
+        </Field>
+      )}
+      <InputField
+        label="Pattern of an event"
+        hint="A regular expression with the groups host, clock and event, and optionally timestamp or date. Leave it empty for the usual logs of ShiViz and GoVector."
 
-          mono
-          data-focus
-          value={pattern}
-          onValue={setPattern}
-        />
-        <InputField
-          label="Delimiter of executions"
-          hint="Each execution becomes a session, named by the group trace."
+        mono
+        data-focus
+        value={pattern}
+        onValue={setPattern}
+      />
+      <InputField
+        label="Delimiter of executions"
+        hint="Each execution becomes a session, named by the group trace."
 
-          mono
-          placeholder="^=== (?<trace>.*) ===$"
-          value={delimiter}
-          onValue={setDelimiter}
-        />
-        <div className={styles["actions"]}>
-          <Button onClick={close}>Cancel</Button>
-          <Button variant="primary" type="submit">
-            Import
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+        mono
+        placeholder="^=== (?<trace>.*) ===$"
+        value={delimiter}
+        onValue={setDelimiter}
+      />
+    </FormDialog>
   );
 }

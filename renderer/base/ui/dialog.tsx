@@ -1,5 +1,6 @@
 import { X } from "lucide-react";
 import { type ReactNode, useEffect, useId, useRef } from "react";
+import { listenOn } from "../listen.ts";
 import { IconButton } from "./button.tsx";
 import { cx } from "./cx.ts";
 import styles from "./dialog.module.css";
@@ -29,24 +30,21 @@ export function Dialog(props: {
     const wanted = dialog.querySelector<HTMLElement>("[data-focus]");
     (wanted ?? dialog).focus();
     if (wanted instanceof HTMLInputElement) wanted.select();
-    const onCancel = (event: Event) => {
+    const ending = new AbortController();
+    const on = listenOn(dialog, ending.signal);
+    on("cancel", (event) => {
       event.preventDefault();
       onClose();
-    };
+    });
     // A tooltip inside of the dialog would handle the first Escape, and the dialog would stay open.
-    const onKey = (event: KeyboardEvent) => {
+    on("keydown", (event) => {
       if (event.key === "Escape") onClose();
-    };
-    const onPress = (event: PointerEvent) => {
+    });
+    on("pointerdown", (event) => {
       if (event.target === dialog) onClose();
-    };
-    dialog.addEventListener("cancel", onCancel);
-    dialog.addEventListener("keydown", onKey);
-    dialog.addEventListener("pointerdown", onPress);
+    });
     return () => {
-      dialog.removeEventListener("cancel", onCancel);
-      dialog.removeEventListener("keydown", onKey);
-      dialog.removeEventListener("pointerdown", onPress);
+      ending.abort();
       dialog.close();
     };
   }, [onClose]);

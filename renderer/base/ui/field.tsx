@@ -46,10 +46,6 @@ export function TextArea(props: Plain<"textarea">) {
   return <textarea className={cx(styles["control"], styles["area"])} {...props} />;
 }
 
-export function Select(props: Plain<"select">) {
-  return <select className={cx(styles["control"], styles["select"])} {...props} />;
-}
-
 export function InputField(
   props: Labelled & ComponentProps<typeof Input> & { readonly onValue?: (text: string) => void },
 ) {
@@ -68,22 +64,27 @@ interface Choices<Value> {
   readonly onValue?: (value: NoInfer<Value> & string) => void;
 }
 
-export function SelectField<Value extends string | number>(
-  props: Labelled & Omit<Plain<"select">, "value"> & Choices<Value>,
-) {
-  const { label, hint, error, options = [], onValue, children, ...rest } = props;
+type SelectProps<Value> = Omit<Plain<"select">, "value"> & Choices<Value>;
+
+export function Select<Value extends string | number>(props: SelectProps<Value>) {
+  const { options = [], onValue, children, ...rest } = props;
   return (
-    <Field {...{ label, hint, error }}>
-      {(control) => (
-        <Select {...control} onChange={({ target }) => onValue?.(target.value as Value & string)} {...rest}>
-          {children}
-          {options.map(([value, text]) => (
-            <option key={value} value={value}>
-              {text}
-            </option>
-          ))}
-        </Select>
-      )}
-    </Field>
+    <select
+      className={cx(styles["control"], styles["select"])}
+      onChange={({ target }) => onValue?.(target.value as Value & string)}
+      {...rest}
+    >
+      {children}
+      {options.map(([value, text]) => (
+        <option key={value} value={value}>
+          {text}
+        </option>
+      ))}
+    </select>
   );
+}
+
+export function SelectField<Value extends string | number>(props: Labelled & SelectProps<Value>) {
+  const { label, hint, error, ...rest } = props;
+  return <Field {...{ label, hint, error }}>{(control) => <Select<Value> {...control} {...rest} />}</Field>;
 }

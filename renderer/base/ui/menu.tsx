@@ -3,7 +3,7 @@ import { ContextMenu as Context, DropdownMenu as Dropdown } from "radix-ui";
 import type { ReactElement } from "react";
 import { isSupported, type Needing } from "../features.ts";
 import type { KeyText } from "../keys.ts";
-import { usedPointer } from "../pointer-focus.ts";
+import { keepFocus } from "../pointer-focus.ts";
 import { cx } from "./cx.ts";
 import { Kbd } from "./kbd.tsx";
 import styles from "./menu.module.css";
@@ -101,11 +101,6 @@ function Entries({ parts: Parts, entries }: { readonly parts: Parts; readonly en
       </Parts.Sub>
     );
   });
-}
-
-/** After a click in the menu, the button that opened it does not get the focus back; see pointer-focus.ts. */
-function keepFocus(event: Event): void {
-  if (usedPointer()) event.preventDefault();
 }
 
 // Menus are not modal. For modal ones, Radix locks the page with a <style> element, which the window's content security

@@ -1,7 +1,7 @@
 /** A small form that opens below a button, and leaves the rest of the window usable. */
 import { Popover as Radix } from "radix-ui";
 import type { ReactElement, ReactNode } from "react";
-import { usedPointer } from "../pointer-focus.ts";
+import { keepFocus } from "../pointer-focus.ts";
 import styles from "./popover.module.css";
 
 /** The element with `data-focus` gets the focus. The children are rendered only while it is open. */
@@ -22,9 +22,7 @@ export function Popover(props: {
           sideOffset={6}
           collisionPadding={8}
           onOpenAutoFocus={focusWanted}
-          onCloseAutoFocus={(event) => {
-            if (usedPointer()) event.preventDefault();
-          }}
+          onCloseAutoFocus={keepFocus}
         >
           {/* In a dialog element, the window's one-letter keys are off. */}
           <dialog open className={styles["popover"]} aria-label={props.label}>

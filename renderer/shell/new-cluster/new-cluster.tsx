@@ -1,11 +1,10 @@
 import { useEffect, useState } from "react";
 import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
 import { defaultCluster } from "../../../shared/trace/cluster.ts";
-import { labStore, lacksCluster, useLab } from "../../base/store.ts";
-import { Button } from "../../base/ui/button.tsx";
-import { Dialog } from "../../base/ui/dialog.tsx";
+import { closeOverlay, labStore, lacksCluster, useLab } from "../../base/store.ts";
 import { InputField, SelectField } from "../../base/ui/field.tsx";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
+import { FormDialog } from "../../base/ui/form.tsx";
 import { type StorageForm, StorageFields } from "../../storage/storage-fields.tsx";
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
@@ -13,8 +12,6 @@ import styles from "../dialogs.module.css";
 import { countProblem } from "./count.ts";
 import { KindFields } from "./kind-fields.tsx";
 import { useStoreForm } from "./store/store-form.tsx";
-
-const close = () => labStore.getState().openOverlay(null);
 
 /** The storage settings of the present nodes, as a start for the form. */
 function storageOf(lab: LabState | null): StorageForm {
@@ -70,55 +67,47 @@ export function NewCluster() {
       ...(hasStorage && storageParams(storage)),
     });
     if (answer === undefined) return setBusy(false);
-    close();
+    closeOverlay();
     if (isFirst) labStore.getState().backToLive();
     if (isSite || isFirst) labStore.getState().openPlace("lab");
     else if (lab !== null) offerBack("A new cluster runs.", lab.cluster.name);
   };
   return (
-    <Dialog title="New cluster" onClose={close}>
-      <form
-        className={styles["form"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (problem === null) void submit();
+    <FormDialog
+      title="New cluster"
+      className={styles["form"]}
+      onClose={closeOverlay}
+      submitLabel={busy ? progressText(lab, before, count) : "Start the cluster"}
+      onSubmit={busy || problem !== null ? null : submit}
+    >
+      <p>
+        {isSite
+          ? "A fresh simulated cluster replaces this one. The newest recordings stay under Recordings, unless they are very long."
+          : isFirst
+            ? "Each node is a process on this machine. What you have opened stays under Recordings."
+            : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings."}
+      </p>
+      <SelectField
+        label="Kind of node"
+        value={chosen}
+        onValue={(next) => {
+          setChosen(next);
+          setSettings({});
         }}
       >
-        <p>
-          {isSite
-            ? "A fresh simulated cluster replaces this one. The newest recordings stay under Recordings, unless they are very long."
-            : isFirst
-              ? "Each node is a process on this machine. What you have opened stays under Recordings."
-              : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings."}
-        </p>
-        <SelectField
-          label="Kind of node"
-          value={chosen}
-          onValue={(next) => {
-            setChosen(next);
-            setSettings({});
-          }}
-        >
-          {(kinds.length > 0 ? kinds : [{ name: chosen }]).map(({ name }) => (
-            <option key={name}>{name}</option>
-          ))}
-        </SelectField>
-        <div className={styles["row"]}>
-          <InputField label="Nodes" data-focus inputMode="numeric" value={nodes} onValue={setNodes} />
-          {isStore && store.quorumFields}
-        </div>
-        <output className={problem === null ? styles["hint"] : styles["problem"]}>
-          {problem ?? (isStore ? store.hint : kind?.about)}
-        </output>
-        {isStore ? store.fields : kind && <KindFields kind={kind} values={settings} onChange={setSettings} />}
-        {hasStorage && <StorageFields form={storage} onChange={setStorage} />}
-        <div className={styles["actions"]}>
-          <Button onClick={close}>Cancel</Button>
-          <Button variant="primary" type="submit" disabled={busy || problem !== null}>
-            {busy ? progressText(lab, before, count) : "Start the cluster"}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+        {(kinds.length > 0 ? kinds : [{ name: chosen }]).map(({ name }) => (
+          <option key={name}>{name}</option>
+        ))}
+      </SelectField>
+      <div className={styles["row"]}>
+        <InputField label="Nodes" data-focus inputMode="numeric" value={nodes} onValue={setNodes} />
+        {isStore && store.quorumFields}
+      </div>
+      <output className={problem === null ? styles["hint"] : styles["problem"]}>
+        {problem ?? (isStore ? store.hint : kind?.about)}
+      </output>
+      {isStore ? store.fields : kind && <KindFields kind={kind} values={settings} onChange={setSettings} />}
+      {hasStorage && <StorageFields form={storage} onChange={setStorage} />}
+    </FormDialog>
   );
 }

@@ -2,14 +2,17 @@ import { Command } from "cmdk";
 import { Search } from "lucide-react";
 import { useMemo } from "react";
 import { commandGroups, runCommand } from "../../base/commands.ts";
-import { labStore } from "../../base/store.ts";
+import { closeOverlay } from "../../base/store.ts";
 import { Dialog } from "../../base/ui/dialog.tsx";
 import { Kbd } from "../../base/ui/kbd.tsx";
 import { useLessonCommands } from "../../slides/lesson-commands.ts";
 import { fitOf, offersNow } from "./offers.ts";
 import styles from "./palette.module.css";
 
-const close = () => labStore.getState().openOverlay(null);
+function run(id: string): void {
+  closeOverlay();
+  runCommand(id);
+}
 
 /** Finds commands by typing. It lists all that can run now. */
 export function Palette() {
@@ -17,16 +20,12 @@ export function Palette() {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The commands of the lessons arrive a moment later.
   const offers = useMemo(offersNow, [lessons]);
   const byId = new Map(offers.map((offer) => [offer.command.id, offer]));
-  const run = (id: string) => {
-    close();
-    runCommand(id);
-  };
   const fit = (id: string, typed: string) => {
     const offer = byId.get(id);
     return offer === undefined ? 0 : fitOf(offer, typed);
   };
   return (
-    <Dialog title="Command palette" bare onClose={close}>
+    <Dialog title="Command palette" bare onClose={closeOverlay}>
       <Command className={styles["palette"]} label="Command palette" filter={fit} loop>
         <div className={styles["head"]}>
           <Search aria-hidden />

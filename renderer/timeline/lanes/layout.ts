@@ -51,12 +51,9 @@ export interface Layout {
 
 /** The partition that decides the order: the latest one that overlaps the range of time. */
 export function partitionIn(bands: readonly Band[], from: TimeMs, to: TimeMs): PartitionBand | null {
-  for (let index = bands.length - 1; index >= 0; index--) {
-    const band = bands[index]!;
-    if (band.kind === "partition" && band.from <= to && (band.to ?? Number.POSITIVE_INFINITY) >= from)
-      return band;
-  }
-  return null;
+  const isInside = (band: Band): band is PartitionBand =>
+    band.kind === "partition" && band.from <= to && (band.to ?? Number.POSITIVE_INFINITY) >= from;
+  return bands.findLast(isInside) ?? null;
 }
 
 export interface Size {

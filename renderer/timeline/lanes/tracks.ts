@@ -37,7 +37,6 @@ export function passes(
   filter: TimelineFilter,
 ): boolean {
   if (event.op === "membership" && !filter.membership) return false;
-  if (filter.ops !== undefined && !filter.ops.has(event.op)) return false;
   const { key = null } = filter;
   return key === null || event.key === key || event.name === "start" || event.name === "stop";
 }
@@ -266,9 +265,7 @@ export class Tracks {
   sync(filter: TimelineFilter, axis: AxisKind): boolean {
     const history = this.#history;
     const isOther =
-      filter.membership !== this.#filter.membership ||
-      filter.ops !== this.#filter.ops ||
-      (filter.key ?? null) !== (this.#filter.key ?? null);
+      filter.membership !== this.#filter.membership || (filter.key ?? null) !== (this.#filter.key ?? null);
     if (!isOther && axis === this.#axis && history.version === this.#version) return false;
     if (isOther) this.#following = this.#follow();
     if (axis !== this.#axis) {

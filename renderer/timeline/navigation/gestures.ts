@@ -2,6 +2,7 @@
 import { noteGesture } from "../../base/gesture-rest.ts";
 import type { Note } from "../../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
+import { listenOn } from "../../base/listen.ts";
 import type { Engine, Sheets } from "../engine.ts";
 import { eventOf, type Hit } from "./hit.ts";
 import { rowAt } from "../lanes/layout.ts";
@@ -21,7 +22,7 @@ export interface Hands {
   edits(): Edits | undefined;
   onSelect(selection: TimelineSelection | null): void;
   onCursor(at: TimeMs | null): void;
-  onContextMenu(target: TimelineTarget, point: { readonly x: number; readonly y: number }): void;
+  onContextMenu(target: TimelineTarget): void;
   /** Called with the thing under the resting pointer. Positions are in px of a picture with this width. */
   onHover(hit: Hit, x: number, y: number, width: number): void;
 }
@@ -39,77 +40,65 @@ type Drag =
 export function attachGestures(sheets: Sheets, engine: () => Engine, hands: () => Hands): () => void {
   const { overlay, minimap } = sheets;
   const abort = new AbortController();
-  const { signal } = abort;
+  const [on, onMinimap] = [listenOn(overlay, abort.signal), listenOn(minimap, abort.signal)];
   let drag: Drag | null = null;
   const pointOf = (event: MouseEvent) => {
     const box = overlay.getBoundingClientRect();
     return { x: event.clientX - box.left, y: event.clientY - box.top };
   };
 
-  overlay.addEventListener(
-    "wheel",
-    (event) => {
-      event.preventDefault();
-      noteGesture();
-      const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 24 : 1;
-      if (event.ctrlKey || event.metaKey)
-        engine().camera.zoomAt(Math.exp(-event.deltaY * lines * 0.0022), pointOf(event).x);
-      else if (event.altKey || pointOf(event).x < engine().layout.gutter)
-        engine().panPx(0, event.deltaY * lines);
-      else engine().panPx((event.deltaX + event.deltaY) * lines, 0);
-    },
-    { passive: false, signal },
-  );
+  on("wheel", (event) => {
+    event.preventDefault();
+    noteGesture();
+    const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 24 : 1;
+    if (event.ctrlKey || event.metaKey)
+      engine().camera.zoomAt(Math.exp(-event.deltaY * lines * 0.0022), pointOf(event).x);
+    else if (event.altKey || pointOf(event).x < engine().layout.gutter)
+      engine().panPx(0, event.deltaY * lines);
+    else engine().panPx((event.deltaX + event.deltaY) * lines, 0);
+  });
 
-  overlay.addEventListener(
-    "pointerdown",
-    (event) => {
-      if (event.button !== 0) return;
-      const { x, y } = pointOf(event);
-      overlay.setPointerCapture(event.pointerId);
-      hands().onHover(null, x, y, overlay.clientWidth);
+  on("pointerdown", (event) => {
+    if (event.button !== 0) return;
+    const { x, y } = pointOf(event);
+    overlay.setPointerCapture(event.pointerId);
+    hands().onHover(null, x, y, overlay.clientWidth);
+    const hit = engine().hitAt(x, y);
+    if (event.shiftKey) drag = { kind: "span", from: engine().valueAtPx(x), x };
+    else if (hit?.kind === "name" && hands().edits() !== undefined)
+      drag = { kind: "lane", node: hit.node, past: null };
+    else if (hit?.kind === "scroll-bar") {
+      drag = { kind: "scroll" };
+      scrollTo(engine(), y);
+    } else if (hit?.kind === "axis") {
+      drag = { kind: "scrub" };
+      hands().onCursor(engine().tracks.timeAt(engine().valueAtPx(x)));
+    } else drag = { kind: "pan", x: event.clientX, y: event.clientY, moved: 0 };
+  });
+
+  on("pointermove", (event) => {
+    const { x, y } = pointOf(event);
+    if (drag === null) {
       const hit = engine().hitAt(x, y);
-      if (event.shiftKey) drag = { kind: "span", from: engine().valueAtPx(x), x };
-      else if (hit?.kind === "name" && hands().edits() !== undefined)
-        drag = { kind: "lane", node: hit.node, past: null };
-      else if (hit?.kind === "scroll-bar") {
-        drag = { kind: "scroll" };
-        scrollTo(engine(), y);
-      } else if (hit?.kind === "axis") {
-        drag = { kind: "scrub" };
-        hands().onCursor(engine().tracks.timeAt(engine().valueAtPx(x)));
-      } else drag = { kind: "pan", x: event.clientX, y: event.clientY, moved: 0 };
-    },
-    { signal },
-  );
-
-  overlay.addEventListener(
-    "pointermove",
-    (event) => {
-      const { x, y } = pointOf(event);
-      if (drag === null) {
-        const hit = engine().hitAt(x, y);
-        engine().hover(hit);
-        overlay.style.cursor = hit === null ? "grab" : hit.kind === "axis" ? "col-resize" : "pointer";
-        overlay.title =
-          hit?.kind === "note" ? hit.note.text : hit?.kind === "name" ? engine().nameOf(hit.node) : "";
-        hands().onHover(hit, x, y, overlay.clientWidth);
-      } else if (drag.kind === "span") engine().choose([drag.from, engine().valueAtPx(x)]);
-      else if (drag.kind === "scroll") scrollTo(engine(), y);
-      else if (drag.kind === "lane") drag.past = dragLane(engine(), drag.node, y);
-      else if (drag.kind === "scrub") hands().onCursor(engine().tracks.timeAt(engine().valueAtPx(x)));
-      else {
-        const [dx, dy] = [drag.x - event.clientX, drag.y - event.clientY];
-        noteGesture();
-        drag.moved += Math.abs(dx) + Math.abs(dy);
-        [drag.x, drag.y] = [event.clientX, event.clientY];
-        if (drag.moved < clickPx) return;
-        overlay.style.cursor = "grabbing";
-        engine().panPx(dx, dy);
-      }
-    },
-    { signal },
-  );
+      engine().hover(hit);
+      overlay.style.cursor = hit === null ? "grab" : hit.kind === "axis" ? "col-resize" : "pointer";
+      overlay.title =
+        hit?.kind === "note" ? hit.note.text : hit?.kind === "name" ? engine().nameOf(hit.node) : "";
+      hands().onHover(hit, x, y, overlay.clientWidth);
+    } else if (drag.kind === "span") engine().choose([drag.from, engine().valueAtPx(x)]);
+    else if (drag.kind === "scroll") scrollTo(engine(), y);
+    else if (drag.kind === "lane") drag.past = dragLane(engine(), drag.node, y);
+    else if (drag.kind === "scrub") hands().onCursor(engine().tracks.timeAt(engine().valueAtPx(x)));
+    else {
+      const [dx, dy] = [drag.x - event.clientX, drag.y - event.clientY];
+      noteGesture();
+      drag.moved += Math.abs(dx) + Math.abs(dy);
+      [drag.x, drag.y] = [event.clientX, event.clientY];
+      if (drag.moved < clickPx) return;
+      overlay.style.cursor = "grabbing";
+      engine().panPx(dx, dy);
+    }
+  });
 
   const release = (event: PointerEvent) => {
     const ended = drag;
@@ -128,49 +117,36 @@ export function attachGestures(sheets: Sheets, engine: () => Engine, hands: () =
     }
     if (ended.kind === "pan" && ended.moved < clickPx) click(engine(), hands(), x, y);
   };
-  overlay.addEventListener("pointerup", release, { signal });
-  overlay.addEventListener("pointercancel", release, { signal });
+  on("pointerup", release);
+  on("pointercancel", release);
 
-  overlay.addEventListener(
-    "pointerleave",
-    () => {
-      engine().hover(null);
-      hands().onHover(null, 0, 0, 0);
-    },
-    { signal },
-  );
+  on("pointerleave", () => {
+    engine().hover(null);
+    hands().onHover(null, 0, 0, 0);
+  });
 
-  overlay.addEventListener("dblclick", (event) => doubleClick(engine(), hands(), pointOf(event)), { signal });
+  on("dblclick", (event) => doubleClick(engine(), hands(), pointOf(event)));
 
-  overlay.addEventListener(
+  on(
     "contextmenu",
     // The event is not prevented here. The menu around the diagram opens only for events that nobody has prevented.
     (event) => {
       const { x, y } = pointOf(event);
-      hands().onContextMenu(targetAt(engine(), x, y), { x: event.clientX, y: event.clientY });
+      hands().onContextMenu(targetAt(engine(), x, y));
     },
-    { signal },
   );
 
   const toShare = (event: PointerEvent) => {
     const box = minimap.getBoundingClientRect();
     engine().camera.showAtShare(Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)));
   };
-  minimap.addEventListener(
-    "pointerdown",
-    (event) => {
-      minimap.setPointerCapture(event.pointerId);
-      toShare(event);
-    },
-    { signal },
-  );
-  minimap.addEventListener(
-    "pointermove",
-    (event) => {
-      if (minimap.hasPointerCapture(event.pointerId)) toShare(event);
-    },
-    { signal },
-  );
+  onMinimap("pointerdown", (event) => {
+    minimap.setPointerCapture(event.pointerId);
+    toShare(event);
+  });
+  onMinimap("pointermove", (event) => {
+    if (minimap.hasPointerCapture(event.pointerId)) toShare(event);
+  });
   return () => abort.abort();
 }
 

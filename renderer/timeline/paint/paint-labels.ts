@@ -10,6 +10,7 @@ import { valuesFound } from "../../../shared/trace/sentences.ts";
 import type { FaultStrip } from "./paint-faults.ts";
 import type { TextBox } from "./paint-losses.ts";
 import { notchText } from "./paint-lanes.ts";
+import { prepareHalo } from "./paint-notes.ts";
 import type { Picture } from "./paint.ts";
 import type { Row } from "../lanes/layout.ts";
 import type { Mark } from "../scene.ts";
@@ -226,11 +227,7 @@ class Shelves {
     const left = Math.min(start, layout.width - width - 4);
     const away = this.#take(left, left + width, row, true);
     if (away === null) return;
-    ctx.textAlign = "left";
-    ctx.textBaseline = "middle";
-    ctx.lineJoin = "round";
-    ctx.lineWidth = tokens.stroke * 2.4;
-    ctx.strokeStyle = tokens.surface;
+    prepareHalo(ctx, tokens, "middle");
     ctx.strokeText(phrase, left, row.y + away);
     ctx.fillStyle = tokens[tone];
     ctx.fillText(phrase, left, row.y + away);
@@ -328,11 +325,7 @@ function stampBefore(events: readonly RecordedEvent[], index: number): VectorClo
 function paintParts(picture: Picture, { isMono, mark, parts }: Label, left: number, y: number): void {
   const { ctx, tokens } = picture;
   const size = smallOf(picture);
-  ctx.textAlign = "left";
-  ctx.textBaseline = "middle";
-  ctx.lineJoin = "round";
-  ctx.lineWidth = tokens.stroke * 2.4;
-  ctx.strokeStyle = tokens.surface;
+  prepareHalo(ctx, tokens, "middle");
   ctx.globalAlpha = mark.standing === "concurrent" && !mark.isMatch ? 0.5 : 1;
   const each = (paint: (part: ClockPart, x: number) => void) => {
     let x = left;

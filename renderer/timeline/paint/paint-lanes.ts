@@ -9,6 +9,7 @@ import type { MemberStatus } from "../../../shared/trace/names.ts";
 import { paintSkull } from "../../base/ui/glyphs.ts";
 import { type PartitionBand, type Row } from "../lanes/layout.ts";
 import { areApart, sideOf } from "../../../shared/trace/sides.ts";
+import { prepareHalo } from "./paint-notes.ts";
 import type { Picture } from "./paint.ts";
 import type { TimelineTokens } from "./tokens.ts";
 import { pxOf } from "../navigation/view.ts";
@@ -338,11 +339,7 @@ function caption(
 ): void {
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
   if (ctx.measureText(word).width > right - left) return;
-  ctx.textAlign = "left";
-  ctx.textBaseline = "alphabetic";
-  ctx.lineJoin = "round";
-  ctx.lineWidth = tokens.stroke * 2.4;
-  ctx.strokeStyle = tokens.surface;
+  prepareHalo(ctx, tokens, "alphabetic");
   ctx.strokeText(word, left, y);
   ctx.fillStyle = colour;
   ctx.fillText(word, left, y);

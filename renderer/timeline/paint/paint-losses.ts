@@ -1,4 +1,5 @@
 /** Writes beside the cross of a lost message whom it was meant for. */
+import { prepareHalo } from "./paint-notes.ts";
 import type { Picture } from "./paint.ts";
 import type { Arrow } from "../scene.ts";
 
@@ -23,11 +24,7 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
       boxes.every((box) => box.right < left || box.left > right || Math.abs(box.y - y) >= size),
     );
   ctx.font = `550 ${size}px ${tokens.font}`;
-  ctx.textAlign = "left";
-  ctx.textBaseline = "middle";
-  ctx.lineJoin = "round";
-  ctx.lineWidth = tokens.stroke * 2.4;
-  ctx.strokeStyle = tokens.surface;
+  prepareHalo(ctx, tokens, "middle");
   ctx.fillStyle = tokens.danger;
   for (const arrows of together(lost, size * 4)) {
     const [first, last] = [arrows[0]!, arrows.at(-1)!];

@@ -71,3 +71,16 @@ export function paintNotes(
     return { note, left: Math.min(x - em * 0.6, left), right: taken };
   });
 }
+
+/** After this, `strokeText` draws a halo that keeps a text readable over lines. */
+export function prepareHalo(
+  ctx: Picture["ctx"],
+  tokens: Picture["tokens"],
+  baseline: CanvasTextBaseline,
+): void {
+  ctx.textAlign = "left";
+  ctx.textBaseline = baseline;
+  ctx.lineJoin = "round";
+  ctx.lineWidth = tokens.stroke * 2.4;
+  ctx.strokeStyle = tokens.surface;
+}

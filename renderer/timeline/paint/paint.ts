@@ -172,13 +172,7 @@ function paintArrow(
 
 function paintMarks(picture: Picture): void {
   const { ctx, scene, tokens, radius } = picture;
-  const groups = new Map<string, Mark[]>();
-  for (const mark of scene.marks) {
-    const name = `${mark.op} ${mark.standing === "concurrent" ? "dotted" : "full"}`;
-    const group = groups.get(name);
-    if (group === undefined) groups.set(name, [mark]);
-    else group.push(mark);
-  }
+  const groups = Map.groupBy(scene.marks, ({ op, standing }) => `${op} ${standing === "concurrent"}`);
   for (const group of groups.values()) paintGroup(picture, group);
   for (const mark of scene.marks) {
     if (scene.hasLabels && (mark.standing === "past" || mark.standing === "future"))

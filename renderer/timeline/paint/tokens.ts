@@ -1,41 +1,10 @@
 /** The style values that a canvas needs, read from the custom properties of the theme. */
 import { type NodeTone, nodeTones } from "../../../shared/pictures/story/tones.ts";
 
-export interface TimelineTokens {
-  readonly bg: string;
-  readonly surface: string;
-  readonly surface2: string;
-  readonly line: string;
-  readonly text: string;
-  readonly text2: string;
-  readonly text3: string;
-  readonly accent: string;
-  readonly put: string;
-  readonly get: string;
-  readonly delete: string;
-  readonly internal: string;
-  readonly membership: string;
-  readonly consensus: string;
-  readonly lab: string;
-  readonly alive: string;
-  readonly suspect: string;
-  readonly dead: string;
-  readonly left: string;
-  readonly warning: string;
-  readonly danger: string;
-  readonly ok: string;
-  readonly cut: string;
-  readonly nodes: Readonly<Record<NodeTone, string>>;
-  readonly font: string;
-  readonly mono: string;
-  /** Base font size in px. */
-  readonly size: number;
-  /** Line width in px. */
-  readonly stroke: number;
-}
+export type TimelineTokens = Readonly<ReturnType<typeof readTokens>>;
 
 /** Reads the values that apply to an element. They must be read again when the theme changes. */
-export function readTokens(element: Element): TimelineTokens {
+export function readTokens(element: Element) {
   const style = getComputedStyle(element);
   const of = (name: string) => style.getPropertyValue(`--lc-${name}`).trim();
   const px = (name: string, fallback: number) => Number.parseFloat(of(name)) || fallback;
@@ -63,10 +32,14 @@ export function readTokens(element: Element): TimelineTokens {
     danger: of("danger"),
     ok: of("ok"),
     cut: of("cut"),
-    nodes: Object.fromEntries(nodeTones.map((tone) => [tone, of(tone)])) as TimelineTokens["nodes"],
+    nodes: Object.fromEntries(nodeTones.map((tone) => [tone, of(tone)])) as Readonly<
+      Record<NodeTone, string>
+    >,
     font: of("font") || "sans-serif",
     mono: of("mono") || "monospace",
+    /** Base font size in px. */
     size: px("size", 13),
+    /** Line width in px. */
     stroke: px("stroke", 1.5),
   };
 }

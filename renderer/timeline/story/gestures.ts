@@ -1,5 +1,6 @@
 /** The hands on the story level: click, Shift+click, drag, wheel and keys. */
 import type { Target } from "../../../shared/pictures/story/picture/shapes.ts";
+import { listenOn } from "../../base/listen.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import { labStore } from "../../base/store.ts";
 import type { Edits } from "../navigation/gestures.ts";
@@ -36,10 +37,7 @@ function click(target: Target | null, isSecond: boolean, edits: Edits): void {
 /** Returns the function that detaches them. */
 export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands): () => void {
   const end = new AbortController();
-  const on = <Name extends keyof HTMLElementEventMap>(
-    name: Name,
-    listener: (event: HTMLElementEventMap[Name]) => void,
-  ) => element.addEventListener(name, listener, { signal: end.signal, passive: false });
+  const on = listenOn(element, end.signal);
   const pointOf = ({ clientX, clientY }: MouseEvent) => {
     const { left, top } = element.getBoundingClientRect();
     return [clientX - left, clientY - top] as const;

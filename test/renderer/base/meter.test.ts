@@ -9,8 +9,8 @@ it("counts replies and events per second, then begins anew", () => {
   const meter = createMeter();
   meter.count([eventOf(1, { at: labAt(990) }), eventOf(2, { name: "reply", at: labAt(995) })], 1_000);
   meter.count([eventOf(3, { name: "reply", at: labAt(1_435) })], 1_440);
-  expect(meter.read(1_500)).toEqual({ operationsPerSecond: 4, eventsPerSecond: 6, behindMs: 0 });
-  expect(meter.read(2_500)).toEqual({ operationsPerSecond: 0, eventsPerSecond: 0, behindMs: 0 });
+  expect(meter.read(1_500)).toEqual({ eventsPerSecond: 6, behindMs: 0 });
+  expect(meter.read(2_500)).toEqual({ eventsPerSecond: 0, behindMs: 0 });
 });
 
 it("tells how far behind the newest events are, whatever the clocks say and whatever comes late", () => {

@@ -3,7 +3,6 @@ import {
   changedSettings,
   shortCount,
   describeLink,
-  isResting,
   settingsProblem,
   settingTexts,
   withLatencyKind,
@@ -14,7 +13,6 @@ const link = (settings: Partial<LinkSettings>): LinkSettings => ({ ...restingLin
 
 describe("a link in words", () => {
   it("says nothing of a link at rest", () => {
-    expect(isResting(restingLink)).toBe(true);
     expect(settingTexts(restingLink)).toEqual([]);
   });
 
@@ -26,7 +24,6 @@ describe("a link in words", () => {
       reorder: 0.5,
     });
     expect(settingTexts(slow)).toEqual(["20–80 ms", "12.5 % lost", "1 % twice", "50 % overtaken"]);
-    expect(isResting(slow)).toBe(false);
   });
 
   it("tells the whole link in one sentence", () => {

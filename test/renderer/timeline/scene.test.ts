@@ -45,7 +45,6 @@ function stage(events: readonly RecordedEvent[], { view, selection, axis = 1 }: 
     now: history.last + 1_000,
     radius: 5,
     selection: selection ?? null,
-    hoveredKey: null,
     matches: new Set([2]),
     isWarned: (event) => causality.mismatch(event.id) !== null,
   });

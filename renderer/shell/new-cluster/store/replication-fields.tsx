@@ -1,8 +1,8 @@
-import { ChevronDown, ChevronRight, Plus, X } from "lucide-react";
-import { useState } from "react";
+import { Plus, X } from "lucide-react";
 import { conflictStrategies } from "../../../../shared/clock/strategies.ts";
 import { Button, IconButton } from "../../../base/ui/button.tsx";
 import { Input, InputField, Select, SelectField } from "../../../base/ui/field.tsx";
+import { Disclosure } from "../../../base/ui/form.tsx";
 import { Toggle } from "../../../base/ui/toggle.tsx";
 import styles from "../../dialogs.module.css";
 import type { ReplicationForm, Strategy } from "./replication.ts";
@@ -26,52 +26,41 @@ export function ReplicationFields(props: {
   readonly onChange: (fields: ReplicationForm) => void;
 }) {
   const { fields, onChange } = props;
-  const [isOpen, setOpen] = useState(false);
   const set = (part: Partial<ReplicationForm>) => onChange({ ...fields, ...part });
   return (
     <section className={styles["replication"]} aria-label="Replication">
-      <Button
-        variant="quiet"
-        icon={isOpen ? ChevronDown : ChevronRight}
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
-        Replication
-      </Button>
-      {isOpen && (
-        <>
-          <Toggle
-            label="Sloppy quorum: stand-ins count for owners out of reach"
-            checked={fields.sloppy}
-            onChange={(sloppy) => set({ sloppy })}
+      <Disclosure title="Replication">
+        <Toggle
+          label="Sloppy quorum: stand-ins count for owners out of reach"
+          checked={fields.sloppy}
+          onChange={(sloppy) => set({ sloppy })}
+        />
+        <Toggle
+          label="Hinted handoff: a stand-in keeps writes for an owner until it is back"
+          checked={fields.hints}
+          onChange={(hints) => set({ hints })}
+        />
+        <div className={styles["pair"]}>
+          <SelectField
+            label="Read repair"
+            hint="What to do when a read finds a copy out of date."
+            value={fields.readRepair}
+            onValue={(readRepair) => set({ readRepair })}
+          >
+            <option value="background">in the background</option>
+            <option value="blocking">before the answer</option>
+            <option value="off">off</option>
+          </SelectField>
+          <InputField
+            label="Anti-entropy every, s"
+            hint="0: only on command."
+            inputMode="decimal"
+            value={fields.antiEntropy}
+            onValue={(antiEntropy) => set({ antiEntropy })}
           />
-          <Toggle
-            label="Hinted handoff: a stand-in keeps writes for an owner until it is back"
-            checked={fields.hints}
-            onChange={(hints) => set({ hints })}
-          />
-          <div className={styles["pair"]}>
-            <SelectField
-              label="Read repair"
-              hint="What to do when a read finds a copy out of date."
-              value={fields.readRepair}
-              onValue={(readRepair) => set({ readRepair })}
-            >
-              <option value="background">in the background</option>
-              <option value="blocking">before the answer</option>
-              <option value="off">off</option>
-            </SelectField>
-            <InputField
-              label="Anti-entropy every, s"
-              hint="0: only on command."
-              inputMode="decimal"
-              value={fields.antiEntropy}
-              onValue={(antiEntropy) => set({ antiEntropy })}
-            />
-          </div>
-          <Strategies fields={fields} set={set} />
-        </>
-      )}
+        </div>
+        <Strategies fields={fields} set={set} />
+      </Disclosure>
     </section>
   );
 }
@@ -98,14 +87,9 @@ function Strategies(props: {
           <Select
             aria-label={`Strategy ${index + 1}`}
             value={strategy}
-            onChange={(event) => setAt(index, { strategy: event.target.value as Strategy })}
-          >
-            {conflictStrategies.map((name) => (
-              <option key={name} value={name}>
-                {strategyLabels[name]}
-              </option>
-            ))}
-          </Select>
+            onValue={(next) => setAt(index, { strategy: next })}
+            options={conflictStrategies.map((name) => [name, strategyLabels[name]])}
+          />
           <IconButton
             icon={X}
             label={`Remove strategy ${index + 1}`}

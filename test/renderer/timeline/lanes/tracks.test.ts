@@ -42,7 +42,6 @@ describe("tracks", () => {
     expect(names({ membership: true })).toEqual(["work", "PING", "REPLICATE"]);
     expect(names({ membership: false })).toEqual(["work", "REPLICATE"]);
     expect(names({ membership: true, key: "y" })).toEqual(["REPLICATE"]);
-    expect(names({ membership: true, ops: new Set(["membership"]) })).toEqual(["PING"]);
     expect(
       tracksOf(trace.events)
         .tracks.of(a)!
