@@ -69,7 +69,7 @@ const followerOf = memoise((history: History) => {
     insertSorted(turns, event, timeOrder);
     folded = null;
   };
-  const following = new Following(history, { again, earlier: (events) => events.forEach(later), later });
+  const following = new Following(history, { again, later });
   again();
   return () => {
     following.catchUp();

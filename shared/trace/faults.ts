@@ -103,11 +103,7 @@ function follow(history: History): () => readonly Period[] {
     if (folded?.isBefore(event) === true) folded.take(event);
     else folded = null;
   };
-  const following = new Following(history, {
-    again: () => undefined,
-    earlier: (events) => events.forEach(later),
-    later,
-  });
+  const following = new Following(history, { later });
   return () => {
     following.catchUp();
     return (folded ??= new Periods([...changes.values()].sort(timeOrder))).all;

@@ -384,9 +384,9 @@ const isInOrder = (events: readonly RecordedEvent[]) =>
 /** Processes the events of a history while the history grows. */
 export interface Follower {
   /** Drops all results: every event will be passed again. */
-  again(): void;
-  /** Takes a piece of the past, older than everything so far, in the order of ids. */
-  earlier(events: readonly RecordedEvent[]): void;
+  again?(): void;
+  /** Takes a piece of the past, older than everything so far, in the order of ids. By default `later` takes each. */
+  earlier?(events: readonly RecordedEvent[]): void;
   later(event: RecordedEvent): void;
 }
 
@@ -409,13 +409,14 @@ export class Following {
    */
   catchUp({ isPatient = false } = {}): void {
     const { all, earlier, epoch, size, wholeFrom } = this.#history;
-    if (epoch !== this.#epoch) this.#follower.again();
+    if (epoch !== this.#epoch) this.#follower.again?.();
     if (epoch !== this.#epoch || this.#start === this.#end) this.#start = this.#end = -earlier;
     this.#epoch = epoch;
     const [before, after] = [this.#start + earlier, this.#end + earlier];
     if (before > 0 && !(isPatient && wholeFrom !== null && before < after - before)) {
       this.#start = -earlier;
-      this.#follower.earlier(all.slice(0, before));
+      if (this.#follower.earlier) this.#follower.earlier(all.slice(0, before));
+      else for (const event of all.slice(0, before)) this.#follower.later(event);
     }
     this.#end = size - earlier;
     for (let index = after; index < size; index++) this.#follower.later(all[index]!);

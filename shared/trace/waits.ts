@@ -182,11 +182,7 @@ export class IdleTime {
       if (event.node === labLane ? event.name !== "effect" : isDrawn(event)) this.#fresh.push(event.at);
     };
     // A moment that is taken twice changes nothing.
-    this.#following = new Following(history, {
-      again() {},
-      earlier: (events) => events.forEach(later),
-      later,
-    });
+    this.#following = new Following(history, { later });
   }
 
   /** The same object until the idle time changes. */

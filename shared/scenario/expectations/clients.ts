@@ -3,13 +3,14 @@ import { checkModel } from "../../checks/check-model.ts";
 import type { History } from "../../checks/types.ts";
 import { isRecord } from "../../trace/detail.ts";
 import type { Json } from "../../trace/event.ts";
+import { timeOrder } from "../../trace/history.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { historyOf } from "../history.ts";
 import { formatDuration } from "../phrases.ts";
 import type { CallRecord, ExpectationResult } from "../run.types.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, verdictOn } from "./ranges.ts";
-import { asResult, byTime, result, type Judge, type Subject } from "./subject.ts";
+import { asResult, result, type Judge, type Subject } from "./subject.ts";
 
 const keyOf = ({ call: { request } }: CallRecord) => (request.kind === "data" ? request.key : undefined);
 
@@ -73,7 +74,7 @@ export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) 
     writes.flatMap(({ call, answer }) => (answer?.ok ? [[answer.request, call.node] as const] : [])),
   );
   const later = subject.inTime.filter(
-    (event) => askedAt.get(event.request) === event.node && byTime(event, since) > 0,
+    (event) => askedAt.get(event.request) === event.node && timeOrder(event, since) > 0,
   );
   const begun = new Set(later.filter(({ name }) => name === "request").map(({ request }) => request));
   const reply = later.find(({ name, request }) => name === "reply" && begun.has(request));

@@ -1,11 +1,12 @@
 /** Expectations about single events, and about which event happened before another. */
 import type { Relation } from "../../trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { timeOrder } from "../../trace/history.ts";
 import { matches } from "../match.ts";
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
 import { amountOf, rangeOf, verdictOn } from "./ranges.ts";
-import { byTime, result, type Judge, type Subject } from "./subject.ts";
+import { result, type Judge, type Subject } from "./subject.ts";
 import { describeMatch } from "./describe-match.ts";
 
 /** Most events in a proof. */
@@ -32,7 +33,7 @@ export const judgeOrder: Judge<"order"> = (names, subject) => {
     const relation = subject.causality.relation(a.id, b.id);
     // No message connects the lab with a node, but the lab records its actions before it carries them out.
     const isLab = a.node === labLane || b.node === labLane;
-    if (relation === "before" || (relation === "concurrent" && (ms > 0 || (isLab && byTime(a, b) < 0))))
+    if (relation === "before" || (relation === "concurrent" && (ms > 0 || (isLab && timeOrder(a, b) < 0))))
       continue;
     const [one, other] = [names[index - 1]!, names[index]!];
     if (relation === "concurrent" && ms === 0 && !isLab) {

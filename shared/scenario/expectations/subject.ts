@@ -3,7 +3,7 @@ import type { EventRef, Limits, Verdict } from "../../checks/types.ts";
 import type { NodeId } from "../../ids.ts";
 import { Causality } from "../../trace/causality.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { History } from "../../trace/history.ts";
+import { History, timeOrder } from "../../trace/history.ts";
 import type { Dialect } from "../dialect.ts";
 import { candidates } from "../match.ts";
 import type { ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
@@ -60,7 +60,7 @@ export class Subject<View extends NodeView = NodeView> {
    * within a lane.
    */
   get inTime(): readonly RecordedEvent[] {
-    return (this.#inTime ??= [...this.record.events].sort(byTime));
+    return (this.#inTime ??= [...this.record.events].sort(timeOrder));
   }
 
   /** The states of the running nodes at the end. */
@@ -102,9 +102,6 @@ export class Subject<View extends NodeView = NodeView> {
     return events;
   }
 }
-
-/** Sorts by time. Equal times are frequent in virtual time; then the event that was recorded first comes first. */
-export const byTime = (a: RecordedEvent, b: RecordedEvent) => a.at - b.at || a.id - b.id;
 
 /** A result without events, for the many cases without a proof. */
 export const result = (

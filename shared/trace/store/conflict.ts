@@ -21,11 +21,10 @@
  */
 import type { Key, TimeMs } from "../../ids.ts";
 import { type Band, bands } from "../bands.ts";
-import type { Causality } from "../causality.ts";
+import type { Causality, Relation } from "../causality.ts";
 import type { Write } from "../versions.ts";
 import { dottedCopiesAt, isSeen, partsOf, seenOf } from "./copies.ts";
 import { text } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
 import { type History, programOrder } from "../history.ts";
 import { eventsOfKey } from "../subjects.ts";
 
@@ -35,14 +34,8 @@ type Blindness =
   | { readonly kind: "earlier" }
   /** Its client said what it had read, and the other write was not part of that. */
   | { readonly kind: "unread"; readonly context: readonly string[] }
-  /** Its coordinator did not have the other version. */
-  | {
-      readonly kind: "apart";
-      /** The newest versions of the key that the coordinator knew by then. */
-      readonly held: readonly string[];
-      /** Why the other version was not there; null when no event of the trace explains it. */
-      readonly reason: Reason | null;
-    };
+  /** Its coordinator did not have the other version. `reason` is null when no event of the trace explains that. */
+  | { readonly kind: "apart"; readonly reason: Reason | null };
 
 export interface Reason {
   readonly kind: "cut" | "down" | "paused" | "lost" | "late";
@@ -60,7 +53,7 @@ export interface ConflictProof {
   readonly key: Key;
   readonly sides: readonly [Side, Side];
   /** The true order of the first write relative to the second. */
-  readonly relation: "before" | "after" | "concurrent" | "same";
+  readonly relation: Relation;
   /** Ids of the smallest set of events that proves it, in the order of time. */
   readonly events: readonly number[];
 }
@@ -144,8 +137,7 @@ function blindnessOf(
   write: Write,
   other: Write,
 ): Blindness | null {
-  const relation = causality.relation(write.stored, other.stored);
-  if (relation === "before") return { kind: "earlier" };
+  if (causality.relation(write.stored, other.stored) === "before") return { kind: "earlier" };
   const request = write.request === null ? undefined : history.event(write.request);
   const context = request === undefined ? null : seenOf(request);
   if (context !== null) {
@@ -157,16 +149,7 @@ function blindnessOf(
     (event) => event.node === write.node && event.name === "stored" && programOrder(event, stored) < 0,
   );
   if (earlier.some((event) => text(event.detail?.["dot"]) === other.dot)) return null;
-  return { kind: "apart", held: heldBefore(earlier), reason: null };
-}
-
-/** The versions after the newest "stored" event of one node. */
-function heldBefore(stored: readonly RecordedEvent[]): readonly string[] {
-  const detail = stored.at(-1)?.detail;
-  const dots = detail?.["dots"];
-  if (Array.isArray(dots)) return dots.map(String);
-  const dot = text(detail?.["dot"]);
-  return dot === null ? [] : [dot];
+  return { kind: "apart", reason: null };
 }
 
 /**

@@ -28,11 +28,7 @@ const indexOf = memoise((history: History) => {
     if (event.life < (byNode.get(event.node)?.life ?? Infinity))
       cuts.set(epoch, byNode.set(event.node, event));
   };
-  const following = new Following(history, {
-    again: () => cuts.clear(),
-    earlier: (events) => events.forEach(add),
-    later: add,
-  });
+  const following = new Following(history, { again: () => cuts.clear(), later: add });
   return { cuts, following };
 });
 

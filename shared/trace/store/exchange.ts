@@ -10,6 +10,7 @@
  * Function".
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
+import type { Mutable } from "../../mutable.ts";
 import { isRecord, number, text, texts } from "../detail.ts";
 import type { Detail, Json, RecordedEvent } from "../event.ts";
 import type { History } from "../history.ts";
@@ -94,15 +95,7 @@ export function exchangesAt(history: History, at: TimeMs | null, limit: number):
 }
 
 export function exchangeOf(history: History, id: string, at: TimeMs | null = null): MerkleExchange | null {
-  return exchangeFrom(history, id, exchangeEvents(history).get(id) ?? [], at);
-}
-
-function exchangeFrom(
-  history: History,
-  id: string,
-  all: readonly RecordedEvent[],
-  at: TimeMs | null,
-): MerkleExchange | null {
+  const all = exchangeEvents(history).get(id) ?? [];
   const events = at === null ? all : all.filter((event) => event.at <= at);
   const began = events.find(({ name, type }) => name === "exchange" && type === "local");
   if (began === undefined) return null;
@@ -168,9 +161,8 @@ export function wasReceived({ ended }: MerkleExchange, { lost, arrivedAt }: Exch
 const entriesOf = (value: Json | undefined): [string, Json][] =>
   isRecord(value) ? Object.entries(value) : [];
 
-type Open<T> = { -readonly [Name in keyof T]: T[Name] };
-type OpenKey = Open<KeyPair>;
-type OpenBranch = Open<Omit<Branch, "branches" | "keys">> & { branches: OpenBranch[]; keys: OpenKey[] };
+type OpenKey = Mutable<KeyPair>;
+type OpenBranch = Mutable<Omit<Branch, "branches" | "keys">> & { branches: OpenBranch[]; keys: OpenKey[] };
 
 /**
  * Both trees as the first `count` messages show them; null before the first hash. `digitsOf` gives a key's place in the

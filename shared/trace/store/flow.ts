@@ -7,7 +7,7 @@
  * without this list, an owner's answer counts when it reached the coordinator before the reply left.
  */
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
-import { number, text, texts } from "../detail.ts";
+import { text, texts } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { type History, programOrder } from "../history.ts";
 import { beginsStrong } from "../requests.ts";
@@ -61,19 +61,17 @@ export interface RequestFlow {
   /** When the coordinator knew the outcome; null until then. */
   readonly decided: RecordedEvent | null;
   readonly reply: {
-    readonly event: number;
     readonly at: TimeMs;
     readonly ok: boolean;
     readonly error: string | null;
-    readonly siblings: number | null;
     /** The request had been carried out before under the same token, and was not repeated. */
     readonly repeated: boolean;
   } | null;
 }
 
 /** Returns null when the history does not have the beginning of the request, or when it is strong (raft/flow.ts). */
-export function flowOf(history: History, request: RequestId, at: TimeMs | null = null): RequestFlow | null {
-  const events = eventsOfRequest(history, request).filter((event) => at === null || event.at <= at);
+export function flowOf(history: History, request: RequestId): RequestFlow | null {
+  const events = eventsOfRequest(history, request);
   const began = events.find(({ name, type }) => name === "request" && type === "local");
   if (began === undefined || began.key === undefined || beginsStrong(began)) return null;
   const { node, key, op, detail } = began;
@@ -239,14 +237,14 @@ function ownPart(
   return event === undefined ? null : { event: event.id, at: event.at, counted: isBefore(event) };
 }
 
-function replyOf(reply: RecordedEvent, events: readonly RecordedEvent[]): NonNullable<RequestFlow["reply"]> {
-  const { id, at, detail } = reply;
+function replyOf(
+  { at, detail }: RecordedEvent,
+  events: readonly RecordedEvent[],
+): NonNullable<RequestFlow["reply"]> {
   return {
-    event: id,
     at,
     ok: detail?.["ok"] === true,
     error: text(detail?.["error"]),
-    siblings: number(detail?.["siblings"]),
     repeated: events.some(({ name }) => name === "repeated"),
   };
 }

@@ -1,8 +1,9 @@
 /** Expectations about the progress of Raft groups: their leaders, terms and logs. */
+import { timeOrder } from "../../../trace/history.ts";
 import { raftEventOf, RaftGroups } from "../raft-groups.ts";
 import { ofGroup } from "../describe.ts";
 import { amountOf, rangeOf, verdictOn } from "../../expectations/ranges.ts";
-import { byTime, result } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
 
 /** A world stops its nodes after the run. So only the nodes that did not run at its last look count as ended. */
@@ -42,7 +43,7 @@ export const judgeNewTerms: Judge<"new-terms"> = (value, subject) => {
     const event = raftEventOf(recorded);
     if (event?.name !== "raft-role" || event.detail.group !== group || event.detail.term <= highest) continue;
     highest = event.detail.term;
-    if (byTime(recorded, since) <= 0) before = highest;
+    if (timeOrder(recorded, since) <= 0) before = highest;
     else rises.push(recorded.id);
   }
   if (highest === 0) return result(text, "unknown", `Raft group ${group} never had an election.`);

@@ -9,9 +9,10 @@
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { tellerOf } from "../../../trace/store/news.ts";
+import { timeOrder } from "../../../trace/history.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
-import { byTime, result } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
 import { type Judge, membershipOf, type Subject } from "./subject.ts";
 import { isBelief, statusOf } from "./views.ts";
 
@@ -25,7 +26,7 @@ export const judgeSpread: Judge<"spread"> = (value, subject) => {
   const first = new Map<NodeId, RecordedEvent>();
   for (const event of subject.inTime) {
     if (!isBelief(event, about) || statusOf(event) !== status || first.has(event.node)) continue;
-    if (since === null || byTime(event, since) > 0) first.set(event.node, event);
+    if (since === null || timeOrder(event, since) > 0) first.set(event.node, event);
   }
   const [begin] = first.values();
   if (begin === undefined) return result(text, "violated", `Nobody ever saw ${about} as ${status}.`);
@@ -52,7 +53,7 @@ function listenersTo(begin: RecordedEvent, about: string, { running, inTime }: S
   const early = new Set<NodeId>();
   for (const event of inTime) {
     if (event.type !== "local" || event.name !== "start" || early.has(event.node)) continue;
-    (byTime(event, begin) < 0 ? early : late).add(event.node);
+    (timeOrder(event, begin) < 0 ? early : late).add(event.node);
   }
   return running.map(({ node }) => node).filter((node) => node !== about && !late.has(node));
 }

@@ -1,8 +1,9 @@
 /** The states of a member as another node saw them, from its "member" events. */
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
+import { timeOrder } from "../../../trace/history.ts";
 import { listed } from "../../../text/listed.ts";
-import { byTime, result } from "../../expectations/subject.ts";
+import { result } from "../../expectations/subject.ts";
 import type { Judge } from "./subject.ts";
 
 export const isBelief = (event: RecordedEvent, about: string) =>
@@ -20,8 +21,8 @@ export const judgeSameView: Judge<"same-view"> = ({ node, about, statuses, after
       (event) =>
         event.node === node &&
         isBelief(event, about) &&
-        byTime(event, turn) > 0 &&
-        (end === undefined || byTime(event, end) < 0),
+        timeOrder(event, turn) > 0 &&
+        (end === undefined || timeOrder(event, end) < 0),
     );
     const first = seen.slice(0, statuses.length);
     const isAlike = first.every((event, place) => statusOf(event) === statuses[place]);

@@ -51,7 +51,7 @@ class Roles {
     const later = (event: RecordedEvent) => {
       if (!history.isLasting(event)) this.#take(event);
     };
-    this.#following = new Following(history, { again, later, earlier: (events) => events.forEach(later) });
+    this.#following = new Following(history, { again, later });
     again();
   }
 

@@ -71,7 +71,7 @@ describe("why there is a conflict", () => {
     ]);
     expect(proof.relation).toBe("concurrent");
     const later = proof.sides.find(({ write }) => write.value === "right")!;
-    expect(later.blindness).toMatchObject({ kind: "apart", held: [], reason: { kind: "cut" } });
+    expect(later.blindness).toMatchObject({ kind: "apart", reason: { kind: "cut" } });
   });
 
   it("a blind write: what its client said is the whole reason", () => {

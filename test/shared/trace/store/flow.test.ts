@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asRequestId } from "../../../../shared/ids.ts";
 import { flowOf } from "../../../../shared/trace/store/flow.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import { History } from "../../../../shared/trace/history.ts";
 import { recorded } from "../events.ts";
 import { Driver, nodes, play, story } from "../simulated.ts";
 import { countedIn } from "./counted.ts";
@@ -97,11 +97,13 @@ describe("the flow of a request", () => {
     const { history } = recorded(driver.lab.events);
     const request = requestsOf(history)[0]!;
     const { began, legs, reply } = flowOf(history, request)!;
-    const early = flowOf(history, request, legs.at(-1)!.sentAt)!;
+    const flowAt = (moment: number) =>
+      flowOf(History.of(history.all.filter(({ at }) => at <= moment)), request);
+    const early = flowAt(legs.at(-1)!.sentAt)!;
     expect(early.legs.every(({ arrived, answered }) => arrived === null && answered === null)).toBe(true);
     expect(early.reply).toBeNull();
-    expect(flowOf(history, request, began.at - 1)).toBeNull();
-    expect(flowOf(history, request, reply!.at)!.reply).toEqual(reply);
+    expect(flowAt(began.at - 1)).toBeNull();
+    expect(flowAt(reply!.at)!.reply).toEqual(reply);
   });
 
   it("counts exactly a quorum's answers or more for what succeeded, fewer for what did not", () => {
