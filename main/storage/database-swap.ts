@@ -5,12 +5,11 @@
  * this start, or the next one after a kill, sets the old database aside. Its write-ahead log goes first, because SQLite
  * would read that log into whatever database lies beside it. Only then is the new database renamed to `node.db`.
  */
-import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { TimeMs } from "../../shared/ids.ts";
 import { damageNotePath } from "./database-damage.ts";
 import type { Disk } from "./disk/disk.ts";
-import { databasePath } from "./node-database.ts";
+import { databasePath, removeDatabase } from "./node-database.ts";
 import { reachedPath } from "./reached-file.ts";
 import { setAsideDirectory } from "./set-aside.ts";
 
@@ -19,7 +18,7 @@ const nextPath = (dataDir: string) => `${databasePath(dataDir)}-next`;
 /** Path where the new database is made. Removes what an interrupted attempt left there. */
 export function unfinishedPath(dataDir: string): string {
   const path = `${databasePath(dataDir)}-unfinished`;
-  for (const suffix of ["", "-wal", "-shm"]) rmSync(path + suffix, { force: true });
+  removeDatabase(path);
   return path;
 }
 

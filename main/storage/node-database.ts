@@ -16,6 +16,7 @@ import {
   fstatSync,
   ftruncateSync,
   openSync,
+  rmSync,
   writeSync,
 } from "node:fs";
 import { join } from "node:path";
@@ -74,6 +75,8 @@ export interface OpenedDatabase {
   readonly database: Database.Database;
   /** Format of the file as it is. The caller upgrades an older one. */
   readonly format: number;
+  /** True when this opening has made the tables, and so named the owner. */
+  readonly isNew: boolean;
 }
 
 /** Opens and checks the database, or makes a new one. When it throws NodeStoreError, nothing was changed. */
@@ -88,7 +91,7 @@ export function openNodeDatabase(owner: Owner, path = databasePath(owner.dataDir
     database.pragma("journal_mode = WAL");
     database.pragma(`wal_autocheckpoint = ${walPages}`);
     if (isNew) makeTables(database, owner);
-    return { database, format: database.pragma("user_version", { simple: true }) as number };
+    return { database, format: database.pragma("user_version", { simple: true }) as number, isNew };
   } catch (error) {
     closeUntouched(database);
     throw explain(error, path);
@@ -123,6 +126,11 @@ export function closeUntouched(database: Database.Database): void {
   }
   database.close();
   last?.close();
+}
+
+/** Removes a closed database. Its write-ahead log goes first: SQLite would read it into the next file of this name. */
+export function removeDatabase(path: string): void {
+  for (const suffix of ["-wal", "-shm", ""]) rmSync(path + suffix, { force: true });
 }
 
 function makeTables(database: Database.Database, owner: Owner): void {

@@ -22,6 +22,7 @@ import {
   growLog,
   makeDataDirectory,
   openNodeDatabase,
+  removeDatabase,
 } from "./node-database.ts";
 import { type Memory, type MemoryOptions, openingMemory } from "./node-memory.ts";
 import { NodeMeta } from "./node-meta.ts";
@@ -33,6 +34,7 @@ import { isFull } from "./refused-access.ts";
 import { rescue } from "./rescue.ts";
 import { setAsideDirectory } from "./set-aside.ts";
 import { assertRestored } from "./unfinished-restore.ts";
+import { readKinds } from "./node-kinds.ts";
 
 export interface OpeningOptions extends MemoryOptions, TraceLimits {
   /** Full size of one segment when the log is kept in files. */
@@ -88,7 +90,7 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
   const reached = new ReachedFile(options.dataDir);
   // Somebody moved the database away so that the node begins anew.
   if (!options.disk.exists(databasePath(options.dataDir))) reached.forget();
-  const { database, format } = openNodeDatabase(options);
+  const { database, format, isNew } = openNodeDatabase(options);
   let sql: NodeSql | undefined;
   try {
     checkNoted(options.dataDir, database);
@@ -115,10 +117,22 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     const kept = memory.source.kind === "memory" ? null : new KeptFiles(dataDir, database, disk.kept);
     return { lock, sql, meta, clocks, trace, memory, reached, kept, broken };
   } catch (error) {
+    // A database that this start has made names it as the owner, and would keep the rightful one out.
+    const isUnused = isNew && holdsNoData(database);
     if (sql === undefined) closeUntouched(database);
     else sql.close(closeUntouched);
+    if (isUnused) removeDatabase(database.name);
     if (error instanceof Error && isFull(error.cause)) throw explain(error.cause, options.dataDir);
     throw error instanceof Database.SqliteError ? explain(error, database.name) : error;
+  }
+}
+
+/** Data in a new database counts only from the commit that names the kinds of store (./kind-change). */
+function holdsNoData(database: Database.Database): boolean {
+  try {
+    return readKinds(new NodeMeta(database)) === null;
+  } catch {
+    return false;
   }
 }
 

@@ -60,8 +60,8 @@ interface Beginning {
 }
 
 /**
- * Returns what was done, one sentence for each step. When it throws RecoveryError, NodeStoreError, LogError or
- * SnapshotError, nothing was changed.
+ * Returns what was done, one sentence for each step. When it throws RecoveryError, NodeStoreError, LogError,
+ * SnapshotError or SchemaError, nothing was changed.
  */
 export function rescue(options: MemoryOptions, reason: string): string[] {
   const { dataDir, disk, now } = options;
@@ -110,15 +110,19 @@ function beside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds)
   return { kinds, meta, clock: merge(old.clock, logged), memory: null, lines: [] };
 }
 
-function clockOfFiles({ disk, dataDir, node, cluster, now }: MemoryOptions): VectorClock {
+/** Throws SchemaError for rows of another kind of node, before a new node.db names this one as their owner. */
+function clockOfFiles({ disk, dataDir, node, cluster, now, schema }: MemoryOptions): VectorClock {
   const owner = { node, cluster };
   const snapshots = new FileSnapshotStore({ disk, dataDir, owner, now });
   const infos = snapshots.list();
+  finished(readBase(snapshots, schema));
   snapshots.close();
   let clock = infos.reduce((all, info) => merge(all, info.clock), {});
   const source = new FileLogSource({ disk, dataDir, owner, now });
-  for (const transaction of source.scan(infos[0]?.position ?? 0).sound())
+  for (const transaction of source.scan(infos[0]?.position ?? 0).sound()) {
+    for (const mutation of transaction.mutations) schema.read(mutation, transaction.versions);
     clock = merge(clock, transaction.clock);
+  }
   return clock;
 }
 

@@ -12,6 +12,7 @@ import { snapshotFileWriter, writeRows } from "../storage/snapshot-file.ts";
 import { sizeText } from "../storage/report-lines.ts";
 import { openStopped, type StoppedNode } from "./stopped-node.ts";
 import { targetAt, TargetError } from "../storage/target.ts";
+import { databasePath, removeDatabase } from "../../storage/node-database.ts";
 
 interface SnapshotFlags {
   readonly out?: string;
@@ -55,6 +56,7 @@ function ofStopped(dataDir: string, { out }: SnapshotFlags): string[] {
       `A node is running on ${dataDir}: stop it first, or name its address to have it take the snapshot itself, e.g. --url localhost:8081.`,
     );
   }
+  let isUnused = !existsSync(databasePath(dataDir));
   const node = openStopped(dataDir);
   try {
     const recovered = recover({
@@ -64,12 +66,15 @@ function ofStopped(dataDir: string, { out }: SnapshotFlags): string[] {
       schema: new Schema(builtInModules),
       now: Date.now,
     });
+    isUnused = false;
     const lines = [...recovered.lines, ...taken(node, recovered)];
     recovered.log.close();
     if (out !== undefined) lines.push(exported(node, recovered.position, out));
     return lines;
   } finally {
     node.close();
+    // A node.db that was made for a refused log would keep the node of that log out.
+    if (isUnused) removeDatabase(databasePath(dataDir));
   }
 }
 

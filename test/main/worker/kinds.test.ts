@@ -1,5 +1,5 @@
 /** Mistakes about the kind of a node: in its flags, its data directory and its peers. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { setupOf } from "../../../main/worker/kinds.ts";
@@ -8,6 +8,7 @@ import { eventually, freePort, TestCluster } from "./cluster.ts";
 import { alone } from "./storing.ts";
 import { introduce, readIntroduction } from "../../../main/worker/peers/handshake.ts";
 import { asNodeId } from "../../../shared/ids.ts";
+import { snapshotCommand } from "../../../main/cli/store/snapshot.ts";
 
 let cluster: TestCluster;
 beforeEach(() => {
@@ -59,6 +60,27 @@ it.each([
     new RegExp(`^The data directory .* of kind ${name}, .* --kind=${name}\\.\n$`),
   );
   expect(Buffer.concat(data()).equals(Buffer.concat(before))).toBe(true);
+  expect((await (await cluster.restart(first, own)).get("x")).body["value"]).toBe("kept");
+});
+
+it.each([
+  ["lost", null],
+  ["emptied", Buffer.alloc(0)],
+  ["zeroed", Buffer.alloc(4_096)],
+])("a register whose node.db was %s starts after a store was refused there", async (_, left) => {
+  const flags = ["--log=file", "--recovery=salvage"];
+  const own = { ...register, flags };
+  const first = await cluster.start("A", own);
+  await first.put("x", "kept");
+  await first.signal("SIGKILL");
+  const path = join(first.dataDir, "node.db");
+  for (const suffix of ["", "-wal", "-shm"]) rmSync(path + suffix);
+  const snapshot = () => snapshotCommand().parseAsync([first.dataDir], { from: "user" });
+  if (left === null) await expect(snapshot()).rejects.toThrow('There are rows of a module "register"');
+  else writeFileSync(path, left);
+  const refused = cluster.spawn("A", first.port, { flags: [...alone, ...flags] });
+  expect((await refused.exit).code).toBe(1);
+  expect(refused.stderr).toContain('There are rows of a module "register"');
   expect((await (await cluster.restart(first, own)).get("x")).body["value"]).toBe("kept");
 });
 
