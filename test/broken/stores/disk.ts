@@ -101,11 +101,11 @@ export const diskStores: readonly BrokenStore[] = [
     name: "memory-failed-flush-forgiven",
     rule: "what a failed flush dropped, a later one does not bring back, in memory",
     edits: [
-      disk(
-        "memory-inode",
-        "dropUnsynced(): void {\n    this.#states.clear();\n    this.#sizes = [];",
-        "dropUnsynced(): void {\n    this.#sizes = [];",
-      ),
+      {
+        file: "test/main/storage/disk/memory-inode.ts",
+        find: "dropUnsynced(): void {\n    this.#states.clear();\n    this.#sizes = [];",
+        put: "dropUnsynced(): void {\n    this.#sizes = [];",
+      },
     ],
     foundBy: at("memory-disk"),
     breaks: "after a failed flush takes what a later one reports as written",

@@ -16,7 +16,7 @@
 import { dirname, resolve } from "node:path";
 import type { Disk, DiskFile } from "../../../../main/storage/disk/disk.ts";
 import { diskError } from "../../../../main/storage/disk/disk-error.ts";
-import { MemoryInode } from "../../../../main/storage/disk/memory-inode.ts";
+import { MemoryInode } from "./memory-inode.ts";
 
 /**
  * One change of names, which happens completely or not at all. `from` null: a name was made. `to` null: a name was
