@@ -9,7 +9,7 @@ import { scratchDir } from "../files/scratch.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { runFiles } from "../scenario/run-files.ts";
-import { openRunFolder, simulatedRun } from "../scenario/run-folder.ts";
+import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
 import { asSessionFiles, readImport } from "../transfer/import.ts";
 import { scenarioPath } from "./scenario-path.ts";
 import { sessionPath } from "./session-path.ts";
@@ -55,12 +55,7 @@ async function simulated(
   const simulation = new Simulation({ scenario, seed, version, buggify, hasher: null });
   while (simulation.advance(strideMs, strideHappenings))
     await work.report({ words: `Simulating: ${simulation.events} events`, share: null });
-  const left = openRunFolder(folder, { text, file });
-  try {
-    left.write(simulatedRun(scenario.name, text, simulation.result(), buggify));
-  } finally {
-    left.close();
-  }
+  leaveRun(folder, simulatedRun(scenario.name, text, simulation.result(), buggify), { file });
   return join(folder, runFiles.session);
 }
 

@@ -8,9 +8,10 @@
  * two different texts equal, and a verdict about them wrong.
  */
 import { isAscii } from "node:buffer";
-import { closeSync, openSync, readSync } from "node:fs";
+import { readSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { type Packing, packingOf, unpacked } from "./unpack.ts";
+import { withFile } from "./with-file.ts";
 
 /** `message` is one sentence with the file's name: what the file is, and what to do. */
 export class TextError extends Error {}
@@ -245,8 +246,7 @@ const formatLimit = (bytes: number) =>
 
 /** Reads the file up to this length, so that a huge file does not fill the memory. */
 export function readAtMost(path: string, length: number): Buffer {
-  const file = openSync(path, "r");
-  try {
+  return withFile(path, "r", (file) => {
     const chunks: Buffer[] = [];
     let filled = 0;
     for (let read = -1; read !== 0 && filled < length; filled += read) {
@@ -255,9 +255,7 @@ export function readAtMost(path: string, length: number): Buffer {
       chunks.push(chunk.subarray(0, read));
     }
     return Buffer.concat(chunks);
-  } finally {
-    closeSync(file);
-  }
+  });
 }
 
 /** Reads a large text piece by piece, packed with gzip or Zstandard or not. Throws TextError. */

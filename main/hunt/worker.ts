@@ -18,7 +18,7 @@ import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { FoundFailure } from "./ledger.ts";
 import type { FromWorker, ToWorker, WorkerSetup } from "./messages.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
-import { openRunFolder, simulatedRun } from "../scenario/run-folder.ts";
+import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
 
 /** Virtual time between two checks whether a run is over. */
 const strideMs = 60_000;
@@ -56,12 +56,10 @@ function postStep(event: RecordedEvent): void {
 
 function keep(folder: string, source: string, result: SimulationResult, rarePaths: boolean): void {
   const name = `${scenario.name}, seed ${result.seed}, simulated`;
-  const left = openRunFolder(folder, { text: source, force: true, ...(source === text && { file }) });
-  try {
-    left.write(simulatedRun(name, source, result, rarePaths));
-  } finally {
-    left.close();
-  }
+  leaveRun(folder, simulatedRun(name, source, result, rarePaths), {
+    force: true,
+    ...(source === text && { file }),
+  });
 }
 
 /** Runs one seed for its verdict. */

@@ -7,20 +7,12 @@
  * doubtful file stays, or is set aside if a new run needs its name.
  */
 import { createHash } from "node:crypto";
-import {
-  closeSync,
-  lstatSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  readSync,
-  rmdirSync,
-  rmSync,
-} from "node:fs";
+import { lstatSync, readdirSync, readFileSync, readSync, rmdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { kindOfFolder, markName } from "../files/mark.ts";
 import { SessionFile } from "../sessions/file.ts";
+import { withFile } from "../files/with-file.ts";
 
 export const runFiles = {
   scenario: "scenario.yaml",
@@ -42,17 +34,14 @@ export const runLock = "run.lock";
 /** Works for a file of any size. */
 export function sha256Of(path: string): string {
   const hash = createHash("sha256");
-  const file = openSync(path, "r");
-  try {
+  return withFile(path, "r", (file) => {
     const chunk = Buffer.alloc(1 << 20);
     for (let read = -1; read !== 0;) {
       read = readSync(file, chunk);
       hash.update(chunk.subarray(0, read));
     }
     return hash.digest("hex");
-  } finally {
-    closeSync(file);
-  }
+  });
 }
 
 const runSchema = z.object({

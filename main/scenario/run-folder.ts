@@ -65,20 +65,7 @@ export function simulatedRun(
   result: SimulationResult,
   rarePaths: boolean,
 ): FinishedRun {
-  const { seed, version, verdict, record, traceSha256, virtualMs: ms, reached } = result;
-  return {
-    name,
-    text,
-    world: "simulated",
-    seed,
-    version,
-    verdict,
-    record,
-    traceSha256,
-    ms,
-    reached,
-    rarePaths,
-  };
+  return { ...result, name, text, world: "simulated", ms: result.virtualMs, rarePaths };
 }
 
 /** Converts a real run to the form in which its folder stores it. */
@@ -87,8 +74,7 @@ export function realRun(
   text: string,
   result: Pick<FinishedRun, "seed" | "version" | "verdict" | "record" | "ms">,
 ): FinishedRun {
-  const { seed, version, verdict, record, ms } = result;
-  return { name, text, world: "real", seed, version, verdict, record, traceSha256: null, ms };
+  return { ...result, name, text, world: "real", traceSha256: null };
 }
 
 /** Number of events written in one transaction. */
@@ -152,6 +138,16 @@ export function openRunFolder(folder: string, options: RunFolderOptions): RunFol
   } catch (error) {
     if (error instanceof LabError) throw error;
     throw cannotBeWritten(folder, error);
+  }
+}
+
+/** Leaves a run that has ended already in the folder. */
+export function leaveRun(folder: string, run: FinishedRun, options: Omit<RunFolderOptions, "text">): void {
+  const opened = openRunFolder(folder, { ...options, text: run.text });
+  try {
+    opened.write(run);
+  } finally {
+    opened.close();
   }
 }
 

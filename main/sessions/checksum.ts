@@ -11,34 +11,29 @@
  *
  * Source: "Database File Format", sqlite.org/fileformat.html, §1.3 (offset 60).
  */
-import { closeSync, fstatSync, openSync, readSync, writeSync } from "node:fs";
+import { fstatSync, readSync, writeSync } from "node:fs";
 import { crc32 } from "node:zlib";
+import { withFile } from "../files/with-file.ts";
 
 const checksumAt = 60;
 const checksumBytes = 4;
 
 export function writeChecksum(path: string): void {
-  const file = openSync(path, "r+");
-  try {
+  withFile(path, "r+", (file) => {
     const checksum = Buffer.alloc(checksumBytes);
     checksum.writeUInt32BE(checksumOf(file));
     writeSync(file, checksum, 0, checksumBytes, checksumAt);
-  } finally {
-    closeSync(file);
-  }
+  });
 }
 
 /** Returns true also when there is no checksum. Takes about a second for a gigabyte. */
 export function isChecksumValid(path: string, onProgress?: (share: number) => void): boolean {
-  const file = openSync(path, "r");
-  try {
+  return withFile(path, "r", (file) => {
     const checksum = Buffer.alloc(checksumBytes);
     readSync(file, checksum, 0, checksumBytes, checksumAt);
     const stored = checksum.readUInt32BE();
     return stored === 0 || stored === checksumOf(file, onProgress);
-  } finally {
-    closeSync(file);
-  }
+  });
 }
 
 function checksumOf(file: number, onProgress?: (share: number) => void): number {

@@ -6,7 +6,8 @@
  * the whole file (./checksum.ts).
  */
 import { createHash } from "node:crypto";
-import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { fstatSync, readSync } from "node:fs";
+import { withFile } from "../files/with-file.ts";
 
 const sampleBytes = 64 * 1024;
 /** A file of up to 8 MiB is read whole. */
@@ -17,16 +18,13 @@ export function fingerprintOf(paths: readonly string[]): string {
   const hash = createHash("sha256");
   const sample = Buffer.allocUnsafe(sampleBytes);
   for (const path of paths) {
-    const file = openSync(path, "r");
-    try {
+    withFile(path, "r", (file) => {
       const { size } = fstatSync(file);
       hash.update(`${size}:`);
       const step = Math.max(sampleBytes, Math.ceil(size / samplesMax));
       for (let position = 0; position < size; position += step)
         hash.update(sample.subarray(0, readSync(file, sample, 0, sampleBytes, position)));
-    } finally {
-      closeSync(file);
-    }
+    });
   }
   return hash.digest("hex").slice(0, 16);
 }

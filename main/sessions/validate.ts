@@ -3,14 +3,14 @@
  * must be a complete SQLite file with our tables, in a version that we can read, without triggers or views. Problems
  * are thrown as LabError, in one sentence.
  */
-import { closeSync, openSync, readSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { basename } from "node:path";
 import type Database from "better-sqlite3";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import { isNodeId } from "../../shared/ids.ts";
 import { eventTypes, operations, traceVersion } from "../../shared/trace/event.ts";
-import { foreignKind } from "../files/text.ts";
+import { foreignKind, readAtMost } from "../files/text.ts";
 
 /** Columns of the table `events`. */
 export const columns = [
@@ -55,16 +55,12 @@ export const badSession = (path: string, why: string) =>
 
 /** Throws LabError when the file does not begin like an SQLite file. */
 export function assertSqlite(path: string): void {
-  const header = Buffer.alloc(16);
-  let file: number | undefined;
+  let header: Buffer;
   try {
     if (!statSync(path).isFile()) throw new Error("it is not a file");
-    file = openSync(path, "r");
-    readSync(file, header, 0, header.length, 0);
+    header = readAtMost(path, 16);
   } catch (error) {
     throw badSession(path, `it cannot be read (${(error as Error).message})`);
-  } finally {
-    if (file !== undefined) closeSync(file);
   }
   if (header.toString("latin1") === "SQLite format 3\0") return;
   const kind = foreignKind(header);

@@ -8,7 +8,7 @@ import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { readAtMost } from "../files/text.ts";
-import { decodeStoredClock, type StoredClock } from "./clocks/stored-clock.ts";
+import { readStoredClock } from "./clocks/stored-clock.ts";
 import {
   applicationId,
   checkFormat,
@@ -112,12 +112,8 @@ function openToRead(path: string): Database.Database | null {
 }
 
 function savedClock(database: Database.Database, node: NodeId): VectorClock | null {
-  const row = database
-    .prepare<[string], { counters: StoredClock }>("SELECT counters FROM clock WHERE node = ?")
-    .get(node);
-  if (row === undefined) return null;
-  const decoded = decodeStoredClock(row.counters);
-  return "clock" in decoded ? decoded.clock : null;
+  const decoded = readStoredClock(database, node);
+  return decoded !== null && "clock" in decoded ? decoded.clock : null;
 }
 
 /**

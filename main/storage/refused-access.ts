@@ -20,14 +20,13 @@ export function refusedAccess(failed: string, path: string, error: unknown): str
       return `The disk is full: make room for ${path}, then start the node again. ${reason}`;
     case "read-only":
       return `${failed}: it is read-only. Make it writable, or choose another --data-dir. ${reason}`;
-    case "forbidden":
-      return `${failed}; check its path and permissions. ${reason}`;
     case "busy":
       return `${failed}: another program is using it. End that program, then start the node again. ${reason}`;
     case "not a file":
       return `${failed}: there is a directory of that name. Move it away, or choose another --data-dir. ${reason}`;
     case "broken":
       return `${failed}: the disk reports an error. Check the disk, or choose another --data-dir. ${reason}`;
+    case "forbidden":
     case "unknown":
       return `${failed}; check its path and permissions. ${reason}`;
   }

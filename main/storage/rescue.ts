@@ -26,7 +26,7 @@ import { FileLogSource } from "./log/file-log-source.ts";
 import { SqliteLogSource } from "./log/sqlite-log-source.ts";
 import { scanTables } from "./log/sqlite-scan.ts";
 import { hasLogTables, logTable } from "./log/sqlite-tables.ts";
-import { type Damage, LogError, type LogScan } from "./log/transaction-log.ts";
+import { LogError, type LogScan } from "./log/transaction-log.ts";
 import { databasePath, openNodeDatabase } from "./node-database.ts";
 import { foundKinds, type StartKinds, writeKinds } from "./node-kinds.ts";
 import type { MemoryOptions } from "./node-memory.ts";
@@ -42,6 +42,7 @@ import { MemorySnapshotStore } from "./snapshots/memory-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "./snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "./snapshots/sqlite-snapshot-store.ts";
 import { finished } from "./steps.ts";
+import { damageIn } from "./log/damage.ts";
 
 /** The contents with which the new node.db begins. */
 interface Beginning {
@@ -195,15 +196,7 @@ function scanOf(
 }
 
 function lostLog(after: Position): LogScan {
-  const damage: Damage = {
-    kind: "bad-header",
-    file: logTable,
-    offset: 0,
-    length: 0,
-    after,
-    before: null,
-    message: `The table ${logTable} cannot be read at all.`,
-  };
+  const damage = damageIn(logTable, "bad-header", after, `The table ${logTable} cannot be read at all.`);
   return { segments: [], damage: [damage], first: after + 1, last: after, sound: () => [] };
 }
 

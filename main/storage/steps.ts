@@ -7,6 +7,17 @@ export function finished<Result>(steps: Generator<unknown, Result>): Result {
   }
 }
 
+/** Cuts the items into slices of `size`. The last slice is shorter, and may be empty. */
+export function* slicesOf<Item>(items: Iterable<Item>, size: number): Generator<Item[]> {
+  let slice: Item[] = [];
+  for (const item of items) {
+    if (slice.push(item) < size) continue;
+    yield slice;
+    slice = [];
+  }
+  yield slice;
+}
+
 /** Other work gets a turn after this long. A request on a new connection needs several turns. */
 const sliceMs = 10;
 

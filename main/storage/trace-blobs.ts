@@ -10,6 +10,8 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../shared/trace/event.ts";
 import { openNodeDatabaseForReading } from "./node-database.ts";
+import { hasTable } from "./has-table.ts";
+import { NodeMeta } from "./node-meta.ts";
 
 const packr = new Packr({ useRecords: false, mapsAsObjects: true });
 
@@ -101,11 +103,8 @@ export function readTraceAfter(dataDir: string, life: number, seq: number): Trac
   const database = openNodeDatabaseForReading(dataDir);
   if (database === null) return [];
   try {
-    const isMade = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'meta'").get() !== undefined;
-    if (!isMade) return [];
-    const { node } = database.prepare("SELECT value AS node FROM meta WHERE name = 'node'").get() as {
-      node: NodeId;
-    };
+    if (!hasTable(database, "meta")) return [];
+    const node = new NodeMeta(database).get("node") as NodeId;
     return traceReader(database, node)(life, seq, Number.POSITIVE_INFINITY);
   } finally {
     database.close();

@@ -30,7 +30,6 @@ export class Library {
         const opened = this.#opened.get(id);
         return opened === undefined ? this.#infoOf(id, path) : scenarioInfoOf(opened);
       } catch (error) {
-        const why = messageOf(error);
         return {
           id,
           path,
@@ -41,7 +40,7 @@ export class Library {
           about: null,
           setting: null,
           predict: null,
-          error: why,
+          error: messageOf(error),
         };
       }
     });

@@ -112,8 +112,7 @@ export class Runs {
       this.#end({ status: "over", verdict, traceSha256, session, steps });
     } catch (error) {
       if (signal.aborted) return this.#end({ status: "cancelled" });
-      const why = messageOf(error);
-      this.#end({ status: "failed", error: why });
+      this.#end({ status: "failed", error: messageOf(error) });
     } finally {
       for (const end of admissions) end();
       this.#running = null;

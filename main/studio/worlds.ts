@@ -1,7 +1,7 @@
 /** The two ways in which the window plays a scenario: simulated, or on real processes. */
 import { Worker } from "node:worker_threads";
 import { runScenario } from "../scenario/real-run.ts";
-import { openRunFolder, realRun } from "../scenario/run-folder.ts";
+import { leaveRun, realRun } from "../scenario/run-folder.ts";
 import type { FromWorker, ToWorker, WorkerSetup } from "../hunt/messages.ts";
 import type { Played, PlayOptions } from "./runs.ts";
 
@@ -46,11 +46,6 @@ export const playReal =
       onProgress: (progress) => options.onProgress(progress),
     });
     const name = `${scenario.name}, seed ${seed}, on real processes`;
-    const left = openRunFolder(folder, { text, file: loaded.path });
-    try {
-      left.write(realRun(name, text, { seed, version, ...result }));
-    } finally {
-      left.close();
-    }
+    leaveRun(folder, realRun(name, text, { seed, version, ...result }), { file: loaded.path });
     return { verdict: result.verdict, traceSha256: null };
   };

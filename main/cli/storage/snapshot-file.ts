@@ -9,6 +9,7 @@ import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { FramedWriter } from "../../storage/snapshots/framed.ts";
 import { type DecodedHead, readHead, readRows, type ReadBytes } from "../../storage/snapshots/frames.ts";
 import type { SnapshotHead, SnapshotInfo, SnapshotWriter } from "../../storage/snapshots/snapshot-store.ts";
+import { slicesOf } from "../../storage/steps.ts";
 
 /** When `finish` returns, the file has its name and is complete and durable. Throws SnapshotError. */
 export function snapshotFileWriter(path: string, owner: LogOwner, head: SnapshotHead): SnapshotWriter {
@@ -41,14 +42,8 @@ const rowsAtOnce = 1_000;
 
 /** Writes all rows and finishes the snapshot. */
 export function writeRows(writer: SnapshotWriter, rows: Iterable<Mutation>): SnapshotInfo {
-  let piece: Mutation[] = [];
   try {
-    for (const row of rows) {
-      if (piece.push(row) < rowsAtOnce) continue;
-      writer.add(piece);
-      piece = [];
-    }
-    writer.add(piece);
+    for (const slice of slicesOf(rows, rowsAtOnce)) writer.add(slice);
     return writer.finish();
   } catch (error) {
     writer.abandon();

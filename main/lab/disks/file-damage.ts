@@ -7,20 +7,12 @@
  * Guarantee: nothing is ever written outside of the data directory, or to a file in it that the node has not written,
  * whatever a name or a link says.
  */
-import {
-  closeSync,
-  fstatSync,
-  ftruncateSync,
-  lstatSync,
-  openSync,
-  readSync,
-  realpathSync,
-  writeSync,
-} from "node:fs";
+import { fstatSync, ftruncateSync, lstatSync, readSync, realpathSync, writeSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { FileDamage } from "../../../shared/contract/storage.ts";
 import { isNodeFile } from "../../storage/directory-contents.ts";
+import { withFile } from "../../files/with-file.ts";
 
 /** Damage to the bytes of a file. A record is turned into this, at its place. */
 export type ByteDamage = Exclude<FileDamage, { readonly kind: "record" }>;
@@ -51,7 +43,7 @@ export function planDamage(dataDir: string, damage: ByteDamage): PlannedDamage {
     ? cutting(path, damage.file, damage.bytes)
     : overwriting(
         path,
-        withFile(path, "r", (file) => stretchesOf(file, damage)),
+        withNodeFile(path, "r", (file) => stretchesOf(file, damage)),
       );
 }
 
@@ -108,7 +100,7 @@ function overwriting(path: string, stretches: readonly Stretch[]): PlannedDamage
   if (stretches.every(({ before, after }) => before.equals(after)))
     throw new LabError("bad_input", "That would change nothing: these bytes are so already.");
   const write = (which: "before" | "after") =>
-    withFile(path, "r+", (file) => {
+    withNodeFile(path, "r+", (file) => {
       for (const stretch of stretches) writeAll(file, stretch[which], stretch.offset);
     });
   return {
@@ -122,7 +114,7 @@ function overwriting(path: string, stretches: readonly Stretch[]): PlannedDamage
 }
 
 function cutting(path: string, name: string, bytes: number): PlannedDamage {
-  const tail = withFile(path, "r", (file) => {
+  const tail = withNodeFile(path, "r", (file) => {
     const { size } = fstatSync(file);
     if (bytes >= size)
       throw new LabError("bad_input", `${name} has ${size} bytes: cut it to fewer than that.`);
@@ -134,9 +126,9 @@ function cutting(path: string, name: string, bytes: number): PlannedDamage {
     return readAt(file, bytes, size - bytes);
   });
   return {
-    make: () => withFile(path, "r+", (file) => ftruncateSync(file, bytes)),
+    make: () => withNodeFile(path, "r+", (file) => ftruncateSync(file, bytes)),
     stands: () => holds(path, (file) => fstatSync(file).size === bytes),
-    undo: () => withFile(path, "r+", (file) => writeAll(file, tail, bytes)),
+    undo: () => withNodeFile(path, "r+", (file) => writeAll(file, tail, bytes)),
   };
 }
 
@@ -162,22 +154,18 @@ function writeAll(file: number, bytes: Buffer, offset: number): void {
     done += writeSync(file, bytes, done, bytes.length - done, offset + done);
 }
 
-function withFile<Result>(path: string, flags: "r" | "r+", act: (file: number) => Result): Result {
-  let file: number | undefined;
+function withNodeFile<Result>(path: string, flags: "r" | "r+", act: (file: number) => Result): Result {
   try {
-    file = openSync(path, flags);
-    return act(file);
+    return withFile(path, flags, act);
   } catch (error) {
     throw error instanceof LabError ? error : unusable(path, error);
-  } finally {
-    if (file !== undefined) closeSync(file);
   }
 }
 
 /** Returns false also when the file is gone. */
 function holds(path: string, isSo: (file: number) => boolean): boolean {
   try {
-    return withFile(path, "r", isSo);
+    return withNodeFile(path, "r", isSo);
   } catch (error) {
     if (error instanceof LabError) return false;
     throw error;

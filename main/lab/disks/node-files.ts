@@ -11,6 +11,8 @@ import { applicationId, databasePath, openNodeDatabaseForReading } from "../../s
 import { NodeStoreError } from "../../storage/node-store-error.ts";
 import { openQuietly } from "../../storage/quiet-database.ts";
 import { SqliteClockStore } from "../../storage/clocks/sqlite-clock-store.ts";
+import { hasTable } from "../../storage/has-table.ts";
+import { NodeMeta } from "../../storage/node-meta.ts";
 
 /** The newest life of the node; null when it never began one, or when its database is too damaged to tell. */
 export function newestLife(dataDir: string): number | null {
@@ -18,10 +20,7 @@ export function newestLife(dataDir: string): number | null {
   try {
     database = openNodeDatabaseForReading(dataDir);
     if (database === null) return null;
-    const isMade = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'meta'").get() !== undefined;
-    const life = isMade
-      ? database.prepare("SELECT value FROM meta WHERE name = 'life'").pluck().get()
-      : undefined;
+    const life = hasTable(database, "meta") ? new NodeMeta(database).get("life") : undefined;
     return life === undefined ? null : Number(life);
   } catch (error) {
     if (error instanceof NodeStoreError || error instanceof Database.SqliteError) return null;

@@ -5,7 +5,7 @@
  * Storage that cannot be read at all, such as a destroyed database, is shown as damage too: somebody may have broken it
  * on purpose, and wants to see that.
  */
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import Database from "better-sqlite3";
 import type { ClockStoreKind } from "../../../shared/contract/state.ts";
@@ -13,19 +13,20 @@ import type { StorageSettings, StorageView } from "../../../shared/contract/stor
 import { asNodeId } from "../../../shared/ids.ts";
 import type { Position } from "../../../shared/node/tables/types.ts";
 import { clockFile, readClockFile } from "../../storage/clocks/clock-file.ts";
-import { decodeStoredClock, type StoredClock } from "../../storage/clocks/stored-clock.ts";
+import { decodeStoredClock, readStoredClock } from "../../storage/clocks/stored-clock.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { notedReach } from "../../storage/log-reach.ts";
 import { scanFiles } from "../../storage/log/file-scan.ts";
 import { logFolder } from "../../storage/log/segment-files.ts";
 import { scanTables } from "../../storage/log/sqlite-scan.ts";
-import { hasTable } from "../../storage/log/sqlite-tables.ts";
 import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { databasePath } from "../../storage/node-database.ts";
 import { openQuietly } from "../../storage/quiet-database.ts";
 import { FileSnapshotStore } from "../../storage/snapshots/file-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
+import { filesSetAside, snapshotViews } from "../../storage/storage-view.ts";
+import { hasTable } from "../../storage/has-table.ts";
 
 export interface NodeStorageLocation {
   readonly dataDir: string;
@@ -149,13 +150,7 @@ function snapshotsOf(
   })();
   if (store === null) return [];
   try {
-    const sound = store
-      .list()
-      .map(({ name, position, at, bytes, rows }) => ({ name, position, at, bytes, rows, problem: null }));
-    const damaged = store
-      .damaged()
-      .map(({ name, message }) => ({ name, position: 0, at: 0, bytes: 0, rows: 0, problem: message }));
-    return [...sound, ...damaged];
+    return snapshotViews(store);
   } finally {
     store.close();
   }
@@ -173,12 +168,7 @@ function clockOf(
   }
   const isKept = clockStore === "sqlite" && database !== null && hasTable(database, "clock");
   if (!isKept) return { kind: clockStore, file: null, value: null, problem: null };
-  const found = attempt(() => {
-    const row = database
-      .prepare<[string], { counters: StoredClock }>("SELECT counters FROM clock WHERE node = ?")
-      .get(node);
-    return row === undefined ? null : decodeStoredClock(row.counters);
-  });
+  const found = attempt(() => readStoredClock(database, node));
   return { kind: clockStore, file: null, ...clockFields(found) };
 }
 
@@ -198,19 +188,7 @@ function attempt(read: () => Found | null): Found | null {
 }
 
 function quarantinedIn(dataDir: string, database: Database.Database | null): StorageView["setAside"] {
-  return [...quarantinedFiles(dataDir), ...quarantinedTables(database)].toSorted((a, b) => b.at - a.at);
-}
-
-function quarantinedFiles(dataDir: string): StorageView["setAside"] {
-  const folder = join(dataDir, "set-aside");
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => {
-      const path = join(parentPath, name);
-      const { size, mtimeMs } = statSync(path);
-      return { file: relative(dataDir, path).replaceAll(sep, "/"), bytes: size, at: mtimeMs };
-    });
+  return [...filesSetAside(dataDir), ...quarantinedTables(database)].toSorted((a, b) => b.at - a.at);
 }
 
 /** Tables of logs that were set aside within the database. Their names hold the time. */

@@ -10,6 +10,7 @@ import { readable, unreadable, versionsOf } from "./sqlite-rows.ts";
 import { cannotUse, headOf, scanTables, scanTablesThrough } from "./sqlite-scan.ts";
 import { hasLogTables, logTable, logTables, makeLogTables, prepareLog } from "./sqlite-tables.ts";
 import { LogError, type LogOwner, type LogScan, type LogSource, type OpenedLog } from "./transaction-log.ts";
+import { hasTable } from "../has-table.ts";
 
 export interface SqliteLogSourceOptions {
   readonly database: Database.Database;
@@ -35,18 +36,14 @@ export class SqliteLogSource implements LogSource {
   readonly #database: Database.Database;
   readonly #disk: Pick<Disk, "gate"> | null;
   readonly #reached: Position;
-  readonly #onShort: (() => void) | null;
-  readonly #keepWal: (() => readonly string[]) | null;
-  readonly #now: () => TimeMs;
+  readonly #options: SqliteLogSourceOptions;
 
-  constructor({ database, owner, disk, reached, onShort, keepWal, now }: SqliteLogSourceOptions) {
-    this.owner = owner;
-    this.#database = database;
-    this.#disk = disk ?? null;
-    this.#reached = reached ?? 0;
-    this.#onShort = onShort ?? null;
-    this.#keepWal = keepWal ?? null;
-    this.#now = now ?? Date.now;
+  constructor(options: SqliteLogSourceOptions) {
+    this.owner = options.owner;
+    this.#database = options.database;
+    this.#disk = options.disk ?? null;
+    this.#reached = options.reached ?? 0;
+    this.#options = options;
   }
 
   scan(after: Position): LogScan {
@@ -77,13 +74,13 @@ export class SqliteLogSource implements LogSource {
   }
 
   keepCopy(): readonly string[] {
-    return this.#isShort(hasLogTables(this.#database)) ? (this.#keepWal?.() ?? []) : [];
+    return this.#isShort(hasLogTables(this.#database)) ? (this.#options.keepWal?.() ?? []) : [];
   }
 
   setAside(after: Position): OpenedLog {
     return this.#writing(() => {
       const isThere = hasLogTables(this.#database);
-      if (this.#isShort(isThere)) this.#onShort?.();
+      if (this.#isShort(isThere)) this.#options.onShort?.();
       const lines = isThere ? [`The transaction log was set aside as ${this.#moveAway()}.`] : [];
       return { log: this.#make(after), lines };
     });
@@ -103,12 +100,11 @@ export class SqliteLogSource implements LogSource {
 
   /** Renames the tables. Returns the new name of the one with the transactions. */
   #moveAway(): string {
-    const time = new Date(this.#now()).toISOString().slice(0, 19).replaceAll(/[-:]/g, "");
-    const isFree = (prefix: string) =>
-      this.#database.prepare("SELECT 1 FROM sqlite_schema WHERE name = ?").get(prefix + logTable) ===
-      undefined;
+    const { now = Date.now } = this.#options;
+    const time = new Date(now()).toISOString().slice(0, 19).replaceAll(/[-:]/g, "");
     let prefix = `set_aside_${time}Z_`;
-    for (let nth = 2; !isFree(prefix); nth++) prefix = `set_aside_${time}Z_${nth}_`;
+    for (let nth = 2; hasTable(this.#database, prefix + logTable); nth++)
+      prefix = `set_aside_${time}Z_${nth}_`;
     this.#alone(() => {
       for (const table of logTables) this.#database.exec(`ALTER TABLE ${table} RENAME TO ${prefix}${table}`);
     });

@@ -1,6 +1,6 @@
 /** Reads the rows of a log in SQLite, one page at a time, and checks whether each is what was written. */
 import type { Committed, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
-import type { FoundDamage } from "./damage.ts";
+import { damageIn, type FoundDamage } from "./damage.ts";
 import { positionAt, RecordReader, seedAt } from "./record-read.ts";
 import type { LogRow, LogStatements } from "./sqlite-tables.ts";
 import { logTable } from "./sqlite-tables.ts";
@@ -172,15 +172,8 @@ export function* checkRows(
 }
 
 function gap(from: Position, to: Position, after: Position, isSound: boolean): FoundDamage {
-  return {
-    kind: "gap",
-    file: logTable,
-    offset: from,
-    length: 0,
-    after,
-    before: isSound ? to : null,
-    message: `Rows ${from} to ${to - 1} of ${logTable} are missing between others.`,
-  };
+  const message = `Rows ${from} to ${to - 1} of ${logTable} are missing between others.`;
+  return damageIn(logTable, "gap", after, message, { offset: from, before: isSound ? to : null });
 }
 
 function corruptRow({ position, records, through = position }: LogRow, after: Position): FoundDamage {
@@ -235,10 +228,7 @@ export function* readRows(
   if (position >= log.last) return;
   const missing = position + 1;
   if (missing < log.first) throw compacted(position, log.first);
-  const wrong: FoundDamage = {
-    ...corruptRow({ position: missing, records: Buffer.alloc(0) }, position),
-    before: null,
-  };
+  const wrong = corruptRow(unreadableRows(missing), position);
   throw new LogError(
     "damaged",
     `${wrong.message} Restart the node: it then recovers as its --recovery option says.`,

@@ -2,7 +2,7 @@
 import type Database from "better-sqlite3";
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import { finished } from "../steps.ts";
-import { type FoundDamage, missingStart, rowsGone } from "./damage.ts";
+import { damageIn, type FoundDamage, missingStart, rowsGone } from "./damage.ts";
 import { RecordReader } from "./record-read.ts";
 import { checkHead } from "./segment-files.ts";
 import { checkRows, decode, readable, soundRows, unreadable, versionsOf } from "./sqlite-rows.ts";
@@ -44,12 +44,12 @@ export function scanTables(
   reached: Position = 0,
 ): LogScan {
   try {
-    if (database.inTransaction) return scanHere(database, owner, after, reached);
+    if (database.inTransaction) return finished(soundRowsIn(database, owner, after, reached));
     // Reads one state of the database, whatever its node does in the meantime. It is not committed, because that fails
     // once a damaged page was met.
     database.exec("BEGIN");
     try {
-      return scanHere(database, owner, after, reached);
+      return finished(soundRowsIn(database, owner, after, reached));
     } finally {
       database.exec("ROLLBACK");
     }
@@ -88,15 +88,6 @@ const nothing = (after: Position): LogScan => ({
   sound: () => [],
 });
 
-function scanHere(
-  database: Database.Database,
-  owner: LogOwner | null,
-  after: Position | null,
-  reached: Position,
-): LogScan {
-  return finished(soundRowsIn(database, owner, after, reached));
-}
-
 /** Yields the sound rows after the position, and returns what was found on the way. */
 function* soundRowsIn(
   database: Database.Database,
@@ -134,25 +125,11 @@ function* soundRowsIn(
 }
 
 function lostHead(after: Position): FoundDamage {
-  return {
-    kind: "bad-header",
-    file: logTable,
-    offset: 0,
-    length: 0,
-    after,
-    before: null,
-    message: `The head of ${logTable} is damaged; without it none of its rows can be checked.`,
-  };
+  const message = `The head of ${logTable} is damaged; without it none of its rows can be checked.`;
+  return damageIn(logTable, "bad-header", after, message);
 }
 
 function lostVersions(after: Position): FoundDamage {
-  return {
-    kind: "corrupt",
-    file: versionsTable,
-    offset: after,
-    length: 0,
-    after,
-    before: null,
-    message: `The versions of modules that hold behind transaction ${after} are damaged.`,
-  };
+  const message = `The versions of modules that hold behind transaction ${after} are damaged.`;
+  return damageIn(versionsTable, "corrupt", after, message, { offset: after });
 }

@@ -5,6 +5,7 @@ import type Database from "better-sqlite3";
 import type { Position } from "../../../shared/node/tables/types.ts";
 import { encodeHead } from "./segment-head.ts";
 import type { LogOwner } from "./transaction-log.ts";
+import { hasTable } from "../has-table.ts";
 
 export const logTable = "transaction_log";
 export const versionsTable = "transaction_log_versions";
@@ -65,9 +66,6 @@ export function prepareLog(database: Database.Database) {
 }
 
 export const hasLogTables = (database: Database.Database): boolean => hasTable(database, headTable);
-
-export const hasTable = (database: Database.Database, name: string): boolean =>
-  database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(name) !== undefined;
 
 /** Makes the tables of a log that begins after this position. */
 export function makeLogTables(

@@ -6,7 +6,7 @@
  * returned. tail.ts decides whether a stretch is damage or only an unfinished append.
  */
 import type { Position } from "../../../shared/node/tables/types.ts";
-import { flagsAt, seedAt, ordinalAt, positionAt, soundAt, synced, typeAt } from "./record-read.ts";
+import { flagsAt, ordinalAt, positionAt, soundAt, synced, typeAt } from "./record-read.ts";
 import { flag, recordType, startMark } from "./record.ts";
 
 export type WalkStep =
@@ -62,11 +62,6 @@ export class Walk {
       if (step !== null) return step;
     }
     return this.#unsound();
-  }
-
-  /** Whether the stretch begins with a sound record that was written for another place. */
-  get isStale(): boolean {
-    return seedAt(this.bytes, this.badAt, this.bytes.length) !== null;
   }
 
   /** Offset of the first wrong byte of the newest stretch: after the sound records of an incomplete transaction. */

@@ -3,7 +3,7 @@ import { emptyClock, merge, type VectorClock } from "../../../shared/clock/vecto
 import { Replay } from "../../../shared/node/tables/replay.ts";
 import type { Schema } from "../../../shared/node/tables/schema.ts";
 import { Tables } from "../../../shared/node/tables/tables.ts";
-import type { Mutation, Position } from "../../../shared/node/tables/types.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
 import {
   type DamagedSnapshot,
   SnapshotError,
@@ -11,6 +11,7 @@ import {
   type SnapshotStore,
 } from "../snapshots/snapshot-store.ts";
 import { progressOf, type RecoveryProgress } from "./recovered.ts";
+import { slicesOf } from "../steps.ts";
 
 export interface Base {
   readonly replay: Replay;
@@ -43,7 +44,7 @@ export function* readBase(snapshots: SnapshotStore, schema: Schema): Generator<R
     index = Math.max(index, info.index);
     const replay = new Replay(new Tables(index), schema, position);
     try {
-      for (const rows of piecesOf(snapshots.open(position).rows())) {
+      for (const rows of slicesOf(snapshots.open(position).rows(), rowsAtOnce)) {
         replay.rows(rows, info.versions);
         yield progressOf(replay);
       }
@@ -55,15 +56,4 @@ export function* readBase(snapshots: SnapshotStore, schema: Schema): Generator<R
   }
   const replay = new Replay(new Tables(index), schema, 0);
   return { replay, info: null, position: 0, newest, clock, index, broken };
-}
-
-function* piecesOf(rows: Iterable<Mutation>): Generator<Mutation[]> {
-  let piece: Mutation[] = [];
-  for (const row of rows) {
-    piece.push(row);
-    if (piece.length < rowsAtOnce) continue;
-    yield piece;
-    piece = [];
-  }
-  yield piece;
 }

@@ -33,6 +33,7 @@ import {
 import { finished } from "../steps.ts";
 import { settle } from "./settle.ts";
 import { plural } from "../../../shared/text/phrases.ts";
+import { damageIn } from "../log/damage.ts";
 
 /** Few, because each may hold megabytes. */
 const transactionsAtOnce = 20;
@@ -138,7 +139,7 @@ export function damageBehind({ position, newest }: Base, scan: LogScan): Damage[
         ? "and there is no sound snapshot"
         : `and the newest sound snapshot was taken at ${position}`;
     const message = `The log begins at transaction ${first}, ${what}.`;
-    behind.unshift({ kind: "gap", file, offset: 0, length: 0, after: position, before: first, message });
+    behind.unshift(damageIn(file, "gap", position, message, { before: first }));
   }
   const end = newest === null ? null : lostEnd(scan.last, newest);
   if (end !== null && !behind.some(({ before }) => before === null || before >= end.before)) behind.push(end);
@@ -152,15 +153,7 @@ export function damageBehind({ position, newest }: Base, scan: LogScan): Damage[
 function lostEnd(last: Position, { name, position }: SnapshotInfo) {
   if (last >= position) return null;
   const message = `The log ends at transaction ${last}, but the snapshot ${name} was taken at ${position}.`;
-  return {
-    kind: "gap" as const,
-    file: name,
-    offset: 0,
-    length: 0,
-    after: last,
-    before: position + 1,
-    message,
-  };
+  return { ...damageIn(name, "gap", last, message), before: position + 1 };
 }
 
 function describeRead({ replay, info }: Base): string {

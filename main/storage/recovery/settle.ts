@@ -38,6 +38,7 @@ import {
 import { RecoveryError } from "./recovery-error.ts";
 import { describeDamage, isLoss } from "./describe.ts";
 import { plural } from "../../../shared/text/phrases.ts";
+import { slicesOf } from "../steps.ts";
 
 /** Throws RecoveryError with nothing changed. */
 export function* settle(
@@ -148,12 +149,7 @@ export function freePosition({ newest }: Base, scan: LogScan, damage: readonly D
 
 export function writeSnapshot(snapshots: SnapshotStore, tables: Tables, head: SnapshotHead): void {
   const writer = snapshots.begin(head);
-  const rows: Mutation[] = [];
-  for (const row of tables.rowsBeside([])) {
-    rows.push(row);
-    if (rows.length === 1_000) writer.add(rows.splice(0));
-  }
-  writer.add(rows);
+  for (const rows of slicesOf(tables.rowsBeside([]), 1_000)) writer.add(rows);
   writer.finish();
 }
 

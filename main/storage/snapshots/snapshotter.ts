@@ -50,8 +50,6 @@ export interface SnapshotterOptions {
   readonly isLogKept?: boolean;
   /** No snapshot is taken before the log has grown by this. */
   readonly logBytesMin?: number | undefined;
-  /** How long rows are written before other work gets its turn. */
-  readonly sliceMs?: number;
   /** Wait after a failure. It doubles with each further failure, up to an hour. */
   readonly retryMs?: number;
 }
@@ -64,7 +62,8 @@ export interface SnapshotProgress {
 
 const keepDefault = 2;
 const logBytesMinDefault = 4 * 1024 * 1024;
-const sliceMsDefault = 1.5;
+/** How long rows are written before other work gets its turn. */
+const sliceMs = 1.5;
 const retryMsDefault = 10_000;
 const retryMsMax = 3_600_000;
 /** Number of rows taken from the picture between two looks at the clock. */
@@ -181,7 +180,6 @@ export class Snapshotter {
 
   #slice(): void {
     const running = this.#running!;
-    const { sliceMs = sliceMsDefault } = this.#options;
     const until = performance.now() + sliceMs;
     try {
       do {

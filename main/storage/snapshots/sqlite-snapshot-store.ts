@@ -33,6 +33,7 @@ import {
   type SnapshotStore,
   type SnapshotWriter,
 } from "./snapshot-store.ts";
+import { hasTable } from "../has-table.ts";
 
 export interface SqliteSnapshotOptions {
   /** Must be in WAL mode. The caller owns it and closes it. */
@@ -76,8 +77,7 @@ export class SqliteSnapshotStore implements SnapshotStore {
     this.#options = options;
     const { database, readOnly } = options;
     if (readOnly !== true) this.#write("The tables of snapshots cannot be made", () => database.exec(schema));
-    this.#isThere =
-      database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'snapshot_frames'").get() !== undefined;
+    this.#isThere = hasTable(database, "snapshot_frames");
     this.#scan();
     if (readOnly !== true)
       this.#write("Unfinished snapshots cannot be removed", () => this.#remove("state = 'writing'"));

@@ -30,35 +30,9 @@ export interface Responder {
   end(body: string | Buffer, encoding: "utf8"): unknown;
 }
 
-export type ErrorCode =
-  | "bad_input"
-  | "bad_quorum"
-  | "bad_context"
-  | "forbidden"
-  | "not_found"
-  | "refused"
-  | "no_such_member"
-  | "method_not_allowed"
-  | "request_timeout"
-  | "too_large"
-  | "unsupported_encoding"
-  | "upgrade_required"
-  | "not_implemented"
-  | "quorum_not_met"
-  | "unavailable"
-  | "leaving"
-  | "replaying"
-  | "timed_out"
-  | "not_leader"
-  | "compare_failed"
-  | "not_yet"
-  | "session_too_large"
-  | "bad_value"
-  | "busy"
-  | "out_of_memory"
-  | "internal";
+export type ErrorCode = keyof typeof statusOf;
 
-export const statusOf: Readonly<Record<ErrorCode, number>> = {
+export const statusOf = {
   bad_input: 400,
   bad_quorum: 400,
   bad_context: 400,
@@ -85,7 +59,7 @@ export const statusOf: Readonly<Record<ErrorCode, number>> = {
   bad_value: 400,
   busy: 503,
   out_of_memory: 507,
-};
+} as const;
 
 /** An answer that is an error: `message` is one sentence that says what to do. */
 export class HttpError extends Error {

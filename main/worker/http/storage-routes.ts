@@ -2,8 +2,6 @@
  * Routes for a node's storage: its health, its contents, and taking a snapshot now. The node answers these itself,
  * because only it knows what is durable.
  */
-import { readdirSync, statSync } from "node:fs";
-import { join, relative, sep } from "node:path";
 import type { StorageView } from "../../../shared/contract/storage.ts";
 import type { SnapshotProgress } from "../../storage/snapshots/snapshotter.ts";
 import type { NodeParts } from "../adapter.ts";
@@ -11,6 +9,7 @@ import type { NodeOptions } from "../options.ts";
 import { HttpError } from "./http.ts";
 import type { Routes } from "./router.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import { filesSetAside, snapshotViews } from "../../storage/storage-view.ts";
 
 export const storageRoutes = (parts: NodeParts, options: NodeOptions): Routes => ({
   "/api/v1/storage": { GET: () => storageView(parts, options) },
@@ -39,17 +38,7 @@ function storageView({ node, core, storage }: NodeParts, options: NodeOptions): 
   const { store, disk, lines } = storage;
   const { log, source, snapshots } = store;
   const { segments, damage } = source.scan(log.last);
-  const sound = snapshots.list().map(({ name, position, at, bytes, rows }) => ({
-    name,
-    position,
-    at,
-    bytes,
-    rows,
-    problem: null,
-  }));
-  const damaged = snapshots
-    .damaged()
-    .map(({ name, message }) => ({ name, position: 0, at: 0, bytes: 0, rows: 0, problem: message }));
+  const views = snapshotViews(snapshots);
   const { clockStore, dataDir } = options;
   const { log: logKind, snapshots: snapshotKind, sync, recovery: mode } = options;
   return {
@@ -64,9 +53,9 @@ function storageView({ node, core, storage }: NodeParts, options: NodeOptions): 
       bytes: log.bytes,
       segments: [...segments],
       damage: [...damage],
-      replayFrom: sound[0]?.position ?? 0,
+      replayFrom: views[0]?.position ?? 0,
     },
-    snapshots: [...sound, ...damaged],
+    snapshots: views,
     snapshotting: store.snapshotting === null ? null : progressOf(store.snapshotting),
     clock: {
       kind: clockStore,
@@ -74,31 +63,10 @@ function storageView({ node, core, storage }: NodeParts, options: NodeOptions): 
       value: core.clock,
       problem: null,
     },
-    setAside: setAsideIn(dataDir),
+    setAside: filesSetAside(dataDir),
     faults: disk.faults(),
     recovery: [...lines],
   };
 }
 
 const progressOf = ({ rows, of }: SnapshotProgress) => ({ rows, of });
-
-/** Files below `set-aside`, newest first. */
-function setAsideIn(dataDir: string): StorageView["setAside"] {
-  const root = join(dataDir, "set-aside");
-  let names: string[];
-  try {
-    names = readdirSync(root, { recursive: true, encoding: "utf8" });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
-    throw error;
-  }
-  return names
-    .map((name) => join(root, name))
-    .map((path) => ({ path, found: statSync(path, { throwIfNoEntry: false }) }))
-    .flatMap(({ path, found }) =>
-      found?.isFile()
-        ? [{ file: relative(dataDir, path).replaceAll(sep, "/"), bytes: found.size, at: found.mtimeMs }]
-        : [],
-    )
-    .toSorted((a, b) => b.at - a.at);
-}

@@ -15,6 +15,7 @@ import type { TopologyRecord } from "../../../../shared/store/replication/rebala
 import type { LogEntry } from "../../../../shared/store/replication/types.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
 import { parseOld, type StoredState, unpackState } from "./states.ts";
+import { hasTable } from "../../has-table.ts";
 
 /** The formats that this module reads. */
 export type OldFormat = 1 | 2 | 3;
@@ -55,8 +56,7 @@ export const newestOldEntry = (database: Database.Database) =>
 
 /** The node's clock, if it was kept in this file. */
 export function readOldClock(database: Database.Database, node: string): VectorClock | null {
-  const hasTable = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'clock'").get() !== undefined;
-  if (!hasTable) return null;
+  if (!hasTable(database, "clock")) return null;
   const text = database.prepare("SELECT counters FROM clock WHERE node = ?").pluck().get(node);
   if (typeof text !== "string") return null;
   const clock = parseJson(text);

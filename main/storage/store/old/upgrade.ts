@@ -7,7 +7,6 @@
  * the two is always complete.
  */
 import { mutationOf } from "../../../../shared/store/replica/durable.ts";
-import type { DurableRecord } from "../../../../shared/store/replica/types.ts";
 import type { SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import {
   dropOldTables,
@@ -17,6 +16,7 @@ import {
   readOldRecords,
 } from "./old-formats.ts";
 import type { DataLayout } from "../../data-layout.ts";
+import { slicesOf } from "../../steps.ts";
 
 /** Rows that the snapshot gets at a time. */
 const rowsAtOnce = 1_000;
@@ -28,7 +28,7 @@ export function upgrader(node: string, versions: SchemaVersions): NonNullable<Da
     const { index: position, at } = newestOldEntry(database);
     const clock = readOldClock(database, node) ?? {};
     const writer = snapshots.begin({ position, clock, at, versions, index: position });
-    for (const records of inSlices(readOldRecords(database, format as OldFormat, node)))
+    for (const records of slicesOf(readOldRecords(database, format as OldFormat, node), rowsAtOnce))
       writer.add(records.map(mutationOf));
     const { rows } = writer.finish();
     sql.transact(true, () => {
@@ -37,15 +37,4 @@ export function upgrader(node: string, versions: SchemaVersions): NonNullable<Da
     });
     return `node.db had format ${format}: its ${rows} rows are now the snapshot at position ${position}.`;
   };
-}
-
-function* inSlices(records: Iterable<DurableRecord>): Generator<DurableRecord[]> {
-  let slice: DurableRecord[] = [];
-  for (const record of records) {
-    slice.push(record);
-    if (slice.length < rowsAtOnce) continue;
-    yield slice;
-    slice = [];
-  }
-  if (slice.length > 0) yield slice;
 }
