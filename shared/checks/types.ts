@@ -75,7 +75,7 @@ export interface Limits {
   isTimeUp(): boolean;
 }
 
-export interface CounterExample {
+interface CounterExample {
   /**
    * The fewest operations that still cannot be explained, in the order of invocation. Forgetting any of them makes the
    * rest possible, or leaves an answer without its source. A forgotten operation may take effect at any time, or never,
