@@ -102,7 +102,7 @@ export type NodeInput<Body = Tagged, Request = Tagged, Command = Tagged> =
   /** Asks the node to end gracefully. Its `phase` says when it has. */
   | { readonly kind: "leave" };
 
-export interface RequestError {
+interface RequestError {
   readonly code: string;
   /** One or two sentences: the problem, and what is possible instead. */
   readonly message: string;

@@ -30,7 +30,7 @@ export type HandlerWith<Service> = (service: Service, ...given: Parameters<Handl
 /** Handlers by path and method. A path with a `{placeholder}` matches all paths that begin like it. */
 export type Routes<Each = Handler> = Readonly<Record<string, Readonly<Record<string, Each>>>>;
 
-export interface Feed {
+interface Feed {
   accept(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void>;
   close(): void;
 }
