@@ -40,13 +40,16 @@ export class DeliveryQueue<Item> {
 
   /** Makes the next delivery, or fires the next timers. False when nothing happens up to `end`. */
   step(end: TimeMs): boolean {
-    const arrival = this.#queue[0]?.at ?? Infinity;
-    const next = Math.min(arrival, ...(this.#timers?.deadlines() ?? []).map((at) => at ?? Infinity));
-    if (next > end || next === Infinity) return false;
-    if (next > this.now) [this.now, this.#ticksNow] = [next, 0];
-    if (arrival <= this.now) this.#deliver(this.#queue.shift()!.item);
-    else if (++this.#ticksNow > 10_000) throw new Error(`A node is due for ever at ${this.now}.`);
-    else this.#timers!.tick();
+    if (!this.#goToNext(end)) return false;
+    if (!this.#deliverNext()) this.#tick();
+    return true;
+  }
+
+  /** Makes all deliveries of the next moment, and then fires its timers once. */
+  round(end: TimeMs): boolean {
+    if (!this.#goToNext(end)) return false;
+    while (this.#deliverNext());
+    this.#tick();
     return true;
   }
 
@@ -54,5 +57,24 @@ export class DeliveryQueue<Item> {
     const end = this.now + ms;
     while (this.step(end));
     this.now = end;
+  }
+
+  #goToNext(end: TimeMs): boolean {
+    const deadlines = (this.#timers?.deadlines() ?? []).map((at) => at ?? Infinity);
+    const next = Math.min(this.#queue[0]?.at ?? Infinity, ...deadlines);
+    if (next > end || next === Infinity) return false;
+    if (next > this.now) [this.now, this.#ticksNow] = [next, 0];
+    return true;
+  }
+
+  #deliverNext(): boolean {
+    if ((this.#queue[0]?.at ?? Infinity) > this.now) return false;
+    this.#deliver(this.#queue.shift()!.item);
+    return true;
+  }
+
+  #tick(): void {
+    if (++this.#ticksNow > 10_000) throw new Error(`A node is due for ever at ${this.now}.`);
+    this.#timers?.tick();
   }
 }

@@ -230,11 +230,8 @@ export class Cluster {
 
   runUntil(reached: () => boolean, limit: number): void {
     const end = this.now + limit;
-    while (!reached()) {
-      if (!this.#queue.step(end)) throw new Error(`not reached within ${limit} ms of virtual time`);
-      // Everything else of the same moment happens before the next check.
-      this.#queue.run(0);
-    }
+    while (!reached())
+      if (!this.#queue.round(end)) throw new Error(`not reached within ${limit} ms of virtual time`);
   }
 
   /** The versions of a key on every node that is up. */
