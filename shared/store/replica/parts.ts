@@ -167,13 +167,13 @@ export class Parts {
    */
   get deadline(): TimeMs {
     return Math.min(
-      this.coordinator.deadline ?? Infinity,
-      this.hints.deadline ?? Infinity,
-      this.handover.deadline ?? Infinity,
-      this.rebalancer.deadline ?? Infinity,
-      this.purge.deadline ?? Infinity,
-      this.formerMembers.deadline ?? Infinity,
-      this.antiEntropy.deadline ?? Infinity,
+      this.coordinator.deadline,
+      this.hints.deadline,
+      this.handover.deadline,
+      this.rebalancer.deadline,
+      this.purge.deadline,
+      this.formerMembers.deadline,
+      this.antiEntropy.deadline,
     );
   }
 

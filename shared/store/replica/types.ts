@@ -146,7 +146,7 @@ export interface ReplicaConfig extends StoreSettings, Omit<NodeContext, "peers" 
   readonly seeds: readonly string[];
 }
 
-/** The data that the host found on the disk. A node that starts for the first time gets `nothingRestored`. */
+/** The data that the host found on the disk. */
 export interface Restored {
   /** Null when the clock store was empty. */
   readonly clock: VectorClock | null;
@@ -179,15 +179,3 @@ export interface Restored {
    */
   readonly rebuild?: boolean;
 }
-
-export const nothingRestored: Restored = {
-  clock: null,
-  incarnation: 0,
-  members: [],
-  topology: [],
-  keys: [],
-  hints: [],
-  logIndex: 0,
-  operations: [],
-  broadcast: null,
-};

@@ -23,17 +23,11 @@ import { answer, type Question } from "./anti-entropy/answer.ts";
 import { MerkleExchange } from "./anti-entropy/exchange.ts";
 import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";
 import { KeyRanges } from "./anti-entropy/ranges.ts";
-import { accept, type LocalData, newerStates } from "./anti-entropy/repair.ts";
+import { accept, newerStates } from "./anti-entropy/repair.ts";
 import { lacking, Strays } from "./anti-entropy/strays.ts";
 import { sendSized } from "./anti-entropy/wire.ts";
-import type { KeyStore } from "./key-store.ts";
 import type { ReplicationMessage } from "./messages.ts";
-import {
-  type ClusterView,
-  type ReplicationConfig,
-  type ReplicationEffects,
-  type ReplicationPart,
-} from "./types.ts";
+import type { PartOptions, ReplicationEffects, ReplicationPart } from "./types.ts";
 
 /** Number of keys whose digests are compared with the data at each turn of this node. */
 const verifiedKeys = 500;
@@ -45,13 +39,9 @@ const backlogMax = 10_000;
  */
 const waitingMax = 100;
 
-export interface AntiEntropyOptions {
-  readonly node: NodeId;
+export interface AntiEntropyOptions extends PartOptions {
   /** Start time of this life. It makes the names of exchanges unique over restarts. */
   readonly life: number;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
   readonly random: Random;
   readonly now: TimeMs;
 }
@@ -80,7 +70,6 @@ export class AntiEntropy implements ReplicationPart {
     "WANTED",
   ] as const;
   readonly #options: AntiEntropyOptions;
-  readonly #data: LocalData;
   readonly #strays: Strays;
   readonly #ranges: KeyRanges;
   #exchange: MerkleExchange | null = null;
@@ -94,28 +83,19 @@ export class AntiEntropy implements ReplicationPart {
   #nextAt: TimeMs;
 
   constructor(options: AntiEntropyOptions) {
-    const { node, config, view, store, now } = options;
     this.#options = options;
-    this.#data = { n: config.n, view, store };
-    this.#strays = new Strays({
-      data: this.#data,
-      answerWithin: config.requestTimeout,
-      node,
-      isReachable: (other) => this.#isReachable(other),
-      nextId: () => this.#nextId(),
-    });
-    this.#ranges = new KeyRanges({ node, n: config.n, view, store, strayed: (key) => this.#strays.add(key) });
-    this.#nextAt = now + this.#wait() * options.random();
+    this.#strays = new Strays(options, () => this.#nextId());
+    this.#ranges = new KeyRanges(options, (key) => this.#strays.add(key));
+    this.#nextAt = options.now + this.#wait() * options.random();
   }
 
-  get deadline(): TimeMs | null {
+  get deadline(): TimeMs {
     if (this.#isBehind || (this.#wanted.length > 0 && !this.#exchange)) return 0;
-    const earliest = Math.min(
+    return Math.min(
       this.#exchange?.deadline ?? Infinity,
-      this.#strays.deadline ?? Infinity,
+      this.#strays.deadline,
       this.#isPeriodic ? this.#nextAt : Infinity,
     );
-    return earliest === Infinity ? null : earliest;
   }
 
   /** The trees; null while they are behind the data. */
@@ -226,17 +206,8 @@ export class AntiEntropy implements ReplicationPart {
 
   #begin(fx: ReplicationEffects, { peer, reason, id }: Wanted): void {
     if (reason === "interval" && this.#ranges.sharedWith(peer).length === 0) return;
-    const answerWithin = this.#options.config.requestTimeout;
-    const exchange = new MerkleExchange({
-      id,
-      peer,
-      reason,
-      ranges: this.#ranges,
-      data: this.#data,
-      answerWithin,
-    });
-    exchange.start(fx);
-    this.#exchange = exchange;
+    this.#exchange = new MerkleExchange({ id, peer, reason, ranges: this.#ranges, data: this.#options });
+    this.#exchange.start(fx);
   }
 
   #handle(fx: ReplicationEffects, from: NodeId, message: AntiEntropyMessage): void {
@@ -247,13 +218,13 @@ export class AntiEntropy implements ReplicationPart {
         this.#answer(fx, from, message);
         break;
       case "REPAIR": {
-        accept(fx, this.#data, from, message.items);
+        accept(fx, this.#options, from, message.items);
         const newer = newerStates(this.#options.store, message.items);
         sendSized(fx, from, { kind: "REPAIRED", exchange, step, ...newer });
         break;
       }
       case "OFFER":
-        sendSized(fx, from, { kind: "WANTED", exchange, step, keys: lacking(this.#data, message.keys) });
+        sendSized(fx, from, { kind: "WANTED", exchange, step, keys: lacking(this.#options, message.keys) });
         break;
       default:
         if (this.#exchange?.id === exchange && this.#exchange.peer === from)
@@ -276,11 +247,6 @@ export class AntiEntropy implements ReplicationPart {
     const next = others.find((other) => last !== null && other > last) ?? others[0] ?? null;
     this.#lastPeer = next;
     return next;
-  }
-
-  #isReachable(node: NodeId): boolean {
-    const status = this.#options.view.status(node);
-    return status === "alive" || status === "suspect";
   }
 
   #nextId(): string {

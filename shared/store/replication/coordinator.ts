@@ -21,7 +21,7 @@ import { Forwarder } from "./forwarder.ts";
 import type { HintedHandoff } from "./hinted-handoff.ts";
 import type { KeyStore } from "./key-store.ts";
 import { errorToSend, type Memory, outcomeReceived } from "./memory.ts";
-import type { CoordinationMessage, ReplicationMessage } from "./messages.ts";
+import type { Message, ReplicationMessage } from "./messages.ts";
 import type { OperationLog } from "./operation-log.ts";
 import { relay } from "./outcomes.ts";
 import { respondents, type OperationStart } from "./pending.ts";
@@ -34,6 +34,7 @@ import type {
   ClusterView,
   OperationError,
   OperationOutcome,
+  PartOptions,
   Placement,
   ReplicationConfig,
   ReplicationEffects,
@@ -49,18 +50,12 @@ import {
 } from "./writing.ts";
 import type { Actor } from "./actor.ts";
 
-export interface CoordinatorOptions {
-  readonly node: NodeId;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
+export interface CoordinatorOptions extends PartOptions {
   readonly operations: OperationLog;
   readonly hints: HintedHandoff;
   readonly memory: Memory;
   readonly writer: Pick<Actor, "name">;
 }
-
-type Forwarded = Extract<CoordinationMessage, { readonly kind: "FORWARD" }>;
 
 export class Coordinator implements ReplicationPart {
   readonly kinds = [
@@ -99,21 +94,20 @@ export class Coordinator implements ReplicationPart {
   }
 
   /** A lower bound of the next time-out. */
-  get deadline(): TimeMs | null {
-    const earliest = Math.min(
-      this.#copies.deadline ?? Infinity,
-      this.#writes.deadline ?? Infinity,
-      this.#reads.deadline ?? Infinity,
-      this.#forwarder.deadline ?? Infinity,
-      this.#early.deadline ?? Infinity,
+  get deadline(): TimeMs {
+    return Math.min(
+      this.#copies.deadline,
+      this.#writes.deadline,
+      this.#reads.deadline,
+      this.#forwarder.deadline,
+      this.#early.deadline,
     );
-    return earliest === Infinity ? null : earliest;
   }
 
   /** True when no request of a client or of another node is under way here. */
   get isIdle(): boolean {
     const isWorking = !this.#writes.isIdle || !this.#reads.isIdle || !this.#forwarder.isIdle;
-    return !isWorking && this.#early.isEmpty && this.#copies.deadline === null;
+    return !isWorking && this.#early.isEmpty && this.#copies.deadline === Infinity;
   }
 
   /**
@@ -206,8 +200,7 @@ export class Coordinator implements ReplicationPart {
     this.#copies.tick();
     this.#writes.tick(fx);
     this.#reads.tick(fx);
-    if (fx.now >= (this.#early.deadline ?? Infinity))
-      for (const start of this.#early.take()) this.#coordinate(fx, start);
+    if (fx.now >= this.#early.deadline) for (const start of this.#early.take()) this.#coordinate(fx, start);
   }
 
   #check(fx: ReplicationEffects, request: ClientRequest): ReturnType<typeof checkRequest> {
@@ -325,7 +318,8 @@ export class Coordinator implements ReplicationPart {
     else relay(fx, replyTo, request, about, outcome);
   }
 
-  #receiveForward(fx: ReplicationEffects, from: NodeId, { request, epoch }: Forwarded, about: About): void {
+  #receiveForward(fx: ReplicationEffects, from: NodeId, message: Message<"FORWARD">, about: About): void {
+    const { request, epoch } = message;
     const { id, op, key } = request;
     const checked = this.#check(fx, request);
     if ("error" in checked || (this.#leaving && !this.#owns(key, checked.quorum.n))) {

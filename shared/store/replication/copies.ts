@@ -12,13 +12,8 @@ import { emptyClock } from "../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { About } from "../../node/types.ts";
 import type { CoordinatorOptions } from "./coordinator.ts";
-import type { CoordinationMessage } from "./messages.ts";
+import type { Message } from "./messages.ts";
 import type { ReplicationEffects } from "./types.ts";
-
-type Message<Kind extends CoordinationMessage["kind"]> = Extract<
-  CoordinationMessage,
-  { readonly kind: Kind }
->;
 
 export class Copies {
   readonly #options: CoordinatorOptions;
@@ -29,8 +24,8 @@ export class Copies {
     this.#options = options;
   }
 
-  get deadline(): TimeMs | null {
-    return this.#late.length > 0 ? 0 : null;
+  get deadline(): TimeMs {
+    return this.#late.length > 0 ? 0 : Infinity;
   }
 
   tick(): void {

@@ -20,14 +20,14 @@ export interface EarlyRead extends Pending {
 export class EarlyReads<Read extends EarlyRead> {
   readonly #requestTimeout: TimeMs;
   readonly #reads = new Set<Read>();
-  /** A lower bound of the next `askAt`; null when no read waits. */
-  #deadline: TimeMs | null = null;
+  /** A lower bound of the next `askAt`; Infinity when no read waits. */
+  #deadline: TimeMs = Infinity;
 
   constructor(requestTimeout: TimeMs) {
     this.#requestTimeout = requestTimeout;
   }
 
-  get deadline(): TimeMs | null {
+  get deadline(): TimeMs {
     return this.#deadline;
   }
 
@@ -35,7 +35,7 @@ export class EarlyReads<Read extends EarlyRead> {
   wait(read: Read, now: TimeMs): void {
     this.#reads.add(read);
     read.askAt = Math.min(now + askAgainAfter, this.#waitEndsAt(read));
-    this.#deadline = Math.min(this.#deadline ?? Infinity, read.askAt);
+    this.#deadline = Math.min(this.#deadline, read.askAt);
   }
 
   /** The read has its result or was given up. */
@@ -51,14 +51,14 @@ export class EarlyReads<Read extends EarlyRead> {
 
   /** The reads that must be repeated or given up now. */
   due(now: TimeMs): Read[] {
-    if (this.#deadline === null || now < this.#deadline) return [];
+    if (now < this.#deadline) return [];
     const due: Read[] = [];
     let earliest = Infinity;
     for (const read of this.#reads) {
       if (read.askAt! <= now) due.push(read);
       else earliest = Math.min(earliest, read.askAt!);
     }
-    this.#deadline = earliest === Infinity ? null : earliest;
+    this.#deadline = earliest;
     return due;
   }
 

@@ -23,8 +23,8 @@ export class EarlyRequests {
     return this.#waiting.length === 0;
   }
 
-  get deadline(): TimeMs | null {
-    if (this.isEmpty) return null;
+  get deadline(): TimeMs {
+    if (this.isEmpty) return Infinity;
     return Math.min(...this.#waiting.map(({ since }) => since)) + this.#requestTimeout;
   }
 

@@ -51,7 +51,7 @@ export class Forwarder {
   readonly #config: ReplicationConfig;
   readonly #view: ClusterView;
   readonly #forwards = new Map<RequestId, Forward>();
-  #deadline: TimeMs | null = null;
+  #deadline: TimeMs = Infinity;
 
   constructor(config: ReplicationConfig, view: ClusterView) {
     this.#config = config;
@@ -59,7 +59,7 @@ export class Forwarder {
   }
 
   /** A lower bound of the next time-out. */
-  get deadline(): TimeMs | null {
+  get deadline(): TimeMs {
     return this.#deadline;
   }
 
@@ -98,7 +98,7 @@ export class Forwarder {
       staleUntil: null,
     };
     this.#forwards.set(request.id, forward);
-    this.#deadline = Math.min(this.#deadline ?? Infinity, deadline);
+    this.#deadline = Math.min(this.#deadline, deadline);
     if (owners.length === 0) {
       fx.rare.reached("a request waits for the ring");
       forward.staleUntil = epoch;
@@ -145,7 +145,7 @@ export class Forwarder {
   }
 
   tick(fx: ReplicationEffects): void {
-    if (this.#deadline === null || fx.now < this.#deadline) return;
+    if (fx.now < this.#deadline) return;
     let earliest = Infinity;
     for (const forward of this.#forwards.values()) {
       if (forward.deadline > fx.now) {
@@ -155,7 +155,7 @@ export class Forwarder {
       fx.rare.reached("a forwarded request timed out");
       this.#timeOut(fx, forward);
     }
-    this.#deadline = earliest === Infinity ? null : earliest;
+    this.#deadline = earliest;
   }
 
   #timeOut(fx: ReplicationEffects, forward: Forward): void {

@@ -16,12 +16,11 @@
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { internal } from "../../node/outbox.ts";
 import { nextBatchNumber, takeBatch } from "./batch.ts";
-import type { KeyStore } from "./key-store.ts";
 import type { Placements, Rings } from "./rebalance/placements.ts";
 import { hasData, isCollecting, isEvicted, type Records, type TopologyRecord } from "./rebalance/records.ts";
 import { isReachable } from "./reach.ts";
-import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
-import type { ReplicationMessage } from "./messages.ts";
+import type { PartOptions, ReplicationEffects, ReplicationPart } from "./types.ts";
+import type { Message, ReplicationMessage } from "./messages.ts";
 
 export const handoverKeysMax = 100;
 const keysPerStep = 1_000;
@@ -52,11 +51,7 @@ interface Stream extends Rings {
   readonly queues: Map<NodeId, Queue>;
 }
 
-export interface HandoverOptions {
-  readonly node: NodeId;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
+export interface HandoverOptions extends PartOptions {
   readonly records: Records;
   readonly placements: Placements;
 }
@@ -78,13 +73,13 @@ export class Handover implements ReplicationPart {
   }
 
   /** The time of the next tick: at once while keys remain to be checked, otherwise when a batch must be sent again. */
-  get deadline(): TimeMs | null {
-    let earliest: TimeMs | null = null;
+  get deadline(): TimeMs {
+    let earliest = Infinity;
     if (this.#streams.size === 0) return earliest;
     for (const { search, queues } of this.#streams.values()) {
       if (search) return 0;
       for (const { batch } of queues.values()) {
-        if (batch && (earliest === null || batch.retryAt < earliest)) earliest = batch.retryAt;
+        if (batch) earliest = Math.min(earliest, batch.retryAt);
       }
     }
     return earliest;
@@ -227,11 +222,7 @@ export class Handover implements ReplicationPart {
     fx.send(target, { kind: "HANDOVER", batch: number, items }, internal);
   }
 
-  #accept(
-    fx: ReplicationEffects,
-    from: NodeId,
-    { batch, items }: Extract<ReplicationMessage, { kind: "HANDOVER" }>,
-  ): void {
+  #accept(fx: ReplicationEffects, from: NodeId, { batch, items }: Message<"HANDOVER">): void {
     const { store, view, config } = this.#options;
     const gained = items.flatMap(([key, theirs]) => {
       const state = store.merge(key, store.get(key), theirs);

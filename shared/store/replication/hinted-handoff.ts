@@ -22,9 +22,16 @@ import { internal } from "../../node/outbox.ts";
 import type { About } from "../../node/types.ts";
 import { fitting, nextBatchNumber } from "./batch.ts";
 import type { KeyStore } from "./key-store.ts";
-import type { HintMessage, ReplicationMessage } from "./messages.ts";
+import type { Message, ReplicationMessage } from "./messages.ts";
 import { isReachable } from "./reach.ts";
-import type { ClusterView, Hint, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
+import type {
+  ClusterView,
+  Hint,
+  PartOptions,
+  ReplicationConfig,
+  ReplicationEffects,
+  ReplicationPart,
+} from "./types.ts";
 
 const batchKeysMax = 100;
 const keysPerStep = 1_000;
@@ -53,11 +60,7 @@ export interface HintProgress {
   readonly oldest: TimeMs;
 }
 
-export interface HintedHandoffOptions {
-  readonly node: NodeId;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
+export interface HintedHandoffOptions extends PartOptions {
   readonly restored: readonly Hint[];
 }
 
@@ -81,13 +84,10 @@ export class HintedHandoff implements ReplicationPart {
     }
   }
 
-  get deadline(): TimeMs | null {
-    let earliest: TimeMs | null = null;
+  get deadline(): TimeMs {
+    let earliest = Infinity;
     if (this.#queues.size === 0) return earliest;
-    for (const [target, queue] of this.#queues) {
-      const due = this.#dueAt(target, queue);
-      if (earliest === null || due < earliest) earliest = due;
-    }
+    for (const [target, queue] of this.#queues) earliest = Math.min(earliest, this.#dueAt(target, queue));
     return earliest;
   }
 
@@ -299,11 +299,7 @@ export class HintedHandoff implements ReplicationPart {
     return released.length;
   }
 
-  #accept(
-    fx: ReplicationEffects,
-    from: NodeId,
-    { batch, items, target }: Extract<HintMessage, { kind: "HINTS" }>,
-  ): void {
+  #accept(fx: ReplicationEffects, from: NodeId, { batch, items, target }: Message<"HINTS">): void {
     for (const [key, state] of items) {
       if (target === undefined || target === this.#node) this.#merge(fx, key, state);
       else this.#keep(fx, target, key, state, internal);

@@ -5,7 +5,8 @@ import type { KeyState } from "../../clock/dotted.ts";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId } from "../../ids.ts";
 import type { DataOperation } from "../../node/types.ts";
-import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";
+import type { AntiEntropyMessage, KeyDigest } from "./anti-entropy/messages.ts";
+import type { KeyItem } from "./batch.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
 import type { ClientRequest, OperationOutcome } from "./types.ts";
 
@@ -17,8 +18,10 @@ export type ReplicationMessage =
   | PurgeMessage
   | AntiEntropyMessage;
 
+export type Message<Kind extends ReplicationMessage["kind"]> = Extract<ReplicationMessage, { kind: Kind }>;
+
 /** Messages between the coordinator of a request and the replicas of its key. */
-export type CoordinationMessage =
+type CoordinationMessage =
   /** Sent by the node that a client spoke to, if it does not own the key, to the first live owner. */
   | { readonly kind: "FORWARD"; readonly request: ClientRequest; readonly epoch: number }
   | {
@@ -89,11 +92,7 @@ export type CoordinationMessage =
 
 /** Keys for their new owner, sent while the ring changes. A message has at most `handoverKeysMax` of them. */
 type HandoverMessage =
-  | {
-      readonly kind: "HANDOVER";
-      readonly batch: number;
-      readonly items: readonly (readonly [Key, KeyState])[];
-    }
+  | { readonly kind: "HANDOVER"; readonly batch: number; readonly items: readonly KeyItem[] }
   | { readonly kind: "HANDOVER_ACK"; readonly batch: number };
 
 /** Notes about nodes without which something was purged; see rebalance/missed-purges. */
@@ -148,18 +147,15 @@ export type TopologyMessage =
     };
 
 /** Hints on their way from a fallback to the owner that could not be reached. */
-export type HintMessage =
+type HintMessage =
   | {
       readonly kind: "HINTS";
       readonly batch: number;
-      readonly items: readonly (readonly [Key, KeyState])[];
+      readonly items: readonly KeyItem[];
       /** Set when the sender is leaving: the receiver must keep the hints for this node. */
       readonly target?: NodeId;
     }
   | { readonly kind: "HINTS_ACK"; readonly batch: number };
-
-/** A key and the digest of its state. */
-export type KeyDigest = readonly [Key, string];
 
 /**
  * Messages between the node that wants to remove data and all members: see purge. `PRUNE` removes clock entries,
@@ -181,7 +177,7 @@ export type PurgeMessage =
       readonly differing: readonly Key[];
     }
   /** The states of the asking node, for a node that holds others. Former owners of a key do not get its writes. */
-  | { readonly kind: "CATCH_UP"; readonly items: readonly (readonly [Key, KeyState])[] }
+  | { readonly kind: "CATCH_UP"; readonly items: readonly KeyItem[] }
   | {
       readonly kind: "REAP" | "PRUNE";
       readonly members: readonly NodeId[];

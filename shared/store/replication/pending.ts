@@ -168,10 +168,10 @@ export function recordAck(pending: Pending, owner: NodeId): boolean {
 /** The operations under way. All have the same time-out, except those that had to wait before they began. */
 export class PendingList<Operation extends Pending> {
   readonly #all = new Map<RequestId, Operation>();
-  #deadline: TimeMs | null = null;
+  #deadline: TimeMs = Infinity;
 
   /** A lower bound of the next time-out. */
-  get deadline(): TimeMs | null {
+  get deadline(): TimeMs {
     return this.#deadline;
   }
 
@@ -181,7 +181,7 @@ export class PendingList<Operation extends Pending> {
 
   add(operation: Operation): void {
     this.#all.set(operation.request.id, operation);
-    this.#deadline = Math.min(this.#deadline ?? Infinity, operation.deadline);
+    this.#deadline = Math.min(this.#deadline, operation.deadline);
   }
 
   get(id: RequestId): Operation | undefined {
@@ -199,7 +199,7 @@ export class PendingList<Operation extends Pending> {
   /** Removes and returns the operations whose time is over. */
   takeDue(fx: ReplicationEffects): Operation[] {
     const due: Operation[] = [];
-    if (this.#deadline === null) return due;
+    if (this.#deadline === Infinity) return due;
     let isEarly = fx.now < this.#deadline;
     if (isEarly && !fx.rare.buggify("a coordinator gives up early")) return due;
     let earliest = Infinity;
@@ -212,7 +212,7 @@ export class PendingList<Operation extends Pending> {
       due.push(operation);
       this.delete(operation);
     }
-    this.#deadline = earliest === Infinity ? null : earliest;
+    this.#deadline = earliest;
     return due;
   }
 }

@@ -48,13 +48,13 @@ import type { KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { internal } from "../../node/outbox.ts";
 import { digestBytes, digestOf } from "../merkle/digest.ts";
+import type { KeyDigest } from "./anti-entropy/messages.ts";
 import { Candidates, type PurgeKind } from "./purge/candidates.ts";
 import { sendCatchUp, mergeCatchUp } from "./purge/catch-up.ts";
 import { departedIn, withoutDeparted } from "./purge/departed.ts";
-import type { KeyStore } from "./key-store.ts";
 import type { MissedPurges } from "./rebalance/missed-purges.ts";
-import type { KeyDigest, PurgeMessage, ReplicationMessage } from "./messages.ts";
-import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "./types.ts";
+import type { PurgeMessage, ReplicationMessage } from "./messages.ts";
+import type { PartOptions, ReplicationEffects, ReplicationPart } from "./types.ts";
 
 /** Most keys in one agreement. */
 const batchKeysMax = 100;
@@ -79,11 +79,7 @@ interface Batch {
   readonly deadline: TimeMs;
 }
 
-export interface PurgeOptions {
-  readonly node: NodeId;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
+export interface PurgeOptions extends PartOptions {
   /** Whether this node keeps a hint for the key, for any owner. */
   readonly hasHint: (key: Key) => boolean;
   readonly missed: MissedPurges;
@@ -118,12 +114,11 @@ export class TombstonePurge implements ReplicationPart {
     store.watch((key, state, at) => this.#candidates.changed(key, state, at));
   }
 
-  get deadline(): TimeMs | null {
+  get deadline(): TimeMs {
     if (this.#candidates.isSearching) return 0;
     if (this.#batch !== null) return this.#batch.deadline;
     if (this.#round !== null) return this.#nextAt;
-    const { next } = this.#candidates;
-    return next === null ? null : Math.max(this.#nextAt, next + this.#margin);
+    return Math.max(this.#nextAt, this.#candidates.next + this.#margin);
   }
 
   /** Must be called when the view's ring has changed, because a node that left may have clock entries. */
@@ -171,17 +166,12 @@ export class TombstonePurge implements ReplicationPart {
     }
     if (this.#batch !== null || fx.now < this.#nextAt) return;
     if (this.#round !== null) this.#scan(fx);
-    else if (this.#isAnythingDue(fx.now)) this.#beginRound(fx);
+    else if (this.#candidates.next + this.#margin <= fx.now) this.#beginRound(fx);
   }
 
   /** The time by which this node asks later than it would agree, because the other members got the state a little later. */
   get #margin(): TimeMs {
     return this.#options.config.requestTimeout;
-  }
-
-  #isAnythingDue(now: TimeMs): boolean {
-    const { next } = this.#candidates;
-    return next !== null && next + this.#margin <= now;
   }
 
   #beginRound(fx: ReplicationEffects): void {

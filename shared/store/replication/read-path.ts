@@ -19,7 +19,7 @@ import { emptyClock, merge, type VectorClock } from "../../clock/vector-clock.ts
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { CoordinatorOptions } from "./coordinator.ts";
 import { type EarlyRead, EarlyReads } from "./early-reads.ts";
-import type { CoordinationMessage } from "./messages.ts";
+import type { Message } from "./messages.ts";
 import { valueRead } from "./operation-log.ts";
 import { answer, failure, success, timedOut, tooFewReached } from "./outcomes.ts";
 import {
@@ -56,10 +56,8 @@ export class ReadPath {
     this.#early = new EarlyReads(options.config.requestTimeout);
   }
 
-  get deadline(): TimeMs | null {
-    const early = this.#early.deadline;
-    const { deadline } = this.#reads;
-    return early === null || deadline === null ? (early ?? deadline) : Math.min(early, deadline);
+  get deadline(): TimeMs {
+    return Math.min(this.#early.deadline, this.#reads.deadline);
   }
 
   get isIdle(): boolean {
@@ -95,11 +93,7 @@ export class ReadPath {
     this.#readOwnCopy(fx, read);
   }
 
-  answered(
-    fx: ReplicationEffects,
-    from: NodeId,
-    message: Extract<CoordinationMessage, { kind: "READ_REPLY" }>,
-  ): void {
+  answered(fx: ReplicationEffects, from: NodeId, message: Message<"READ_REPLY">): void {
     const read = this.#reads.get(message.request);
     if (!read) return fx.rare.reached("a late answer to a read");
     if (message.forgotten) read.forgotten = merge(read.forgotten, message.forgotten);
@@ -107,11 +101,7 @@ export class ReadPath {
   }
 
   /** `from` holds the state that was written back. */
-  acknowledged(
-    fx: ReplicationEffects,
-    from: NodeId,
-    { request }: Extract<CoordinationMessage, { kind: "REPLICATE_ACK" }>,
-  ): void {
+  acknowledged(fx: ReplicationEffects, from: NodeId, { request }: Message<"REPLICATE_ACK">): void {
     const read = this.#reads.get(request);
     const written = read?.answers.find(({ node }) => node === from);
     if (!read?.chosen || !written) return fx.rare.reached("a late acknowledgement");

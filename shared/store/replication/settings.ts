@@ -5,12 +5,7 @@
 import { z } from "zod";
 import { conflictStrategies } from "../../clock/strategies.ts";
 import { settingDuration } from "../../text/duration.ts";
-import {
-  consistencySchema,
-  type ConsistencySetting,
-  type RaftOptions,
-  raftSchema,
-} from "./strong-settings.ts";
+import { consistencySchema, raftSchema } from "./strong-settings.ts";
 
 const mergeName = "[a-z][a-z0-9-]{0,62}";
 
@@ -32,64 +27,47 @@ export function parseMergeFile(flag: string): { readonly name: string; readonly 
   return name === undefined || path === undefined ? null : { name, path };
 }
 
-/** All fields are optional; see {@link replicationDefaults}. */
-export const settingsSchema = z
-  .strictObject({
-    sloppy: z
-      .boolean()
-      .describe(
-        "Copies on stand-ins count towards W, and stand-ins answer reads. The store stays available, but reads may be stale.",
-      ),
-    hints: z
-      .boolean()
-      .describe("Writes for an owner that cannot be reached are kept by a stand-in until it is back."),
-    hintLifetime: settingDuration.describe(
-      "A hint is dropped after this time, and anti-entropy repairs the replica.",
+const allSettings = z.strictObject({
+  sloppy: z
+    .boolean()
+    .describe(
+      "Copies on stand-ins count towards W, and stand-ins answer reads. The store stays available, but reads may be stale.",
     ),
-    hintsPerSecond: z
-      .number()
-      .min(0.1)
-      .max(1e6)
-      .describe("Most hints per second for each owner that is back."),
-    readRepair: z
-      .enum(["off", "background", "blocking"])
-      .describe('"blocking": a read is answered when a write quorum has the values that it returns.'),
-    antiEntropyInterval: settingDuration.describe(
-      "Time between two comparisons with another node; 0: only on command.",
+  hints: z
+    .boolean()
+    .describe("Writes for an owner that cannot be reached are kept by a stand-in until it is back."),
+  hintLifetime: settingDuration.describe(
+    "A hint is dropped after this time, and anti-entropy repairs the replica.",
+  ),
+  hintsPerSecond: z.number().min(0.1).max(1e6).describe("Most hints per second for each owner that is back."),
+  readRepair: z
+    .enum(["off", "background", "blocking"])
+    .describe('"blocking": a read is answered when a write quorum has the values that it returns.'),
+  antiEntropyInterval: settingDuration.describe(
+    "Time between two comparisons with another node; 0: only on command.",
+  ),
+  conflicts: z
+    .record(z.string().max(1_024), strategySchema)
+    .describe(
+      "Strategy by key prefix. The longest matching prefix counts. Without a match, the strategy is siblings.",
     ),
-    conflicts: z
-      .record(z.string().max(1_024), strategySchema)
-      .describe(
-        "Strategy by key prefix. The longest matching prefix counts. Without a match, the strategy is siblings.",
-      ),
-    tombstones: z
-      .boolean()
-      .describe(
-        "False: a deleted key is forgotten at once, so it may come back. Only to show why tombstones are needed.",
-      ),
-    tombstoneLifetime: settingDuration.describe(
-      "A tombstone is not deleted before this age, and not within a day if the key has writes with a token.",
+  tombstones: z
+    .boolean()
+    .describe(
+      "False: a deleted key is forgotten at once, so it may come back. Only to show why tombstones are needed.",
     ),
-    consistency: consistencySchema.describe(
-      "The consistency of requests that name none: for all keys, or by key prefix. The longest matching prefix counts.",
-    ),
-    raft: raftSchema.describe("The Raft groups behind strong consistency."),
-  })
-  .partial();
+  tombstoneLifetime: settingDuration.describe(
+    "A tombstone is not deleted before this age, and not within a day if the key has writes with a token.",
+  ),
+  consistency: consistencySchema.describe(
+    "The consistency of requests that name none: for all keys, or by key prefix. The longest matching prefix counts.",
+  ),
+  raft: raftSchema.describe("The Raft groups behind strong consistency."),
+});
+export type ReplicationSettings = Readonly<z.infer<typeof allSettings>>;
 
-export interface ReplicationSettings {
-  readonly sloppy: boolean;
-  readonly hints: boolean;
-  readonly hintLifetime: number;
-  readonly hintsPerSecond: number;
-  readonly readRepair: "off" | "background" | "blocking";
-  readonly antiEntropyInterval: number;
-  readonly conflicts: Readonly<Record<string, ConflictStrategy>>;
-  readonly tombstones: boolean;
-  readonly tombstoneLifetime: number;
-  readonly consistency: ConsistencySetting;
-  readonly raft: RaftOptions;
-}
+/** All fields are optional; see {@link replicationDefaults}. */
+export const settingsSchema = allSettings.partial();
 
 export const replicationDefaults: ReplicationSettings = {
   sloppy: false,

@@ -21,49 +21,37 @@ export type ConsistencySetting = z.infer<typeof consistencySchema>;
 
 const electionTimeouts = { fast: 80, default: 250, classroom: 2_000 } as const;
 
-export const raftSchema = z
-  .strictObject({
-    voters: z.int().min(1).max(9).describe("Most voters of a group (5). All other nodes are learners."),
-    splits: z
-      .array(z.string().min(1).max(1_024))
-      .max(15)
-      .describe("Keys at which another group begins. They are fixed when the groups are founded."),
-    timers: z
-      .enum(["fast", "default", "classroom"])
-      .describe("An election timeout of 80 ms, 250 ms or 2 s. Heartbeats come four times as often."),
-    electionTimeout: settingDuration
-      .refine((ms) => ms >= 10, "must be at least 10ms")
-      .describe("Replaces the election timeout of timers."),
-    reads: z
-      .enum(["index", "lease", "local"])
-      .describe(
-        '"index": a quorum confirms the leader for each read. "lease": the leader trusts its clock instead. "local": nobody is asked, so reads may be stale; only to show why.',
-      ),
-    preVote: z.boolean().describe("False: a node that hears no leader raises its term at once."),
-    checkQuorum: z.boolean().describe("False: a leader without a majority does not step down."),
-    batch: z.int().min(1).max(10_000).describe("Most entries in one message (256)."),
-    keptEntries: z
-      .int()
-      .min(1)
-      .max(1_000_000)
-      .describe(
-        "Applied entries that stay in the log (2000). A node that is further behind gets a snapshot.",
-      ),
-  })
-  .partial();
+const allSettings = z.strictObject({
+  voters: z.int().min(1).max(9).describe("Most voters of a group (5). All other nodes are learners."),
+  splits: z
+    .array(z.string().min(1).max(1_024))
+    .max(15)
+    .describe("Keys at which another group begins. They are fixed when the groups are founded."),
+  timers: z
+    .enum(["fast", "default", "classroom"])
+    .describe("An election timeout of 80 ms, 250 ms or 2 s. Heartbeats come four times as often."),
+  electionTimeout: settingDuration
+    .refine((ms) => ms >= 10, "must be at least 10ms")
+    .describe("Replaces the election timeout of timers."),
+  reads: z
+    .enum(["index", "lease", "local"])
+    .describe(
+      '"index": a quorum confirms the leader for each read. "lease": the leader trusts its clock instead. "local": nobody is asked, so reads may be stale; only to show why.',
+    ),
+  preVote: z.boolean().describe("False: a node that hears no leader raises its term at once."),
+  checkQuorum: z.boolean().describe("False: a leader without a majority does not step down."),
+  batch: z.int().min(1).max(10_000).describe("Most entries in one message (256)."),
+  keptEntries: z
+    .int()
+    .min(1)
+    .max(1_000_000)
+    .describe("Applied entries that stay in the log (2000). A node that is further behind gets a snapshot."),
+});
+export const raftSchema = allSettings.partial();
 export type RaftOptions = z.infer<typeof raftSchema>;
 
-export interface StrongSettings {
-  readonly voters: number;
-  /** Sorted, each once. */
-  readonly splits: readonly string[];
-  readonly electionTimeout: number;
-  readonly reads: NonNullable<RaftOptions["reads"]>;
-  readonly preVote: boolean;
-  readonly checkQuorum: boolean;
-  readonly batch: number;
-  readonly keptEntries: number;
-}
+/** Its `splits` are sorted, each once. */
+export type StrongSettings = Readonly<Omit<z.infer<typeof allSettings>, "timers">>;
 
 export function strongSettingsOf(raft: RaftOptions = {}): StrongSettings {
   return {

@@ -6,6 +6,7 @@ import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { Member } from "../membership/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { About, DataOperation } from "../../node/types.ts";
+import type { KeyStore } from "./key-store.ts";
 import type { PurgedKey } from "./purged-tombstones.ts";
 import type { MissedState } from "./rebalance/missed-purges.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
@@ -263,12 +264,20 @@ export interface ClusterView {
 /** The detail of an event: names and shapes as in shared/trace/names. */
 type EventDetail = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
+/** What every part of replication gets from its node. */
+export interface PartOptions {
+  readonly node: NodeId;
+  readonly config: ReplicationConfig;
+  readonly view: ClusterView;
+  readonly store: KeyStore;
+}
+
 /** A part of replication with its own messages and timers. */
 export interface ReplicationPart {
   /** The kinds of messages that this part handles. */
   readonly kinds: readonly ReplicationMessage["kind"][];
-  /** A lower bound of the next time when something is due; null when nothing waits for a time. */
-  readonly deadline: TimeMs | null;
+  /** A lower bound of the next time when something is due; Infinity when nothing waits for a time. */
+  readonly deadline: TimeMs;
   receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage, about: About): void;
   tick(fx: ReplicationEffects): void;
 }

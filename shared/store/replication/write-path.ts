@@ -19,7 +19,7 @@ import type { KeyState } from "../../clock/dotted.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { sizeOf, stateBytesMax } from "./batch.ts";
 import type { CoordinatorOptions } from "./coordinator.ts";
-import type { ReplicationMessage } from "./messages.ts";
+import type { Message, ReplicationMessage } from "./messages.ts";
 import { answer, refused, success, timedOut, tooFewReached } from "./outcomes.ts";
 import {
   answerCount,
@@ -44,7 +44,7 @@ export class WritePath {
     this.#options = options;
   }
 
-  get deadline(): TimeMs | null {
+  get deadline(): TimeMs {
     return this.#writes.deadline;
   }
 
@@ -82,11 +82,7 @@ export class WritePath {
   }
 
   /** `from` has made the copy durable, or keeps it as a hint if it is a fallback. */
-  acknowledged(
-    fx: ReplicationEffects,
-    from: NodeId,
-    { request, hintFor }: Extract<ReplicationMessage, { kind: "REPLICATE_ACK" }>,
-  ): void {
+  acknowledged(fx: ReplicationEffects, from: NodeId, { request, hintFor }: Message<"REPLICATE_ACK">): void {
     const write = this.#writes.get(request);
     if (!write) return fx.rare.reached("a late acknowledgement");
     if (hintFor === undefined) return this.#acknowledgedBy(fx, write, from);

@@ -1,11 +1,12 @@
 /** Answers a node that compares its data with this one. It uses the present data and remembers nothing. */
 import type { Key, NodeId } from "../../../ids.ts";
 import { emptyHash } from "../../merkle/tree.ts";
-import type { AntiEntropyMessage, KeyDigest } from "./messages.ts";
+import type { Message } from "../messages.ts";
+import type { KeyDigest } from "./messages.ts";
 import type { KeyRanges } from "./ranges.ts";
 import type { Unsized } from "./wire.ts";
 
-export type Question = Extract<AntiEntropyMessage, { kind: "COMPARE" | "COMPARE_KEYS" }>;
+export type Question = Message<"COMPARE" | "COMPARE_KEYS">;
 
 /** The trees must be up to date. */
 export function answer(ranges: KeyRanges, from: NodeId, question: Question): Unsized {
@@ -19,10 +20,9 @@ export function answer(ranges: KeyRanges, from: NodeId, question: Question): Uns
   return { kind: "COMPARED_KEYS", exchange, step, range, differ: compareKeys(ranges, question) };
 }
 
-type Asked = Extract<Question, { kind: "COMPARE" }>;
 type Differing = [name: string, hash: string, isLeaf: boolean];
 
-function compareRanges(ranges: KeyRanges, from: NodeId, { level, nodes }: Asked): Differing[] {
+function compareRanges(ranges: KeyRanges, from: NodeId, { level, nodes }: Message<"COMPARE">): Differing[] {
   const shared = ranges.sharedWith(from);
   if (level === 0) {
     const root = ranges.rootOver(shared);
@@ -36,7 +36,7 @@ function compareRanges(ranges: KeyRanges, from: NodeId, { level, nodes }: Asked)
     .map(([range]) => [range, ranges.root(range), ranges.isLeaf(range, "")]);
 }
 
-function compareNodes(ranges: KeyRanges, { range, nodes }: Asked): Differing[] {
+function compareNodes(ranges: KeyRanges, { range, nodes }: Message<"COMPARE">): Differing[] {
   const differ: Differing[] = [];
   for (const [prefix, hash] of nodes) {
     const own = ranges.hash(range, prefix);
@@ -47,7 +47,7 @@ function compareNodes(ranges: KeyRanges, { range, nodes }: Asked): Differing[] {
 
 function compareKeys(
   ranges: KeyRanges,
-  { range, prefixes, keys, again }: Extract<Question, { kind: "COMPARE_KEYS" }>,
+  { range, prefixes, keys, again }: Message<"COMPARE_KEYS">,
 ): [Key, asked: string, own: string][] {
   const asked = new Map(keys);
   const own = again ? keys.map(([key]) => ownDigest(ranges, key)) : keysUnder(ranges, range, prefixes);

@@ -12,12 +12,13 @@
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { depthMax, fanout } from "../../merkle/tree.ts";
 import { takeBatch } from "../batch.ts";
-import type { ReplicationEffects } from "../types.ts";
+import type { Message } from "../messages.ts";
+import type { PartOptions, ReplicationEffects } from "../types.ts";
 import { internal } from "../../../node/outbox.ts";
-import { keysUnder, ownDigest, type Question } from "./answer.ts";
+import { keysUnder, ownDigest } from "./answer.ts";
 import type { AntiEntropyMessage } from "./messages.ts";
 import type { KeyRanges } from "./ranges.ts";
-import { accept, batchGap, batchKeysMax, type LocalData } from "./repair.ts";
+import { accept, batchGap, batchKeysMax } from "./repair.ts";
 import { sendSized, type Unsized } from "./wire.ts";
 
 /** Most tree nodes or leaves in one question. */
@@ -36,9 +37,7 @@ export interface ExchangeOptions {
   readonly peer: NodeId;
   readonly reason: "interval" | "command";
   readonly ranges: KeyRanges;
-  readonly data: LocalData;
-  /** Time-out for an answer. */
-  readonly answerWithin: TimeMs;
+  readonly data: PartOptions;
 }
 
 /** Nodes in the tree of a range that differ. They must be opened or listed by keys. */
@@ -48,13 +47,8 @@ interface Branches {
   readonly areLeaves: boolean;
 }
 
-/** The event for which the exchange waits. */
-type Waiting =
-  | { readonly for: "answer"; readonly until: TimeMs }
-  /** Waits until writes on their way have arrived. */
-  | { readonly for: "settling"; readonly until: TimeMs }
-  /** Waits for the turn of the next batch. */
-  | { readonly for: "turn"; readonly until: TimeMs };
+/** The exchange waits for an answer, for writes that are on their way ("settling"), or for the next batch's turn. */
+type Waiting = { readonly for: "answer" | "settling" | "turn"; readonly until: TimeMs };
 
 export class MerkleExchange {
   readonly id: string;
@@ -85,8 +79,8 @@ export class MerkleExchange {
     return this.#outcome !== null;
   }
 
-  get deadline(): TimeMs | null {
-    return this.#waiting?.until ?? null;
+  get deadline(): TimeMs {
+    return this.#waiting?.until ?? Infinity;
   }
 
   start(fx: ReplicationEffects): void {
@@ -192,7 +186,7 @@ export class MerkleExchange {
     );
   }
 
-  #compared({ level, range, differ }: Extract<AntiEntropyMessage, { kind: "COMPARED" }>): void {
+  #compared({ level, range, differ }: Message<"COMPARED">): void {
     const { ranges } = this.#options;
     if (level === 0) return;
     if (level === 1) {
@@ -215,10 +209,7 @@ export class MerkleExchange {
     }
   }
 
-  #comparedKeys(
-    fx: ReplicationEffects,
-    { differ }: Extract<AntiEntropyMessage, { kind: "COMPARED_KEYS" }>,
-  ): void {
+  #comparedKeys(fx: ReplicationEffects, { differ }: Message<"COMPARED_KEYS">): void {
     const before = this.#suspects;
     const isAgain = this.#isAgain;
     if (isAgain) this.#suspects = new Map();
@@ -255,7 +246,7 @@ export class MerkleExchange {
   /** The keys of the batch that is being sent. */
   #sent: readonly Key[] = [];
 
-  #accept(fx: ReplicationEffects, { items, rest }: Extract<AntiEntropyMessage, { kind: "REPAIRED" }>): void {
+  #accept(fx: ReplicationEffects, { items, rest }: Message<"REPAIRED">): void {
     accept(fx, this.#options.data, this.peer, items);
     const again = new Set(rest);
     for (const key of this.#sent) {
@@ -285,7 +276,7 @@ export class MerkleExchange {
     fx: ReplicationEffects,
     range: string,
     prefixes: readonly string[],
-    keys: Extract<Question, { kind: "COMPARE_KEYS" }>["keys"],
+    keys: Message<"COMPARE_KEYS">["keys"],
     again: boolean,
   ): void {
     this.#hashes += keys.length;
@@ -301,7 +292,7 @@ export class MerkleExchange {
 
   #ask(fx: ReplicationEffects, message: Unsized): void {
     this.#askedAt = fx.now;
-    this.#waiting = { for: "answer", until: fx.now + this.#options.answerWithin };
+    this.#waiting = { for: "answer", until: fx.now + this.#options.data.config.requestTimeout };
     this.#bytes += sendSized(fx, this.peer, message);
   }
 }

@@ -4,9 +4,9 @@
  * One node asks, step by step. The other answers each step from its present data and remembers nothing. So a lost
  * message only ends the exchange, and a message that comes twice is answered twice.
  */
-import type { KeyState } from "../../../clock/dotted.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key } from "../../../ids.ts";
+import type { KeyItem } from "../batch.ts";
 
 /** Fields of all messages of an exchange. */
 interface ExchangeHeader {
@@ -59,14 +59,14 @@ export type AntiEntropyMessage =
       readonly differ: readonly (readonly [Key, asked: string, own: string])[];
     })
   /** Asks the receiver to merge these states of keys that differ. */
-  | (ExchangeHeader & { readonly kind: "REPAIR"; readonly items: readonly (readonly [Key, KeyState])[] })
+  | (ExchangeHeader & { readonly kind: "REPAIR"; readonly items: readonly KeyItem[] })
   /**
    * The states are durable. `items`: states of which the answering node knew more. `rest`: such states that did not
    * fit, to be asked for again.
    */
   | (ExchangeHeader & {
       readonly kind: "REPAIRED";
-      readonly items: readonly (readonly [Key, KeyState])[];
+      readonly items: readonly KeyItem[];
       readonly rest: readonly Key[];
     })
   /** The comparison is not possible now, because the rings differ. */

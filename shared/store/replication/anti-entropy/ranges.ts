@@ -8,25 +8,14 @@ import type { Key, NodeId } from "../../../ids.ts";
 import { asKey } from "../../../ids.ts";
 import { MerkleForest, type KeyPosition } from "../../merkle/forest.ts";
 import { emptyHash, hashOfHashes } from "../../merkle/tree.ts";
-import type { KeyStore } from "../key-store.ts";
-import type { ClusterView } from "../types.ts";
-
-export interface KeyRangesOptions {
-  readonly node: NodeId;
-  /** Replicas of a key. */
-  readonly n: number;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
-  /** Called for each key that this node holds but does not own. */
-  readonly strayed: (key: Key) => void;
-}
+import type { PartOptions } from "../types.ts";
 
 /** Any key will do, because the topology is the same for all keys. */
 const someKey = asKey("");
 
 export class KeyRanges {
   readonly forest: MerkleForest;
-  readonly #options: KeyRangesOptions;
+  readonly #options: PartOptions;
   /**
    * The counting nodes, in the order in which a walk of the ring meets them. The list object stays the same until the
    * ring changes.
@@ -37,8 +26,9 @@ export class KeyRanges {
   /** The name of the range for each list of owners; null when this node is not an owner. */
   #names = new WeakMap<readonly NodeId[], { readonly range: string | null }>();
 
-  constructor(options: KeyRangesOptions) {
-    const { store, strayed } = options;
+  /** `strayed` is called for each key that this node holds but does not own. */
+  constructor(options: PartOptions, strayed: (key: Key) => void) {
+    const { store } = options;
     this.#options = options;
     this.#walk = this.#presentWalk;
     this.#nodes = this.#walk.toSorted();
@@ -71,8 +61,8 @@ export class KeyRanges {
 
   /** A fingerprint that is equal on nodes with the same placement of keys. */
   get fingerprint(): string {
-    const { n, view } = this.#options;
-    return (this.#fingerprint ??= hashOfHashes([`${n}`, `${view.ring.virtualNodes}`, ...this.#nodes]));
+    const { config, view } = this.#options;
+    return (this.#fingerprint ??= hashOfHashes([`${config.n}`, `${view.ring.virtualNodes}`, ...this.#nodes]));
   }
 
   /** The ranges that have keys here and that `peer` owns too, sorted. */
@@ -107,8 +97,8 @@ export class KeyRanges {
   }
 
   #place(key: Key): KeyPosition {
-    const { view, n, node } = this.#options;
-    const { owners } = view.placement(key, n);
+    const { view, config, node } = this.#options;
+    const { owners } = view.placement(key, config.n);
     let name = this.#names.get(owners);
     if (!name) {
       name = { range: owners.includes(node) ? owners.toSorted().join(separator) : null };

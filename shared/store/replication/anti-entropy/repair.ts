@@ -10,7 +10,7 @@ import type { Key, NodeId } from "../../../ids.ts";
 import { digestOf } from "../../merkle/digest.ts";
 import { type KeyItem, takeBatch } from "../batch.ts";
 import type { KeyStore } from "../key-store.ts";
-import type { ClusterView, ReplicationEffects } from "../types.ts";
+import type { PartOptions, ReplicationEffects } from "../types.ts";
 
 /** Most keys in one batch. */
 export const batchKeysMax = 100;
@@ -20,16 +20,10 @@ export const batchKeysMax = 100;
  */
 export const batchGap = 50;
 
-export interface LocalData {
-  readonly n: number;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
-}
-
 /** Merges the states into this node's data. */
 export function accept(
   fx: ReplicationEffects,
-  { n, view, store }: LocalData,
+  { config, view, store }: PartOptions,
   from: NodeId,
   items: readonly KeyItem[],
 ): void {
@@ -38,7 +32,7 @@ export function accept(
     const state = store.merge(key, known, theirs);
     if (state === known) continue;
     const origin = state.versions.at(-1)?.dot.node ?? from;
-    const replicas = view.placement(key, n).owners;
+    const replicas = view.placement(key, config.n).owners;
     store.replace(fx, key, state, { op: "internal", key }, { op: "anti-entropy", origin, replicas });
   }
 }

@@ -45,10 +45,9 @@ export class Candidates {
     return this.#search !== null;
   }
 
-  /** The time from which the first candidate may go; null when there are no candidates. */
-  get next(): TimeMs | null {
-    const next = Math.min(firstOf(this.#due), firstOf(this.#dueNamed));
-    return next === Infinity ? null : next;
+  /** The time from which the first candidate may go; Infinity when there are no candidates. */
+  get next(): TimeMs {
+    return Math.min(firstOf(this.#due), firstOf(this.#dueNamed));
   }
 
   /** The time from which `key` may go; null when it does not have to be purged. */

@@ -6,7 +6,7 @@ import type { Key, NodeId } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
 import { type KeyItem, takeBatch } from "../batch.ts";
 import type { KeyStore } from "../key-store.ts";
-import type { ClusterView, ReplicationConfig, ReplicationEffects } from "../types.ts";
+import type { PartOptions, ReplicationEffects } from "../types.ts";
 
 /** Sends this node's states of `keys`, as many as fit into one message. The rest follows in the next round. */
 export function sendCatchUp(fx: ReplicationEffects, store: KeyStore, to: NodeId, keys: readonly Key[]): void {
@@ -14,16 +14,10 @@ export function sendCatchUp(fx: ReplicationEffects, store: KeyStore, to: NodeId,
   if (items.length > 0) fx.send(to, { kind: "CATCH_UP", items }, internal);
 }
 
-export interface CatchingUp {
-  readonly store: KeyStore;
-  readonly view: ClusterView;
-  readonly config: ReplicationConfig;
-}
-
 /** Merges the states that `from` has sent, but only for keys that this node already holds. */
 export function mergeCatchUp(
   fx: ReplicationEffects,
-  { store, view, config }: CatchingUp,
+  { store, view, config }: PartOptions,
   from: NodeId,
   items: readonly KeyItem[],
 ): void {

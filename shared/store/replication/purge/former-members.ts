@@ -8,7 +8,7 @@
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
-import type { ClusterView, ReplicationConfig, ReplicationEffects, ReplicationPart } from "../types.ts";
+import type { ClusterView, PartOptions, ReplicationEffects, ReplicationPart } from "../types.ts";
 
 /** How often entries are checked in a lifetime, because other nodes may bring old entries again. */
 const checksPerLifetime = 4;
@@ -20,10 +20,7 @@ interface StampEntries {
   restore(nodes: readonly NodeId[]): void;
 }
 
-export interface FormerMembersOptions {
-  readonly node: NodeId;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
+export interface FormerMembersOptions extends Omit<PartOptions, "store"> {
   readonly stamps: StampEntries;
   readonly now: TimeMs;
 }
@@ -36,7 +33,7 @@ export class FormerMembers implements ReplicationPart {
   readonly #lifetime: TimeMs;
   /** Nodes that have an entry but no place on the ring, with the time since when. */
   readonly #goneSince = new Map<NodeId, TimeMs>();
-  #checkAt: TimeMs | null = null;
+  #checkAt: TimeMs = Infinity;
 
   constructor({ node, config, view, stamps, now }: FormerMembersOptions) {
     this.#node = node;
@@ -46,8 +43,8 @@ export class FormerMembers implements ReplicationPart {
     this.ringChanged(now);
   }
 
-  /** Null for a single node, because no other node could bring it an entry. */
-  get deadline(): TimeMs | null {
+  /** Infinity for a single node, because no other node could bring it an entry. */
+  get deadline(): TimeMs {
     return this.#checkAt;
   }
 
@@ -67,11 +64,11 @@ export class FormerMembers implements ReplicationPart {
       if (!present.has(node) && !this.#goneSince.has(node)) this.#goneSince.set(node, now);
     }
     const isAlone = nodes.length <= 1 && this.#goneSince.size === 0;
-    this.#checkAt = isAlone ? null : now + this.#lifetime / checksPerLifetime;
+    this.#checkAt = isAlone ? Infinity : now + this.#lifetime / checksPerLifetime;
   }
 
   tick(fx: ReplicationEffects): void {
-    if (this.#checkAt === null || fx.now < this.#checkAt) return;
+    if (fx.now < this.#checkAt) return;
     this.ringChanged(fx.now);
     const isLong = ([, since]: readonly [NodeId, TimeMs]) => since + this.#lifetime <= fx.now;
     const nodes = [...this.#goneSince].filter(isLong).map(([node]) => node);

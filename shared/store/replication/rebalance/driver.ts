@@ -6,7 +6,7 @@
  * waits for, and for which nodes, whenever that changes. So a move that does not continue says why.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { ReplicationMessage } from "../messages.ts";
+import type { Message } from "../messages.ts";
 import { isReachable } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
 import { internal } from "../../../node/outbox.ts";
@@ -26,8 +26,6 @@ import {
   type TopologyRecord,
 } from "./records.ts";
 import type { TopologyBroadcast } from "./topology-broadcast.ts";
-
-type HandoverDone = Extract<ReplicationMessage, { kind: "HANDOVER_DONE" }>;
 
 export interface MoveDriverOptions extends RebalanceOptions {
   readonly broadcast: TopologyBroadcast;
@@ -87,7 +85,8 @@ export class MoveDriver {
   }
 
   /** Records that `from` has sent all its keys, unless that is out of date. */
-  agree(fx: ReplicationEffects, from: NodeId, { about, version, ring, records }: HandoverDone): void {
+  agree(fx: ReplicationEffects, from: NodeId, report: Message<"HANDOVER_DONE">): void {
+    const { about, version, ring, records } = report;
     const move = this.#moves.get(about);
     if (move?.record.version !== version || move.ring !== ring) return;
     const sender = recordIn(records, from);

@@ -1,8 +1,7 @@
 /** The options of the rebalancer and its parts: the node, its view of the ring, and the data that it holds. */
 import type { NodeId } from "../../../ids.ts";
 import type { Handover } from "../handover.ts";
-import type { KeyStore } from "../key-store.ts";
-import type { ClusterView, ReplicationConfig } from "../types.ts";
+import type { PartOptions } from "../types.ts";
 import type { Actor } from "../actor.ts";
 import type { MissedPurges } from "./missed-purges.ts";
 import type { Placements } from "./placements.ts";
@@ -10,14 +9,10 @@ import type { Records } from "./records.ts";
 import type { Seeds } from "./seeds.ts";
 import type { Quarantine } from "./quarantine.ts";
 
-export interface RebalanceOptions {
-  readonly node: NodeId;
+export interface RebalanceOptions extends PartOptions {
   readonly address: string;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
   readonly records: Records;
   readonly placements: Placements;
-  readonly store: KeyStore;
   readonly handover: Handover;
   readonly quarantine: Quarantine;
   readonly missed: MissedPurges;

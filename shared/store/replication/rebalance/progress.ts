@@ -2,6 +2,7 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { Rings } from "./placements.ts";
 import { isUnfinished, type Phase, type TopologyRecord } from "./records.ts";
+import { transitions } from "./transitions.ts";
 
 /** The detail of the event "move" (shared/trace/names). */
 export interface MoveProgress {
@@ -52,16 +53,9 @@ export function initialProgress({ node, phase }: TopologyRecord): MoveProgress {
   return { about: node, kind, phase: "", epoch: 0, waitingFor: [] };
 }
 
-const next: Partial<Record<Phase, Phase>> = {
-  joining: "entering",
-  entering: "serving",
-  rebuilding: "serving",
-  leaving: "exiting",
-  exiting: "left",
-};
-
 /** The phase that follows an unfinished one. */
 export function phaseAfter(phase: Phase): Phase {
+  const next: Partial<Record<Phase, Phase>> = transitions["owners agreed"];
   const after = next[phase];
   if (after === undefined) throw new Error(`nothing follows ${phase} by itself`);
   return after;

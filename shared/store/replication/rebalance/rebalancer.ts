@@ -64,13 +64,7 @@ export class Rebalancer implements ReplicationPart {
 
   constructor(options: RebalanceOptions) {
     this.#options = options;
-    const { records, config, audience } = options;
-    const broadcast = new TopologyBroadcast({
-      records,
-      missed: options.missed,
-      retryAfter: config.requestTimeout,
-      audience,
-    });
+    const broadcast = new TopologyBroadcast(options);
     this.#broadcast = broadcast;
     const transition = this.#transition;
     this.#bootstrap = new Bootstrap({ ...options, broadcast, transition });
@@ -86,16 +80,15 @@ export class Rebalancer implements ReplicationPart {
     this.#reports = new HandoverReports(options);
   }
 
-  get deadline(): TimeMs | null {
-    let earliest = Math.min(
+  get deadline(): TimeMs {
+    const earliest = Math.min(
       this.#bootstrap.deadline,
       this.#broadcast.deadline,
       this.#driver.deadline,
       this.#reports.deadline,
       this.#options.quarantine.deadline,
     );
-    if (this.#orphans.size > 0) earliest = Math.min(earliest, ...this.#orphans.values());
-    return earliest === Infinity ? null : earliest;
+    return this.#orphans.size === 0 ? earliest : Math.min(earliest, ...this.#orphans.values());
   }
 
   /**

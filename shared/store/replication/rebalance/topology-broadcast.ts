@@ -11,8 +11,7 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { ReplicationEffects } from "../types.ts";
 import type { About } from "../../../node/types.ts";
-import type { MissedPurges } from "./missed-purges.ts";
-import type { Records } from "./records.ts";
+import type { RebalanceOptions } from "./options.ts";
 
 /** The trace lists these messages as membership, because they say who is there and do not follow from a request. */
 export const aboutTopology: About = { op: "membership" };
@@ -29,23 +28,15 @@ interface Peer {
   retryAt: TimeMs;
 }
 
-export interface TopologyBroadcastOptions {
-  readonly records: Records;
-  readonly missed: MissedPurges;
-  readonly retryAfter: TimeMs;
-  /** Members that are reachable, without this node, by name. */
-  readonly audience: () => readonly NodeId[];
-}
-
 export class TopologyBroadcast {
-  readonly #options: TopologyBroadcastOptions;
+  readonly #options: RebalanceOptions;
   readonly #peers = new Map<NodeId, Peer>();
   /** Members that have not acknowledged all records yet. Normally this is empty, so a tick has nothing to do. */
   readonly #unacknowledged = new Set<NodeId>();
   #reminderAt: TimeMs | null = null;
   #turn = 0;
 
-  constructor(options: TopologyBroadcastOptions) {
+  constructor(options: RebalanceOptions) {
     this.#options = options;
   }
 
@@ -141,13 +132,13 @@ export class TopologyBroadcast {
   }
 
   tick(fx: ReplicationEffects): void {
-    const { records, retryAfter, audience, missed } = this.#options;
+    const { records, config, audience, missed } = this.#options;
     this.#remind(fx.now);
     if (this.#unacknowledged.size === 0) return;
     for (const node of audience()) {
       const peer = this.#peers.get(node);
       if (!peer || peer.acked >= peer.wanted || peer.retryAt > fx.now) continue;
-      peer.retryAt = fx.now + retryAfter;
+      peer.retryAt = fx.now + config.requestTimeout;
       fx.send(
         node,
         { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.wireFields },

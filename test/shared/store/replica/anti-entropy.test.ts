@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type Key } from "../../../../shared/ids.ts";
-import { nothingRestored } from "../../../../shared/store/replica/types.ts";
 import { manyKeys } from "../replication/anti-entropy/group.ts";
 import { Cluster } from "./cluster.ts";
+import { nothingRestored } from "./nothing-restored.ts";
 
 /** A cluster whose nodes find these keys on their disks. */
 function clusterWith(keys: Readonly<Record<string, ReadonlyMap<Key, KeyState>>>): Cluster {

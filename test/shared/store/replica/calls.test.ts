@@ -4,8 +4,8 @@ import { asNodeId } from "../../../../shared/ids.ts";
 import { type Module, reducer } from "../../../../shared/node/tables/module.ts";
 import { Replica } from "../../../../shared/store/replica/replica.ts";
 import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
-import { nothingRestored } from "../../../../shared/store/replica/types.ts";
 import { Cluster } from "./cluster.ts";
+import { nothingRestored } from "./nothing-restored.ts";
 
 const transfer = (amount: number) => ({
   module: "bank",

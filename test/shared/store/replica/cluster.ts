@@ -15,7 +15,6 @@ import { Replica } from "../../../../shared/store/replica/replica.ts";
 import {
   type Input,
   type MessageBody,
-  nothingRestored,
   type Output,
   type Restored,
   type StoreRequest,
@@ -29,6 +28,7 @@ import type {
 } from "../../../../shared/store/replication/types.ts";
 import type { Emitted, Envelope, Outcome, OutgoingMessage } from "../../../../shared/node/types.ts";
 import { DeliveryQueue } from "../delivery-queue.ts";
+import { nothingRestored } from "./nothing-restored.ts";
 
 const latency = 1;
 const epoch = 1_000_000;

@@ -3,14 +3,11 @@ import { describe, expect, it } from "vitest";
 import type { BroadcastState } from "../../../../shared/store/broadcast/types.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { keptOnRebuild, mutationOf, restoredFrom } from "../../../../shared/store/replica/durable.ts";
-import {
-  type DurableRecord,
-  nothingRestored,
-  type Restored,
-} from "../../../../shared/store/replica/types.ts";
+import { type DurableRecord, type Restored } from "../../../../shared/store/replica/types.ts";
 import { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
+import { nothingRestored } from "./nothing-restored.ts";
 
 const node = asNodeId("node-1");
 const key = fc.constantFrom(asKey("a"), asKey("a b"), asKey("ключ"), asKey("__proto__"));

@@ -3,12 +3,9 @@ import { describe, expect, it } from "vitest";
 import { asKey, asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
 import { Replica } from "../../../../shared/store/replica/replica.ts";
-import {
-  nothingRestored,
-  type ReplicaConfig,
-  type Restored,
-} from "../../../../shared/store/replica/types.ts";
+import { type ReplicaConfig, type Restored } from "../../../../shared/store/replica/types.ts";
 import { Cluster } from "./cluster.ts";
+import { nothingRestored } from "./nothing-restored.ts";
 
 const config: ReplicaConfig = {
   node: asNodeId("node-1"),

@@ -1,8 +1,8 @@
 /** A start on a wrong, empty folder, such as a volume that is not mounted, proves nothing about the right one. */
 import { expect, it } from "vitest";
 import { asKey } from "../../../../shared/ids.ts";
-import { nothingRestored } from "../../../../shared/store/replica/types.ts";
 import { StrongCluster } from "../strong/cluster.ts";
+import { nothingRestored } from "./nothing-restored.ts";
 
 const three = ["node-1", "node-2", "node-3"];
 const two = three.slice(1);

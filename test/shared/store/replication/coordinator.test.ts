@@ -159,7 +159,7 @@ describe("a write", () => {
     fx.now = 1_000;
     coordinator.tick(fx);
     expect(errorOf(fx.outcomes[0])).toMatchObject({ code: "timed_out", definite: false });
-    expect(coordinator.deadline).toBeNull();
+    expect(coordinator.deadline).toBe(Infinity);
   });
 
   it("forwarded twice by the network is carried out once", () => {

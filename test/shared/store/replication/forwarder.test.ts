@@ -66,7 +66,7 @@ describe("a request to a node that owns no copy", () => {
       const scene = coordinatorOfA();
       scene.moves.placement = { owners: [], pending: [], epoch: 0 };
       scene.coordinator.request(scene.fx, request("put"));
-      scene.fx.now = scene.coordinator.deadline!;
+      scene.fx.now = scene.coordinator.deadline;
       scene.coordinator.tick(scene.fx);
       const message = expect.stringContaining("still entering the ring") as string;
       expect(scene.fx.outcomes).toMatchObject([{ error: { code: "unavailable", definite: true, message } }]);

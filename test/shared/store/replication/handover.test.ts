@@ -156,7 +156,7 @@ describe("handover", () => {
     expect(handover.isDone(recordOf(b, "joining"))).toBe(false);
     change(recordOf(b, "entering", 2));
     expect(handover.isDone(recordOf(b, "entering", 2))).toBe(false);
-    expect(handover.deadline).toBeNull();
+    expect(handover.deadline).toBe(Infinity);
   });
 
   it("takes no part while this node's own data is not there or does not count", () => {
@@ -179,7 +179,7 @@ describe("handover", () => {
     fx.now = 1_000;
     handover.tick(fx);
     expect(fx.takeSent()).toEqual([]);
-    expect(handover.deadline).toBeNull();
+    expect(handover.deadline).toBe(Infinity);
     expect(handover.isDone(joining)).toBe(false);
     dead.delete(b);
     fx.now = 2_000;
@@ -189,7 +189,7 @@ describe("handover", () => {
     handover.receive(fx, b, { kind: "HANDOVER_ACK", batch: again.batch });
     handover.receive(fx, b, { kind: "HANDOVER_ACK", batch: again.batch });
     expect(fx.takeSent()).toEqual([]);
-    expect(handover.deadline).toBeNull();
+    expect(handover.deadline).toBe(Infinity);
     expect(handover.isDone(joining)).toBe(true);
   });
 

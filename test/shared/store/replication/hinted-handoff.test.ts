@@ -39,7 +39,7 @@ describe("a hint", () => {
     expect(made.keeper.progress()).toEqual([]);
     expect(disk(made.fx.records)).toEqual([]);
     expect(events(made, "hints-delivered")).toEqual([{ target: b, keys: [keyNumber(0)] }]);
-    expect(made.keeper.deadline).toBeNull();
+    expect(made.keeper.deadline).toBe(Infinity);
   });
 
   it("is merged with the one kept before for the same owner and key", () => {
@@ -124,6 +124,7 @@ describe("a hint", () => {
     // Two that pass a hint to and fro are due for ever, and no time passes in a simulation.
     keeper.tick(fx);
     expect(keeper.deadline).toBeGreaterThan(fx.now);
+    expect(keeper.deadline).toBeLessThan(Infinity);
   });
 
   it("that nobody is left for becomes a copy of this node's own, for whoever owns the key one day", () => {
@@ -132,7 +133,7 @@ describe("a hint", () => {
     for (const node of [b, c]) made.statuses.set(node, "left");
     tick(made, 3_000);
     expect([...made.store.all.keys()]).toEqual([0, 1, 2].map(keyNumber));
-    expect(made.keeper.deadline).toBeNull();
+    expect(made.keeper.deadline).toBe(Infinity);
   });
 });
 describe("the owner", () => {

@@ -99,7 +99,7 @@ export class Household {
       if (due > end) break;
       this.#setNow(due);
       for (const { part, fx } of this.homes.values()) {
-        if (part.deadline !== null && part.deadline <= this.now) part.tick(fx);
+        if (part.deadline <= this.now) part.tick(fx);
       }
       this.carry();
     }
@@ -142,7 +142,7 @@ export class Household {
   }
 
   #earliest(): number {
-    return Math.min(...[...this.homes.values()].map(({ part }) => part.deadline ?? Infinity));
+    return Math.min(...[...this.homes.values()].map(({ part }) => part.deadline));
   }
 
   #setNow(now: number): void {

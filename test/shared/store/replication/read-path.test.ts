@@ -188,7 +188,7 @@ describe("a causal read", () => {
     const asked = get(made, { ...causal, ...(waitFor !== undefined && { waitFor }) });
     for (const owner of [b, c]) answer(made, owner, asked, red);
     while (made.fx.outcomes.length === 0) {
-      made.fx.now = made.coordinator.deadline!;
+      made.fx.now = made.coordinator.deadline;
       made.coordinator.tick(made.fx);
     }
     expect(made.fx.now).toBe(until);

@@ -75,7 +75,7 @@ export class Group {
       deadlines: () => Array.from(this.#machines.values(), ({ part }) => part.deadline),
       tick: () => {
         for (const machine of this.#machines.values())
-          if ((machine.part.deadline ?? Infinity) <= this.now) machine.part.tick(this.#effects(machine));
+          if (machine.part.deadline <= this.now) machine.part.tick(this.#effects(machine));
       },
     },
   );
