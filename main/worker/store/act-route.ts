@@ -1,12 +1,12 @@
 /** `POST /api/v1/act`: requests to the broadcast application. The body is the act; the answer carries its stamp. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
-import { type Act, type ActAnswer, broadcastOrders } from "../../../shared/store/broadcast/types.ts";
-import { isNodeId, type NodeId, type RequestId } from "../../../shared/ids.ts";
+import { type Act, broadcastOrders } from "../../../shared/store/broadcast/types.ts";
+import { isNodeId, type NodeId } from "../../../shared/ids.ts";
+import type { StoreOutcomes } from "../../../shared/store/replica/types.ts";
 import { readJson } from "../http/body.ts";
 import { HttpError, errorBody, sendJson, statusOf } from "../http/http.ts";
-
-export type RunAct = (act: Act, answer: (answer: ActAnswer, request: RequestId) => void) => void;
+import type { StoreHost } from "./service.ts";
 
 /** Room for the longest text with every character escaped. */
 const bodyBytesMax = 32 * 1024;
@@ -29,13 +29,14 @@ const actSchema = z.discriminatedUnion("kind", [
 
 /** Throws HttpError "bad_input". When the application refuses an act, the answer has the application's code. */
 export async function handleAct(
+  host: StoreHost,
   request: IncomingMessage,
   response: ServerResponse,
-  run: RunAct,
 ): Promise<void> {
   const act = parseAct(await readJson(request, bodyBytesMax, expected));
-  run(act, (answer, request) => {
-    if (answer.ok) sendJson(response, 200, { ...answer, request_id: request });
+  host.ask<StoreOutcomes["act"]>({ kind: "act", act }, (outcome, id) => {
+    const answer = outcome.ok ? outcome.result : outcome.error;
+    if (answer.ok) sendJson(response, 200, { ...answer, request_id: id });
     else sendJson(response, statusOf[answer.code], errorBody(answer.code, answer.message));
   });
 }

@@ -3,24 +3,21 @@
  * durable.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { RequestId } from "../../../shared/ids.ts";
-import type { TableCall } from "../../../shared/store/replica/types.ts";
 import type { CallOutcome } from "../../../shared/store/tables/runtime.ts";
 import { callError } from "./call-errors.ts";
 import { readJson } from "../http/body.ts";
 import { tokenOf } from "./data-request.ts";
 import { sendError, sendJson } from "../http/http.ts";
 import { namesIn } from "./table-routes.ts";
+import type { StoreHost } from "./service.ts";
 
 export const callPath = "/api/v1/call/";
 
 const bodyBytesMax = 1024 * 1024;
 
-export type RunCall = (call: TableCall, answer: (outcome: CallOutcome, request: RequestId) => void) => void;
-
 /** Throws HttpError when something is wrong with the request. */
 export async function handleCall(
-  run: RunCall,
+  host: StoreHost,
   path: string,
   isReplicated: boolean,
   request: IncomingMessage,
@@ -29,13 +26,10 @@ export async function handleCall(
   const [module = "", reducer = ""] = namesIn(path, callPath);
   const args = await readArguments(request);
   const token = isReplicated ? tokenOf(request) : undefined;
-  run({ module, reducer, args, isReplicated, token }, (outcome, id) => {
-    if (outcome.ok) {
-      const { result, changed, index, repeated } = outcome;
-      sendJson(response, 200, { module, reducer, result, changed, index, repeated, request_id: id });
-      return;
-    }
-    sendError(response, callError(outcome.error));
+  host.call<CallOutcome>({ kind: "call", module, reducer, args, isReplicated, token }, (outcome, id) => {
+    if (!outcome.ok) return sendError(response, callError(outcome.error));
+    const { result, changed, index, repeated } = outcome;
+    sendJson(response, 200, { module, reducer, result, changed, index, repeated, request_id: id });
   });
 }
 

@@ -1,74 +1,40 @@
 /** What the store adds to a running node: its API with the fast path, its notices, and its limit of data. */
 import type { NodeId } from "../../../shared/ids.ts";
-import type { Schema } from "../../../shared/node/tables/schema.ts";
 import { isPartMessage } from "../../../shared/store/cluster-snapshots/cutter.ts";
 import { recoveredEvent } from "../../../shared/store/replica/recovered-event.ts";
 import type { Replica } from "../../../shared/store/replica/replica.ts";
 import type { MessageBody } from "../../../shared/store/replica/types.ts";
 import type { MemoryLevel } from "../../../shared/store/replication/memory.ts";
-import { Strategies } from "../../../shared/store/replication/strategies/behaviours.ts";
 import { now } from "../../time.ts";
-import type { Extension, NodeCallbacks, NodeParts } from "../adapter.ts";
+import type { Extension, NodeParts } from "../adapter.ts";
 import type { HostHooks } from "../host.ts";
 import { NamesakeError } from "../peers/namesake.ts";
-import { Seeds } from "../peers/seeds.ts";
 import type { DataLimit } from "./data-limit.ts";
 import { handleData } from "./data-routes.ts";
 import { addFastPath } from "./fast-path/fast-path.ts";
-import type { Merges } from "./merges/merges.ts";
-import { showing } from "./merges/shown.ts";
-import { ReplicationMetrics } from "./node-metrics.ts";
 import { Notices } from "./notices/notices.ts";
 import { OneWay } from "./notices/one-way.ts";
-import type { StoreOptions } from "./options.ts";
 import { storeRoutes } from "./routes.ts";
-import { serviceOf, type StoreHost } from "./service.ts";
-import { ClusterSnapshots } from "./snapshots/service.ts";
+import { serviceOf, type StoreParts } from "./service.ts";
 import { SubscriptionFeed } from "./subscription-feed.ts";
 import { subscribePath } from "./subscription-query.ts";
 import type { StoreCommand } from "../../../shared/store/replica/types.ts";
-
-interface StoreParts {
-  readonly options: StoreOptions;
-  readonly callbacks: NodeCallbacks;
-  readonly schema: Schema;
-  readonly merges: Merges;
-  readonly dataLimit: DataLimit;
-}
 
 /** How often the node is asked what it waits for. */
 const noticeIntervalMs = 250;
 
 export function extendStore(parts: NodeParts, own: StoreParts): Extension {
-  const { node, address, life, peers, storage, connections } = parts;
+  const { node, address, peers, storage } = parts;
   const { options, schema, dataLimit } = own;
-  const { notice, leave } = own.callbacks;
-  const replica = parts.core as Replica;
-  const host: StoreHost = parts.host;
+  const { notice } = own.callbacks;
+  const service = serviceOf(parts, own);
+  const { host, seeds, snapshots, replication } = service;
+  const { replica } = service.subject;
   const strategies = options.replication.conflicts ?? {};
-  const subject = { options, node, address, life, replica };
-  const seeds = new Seeds(node, options.seeds, notice);
   const oneWay = new OneWay(node, address, notice);
   const notices = new Notices(node, notice);
-  const replication = new ReplicationMetrics();
-  const snapshots = new ClusterSnapshots(subject, host, schema);
   const subscriptions = new SubscriptionFeed(storage.store, schema.modules);
   storage.store.onCommitted(() => subscriptions.committed());
-  const show = showing(new Strategies(strategies), own.merges);
-  const limits = { data: dataLimit, connections };
-  const service = serviceOf({
-    subject,
-    host,
-    snapshots,
-    peers,
-    seeds,
-    storage,
-    schema,
-    replication,
-    show,
-    limits,
-    leave,
-  });
   const closeFastPath = addFastPath(parts.server, service, parts.guard);
   const polling = setInterval(() => {
     notices.poll(replica, now());

@@ -5,12 +5,7 @@ import type { DataLimit } from "./data-limit.ts";
 import { heapBytesMax } from "../limits/heap.ts";
 import { uploads } from "../limits/uploads.ts";
 
-export interface Limits {
-  readonly data: DataLimit;
-  readonly connections: ConnectionLimit;
-}
-
-export function limitMetrics({ data, connections }: Limits): Metric[] {
+export function limitMetrics(data: DataLimit, connections: ConnectionLimit): Metric[] {
   const { heapUsed, rss } = process.memoryUsage();
   return [
     gauge("lightcone_data_bytes", "Estimated memory that the node's data takes.", data.bytes),

@@ -48,65 +48,42 @@ export class OperationMetrics {
   }
 }
 
-const countedNames: ReadonlySet<string> = new Set([
-  "hints-delivered",
-  "hints-dropped",
-  "discarded",
-  "repeated",
+/** The metric that counts each event: its name and its help. */
+const countedEvents = new Map<string, readonly [string, string]>([
+  ["hints-delivered", ["lightcone_hints_delivered_total", "Hints made durable by their owner."]],
+  ["hints-dropped", ["lightcone_hints_dropped_total", "Hints given up."]],
+  [
+    "discarded",
+    ["lightcone_versions_discarded_total", "Versions that lost to a concurrent one under last-write-wins."],
+  ],
+  [
+    "repeated",
+    [
+      "lightcone_requests_repeated_total",
+      "Retried requests that were recognised by their token and not carried out again.",
+    ],
+  ],
+  ["REPLICATE", ["lightcone_read_repairs_total", "Copies sent to replicas that a read found out of date."]],
 ]);
 
 /** Whether an event is needed for the metrics, whoever else sees it. */
 export const isCounted: IsSeen = (name, op) =>
-  (name === "REPLICATE" && op === "get") || countedNames.has(name);
+  name === "REPLICATE" ? op === "get" : countedEvents.has(name);
 
 /** Metrics of replication, counted from the events that `isCounted` names. */
 export class ReplicationMetrics {
-  #hintsDelivered = 0;
-  #hintsDropped = 0;
-  #discarded = 0;
-  #repeated = 0;
-  #repairs = 0;
+  readonly #counts = new Map<string, number>();
 
   observe({ name, type, op, detail }: Emitted): void {
-    switch (name) {
-      case "hints-delivered":
-        this.#hintsDelivered += texts(detail?.["keys"]).length;
-        break;
-      case "hints-dropped":
-        this.#hintsDropped += texts(detail?.["keys"]).length;
-        break;
-      case "discarded":
-        this.#discarded += 1;
-        break;
-      case "repeated":
-        this.#repeated += 1;
-        break;
-      case "REPLICATE":
-        if (type === "send" && op === "get") this.#repairs += 1;
-        break;
-    }
+    if (!isCounted(name, op) || (name === "REPLICATE" && type !== "send")) return;
+    const amount = name.startsWith("hints-") ? texts(detail?.["keys"]).length : 1;
+    this.#counts.set(name, (this.#counts.get(name) ?? 0) + amount);
   }
 
   metrics(): Metric[] {
-    return [
-      counter("lightcone_hints_delivered_total", "Hints made durable by their owner.", this.#hintsDelivered),
-      counter("lightcone_hints_dropped_total", "Hints given up.", this.#hintsDropped),
-      counter(
-        "lightcone_versions_discarded_total",
-        "Versions that lost to a concurrent one under last-write-wins.",
-        this.#discarded,
-      ),
-      counter(
-        "lightcone_requests_repeated_total",
-        "Retried requests that were recognised by their token and not carried out again.",
-        this.#repeated,
-      ),
-      counter(
-        "lightcone_read_repairs_total",
-        "Copies sent to replicas that a read found out of date.",
-        this.#repairs,
-      ),
-    ];
+    return Array.from(countedEvents, ([event, [name, help]]) =>
+      counter(name, help, this.#counts.get(event) ?? 0),
+    );
   }
 }
 

@@ -5,24 +5,17 @@ import { isNodeId, keyBytesMax, type NodeId, type RequestId, valueBytesMax } fro
 import type { StrongAsk } from "../../../shared/store/replica/types.ts";
 import type { CallOutcome } from "../../../shared/store/tables/runtime.ts";
 import type { TransactionStep, TransactionResult } from "../../../shared/store/strong/operations.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
 import { readJson } from "../http/body.ts";
 import { callError } from "./call-errors.ts";
 import { bodyBytesMax } from "../http/keys.ts";
 import { tokenOf } from "./data-request.ts";
 import { HttpError } from "../http/http.ts";
-import type { Answer } from "../host.ts";
 import { raftStatus } from "./raft-view.ts";
-import type { Subject } from "./views.ts";
 import type { HandlerWith, Routes } from "../http/router.ts";
+import type { Service, StoreHost } from "./service.ts";
 
-export type RunStrong = (asked: StrongAsk, token: string | undefined, answer: Answer<CallOutcome>) => void;
-
-interface RaftService {
-  readonly subject: Subject;
-  readonly strong: RunStrong;
-}
-
-type Route = HandlerWith<RaftService>;
+type Route = HandlerWith<Service>;
 
 const stepsMax = 128;
 
@@ -57,12 +50,12 @@ const transactionBody = z.strictObject({
 
 /** Rejects with HttpError. */
 export function askStrong(
-  run: RunStrong,
+  host: StoreHost,
   asked: StrongAsk,
   token?: string,
 ): Promise<Extract<CallOutcome, { ok: true }> & { readonly id: RequestId }> {
   return new Promise((resolve, reject) =>
-    run(asked, token, (outcome, id) =>
+    host.call<CallOutcome>({ kind: "strong", asked, token }, (outcome, id) =>
       outcome.ok ? resolve({ ...outcome, id }) : reject(callError(outcome.error)),
     ),
   );
@@ -83,26 +76,26 @@ export async function readBody<Body>(
   );
 }
 
-const transaction: Route = async ({ strong }, _query, request) => {
+const transaction: Route = async ({ host }, _query, request) => {
   const example = `{"compare": [{"key": "a", "value": "1"}], "success": [{"put": "b", "value": "2"}], "failure": [{"get": "a"}]}`;
   const body = await readBody(request, transactionBody, example);
   const { result, index, repeated, id } = await askStrong(
-    strong,
+    host,
     { kind: "transaction", ...body },
     tokenOf(request),
   );
   return { ...(result as TransactionResult), index, repeated, request_id: id };
 };
 
-const takeOver: Route = async ({ subject, strong }) => {
-  const { result } = await askStrong(strong, { kind: "take-over" });
+const takeOver: Route = async ({ subject, host }) => {
+  const { result } = await askStrong(host, { kind: "take-over" });
   return { node_id: subject.node, rows_taken_over: result };
 };
 
 /** A route that steers Raft, and answers with the state after that. */
 function steering<Body>(schema: z.ZodType<Body>, example: string, asked: (body: Body) => StrongAsk): Route {
-  return async ({ subject, strong }, _query, request) => {
-    await askStrong(strong, asked(await readBody(request, schema, example)));
+  return async ({ subject, host }, _query, request) => {
+    await askStrong(host, asked(await readBody(request, schema, example)));
     return raftStatus(subject);
   };
 }
@@ -110,16 +103,15 @@ function steering<Body>(schema: z.ZodType<Body>, example: string, asked: (body: 
 const recoverBody = z.strictObject({ accept_data_loss: z.boolean().default(false) });
 
 /** Without consent, the error says what a recovery would do. */
-const recover: Route = async ({ subject, strong }, _query, request) => {
+const recover: Route = async ({ subject, host }, _query, request) => {
   const body = await readBody(request, recoverBody, `{"accept_data_loss": true}`);
   if (body.accept_data_loss) {
-    const { result } = await askStrong(strong, { kind: "recover" });
+    const { result } = await askStrong(host, { kind: "recover" });
     return { ...raftStatus(subject), recovery: result };
   }
-  const plan = await new Promise<string>((resolve) =>
-    strong({ kind: "recover", isDryRun: true }, undefined, (outcome) =>
-      resolve(outcome.ok ? (outcome.result as string) : outcome.error.message),
-    ),
+  const plan = await askStrong(host, { kind: "recover", isDryRun: true }).then(
+    ({ result }) => result as string,
+    messageOf,
   );
   throw new HttpError(
     "bad_input",

@@ -2,26 +2,22 @@
 import type { IncomingMessage } from "node:http";
 import { isNodeId, type NodeId } from "../../../shared/ids.ts";
 import { parseAddress } from "../peers/address.ts";
-import { handleAct, type RunAct } from "./act-route.ts";
+import { handleAct } from "./act-route.ts";
 import { readJson } from "../http/body.ts";
-import { callPath, handleCall, readArguments, type RunCall } from "./call-route.ts";
-import type { DataService } from "./data-routes.ts";
+import { callPath, handleCall, readArguments } from "./call-route.ts";
 import { hints, keyPath, keyState } from "./key-views.ts";
 import { compareNow, merkleTree } from "./merkle-routes.ts";
-import { raftRoutes, type RunStrong } from "./raft-routes.ts";
+import { raftRoutes } from "./raft-routes.ts";
 import { snapshotRoutes } from "./snapshots/routes.ts";
-import type { ClusterSnapshots } from "./snapshots/service.ts";
 import {
   answerQuery,
   answerStrongQuery,
   meansReplicated,
   queryPath,
-  type TableService,
   tableRows,
   tablesPath,
 } from "./table-routes.ts";
 import {
-  type Subject,
   gossipMembers,
   gossipRumours,
   gossipStatus,
@@ -34,24 +30,7 @@ import {
 import { HttpError, send } from "../http/http.ts";
 import { keyIn } from "../http/keys.ts";
 import type { HandlerWith, Routes } from "../http/router.ts";
-import type { Seeds } from "../peers/seeds.ts";
-import type { StoreHost } from "./service.ts";
-
-export interface Service {
-  readonly subject: Subject;
-  readonly data: DataService;
-  readonly act: RunAct;
-  readonly call: RunCall;
-  readonly strong: RunStrong;
-  readonly tables: TableService;
-  readonly snapshots: ClusterSnapshots;
-  readonly host: StoreHost;
-  readonly seeds: Seeds;
-  leave(): void;
-  metrics(): string;
-  /** Resolves at once unless the node is paused. */
-  awake(): Promise<void> | undefined;
-}
+import type { Service } from "./service.ts";
 
 const rowsShownMax = 1_000;
 const eventsShownMax = 1_000;
@@ -64,7 +43,7 @@ const table: Routes<HandlerWith<Service>> = {
   },
   [`${callPath}{module}/{reducer}`]: {
     POST: (service, query, request, response, path) =>
-      handleCall(service.call, path, isReplicated(path, service, query), request, response),
+      handleCall(service.host, path, isReplicated(path, service, query), request, response),
   },
   [`${tablesPath}{module}/{table}`]: {
     GET: (service, query, _request, _response, path) => {
@@ -77,7 +56,7 @@ const table: Routes<HandlerWith<Service>> = {
     POST: async (service, query, request, _response, path) => {
       const args = await readArguments(request);
       if (!isReplicated(path, service, query)) return answerQuery(service.tables, path, args);
-      return answerStrongQuery(service.tables, service.strong, path, args);
+      return answerStrongQuery(service.tables, service.host, path, args);
     },
   },
   "/api/v1/vector-clock": {
@@ -90,7 +69,7 @@ const table: Routes<HandlerWith<Service>> = {
   "/api/v1/hints": { GET: ({ subject }) => hints(subject) },
   "/api/v1/ring": { GET: ({ subject }, query) => ring(subject, query.get("key")) },
   "/api/v1/status": { GET: ({ subject }) => status(subject) },
-  "/api/v1/act": { POST: ({ act }, _query, request, response) => handleAct(request, response, act) },
+  "/api/v1/act": { POST: ({ host }, _query, request, response) => handleAct(host, request, response) },
   "/api/v1/merkle-tree": {
     GET: ({ subject }, query) => merkleTree(subject, query.get("range"), query.get("prefix")),
   },

@@ -1,43 +1,62 @@
 /** Everything that the store's routes need from a node, bound to the node's parts. */
 import { isStrongKey } from "../../../shared/store/replication/strong-settings.ts";
 import type { OperationOutcome } from "../../../shared/store/replication/types.ts";
+import { Strategies } from "../../../shared/store/replication/strategies/behaviours.ts";
+import type { Replica } from "../../../shared/store/replica/replica.ts";
 import type { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Host } from "../host.ts";
-import { limitMetrics, type Limits } from "./limit-metrics.ts";
-import { OperationMetrics, nodeMetrics, type ReplicationMetrics } from "./node-metrics.ts";
-import type { NodeStorage } from "../node-storage.ts";
-import type { Peers } from "../peers/peers.ts";
+import { limitMetrics } from "./limit-metrics.ts";
+import { OperationMetrics, nodeMetrics, ReplicationMetrics } from "./node-metrics.ts";
 import { raftMetrics } from "./raft-metrics.ts";
-import type { Service } from "./routes.ts";
-import type { Seeds } from "../peers/seeds.ts";
+import { Seeds } from "../peers/seeds.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { Tokens } from "./tokens.ts";
 import type { Subject } from "./views.ts";
-import type { StoreCommand, StoreOutcomes, StoreRequest } from "../../../shared/store/replica/types.ts";
+import type { StoreCommand, StoreRequest } from "../../../shared/store/replica/types.ts";
 import { renderMetrics } from "../http/metrics.ts";
+import type { NodeCallbacks, NodeParts } from "../adapter.ts";
+import type { DataLimit } from "./data-limit.ts";
+import type { DataService } from "./data-routes.ts";
+import type { Merges } from "./merges/merges.ts";
+import { showing } from "./merges/shown.ts";
+import type { StoreOptions } from "./options.ts";
+import { ClusterSnapshots } from "./snapshots/service.ts";
+import type { TableService } from "./table-routes.ts";
 
 export type StoreHost = Host<StoreRequest, StoreCommand>;
 
-interface ServiceParts {
-  readonly subject: Subject;
-  readonly host: StoreHost;
-  readonly peers: Peers;
-  readonly seeds: Seeds;
-  readonly storage: NodeStorage;
-  readonly limits: Limits;
+export interface StoreParts {
+  readonly options: StoreOptions;
+  readonly callbacks: NodeCallbacks;
   readonly schema: Schema;
-  readonly snapshots: Service["snapshots"];
-  readonly replication: ReplicationMetrics;
-  readonly show: Service["data"]["show"];
-  /** POST /gossip/leave. */
-  readonly leave: () => void;
+  readonly merges: Merges;
+  readonly dataLimit: DataLimit;
 }
 
-export function serviceOf(parts: ServiceParts): Service {
-  const { subject, host, seeds, storage, schema, replication, show } = parts;
-  const operations = new OperationMetrics();
-  const { options, replica } = subject;
+export interface Service {
+  readonly subject: Subject;
+  readonly data: DataService;
+  readonly tables: TableService;
+  readonly snapshots: ClusterSnapshots;
+  readonly replication: ReplicationMetrics;
+  readonly host: StoreHost;
+  readonly seeds: Seeds;
+  leave(): void;
+  metrics(): string;
+  /** Resolves at once unless the node is paused. */
+  awake(): Promise<void> | undefined;
+}
+
+export function serviceOf(parts: NodeParts, own: StoreParts): Service {
+  const { node, address, life, storage, connections } = parts;
+  const { options, schema, callbacks } = own;
   const { store } = storage;
+  const host: StoreHost = parts.host;
+  const replica = parts.core as Replica;
+  const subject = { options, node, address, life, replica };
+  const seeds = new Seeds(node, options.seeds, callbacks.notice);
+  const operations = new OperationMetrics();
+  const replication = new ReplicationMetrics();
   const isAlone = () => replica.members().length === 1;
   return {
     subject,
@@ -52,14 +71,8 @@ export function serviceOf(parts: ServiceParts): Service {
           reply(isAlone() ? explained(outcome, seeds) : outcome, id);
         });
       },
-      show,
+      show: showing(new Strategies(options.replication.conflicts ?? {}), own.merges),
     },
-    act: (act, answer) =>
-      host.ask<StoreOutcomes["act"]>({ kind: "act", act }, (outcome, id) =>
-        answer(outcome.ok ? outcome.result : outcome.error, id),
-      ),
-    call: (call, answer) => host.call({ kind: "call", ...call }, answer),
-    strong: parts.snapshots.strong,
     tables: {
       tables: store.tables,
       get position() {
@@ -67,10 +80,11 @@ export function serviceOf(parts: ServiceParts): Service {
       },
       modules: schema.modules,
     },
-    snapshots: parts.snapshots,
+    snapshots: new ClusterSnapshots(subject, host, schema),
+    replication,
     host,
     seeds,
-    leave: parts.leave,
+    leave: callbacks.leave,
     awake: () => host.awake(),
     metrics: () =>
       renderMetrics([
@@ -78,7 +92,7 @@ export function serviceOf(parts: ServiceParts): Service {
         ...replication.metrics(),
         ...storageMetrics(storage),
         ...raftMetrics(replica.strong.groups),
-        ...limitMetrics(parts.limits),
+        ...limitMetrics(own.dataLimit, connections),
         ...nodeMetrics(subject, parts),
       ]),
   };

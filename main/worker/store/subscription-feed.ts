@@ -11,7 +11,7 @@
  */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
-import type { RawData, WebSocket, WebSocketServer } from "ws";
+import type { WebSocket, WebSocketServer } from "ws";
 import type { Module } from "../../../shared/node/tables/module.ts";
 import {
   type PublisherMessage,
@@ -95,7 +95,7 @@ class Reader {
     this.#log = log;
     this.#modules = modules;
     line.on("error", () => line.terminate());
-    line.on("message", (data) => this.#received(data));
+    line.on("message", (data: Buffer) => this.#received(data));
   }
 
   handle(message: SubscriberMessage): void {
@@ -205,8 +205,8 @@ class Reader {
     else this.#refuse(id, "no_such_subscription", `There is no subscription "${id}" on this connection.`);
   }
 
-  #received(data: RawData): void {
-    const message = parseJson(textOf(data));
+  #received(data: Buffer): void {
+    const message = parseJson(data.toString());
     const parsed = subscriberMessageSchema.safeParse(message);
     if (parsed.success) this.handle(parsed.data);
     else this.#refuse(null, "bad_message", badMessage);
@@ -236,10 +236,3 @@ class Reader {
 
 const badMessage =
   'A message must be like {"kind": "subscribe", "id": "a", "module": "bank", "table": "accounts", "after": "now"} or {"kind": "unsubscribe", "id": "a"}.';
-
-const textOf = (data: RawData): string =>
-  Buffer.isBuffer(data)
-    ? data.toString("utf8")
-    : Array.isArray(data)
-      ? Buffer.concat(data).toString("utf8")
-      : Buffer.from(data).toString("utf8");

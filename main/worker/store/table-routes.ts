@@ -15,7 +15,8 @@ import type { Mutation, Position, Row } from "../../../shared/node/tables/types.
 import { callError } from "./call-errors.ts";
 import { oneOf } from "./data-query.ts";
 import { HttpError } from "../http/http.ts";
-import { askStrong, type RunStrong } from "./raft-routes.ts";
+import { askStrong } from "./raft-routes.ts";
+import type { StoreHost } from "./service.ts";
 
 export const tablesPath = "/api/v1/tables/";
 export const queryPath = "/api/v1/query/";
@@ -92,9 +93,9 @@ export function answerQuery({ tables, position, modules }: TableService, path: s
 }
 
 /** Rejects with HttpError. */
-export async function answerStrongQuery(service: TableService, run: RunStrong, path: string, args: unknown) {
+export async function answerStrongQuery(service: TableService, host: StoreHost, path: string, args: unknown) {
   const [module = "", query = ""] = namesIn(path, queryPath);
-  const { result, index } = await askStrong(run, { kind: "query", module, query, args: args as Row });
+  const { result, index } = await askStrong(host, { kind: "query", module, query, args: args as Row });
   return { module, query, position: service.position, index, result };
 }
 

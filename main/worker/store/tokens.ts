@@ -14,6 +14,7 @@ import { isContext } from "../../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { isSession } from "../../../shared/store/replication/session.ts";
 import type { Session } from "../../../shared/store/replication/types.ts";
+import { parseJson } from "../../../shared/text/json.ts";
 import { HttpError } from "../http/http.ts";
 
 const version = 1;
@@ -67,8 +68,9 @@ export class Tokens {
   #read(kind: Kind, text: string): unknown {
     const dot = text.lastIndexOf(".");
     const encoded = dot === -1 ? text : text.slice(0, dot);
-    const written = parse(Buffer.from(encoded, "base64url").toString("utf8"));
-    if (written === null || written["v"] !== version || !Object.hasOwn(written, kind)) throw damaged(kind);
+    const json = Buffer.from(encoded, "base64url").toString("utf8");
+    const written = parseJson(json) as Readonly<Record<string, unknown>> | null | undefined;
+    if (written?.["v"] !== version || !Object.hasOwn(written, kind)) throw damaged(kind);
     if (written["cluster"] !== this.#cluster) {
       const other = JSON.stringify(written["cluster"]);
       throw new HttpError(
@@ -109,14 +111,3 @@ const textOf = (clock: VectorClock) =>
     .sort()
     .map((node) => `"${node}":${clock[node]}`)
     .join(",")}}`;
-
-function parse(text: string): Readonly<Record<string, unknown>> | null {
-  try {
-    const written: unknown = JSON.parse(text);
-    return typeof written === "object" && written !== null
-      ? (written as Readonly<Record<string, unknown>>)
-      : null;
-  } catch {
-    return null;
-  }
-}

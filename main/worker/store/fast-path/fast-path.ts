@@ -13,7 +13,7 @@ import { type DataRequest, parseDataRequest } from "../data-request.ts";
 import { runData } from "../data-routes.ts";
 import { type Guard, sendError } from "../../http/http.ts";
 import { targetOf } from "../../http/router.ts";
-import type { Service } from "../routes.ts";
+import type { Service } from "../service.ts";
 import { Connection, type ConnectionOwner } from "./connection.ts";
 
 type Served = Pick<Service, "data" | "awake">;

@@ -15,7 +15,7 @@
  * texts that it was made for.
  */
 import { createRandom } from "../../../../shared/random.ts";
-import type { MergeFunction } from "./merge-function.ts";
+import type { Merged, MergeFunction } from "./merge-function.ts";
 
 export type LawVerdict =
   | { readonly verdict: "lawful"; readonly trials: number }
@@ -30,27 +30,38 @@ const trialsMin = 50;
 /** On a slow machine, fewer trials are made within this time. */
 const timeMs = 20_000;
 
-export async function checkLaws(tried: Tried): Promise<LawVerdict> {
+/** Ends the trials. The message names the law. */
+class Breach extends Error {
+  readonly lines: readonly string[];
+
+  constructor(law: string, lines: readonly string[]) {
+    super(law);
+    this.lines = lines;
+  }
+}
+
+export const checkLaws = (tried: Tried): Promise<LawVerdict> =>
+  runTrials(tried).catch((error: unknown) => {
+    if (!(error instanceof Breach)) throw error;
+    return { verdict: "broken", law: error.message, lines: error.lines };
+  });
+
+async function runTrials(tried: Tried): Promise<LawVerdict> {
   const { examples } = tried;
   const random = createRandom(1);
-  const isOwn = new Set(examples);
   const pool = [...new Set([...examples, ...generated(examples, random)])].sort(
     (a, b) => a.length - b.length,
   );
   const deadline = performance.now() + timeMs;
-  const check = new Trials(tried, isOwn);
-  for (const a of pool) {
-    const broken = await check.alone(a);
-    if (broken) return broken;
-  }
+  const check = new Trials(tried);
+  for (const a of pool) await check.alone(a);
   const usable = pool.filter((text) => check.isAccepted(text));
   for (let round = 0; round < triplesMax && usable.length > 0; round++) {
     if (performance.now() > deadline) break;
     // Short texts come first, so that the first counter-example is one that a person can follow.
     const bound = Math.max(2, Math.ceil((usable.length * (round + 1)) / triplesMax));
     const pick = () => usable[Math.floor(random() * Math.min(bound, usable.length))]!;
-    const broken = await check.together(pick(), pick(), pick());
-    if (broken) return broken;
+    await check.together(pick(), pick(), pick());
   }
   if (check.count >= trialsMin) return { verdict: "lawful", trials: check.count };
   const why = check.firstError ?? "it took too long";
@@ -59,8 +70,6 @@ export async function checkLaws(tried: Tried): Promise<LawVerdict> {
     why: `Only ${check.count} trials could be made (${why}): export examples, an array of values it is made for.`,
   };
 }
-
-type Broken = Extract<LawVerdict, { verdict: "broken" }>;
 
 class Trials {
   /** Number of equations that were tested and held. */
@@ -72,71 +81,59 @@ class Trials {
   /** What each text becomes when it is merged with itself. */
   readonly #forms = new Map<string, string>();
 
-  constructor(tried: Tried, own: Set<string>) {
+  constructor(tried: Tried) {
     this.#tried = tried;
-    this.#own = own;
+    this.#own = new Set(tried.examples);
   }
 
   isAccepted(text: string): boolean {
     return this.#forms.has(text);
   }
 
-  async alone(a: string): Promise<Broken | null> {
+  async alone(a: string): Promise<void> {
     const once = await this.#merge(a, a);
-    if ("law" in once) return once;
-    if ("error" in once) return null;
+    if ("error" in once) return;
     this.#forms.set(a, once.value);
     if (this.#own.has(a)) return this.#equal("idempotent", [line(a, a, once.value)], once.value, a);
     const form = once.value;
     const again = await this.#merge(form, form);
-    if ("law" in again) return again;
-    if ("error" in again) return noAnswer(form, form, again.error);
+    if ("error" in again) throw noAnswer(form, form, again.error);
     const lines = [line(a, a, form), line(form, form, again.value)];
-    return this.#equal("idempotent", lines, again.value, form);
+    this.#equal("idempotent", lines, again.value, form);
   }
 
-  async together(a: string, b: string, c: string): Promise<Broken | null> {
+  async together(a: string, b: string, c: string): Promise<void> {
     const ab = await this.#merge(a, b);
     const ba = await this.#merge(b, a);
-    for (const each of [ab, ba]) if ("law" in each) return each;
-    if ("error" in ab || "error" in ba || "law" in ab || "law" in ba) return null;
+    if ("error" in ab || "error" in ba) return;
     const first = [line(a, b, ab.value), line(b, a, ba.value)];
-    const broken = this.#equal("commutative", first, ab.value, ba.value);
-    if (broken) return broken;
+    this.#equal("commutative", first, ab.value, ba.value);
     const form = this.#forms.get(a) ?? a;
     const formed = await this.#merge(form, b);
-    if ("law" in formed) return formed;
-    if ("error" in formed) return noAnswer(form, b, formed.error);
+    if ("error" in formed) throw noAnswer(form, b, formed.error);
     const asForm = [line(a, a, form), line(a, b, ab.value), line(form, b, formed.value)];
-    const unlike = this.#equal("idempotent", asForm, ab.value, formed.value);
-    if (unlike) return unlike;
+    this.#equal("idempotent", asForm, ab.value, formed.value);
     const bc = await this.#merge(b, c);
-    if ("law" in bc) return bc;
-    if ("error" in bc) return null;
+    if ("error" in bc) return;
     const left = await this.#merge(ab.value, c);
     const right = await this.#merge(a, bc.value);
-    if ("law" in left) return left;
-    if ("law" in right) return right;
-    if ("error" in left || "error" in right) return null;
+    if ("error" in left || "error" in right) return;
     const lines = [
       line(a, b, ab.value),
       line(ab.value, c, left.value),
       line(b, c, bc.value),
       line(a, bc.value, right.value),
     ];
-    return this.#equal("associative", lines, left.value, right.value);
+    this.#equal("associative", lines, left.value, right.value);
   }
 
-  #equal(law: string, lines: readonly string[], left: string, right: string): Broken | null {
-    if (left === right) {
-      this.count += 1;
-      return null;
-    }
-    return { verdict: "broken", law: `It is not ${law}.`, lines };
+  #equal(law: string, lines: readonly string[], left: string, right: string): void {
+    if (left !== right) throw new Breach(`It is not ${law}.`, lines);
+    this.count += 1;
   }
 
   /** Where the function may not fail, an error is a breach by itself. */
-  async #merge(a: string, b: string): Promise<{ value: string } | { error: string } | Broken> {
+  async #merge(a: string, b: string): Promise<Merged> {
     const merged = await this.#tried.merge(a, b);
     if ("value" in merged) {
       if (this.#own.has(a) && this.#own.has(b)) this.#own.add(merged.value);
@@ -146,15 +143,12 @@ class Trials {
     // The function may refuse a foreign text by throwing, but not by running for ever.
     const isRefusal = merged.error.startsWith("it threw");
     if (isRefusal && !(this.#own.has(a) && this.#own.has(b))) return merged;
-    return noAnswer(a, b, merged.error);
+    throw noAnswer(a, b, merged.error);
   }
 }
 
-const noAnswer = (a: string, b: string, error: string): Broken => ({
-  verdict: "broken",
-  law: "It gives no answer.",
-  lines: [`merge(${short(a)}, ${short(b)}): ${error}`],
-});
+const noAnswer = (a: string, b: string, error: string) =>
+  new Breach("It gives no answer.", [`merge(${short(a)}, ${short(b)}): ${error}`]);
 
 const line = (a: string, b: string, result: string) => `merge(${short(a)}, ${short(b)}) = ${short(result)}`;
 

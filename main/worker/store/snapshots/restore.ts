@@ -14,7 +14,6 @@ import type {
   OperationOutcome,
   OperationResult,
 } from "../../../../shared/store/replication/types.ts";
-import type { Schema } from "../../../../shared/node/tables/schema.ts";
 import {
   type KeyChange,
   keyChange,
@@ -29,17 +28,12 @@ import { listed } from "../../../../shared/text/listed.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
 import type { Manifest } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { readHead, readRows } from "../../../storage/snapshots/frames.ts";
-import type { StoreHost } from "../service.ts";
 import { HttpError } from "../../http/http.ts";
 import { askStrong } from "../raft-routes.ts";
 import { Catalogue } from "./catalogue.ts";
 import { httpErrorOf } from "./errors.ts";
-import { type Taker, takeSnapshot } from "./take.ts";
-
-export interface Restorer extends Taker {
-  readonly host: Pick<StoreHost, "ask">;
-  readonly schema: Schema;
-}
+import type { ClusterSnapshots } from "./service.ts";
+import { takeSnapshot } from "./take.ts";
 
 const writesAtOnce = 32;
 const keysPerTurn = 500;
@@ -50,10 +44,20 @@ const passingStrongErrors: readonly string[] = ["timed_out", "quorum_not_met"];
 const triesMax = 10;
 const retryMs = 200;
 
+async function retried(passing: readonly string[], write: () => Promise<void>, tries = 1): Promise<void> {
+  try {
+    await write();
+  } catch (error) {
+    if (tries === triesMax || !passing.includes(httpErrorOf(error).shown)) throw error;
+    await sleep(retryMs);
+    await retried(passing, write, tries + 1);
+  }
+}
+
 export class Restore {
   /** Resolves with the error, or with null when all is restored. */
   readonly ended: Promise<HttpError | null>;
-  readonly #node: Restorer;
+  readonly #node: ClusterSnapshots;
   readonly #id: string;
   readonly #stop = new AbortController();
   #phase: RestoreProgress["phase"] = "verifying";
@@ -62,7 +66,7 @@ export class Restore {
   #before: Manifest | null = null;
   #failure = "";
 
-  constructor(node: Restorer, catalogue: Catalogue, id: string) {
+  constructor(node: ClusterSnapshots, catalogue: Catalogue, id: string) {
     this.#node = node;
     this.#id = id;
     this.ended = this.#run(catalogue).then(
@@ -103,7 +107,7 @@ export class Restore {
     this.#total = entries.reduce((sum, { count }) => sum + count, keys.length);
     this.#phase = "writing";
     for (const { write, count } of entries) {
-      await this.#writeStrong(write, 1);
+      await retried(passingStrongErrors, () => this.#writeStrong(write));
       this.#written += count;
     }
     await Promise.all(Array.from({ length: writesAtOnce }, () => this.#writeKeys(keys)));
@@ -148,15 +152,9 @@ export class Restore {
     throw new HttpError("refused", message);
   }
 
-  async #writeStrong(write: StrongChange["write"], tries: number): Promise<void> {
+  async #writeStrong(write: StrongChange["write"]): Promise<void> {
     this.#stop.signal.throwIfAborted();
-    try {
-      await askStrong(this.#node.strong, write);
-    } catch (error) {
-      if (tries === triesMax || !passingStrongErrors.includes(httpErrorOf(error).shown)) throw error;
-      await sleep(retryMs);
-      await this.#writeStrong(write, tries + 1);
-    }
+    await askStrong(this.#node.host, write);
   }
 
   /** The node serves its clients between the slices. */
@@ -174,7 +172,8 @@ export class Restore {
   async #writeKeys(queue: KeyChange[]): Promise<void> {
     try {
       while (queue.length > 0 && !this.#stop.signal.aborted) {
-        await this.#writeKey(queue.pop()!, 1);
+        const change = queue.pop()!;
+        await retried(passingErrors, () => this.#writeKey(change));
         this.#written += 1;
       }
     } catch (error) {
@@ -182,19 +181,13 @@ export class Restore {
     }
   }
 
-  async #writeKey(change: KeyChange, tries: number): Promise<void> {
+  async #writeKey(change: KeyChange): Promise<void> {
     const { key, values, isDeletedFirst } = change;
-    try {
-      let context = merge((await this.#request({ op: "get", key })).state.context, change.context);
-      if (values.length === 0 || isDeletedFirst)
-        ({ context } = (await this.#request({ op: "delete", key, context })).state);
-      // Writes with the same context do not replace each other, so siblings become siblings again.
-      for (const value of values) await this.#request({ op: "put", key, value, context });
-    } catch (error) {
-      if (tries === triesMax || !passingErrors.includes(httpErrorOf(error).shown)) throw error;
-      await sleep(retryMs);
-      await this.#writeKey(change, tries + 1);
-    }
+    let context = merge((await this.#request({ op: "get", key })).state.context, change.context);
+    if (values.length === 0 || isDeletedFirst)
+      ({ context } = (await this.#request({ op: "delete", key, context })).state);
+    // Writes with the same context do not replace each other, so siblings become siblings again.
+    for (const value of values) await this.#request({ op: "put", key, value, context });
   }
 
   async #request(request: Omit<ClientRequest, "id">): Promise<OperationResult> {

@@ -16,6 +16,7 @@ import { httpErrorOf } from "./errors.ts";
 import type { ClusterSnapshots } from "./service.ts";
 import { takeSnapshot } from "./take.ts";
 import type { HandlerWith, Routes } from "../../http/router.ts";
+import { oneOf } from "../data-query.ts";
 
 type SnapshotRoute = HandlerWith<{ readonly snapshots: ClusterSnapshots }>;
 
@@ -103,9 +104,7 @@ const putPart = route(async ({ keeper }, query, request) => {
 });
 
 const restore = route(async (snapshots, query) => {
-  const wait = query.get("wait") ?? "true";
-  if (wait !== "true" && wait !== "false")
-    throw new HttpError("bad_input", `wait must be true or false, not "${wait}".`);
+  const wait = oneOf("wait", query.get("wait") ?? "true", ["true", "false"]);
   const begun = await snapshots.beginRestore(nameIn(query));
   const error = wait === "true" ? await begun.ended : null;
   if (error !== null) throw error;

@@ -2,18 +2,16 @@
 import type { Schema } from "../../../../shared/node/tables/schema.ts";
 import type { StoreHost } from "../service.ts";
 import { HttpError } from "../../http/http.ts";
-import type { RunStrong } from "../raft-routes.ts";
 import type { Subject } from "../views.ts";
 import { Catalogue } from "./catalogue.ts";
 import { Keeper } from "./keeper.ts";
 import { Messenger } from "./messenger.ts";
-import { Restore, type Restorer } from "./restore.ts";
+import { Restore } from "./restore.ts";
 
-export class ClusterSnapshots implements Restorer {
+export class ClusterSnapshots {
   readonly subject: Subject;
   readonly host: StoreHost;
   readonly schema: Schema;
-  readonly strong: RunStrong;
   readonly keeper: Keeper;
   readonly messenger: Messenger;
   /** The last restore that this process coordinated. */
@@ -23,7 +21,6 @@ export class ClusterSnapshots implements Restorer {
     this.subject = subject;
     this.host = host;
     this.schema = schema;
-    this.strong = (asked, token, answer) => host.call({ kind: "strong", asked, token }, answer);
     this.keeper = new Keeper(subject, schema.versions);
     this.messenger = new Messenger(subject, host, this.keeper);
   }

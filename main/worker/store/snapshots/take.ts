@@ -5,19 +5,13 @@ import { groupSources, uncoveredOwners } from "../../../../shared/store/cluster-
 import { listed } from "../../../../shared/text/listed.ts";
 import { type Manifest, sealed } from "../../../storage/store/cluster-snapshots/manifest.ts";
 import { HttpError } from "../../http/http.ts";
-import { askStrong, type RunStrong } from "../raft-routes.ts";
-import type { Subject } from "../views.ts";
+import { askStrong } from "../raft-routes.ts";
 import type { StoredPart } from "./keeper.ts";
 import type { Messenger } from "./messenger.ts";
-
-export interface Taker {
-  readonly subject: Subject;
-  readonly strong: RunStrong;
-  readonly messenger: Messenger;
-}
+import type { ClusterSnapshots } from "./service.ts";
 
 /** Rejects with HttpError, and then leaves no part on the nodes in reach. */
-export async function takeSnapshot(taker: Taker, note: string): Promise<Manifest> {
+export async function takeSnapshot(taker: ClusterSnapshots, note: string): Promise<Manifest> {
   const { messenger, subject } = taker;
   const id = `${await newEpoch(taker)}-${randomBytes(4).toString("hex")}`;
   try {
@@ -35,12 +29,12 @@ export async function takeSnapshot(taker: Taker, note: string): Promise<Manifest
 }
 
 /** It reads from every group first. So this node's part has all strong writes that were acknowledged before. */
-async function newEpoch({ strong, subject }: Taker): Promise<number> {
+async function newEpoch({ host, subject }: ClusterSnapshots): Promise<number> {
   try {
-    await askStrong(strong, { kind: "get", key: "" });
+    await askStrong(host, { kind: "get", key: "" });
     const others = subject.replica.strong.charter!.groups.slice(1);
-    await Promise.all(others.map(({ from }) => askStrong(strong, { kind: "get", key: from })));
-    return (await askStrong(strong, { kind: "cluster-snapshot" })).result as number;
+    await Promise.all(others.map(({ from }) => askStrong(host, { kind: "get", key: from })));
+    return (await askStrong(host, { kind: "cluster-snapshot" })).result as number;
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
     throw notTaken(
@@ -49,7 +43,11 @@ async function newEpoch({ strong, subject }: Taker): Promise<number> {
   }
 }
 
-async function storeParts({ subject, messenger }: Taker, id: string, note: string): Promise<Manifest> {
+async function storeParts(
+  { subject, messenger }: ClusterSnapshots,
+  id: string,
+  note: string,
+): Promise<Manifest> {
   const { options, replica } = subject;
   const { ring } = replica;
   const at = Date.now();
