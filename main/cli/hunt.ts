@@ -12,7 +12,7 @@ import { parseSeeds, parseShard } from "../hunt/seeds.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { exitCodes } from "../scenario/verdict-lines.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
-import { print, printJson, StatusLine, tell } from "../terminal/print.ts";
+import { print, printJson, progressBar, StatusLine, tell } from "../terminal/print.ts";
 import { refusing } from "./refuse.ts";
 import { scenarioArgument, scenarioPath } from "./scenario-path.ts";
 import { parsed, timeLimit, wholeNumber } from "./typed-values.ts";
@@ -157,16 +157,10 @@ function verdictOf({ failures, done, total }: HuntProgress, ended: Ended): Verdi
   return failures.length > 0 || isCut ? "unknown" : "holds";
 }
 
-const asJson = ({ progress, verdict, ended, folder }: Outcome) => ({
-  verdict,
-  ended,
-  folder,
-  total: progress.total,
-  done: progress.done,
-  failures: progress.failures,
-  minimised: [...progress.minimised.values()],
-  reached: progress.reached,
-});
+function asJson({ progress, verdict, ended, folder }: Outcome) {
+  const { total, done, failures, minimised, reached } = progress;
+  return { verdict, ended, folder, total, done, failures, minimised: [...minimised.values()], reached };
+}
 
 function outcomeLines({ progress, ended, folder, file, rarePaths }: Outcome, { shard }: HuntFlags): string[] {
   const flag = rarePaths ? " --rare-paths" : "";
@@ -228,9 +222,7 @@ class ProgressMeter {
     this.#shownAt = now;
     const { done, total, failures, reached, minimising } = progress;
     const rate = (done - this.#startedWith) / Math.max(0.001, (now - this.#startedAt) / 1000);
-    const width = 20;
-    const filled = Math.floor((done / Math.max(1, total)) * width);
-    const bar = `[${"█".repeat(filled)}${"·".repeat(width - filled)}]`;
+    const bar = progressBar(Math.floor((done / Math.max(1, total)) * 20), 20);
     const work = minimising === null ? "" : `, minimising ${minimising}`;
     const left = rate > 0 && done < total ? `, ${timeText((total - done) / rate)} left` : "";
     this.#status.show(

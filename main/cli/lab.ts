@@ -45,12 +45,12 @@ import { studio } from "../studio/studio.ts";
 import { isClosedToBrowsers } from "../web/closed-ports.ts";
 import type { WebHost } from "../web/host.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
-import { print, StatusLine, tell, tellError } from "../terminal/print.ts";
+import { print, progressBar, StatusLine, tell, tellError } from "../terminal/print.ts";
 import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../web/running.ts";
 import { serveLab, usualPort } from "../web/serve.ts";
 import { sessionFileOf } from "./session-path.ts";
 import { typedPath } from "./arguments.ts";
-import { wholeNumber } from "./typed-values.ts";
+import { parsed, wholeNumber } from "./typed-values.ts";
 
 interface LabOptions extends StorageSettings {
   nodes: number;
@@ -83,19 +83,15 @@ const worthyBytes = 1_000_000_000;
 const closedPort =
   "Browsers refuse to open pages on this port: to see the window, choose another with --port.";
 
-function loadRate(text: string): number {
-  const rate = startLoadSchema.safeParse(text).data;
-  if (rate === undefined)
-    throw new InvalidArgumentError("It takes 0 for none, or a number from 0.1 to 1000.");
-  return rate;
-}
+const loadRate = parsed(
+  (text) => startLoadSchema.safeParse(text).data ?? null,
+  "0 for none, or a number from 0.1 to 1000",
+);
 
-function settingsObject(text: string): Record<string, unknown> {
-  const settings = settingsFlagSchema.safeParse(text).data;
-  if (settings === undefined)
-    throw new InvalidArgumentError('It takes a JSON object, like {"writeBack":false}.');
-  return settings;
-}
+const settingsObject = parsed(
+  (text) => settingsFlagSchema.safeParse(text).data ?? null,
+  'a JSON object, like {"writeBack":false}',
+);
 
 /** Parses one more "name=file"; the path is relative to the current folder. */
 function mergeFile(text: string, before: Readonly<Record<string, string>>) {
@@ -278,16 +274,11 @@ async function runLab(flags: LabFlags, version: string): Promise<void> {
 async function fetchDesktop(): Promise<string | null> {
   const status = new StatusLine();
   const obstacle = await fetchElectron((share) => {
-    if (status.isTerminal) status.show(`Fetching Electron, once: ${progressBar(share)}`);
+    const bar = progressBar(Math.round(share * 30), 30);
+    if (status.isTerminal) status.show(`Fetching Electron, once: ${bar} ${Math.round(share * 100)} %`);
   });
   status.clear();
   return obstacle === null ? null : `${obstacle} With --host browser it is not tried.`;
-}
-
-function progressBar(share: number): string {
-  const width = 30;
-  const filled = Math.round(share * width);
-  return `[${"█".repeat(filled)}${"·".repeat(width - filled)}] ${Math.round(share * 100)} %`;
 }
 
 function runDesktop(flags: LabFlags): Promise<number> {

@@ -72,9 +72,11 @@ async function runSimulation(file: string, flags: SimulateFlags, version: string
     ...differenceFromHash(result, flags.expectSha256),
     ...(earlier === null ? [] : differenceFromRun(result, flags.compare!, earlier)),
   ];
-  if (flags.json) printJson({ ...summary(result), folder, differences, page: page ?? undefined });
+  const { verdict, traceSha256, events, virtualMs, reached } = result;
+  const summary = { seed, version, verdict, traceSha256, events, virtualMs, reached };
+  if (flags.json) printJson({ ...summary, folder, differences, page: page ?? undefined });
   else print(...resultLines(result, folder, differences), ...(page === null ? [] : [page]));
-  return differences.length > 0 ? exitCodes.violated : exitCodes[result.verdict.verdict];
+  return differences.length > 0 ? exitCodes.violated : exitCodes[verdict.verdict];
 }
 
 /** Plays to the end, or to the first interrupt. */
@@ -92,16 +94,6 @@ async function play(simulation: Simulation): Promise<void> {
     await breathe();
   }
 }
-
-const summary = ({ seed, version, verdict, traceSha256, events, virtualMs, reached }: SimulationResult) => ({
-  seed,
-  version,
-  verdict,
-  traceSha256,
-  events,
-  virtualMs,
-  reached,
-});
 
 function resultLines(result: SimulationResult, folder: string, differences: readonly string[]): string[] {
   const { verdict, seed, version, traceSha256, events, virtualMs } = result;

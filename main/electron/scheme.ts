@@ -7,6 +7,7 @@
  */
 import { readFile, realpath } from "node:fs/promises";
 import { extname, join, sep } from "node:path";
+import { securityHeaders } from "../web/security.ts";
 
 export const scheme = "lightcone";
 export const startPage = `${scheme}://app/desktop.html`;
@@ -22,23 +23,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   ".woff2": "font/woff2",
 };
 
-const headers = {
-  "Content-Security-Policy": [
-    "default-src 'none'",
-    "script-src 'self'",
-    "style-src 'self'",
-    "img-src 'self' data: blob:",
-    "font-src 'self'",
-    "connect-src 'none'",
-    "frame-ancestors 'none'",
-    "base-uri 'none'",
-    "form-action 'none'",
-  ].join("; "),
-  "X-Content-Type-Options": "nosniff",
-  "Referrer-Policy": "no-referrer",
-  "Cross-Origin-Opener-Policy": "same-origin",
-  "Cross-Origin-Resource-Policy": "same-origin",
-};
+const headers = securityHeaders(null);
 
 /** Whether the URL is a page of ours. URL reports the origin of such a scheme as "null", so its parts are compared. */
 export function isOwnUrl(text: string): boolean {

@@ -16,7 +16,8 @@ import type { IncomingMessage } from "node:http";
 import { labProtocol } from "../../shared/contract/web-socket.ts";
 import { hostsNamedBy, isFrom, readAuthority } from "../http/addressed.ts";
 
-export function securityHeaders(port: number): Readonly<Record<string, string>> {
+/** The headers of the window's files in both hosts. Without a port, which is on the desktop, the page reaches nothing. */
+export function securityHeaders(port: number | null): Readonly<Record<string, string>> {
   const policy = [
     "default-src 'none'",
     "script-src 'self'",
@@ -24,7 +25,7 @@ export function securityHeaders(port: number): Readonly<Record<string, string>> 
     "img-src 'self' data: blob:",
     "font-src 'self'",
     // In some browsers 'self' does not cover WebSockets of the same origin.
-    `connect-src 'self' ws://127.0.0.1:${port} ws://localhost:${port}`,
+    port === null ? "connect-src 'none'" : `connect-src 'self' ws://127.0.0.1:${port} ws://localhost:${port}`,
     "frame-ancestors 'none'",
     "base-uri 'none'",
     "form-action 'none'",
@@ -34,7 +35,7 @@ export function securityHeaders(port: number): Readonly<Record<string, string>> 
     "X-Content-Type-Options": "nosniff",
     "Referrer-Policy": "no-referrer",
     // "Open in Perfetto" must reach the tab that it opens. A page that opens the lab still gets no handle to it.
-    "Cross-Origin-Opener-Policy": "same-origin-allow-popups",
+    "Cross-Origin-Opener-Policy": port === null ? "same-origin" : "same-origin-allow-popups",
     "Cross-Origin-Resource-Policy": "same-origin",
   };
 }

@@ -5,21 +5,18 @@ import type { Feature } from "../node/features.ts";
 import { storageSettingsSchema } from "./storage.ts";
 import type { StudioState } from "./studio.ts";
 
-const nodeIdSchema = z
+export const nodeIdSchema = z
   .string()
   .refine(
     (text): boolean => isNodeId(text),
     "A node id is 1 to 63 letters, digits, dots, dashes or underscores, and not a word like constructor.",
   );
 
+const ms = z.number().min(0).max(60_000);
 const latencySchema = z.discriminatedUnion("kind", [
-  z.object({ kind: z.literal("constant"), ms: z.number().min(0).max(60_000) }),
-  z.object({
-    kind: z.literal("uniform"),
-    minMs: z.number().min(0).max(60_000),
-    maxMs: z.number().min(0).max(60_000),
-  }),
-  z.object({ kind: z.literal("exponential"), meanMs: z.number().min(0).max(60_000) }),
+  z.object({ kind: z.literal("constant"), ms }),
+  z.object({ kind: z.literal("uniform"), minMs: ms, maxMs: ms }),
+  z.object({ kind: z.literal("exponential"), meanMs: ms }),
 ]);
 export type Latency = z.infer<typeof latencySchema>;
 
@@ -202,5 +199,3 @@ export const withoutCluster: Omit<LabState, "version" | "session"> = {
   undo: null,
   studio: { run: null, hunt: null },
 };
-
-export { nodeIdSchema };

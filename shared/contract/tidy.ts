@@ -19,9 +19,9 @@ export interface TidyRule {
   readonly recordings: boolean;
 }
 
-type Thing =
-  | { readonly kind: "cluster"; readonly at: number; readonly bytes: number; readonly cluster: ClusterInfo }
-  | { readonly kind: "session"; readonly at: number; readonly bytes: number; readonly session: SessionInfo };
+type Thing = ClusterInfo | SessionInfo;
+
+const timeOf = (thing: Thing): number => ("startedAt" in thing ? thing.startedAt : thing.createdAt);
 
 export interface TidyPlan {
   readonly clusters: readonly ClusterInfo[];
@@ -41,25 +41,19 @@ export function planTidying(
   now: number,
 ): TidyPlan {
   const newest = clusters.toSorted((a, b) => b.startedAt - a.startedAt)[0];
-  const things: Thing[] = clusters
-    .filter((cluster) => cluster !== newest && !cluster.isRunning)
-    .map((cluster) => ({ kind: "cluster", at: cluster.startedAt, bytes: cluster.bytes, cluster }));
-  if (recordings) {
-    const isFree = ({ id, recording, isUnreadable }: SessionInfo) =>
-      !recording && isUnreadable !== true && newest?.sessions.includes(id) !== true;
-    for (const session of sessions.filter(isFree))
-      things.push({ kind: "session", at: session.createdAt, bytes: session.bytes, session });
-  }
+  const isFree = ({ id, recording, isUnreadable }: SessionInfo) =>
+    recordings && !recording && isUnreadable !== true && newest?.sessions.includes(id) !== true;
+  const earlier = clusters.filter((cluster) => cluster !== newest && !cluster.isRunning);
   const chosen: Thing[] = [];
   let left = bytesOf(clusters) + bytesOf(sessions);
-  for (const thing of things.toSorted((a, b) => a.at - b.at)) {
-    if (thing.at > now - olderThanMs || (bytesMax !== null && left <= bytesMax)) break;
+  for (const thing of [...earlier, ...sessions.filter(isFree)].sort((a, b) => timeOf(a) - timeOf(b))) {
+    if (timeOf(thing) > now - olderThanMs || (bytesMax !== null && left <= bytesMax)) break;
     chosen.push(thing);
     left -= thing.bytes;
   }
   return {
-    clusters: chosen.flatMap((thing) => (thing.kind === "cluster" ? [thing.cluster] : [])),
-    sessions: chosen.flatMap((thing) => (thing.kind === "session" ? [thing.session] : [])),
+    clusters: chosen.filter((thing) => "startedAt" in thing),
+    sessions: chosen.filter((thing) => "createdAt" in thing),
     bytes: bytesOf(chosen),
   };
 }

@@ -7,6 +7,7 @@ import { asNodeId } from "../../../shared/ids.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { checkFormat } from "../../storage/node-database.ts";
+import { NodeMeta } from "../../storage/node-meta.ts";
 import { NodeStoreError } from "../../storage/node-store-error.ts";
 import { openQuietly, type QuietDatabase } from "../../storage/quiet-database.ts";
 import { fileReport, type FileReport, type Finding, unreadable, wholeFile } from "./report.ts";
@@ -24,6 +25,8 @@ const problemsMax = 20;
 const meaning = "What lies in the damaged pages cannot be trusted; other parts may be whole.";
 const advice =
   "Where other nodes have the data, start the node with one of them as --seed-node: it sets the file aside and is filled again. Alone, start it with --recovery=salvage to keep what can still be read, or restore a snapshot with lightcone restore.";
+
+const failed = (report: FileReport): CheckedDatabase => ({ report, owner: null, opened: null });
 
 export function checkDatabase(path: string, file: string, inUse: boolean): CheckedDatabase {
   const about = { file, what: "database", bytes: statSync(path).size } as const;
@@ -44,28 +47,19 @@ export function checkDatabase(path: string, file: string, inUse: boolean): Check
     return { report: fileReport(about, contentsOf(opened), damage), owner, opened };
   } catch (error) {
     const { code = "", message } = error as NodeJS.ErrnoException;
-    if (code.startsWith("SQLITE_CORRUPT") || code === "SQLITE_NOTADB")
-      return {
-        report: fileReport(about, "", [finding(`SQLite cannot read it: ${message}.`)]),
-        owner: null,
-        opened,
-      };
     opened?.close();
+    if (code.startsWith("SQLITE_CORRUPT") || code === "SQLITE_NOTADB")
+      return failed(fileReport(about, "", [finding(`SQLite cannot read it: ${message}.`)]));
     const why = error instanceof NodeStoreError ? message : `it cannot be read (${code || String(error)})`;
-    return { report: unreadable(about, why), owner: null, opened: null };
+    return failed(unreadable(about, why));
   }
 }
 
 /** Throws what SQLite throws. */
 export function ownerIn({ database }: QuietDatabase): LogOwner | null {
-  const rows = database
-    .prepare<[], { name: string; value: string }>(
-      "SELECT name, value FROM meta WHERE name IN ('node', 'cluster')",
-    )
-    .all();
-  const meta = Object.fromEntries(rows.map(({ name, value }) => [name, value]));
-  if (meta["node"] === undefined || meta["cluster"] === undefined) return null;
-  return { node: asNodeId(meta["node"]), cluster: meta["cluster"] };
+  const meta = new NodeMeta(database);
+  const [node, cluster] = [meta.get("node"), meta.get("cluster")];
+  return node === undefined || cluster === undefined ? null : { node: asNodeId(node), cluster };
 }
 
 function problemsIn({ database }: QuietDatabase): string[] {
@@ -75,8 +69,6 @@ function problemsIn({ database }: QuietDatabase): string[] {
 }
 
 function contentsOf({ database }: QuietDatabase): string {
-  const { commits } = database
-    .prepare<[], { commits: number }>("SELECT count(*) AS commits FROM trace")
-    .get()!;
+  const commits = database.prepare<[], number>("SELECT count(*) FROM trace").pluck().get()!;
   return `trace of ${plural(commits, "commit")}`;
 }

@@ -1,6 +1,6 @@
 /** Checks a snapshot from its first byte to its last, with every checksum. Only one piece at a time is in memory. */
-import { closeSync, fstatSync, openSync } from "node:fs";
 import { asSentence, plural } from "../../../shared/text/phrases.ts";
+import { RealDisk } from "../../storage/disk/real-disk.ts";
 import {
   type DecodedHead,
   FrameError,
@@ -28,9 +28,9 @@ export async function checkSnapshot(
   file: string,
   pause: () => Promise<void>,
 ): Promise<CheckedSnapshot> {
-  const handle = openSync(path, "r");
+  const handle = new RealDisk().open(path, "read");
   let head: DecodedHead | null = null;
-  const size = fstatSync(handle).size;
+  const size = handle.size();
   const about = { file, what: "snapshot", bytes: size } as const;
   const of = (report: FileReport) => ({ owner: head && ownerIn(head), report });
   try {
@@ -48,7 +48,7 @@ export async function checkSnapshot(
     const finding = snapshotFinding(file, error.offset, asSentence(error.message));
     return of(fileReport(about, contents, [{ ...finding, length: Math.max(0, size - error.offset) }]));
   } finally {
-    closeSync(handle);
+    handle.close();
   }
 }
 

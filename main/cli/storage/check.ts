@@ -32,7 +32,7 @@ interface Part {
   readonly owner: LogOwner | null;
 }
 
-const nothing: Part = { reports: [], owner: null };
+const ownerless = (...reports: FileReport[]): Part => ({ reports, owner: null });
 
 export async function check(target: Target, hooks: CheckHooks): Promise<Report> {
   const inUse = target.dataDir !== null && isDirectoryInUse(target.dataDir);
@@ -71,7 +71,7 @@ async function partsOf({ kind, path }: Target, inUse: boolean, hooks: CheckHooks
     case "snapshot":
       return [await snapshotPart(path, basename(path), hooks)];
     case "clock":
-      return [{ reports: [checkClock(path, basename(path))], owner: null }];
+      return [ownerless(checkClock(path, basename(path)))];
   }
 }
 
@@ -98,10 +98,7 @@ async function logPart(path: string, isDirectory: boolean, hooks: CheckHooks, re
     return { reports: reportsOfLog(scan, "log segment"), owner };
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
-    return {
-      reports: [unreadable({ file: basename(path), what: "log segment", bytes: 0 }, error.message)],
-      owner: null,
-    };
+    return ownerless(unreadable({ file: basename(path), what: "log segment", bytes: 0 }, error.message));
   }
 }
 
@@ -117,7 +114,7 @@ async function each(
     if (!name.endsWith(suffix)) continue;
     await hooks.pause();
     const path = join(dir, name);
-    if (kind === "clocks") parts.push({ reports: [checkClock(path, prefix + name)], owner: null });
+    if (kind === "clocks") parts.push(ownerless(checkClock(path, prefix + name)));
     else parts.push(await snapshotPart(path, prefix + name, hooks));
   }
   return parts;
@@ -132,11 +129,8 @@ async function snapshotPart(path: string, file: string, hooks: CheckHooks): Prom
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
     // A running node drops old snapshots.
-    if (code === "ENOENT") return nothing;
-    return {
-      reports: [unreadable({ file, what: "snapshot", bytes: 0 }, `it cannot be read (${code})`)],
-      owner: null,
-    };
+    if (code === "ENOENT") return ownerless();
+    return ownerless(unreadable({ file, what: "snapshot", bytes: 0 }, `it cannot be read (${code})`));
   }
 }
 

@@ -1,8 +1,8 @@
 /** A snapshot as a separate file outside of any data directory, to be kept elsewhere and restored from. */
-import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
 import { asNodeId } from "../../../shared/ids.ts";
 import type { Mutation } from "../../../shared/node/tables/types.ts";
+import type { DiskFile } from "../../storage/disk/disk.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { temporarySuffix } from "../../storage/disk/whole-file.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
@@ -64,31 +64,27 @@ export interface SnapshotFile {
 
 /** Throws FrameError, here and while rows are read, and what the file system throws. */
 export function openSnapshotFile(path: string): SnapshotFile {
-  const handle = openSync(path, "r");
-  const read = readerOf(handle);
+  const file = new RealDisk().open(path, "read");
+  const read = readerOf(file);
   try {
     const head = readHead(read);
     return {
       head,
       *rows() {
-        for (const piece of readRows(read, fstatSync(handle).size, head)) yield* piece;
+        for (const piece of readRows(read, file.size(), head)) yield* piece;
       },
-      close: () => closeSync(handle),
+      close: () => file.close(),
     };
   } catch (error) {
-    closeSync(handle);
+    file.close();
     throw error;
   }
 }
 
 /** Returns fewer bytes only at the end of the file, whatever a damaged length asks for. */
 export const readerOf =
-  (handle: number): ReadBytes =>
+  (file: DiskFile): ReadBytes =>
   (offset, length) => {
-    const buffer = Buffer.allocUnsafe(Math.min(length, Math.max(0, fstatSync(handle).size - offset)));
-    let filled = 0;
-    for (let read = -1; read !== 0 && filled < buffer.length; filled += read) {
-      read = readSync(handle, buffer, filled, buffer.length - filled, offset + filled);
-    }
-    return buffer.subarray(0, filled);
+    const buffer = Buffer.allocUnsafe(Math.min(length, Math.max(0, file.size() - offset)));
+    return buffer.subarray(0, file.read(buffer, offset));
   };

@@ -35,19 +35,10 @@ const partsOfDataDir = ["node.db", "log", "snapshots", "clocks"];
 
 /** Throws TargetError. Symbolic links are followed. */
 export function targetAt(path: string): Target {
-  const found = statOf(path);
-  return found.isDirectory() ? directoryAt(path) : fileAt(path, found);
-}
-
-function statOf(path: string): Stats {
-  let found: Stats | undefined;
-  try {
-    found = statSync(path, { throwIfNoEntry: false });
-  } catch (error) {
-    throw unreadable(path, error);
-  }
+  const found = reading(path, () => statSync(path, { throwIfNoEntry: false }));
   if (found === undefined) throw new TargetError(`There is nothing at ${path}.`);
-  if (found.isDirectory() || found.isFile()) return found;
+  if (found.isDirectory()) return directoryAt(path);
+  if (found.isFile()) return fileAt(path, found);
   throw new TargetError(`${path} is neither a file nor a directory.`);
 }
 
@@ -93,7 +84,7 @@ const heads: readonly (readonly [string, TargetKind])[] = [
 
 function kindOfContent(path: string, size: number): TargetKind | null {
   if (size === 0) return null;
-  const start = firstBytes(path, 16).toString("latin1");
+  const start = reading(path, () => readAtMost(path, 16)).toString("latin1");
   return heads.find(([head]) => start.startsWith(head))?.[1] ?? null;
 }
 
@@ -104,21 +95,13 @@ function kindOfName(name: string): TargetKind | null {
   return name === "node.db" ? "database" : null;
 }
 
-function firstBytes(path: string, count: number): Buffer {
+const namesIn = (dir: string): string[] => reading(dir, () => readdirSync(dir));
+
+function reading<Result>(path: string, read: () => Result): Result {
   try {
-    return readAtMost(path, count);
+    return read();
   } catch (error) {
-    throw unreadable(path, error);
+    const { code = String(error) } = error as NodeJS.ErrnoException;
+    throw new TargetError(`${path} cannot be read (${code}).`);
   }
 }
-
-function namesIn(dir: string): string[] {
-  try {
-    return readdirSync(dir);
-  } catch (error) {
-    throw unreadable(dir, error);
-  }
-}
-
-const unreadable = (path: string, error: unknown) =>
-  new TargetError(`${path} cannot be read (${(error as NodeJS.ErrnoException).code ?? String(error)}).`);

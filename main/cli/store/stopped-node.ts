@@ -1,5 +1,5 @@
 /** The data directory of a node that is not running: finds its owner, and opens its stores as a start does. */
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { lockDirectory } from "../../storage/directory-lock.ts";
 import { FaultyDisk } from "../../storage/disk/faulty-disk.ts";
@@ -12,14 +12,7 @@ import { NodeMeta } from "../../storage/node-meta.ts";
 import { NodeSql } from "../../storage/node-sql.ts";
 import { readQuietly } from "../../storage/quiet-database.ts";
 import { ownerIn } from "../storage/check-database.ts";
-import { isSegmentName } from "../storage/log-files.ts";
 import { openSnapshotFile, ownerIn as ownerInSnapshot } from "../storage/snapshot-file.ts";
-
-const isThere = (dir: string, isOurs: (name: string) => boolean) =>
-  existsSync(dir) && readdirSync(dir).some(isOurs);
-const hasSegments = (dataDir: string) => isThere(join(dataDir, "log"), isSegmentName);
-const hasSnapshotFiles = (dataDir: string) =>
-  isThere(join(dataDir, "snapshots"), (name) => name.endsWith(".snapshot"));
 
 /** The owner, according to the first file that can tell; null when none can. Changes nothing. */
 export function ownerOfDirectory(dataDir: string): LogOwner | null {
@@ -40,18 +33,14 @@ function ownerByDatabase(dataDir: string): LogOwner | null {
 }
 
 function ownerByLog(dataDir: string): LogOwner | null {
-  if (!hasSegments(dataDir)) return null;
   const places = segmentPlaces({ disk: new RealDisk(), dir: join(dataDir, "log"), owner: null, after: null });
   return places.find(({ head }) => head !== null)?.head?.owner ?? null;
 }
 
 function ownerBySnapshots(dataDir: string): LogOwner | null {
-  if (!hasSnapshotFiles(dataDir)) return null;
   const dir = join(dataDir, "snapshots");
-  const newest = readdirSync(dir)
-    .filter((name) => name.endsWith(".snapshot"))
-    .toSorted()
-    .at(-1)!;
+  const newest = new RealDisk().list(dir).findLast((name) => name.endsWith(".snapshot"));
+  if (newest === undefined) return null;
   const file = openSnapshotFile(join(dir, newest));
   try {
     return ownerInSnapshot(file.head);
