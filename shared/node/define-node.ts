@@ -73,6 +73,8 @@ export interface NodeDefinition<Types extends NodeTypes> {
   describe(message: Types["message"]): About;
   /** The detail of a message's "send" and "receive" events. */
   detail(message: Types["message"]): Detail | undefined;
+  /** With the feature "keys": the version of a row, as its "stored" event names it. */
+  readonly versionOf?: (row: Types["row"]) => string;
 }
 
 /** The table of the saved rows, in the module that is named as the kind. */
@@ -159,6 +161,11 @@ class DefinedNode<Types extends NodeTypes>
 
   view(): { readonly rows: Readonly<Record<string, Types["row"]>> } {
     return { rows: Object.fromEntries(this.disk) };
+  }
+
+  versions(): [key: string, version: string][] | undefined {
+    const { versionOf } = this.#definition;
+    return versionOf && [...this.disk].map(([key, row]) => [key, versionOf(row)]);
   }
 
   save(key: string, row: Types["row"]): void {

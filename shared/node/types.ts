@@ -151,6 +151,8 @@ export interface NodeCore<Body = Tagged, Request = Tagged, Command = Tagged> {
   readonly failure: string | null;
   /** Its state, for judges and people. */
   view(): object;
+  /** With the feature "keys": each key that it has, and the version as its "stored" event named it. */
+  versions?(): readonly (readonly [key: string, version: string])[] | undefined;
 }
 
 /** What a host tells a node at its start. */

@@ -6,7 +6,7 @@ import { callAnswered, dataAnswered } from "../scenario/client-answers.ts";
 import type { ClientCall } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import type { Detail } from "../trace/event.ts";
-import { recoveredEvent } from "../node/recovered-event.ts";
+import { heldDetail, recoveredEvent } from "../node/recovered-event.ts";
 import type { Translated } from "./clients.ts";
 import type { DiskLayout } from "./disk-recovery.ts";
 import type { SimulatedHost } from "./host.ts";
@@ -41,7 +41,7 @@ export const plainAdapter = (kind: NodeKind): KindAdapter => ({
   settings: ({ settings }) => kind.settings.parse(settings ?? {}),
   // Events that are not durable yet are not in the trace, so the run must not begin before that.
   isReady: ({ core, isIdle }) => isIdle && core.phase === "ready",
-  recovered: (_host, lines, at) => recoveredEvent({ lines, ms: 0 }, at),
+  recovered: ({ core }, lines, at) => recoveredEvent({ lines, ms: 0, ...heldDetail(core) }, at),
   translate: (request) => {
     if (request.kind === "data") {
       const { op, key, value } = request;

@@ -6,7 +6,7 @@ import type { Key, NodeId, TimeMs } from "../ids.ts";
 import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { type History, naturalOrder } from "./history.ts";
-import { holderOf, isEmptying } from "./holdings.ts";
+import { holderOf, isEmptying, listsAllKeys, recoveredDots } from "./holdings.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "./subjects.ts";
 
 /** One write of the key: a version came into being. */
@@ -97,7 +97,9 @@ export function orderedVersionsAt(history: History, key: Key, until: TimeMs | nu
     const { at, id, name } = event;
     if (until !== null && at > until) break;
     const dot = name === "stored" ? versionOf(event) : null;
-    if (dot === null && !isEmptying(event)) continue;
+    const found = listsAllKeys(event) ? recoveredDots(event, key) : isEmptying(event) ? [] : null;
+    const dots = dot === null ? found : [dot];
+    if (dots === null) continue;
     if (dot !== null && !writes.has(dot)) {
       const events = event.request === undefined ? [] : eventsOfRequest(history, event.request);
       writes.set(
@@ -111,7 +113,13 @@ export function orderedVersionsAt(history: History, key: Key, until: TimeMs | nu
     }
     const node = holderOf(event);
     if (!stored.has(node)) stored.set(node, []);
-    stored.get(node)!.push({ event, versions: dot === null ? [] : [{ dot, at, event: id }] });
+    const own = stored.get(node)!;
+    // A version that a start has found keeps the event that stored it.
+    const earlier = dot === null ? own.flatMap(({ versions }) => versions) : [];
+    const versions = dots.map(
+      (each) => earlier.findLast((old) => old.dot === each) ?? { dot: each, at, event: id },
+    );
+    own.push({ event, versions });
   }
   const present = [...stored.values()].flatMap((all) => all.at(-1)!.versions.map(({ dot }) => dot));
   return { writes, stored, newest: present.sort(versionOrder).slice(-1), hints: [], losses: [] };

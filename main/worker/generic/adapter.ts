@@ -21,7 +21,7 @@ import { parseAddress } from "../peers/address.ts";
 import { Seeds } from "../peers/seeds.ts";
 import { genericApi } from "./routes.ts";
 import { rowsTable } from "../../../shared/node/define-node.ts";
-import { recoveredEvent } from "../../../shared/node/recovered-event.ts";
+import { heldDetail, recoveredEvent } from "../../../shared/node/recovered-event.ts";
 import { now } from "../../time.ts";
 
 /** Throws OptionsError. */
@@ -72,7 +72,8 @@ export function genericSetup(kind: NodeKind, flags: TypedFlags): NodeSetup {
         api: { readiness: readinessOf(parts.core), ...genericApi(kind, parts, options.requestTimeout) },
         started() {
           const { lines, recoveryMs } = parts.storage;
-          parts.host.emit(recoveredEvent({ lines, ms: Math.round(recoveryMs) }, now()));
+          const detail = { lines, ms: Math.round(recoveryMs), ...heldDetail(parts.core) };
+          parts.host.emit(recoveredEvent(detail, now()));
         },
         silent: ({ address }, why) => seeds.failed(address, why, performance.now()),
         answered: (address) => seeds.answered(address),

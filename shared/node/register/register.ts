@@ -72,6 +72,7 @@ export const register = defineNode<Types>({
   memory: () => new Map(),
   describe: ({ about }) => about,
   detail: (message) => ("version" in message ? detailOf(message.version) : undefined),
+  versionOf: (row) => nameOf(row),
 
   onRequest(node, id, request) {
     const version = ownVersion(node, request.key as Key);
@@ -156,7 +157,9 @@ const ownVersion = (node: Node<Types>, key: Key): Version =>
 const isNewer = (a: Version, b: Version): boolean =>
   a.counter === b.counter ? a.writer > b.writer : a.counter > b.counter;
 
-const detailOf = ({ counter, writer, value }: Version): Detail =>
-  counter === 0
+const nameOf = ({ counter, writer }: Version): string => `${counter}:${writer}`;
+
+const detailOf = (version: Version): Detail =>
+  version.counter === 0
     ? {}
-    : { version: `${counter}:${writer}`, ...(value !== null && { value: tracedValue(value) }) };
+    : { version: nameOf(version), ...(version.value !== null && { value: tracedValue(version.value) }) };

@@ -2,6 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { naturalOrder } from "../../trace/history.ts";
+import { listsAllKeys } from "../../trace/holdings.ts";
 import type { Fault, Interval, Value, ValueBand } from "./types.ts";
 import type { Values } from "./values.ts";
 
@@ -22,9 +23,12 @@ export function valueBands(
           event.at <= to && nameOf(values) !== nameOf(all[index - 1]?.values ?? []),
       );
       const gaps = faults.filter((fault) => fault.kind === "down" && fault.node === node);
+      // What a start has found holds from that start on, although the node reports it a little later.
+      const beginOf = (event: RecordedEvent, x = placeOf(event)) =>
+        (listsAllKeys(event) ? gaps.findLast(({ from }) => from <= x)?.from : undefined) ?? x;
       return real.flatMap(({ event, values }, index) => {
         const next = real[index + 1];
-        const whole = { from: placeOf(event), to: next === undefined ? null : placeOf(next.event) };
+        const whole = { from: beginOf(event), to: next === undefined ? null : beginOf(next.event) };
         if (values.length === 0) return [];
         return outside(whole, gaps).map(({ from, to: end }) => ({
           from,

@@ -10,10 +10,7 @@ import type { Key, TimeMs } from "../../ids.ts";
 import { keepsSiblings, Strategies } from "../replication/strategies/behaviours.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
 import type { Emitted } from "../../node/types.ts";
-import { recoveredEvent as plainEvent } from "../../node/recovered-event.ts";
-
-/** If a node has more keys than this, the event leaves out the others, and readers keep the earlier state for them. */
-const keysMax = 5_000;
+import { keysMax, recoveredEvent as plainEvent } from "../../node/recovered-event.ts";
 
 interface Recovered {
   /** One sentence for each thing that was read or done about damage. */

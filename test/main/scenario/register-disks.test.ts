@@ -50,7 +50,9 @@ const scenario = parseScenario(
 it("a power cut loses nothing, rot loses one value, and a write is lost with both of its disks", async () => {
   const simulated = simulate({ scenario, seed: 1, version: "0.0.0", buggify: false });
   const real = await runScenario({ scenario, seed: 1, workerEntry, version: "0.0.0" });
-  for (const { verdict } of [simulated, real]) {
+  for (const { verdict, record } of [simulated, real]) {
+    const report = record.events.findLast(({ node, name }) => node === "A" && name === "recovered");
+    expect(report?.detail?.["held"]).toEqual([["x", "1:A"]]);
     expect(verdict.results.filter((result) => result.verdict !== "holds")).toEqual([]);
     expect(verdict).toMatchObject({ verdict: "holds", broken: null });
   }
