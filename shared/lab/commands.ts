@@ -1,6 +1,7 @@
 /** The handlers of the commands that work on any running cluster, real or simulated. */
 import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
 import { plural } from "../text/phrases.ts";
+import type { Detail } from "../trace/event.ts";
 import { kindHandlers, listKinds } from "./kinds.ts";
 import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
@@ -73,9 +74,11 @@ function dataHandlers(cluster: () => LabCluster) {
     "data.get": ({ node, ...request }) => send(node, { op: "get", ...request }),
     "data.delete": ({ node, ...request }) => send(node, { op: "delete", ...request }),
     "node.call": async ({ node, request }) => {
-      const { backend } = cluster();
+      const { backend, recorder } = cluster();
       const checked = parsedOrRefused(backend.kind.requests, request, "the request");
-      return { result: (await backend.call(runningNode(cluster(), node), checked)) ?? null };
+      const running = runningNode(cluster(), node);
+      recorder.lab("call", { node, request: request as Detail });
+      return { result: (await backend.call(running, checked)) ?? null };
     },
   } satisfies Partial<Handlers>;
 }

@@ -55,6 +55,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return settingsSentence(detail ?? {});
     case "compare":
       return `The lab asked ${node} to compare its keys with those of ${text(detail?.["with"]) ?? "another node"}.`;
+    case "call":
+      return `The lab sent ${node} the request ${JSON.stringify(detail?.["request"] ?? {})}.`;
     case "end-rule":
       return `The lab ended the rule “${text(detail?.["name"]) ?? "?"}”.`;
     case "rule":

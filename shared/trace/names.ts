@@ -295,5 +295,7 @@ export interface LabEventDetails {
   step: { number: number; of: number; words: string };
   /** The node was told to compare its keys with those of another. */
   compare: { node: string; with: string };
+  /** The node was sent a request of its kind's own. */
+  call: { node: string; request: Record<string, unknown> };
   note: { text: string };
 }

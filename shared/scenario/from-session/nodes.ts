@@ -57,6 +57,9 @@ class NodeReader {
       case "wipe":
         this.#step(at, { name, value: node });
         break;
+      case "call":
+        this.#step(at, { name, value: { node, request: detail["request"] } } as Action);
+        break;
       case "exited":
         this.#exited(node, machine, at, detail);
         break;

@@ -51,7 +51,7 @@ const notesMax = 5;
 /** The events of the lab that become steps, are named in a note, or do nothing to a cluster. */
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited kill stop pause resume restart wipe
-  disk disk-copy old-disk damage link partition heal rule end-rule`.split(/\s+/),
+  disk disk-copy old-disk damage link partition heal rule end-rule call`.split(/\s+/),
 );
 const onCommand =
   "Replicas are compared only where a step says so: a periodic comparison would repair them at another time in each run.";

@@ -2,6 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { HandEvents } from "../../../shared/scenario/from-session/hand-events.ts";
+import { savedScenario } from "../../../shared/scenario/from-session/saved-scenario.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { backendFor } from "../../../main/lab/backends.ts";
 import { workerEntry } from "../../entries.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
@@ -48,6 +51,15 @@ describe("a cluster of registers", () => {
     await lab.call("node.restart", { node: "node-2" });
     expect(await ownValueOf(lab, "node-2", "b")).toBe("1");
     expect(await valuesOf(lab, "node-2", "b")).toEqual(["2"]);
+  });
+
+  it("saves a call as a step of a scenario", async () => {
+    await ownValueOf(lab, "node-3", "asked");
+    const { text } = savedScenario(new HandEvents().add(await lab.recorded()), { name: "mine" });
+    expect(parseScenario(text, "mine.yaml").steps.flatMap((step) => step.do)).toContainEqual({
+      name: "call",
+      value: expect.objectContaining({ node: "node-3", request: { kind: "state", key: "asked" } }) as unknown,
+    });
   });
 
   it("shows the log of a node, and keeps its writes through a power cut", async () => {

@@ -28,6 +28,7 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   heal: {},
   effect: { blocked: { "A>B": 3, "B>A": 4 }, lost: {}, delayed: { "A>C": 1 } },
   rule: { do: "drop" },
+  call: { node: "A", request: { kind: "state" } },
   "end-rule": { name: "no copies" },
   clock: { node: "A", offset: -5_000, drift: 0 },
   load: { running: true, opsPerSecond: 20 },
