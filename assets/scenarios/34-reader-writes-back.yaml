@@ -105,7 +105,10 @@ changes:
       second ack: { node: B, type: send, name: WRITE_ACK, peer: C }
     before:
       look: [second answered]
-      picture: { diagram: { clients: false, say: { second answered: { tone: bad } } } }
+      picture:
+        diagram:
+          clients: false
+          say: { slow copy: { text: slow, on: message }, second answered: { tone: bad } }
     proof:
       look: [written back, second answered]
       until: second answered
@@ -113,6 +116,7 @@ changes:
         diagram:
           clients: false
           say:
+            slow copy: { text: slow, on: message }
             written back: writes v1 back
             first copy: { text: "", on: message }
             first ack: { text: ok, on: message }

@@ -18,6 +18,7 @@ interface Parts {
   readonly faults: readonly TimedFault[];
   /** The lanes from top to bottom. */
   readonly order: readonly NodeId[];
+  readonly namesMessages: boolean;
   meaningOf(step: NodeStep): Meaning;
 }
 
@@ -40,6 +41,9 @@ const behind = {
   letter: 0.1,
   spanName: 1.6,
 };
+
+/** An arrow with a name is longer by this, so that the name fits between it and the next one. */
+const roomForName = 1.5;
 
 /** A node cuts for a snapshot when a message tells it of one, and then handles that message. The two stand together. */
 const isCutFor = (cut: RecordedEvent, receive: RecordedEvent): boolean =>
@@ -89,9 +93,10 @@ export function arrange(history: History, parts: Parts): Arranged {
       first.name === "snapshot-cut"
         ? parts.steps.find(({ events }) => isCutFor(first, events[0]!))?.sender
         : undefined;
+    const origin = sender ?? (teller && byStep.get(teller));
     const x = axis.add(first, {
       lane: before && before.x + roomBehind(history, before, first),
-      sender: (sender ?? (teller && byStep.get(teller)))?.x,
+      sender: origin && origin.x + (parts.namesMessages ? roomForName : 0),
       avoided:
         sender && inLineWith([...(receivers.get(sender) ?? []), ...passed], sender, first.node, parts.order),
       label:

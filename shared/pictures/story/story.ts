@@ -51,10 +51,12 @@ export function storyOf(
   });
   const nodes = nodesOf(history, chosen);
   const order = bySides(nodes, timed);
+  const namesMessages = !isStore(clusterIn(history));
   const { byStep, edges, columns } = arrange(history, {
     steps,
     faults: timed,
     order,
+    namesMessages,
     meaningOf: (step) => reword(meaningOf(history, step, chosen, values), step),
   });
   const marks = [...byStep.values()];
@@ -74,7 +76,7 @@ export function storyOf(
     if (step.sender === undefined) return [];
     const [send, from, to] = [sendOf(history, step.events[0]!)!, byStep.get(step.sender)!, byStep.get(step)!];
     if (isWritten(send)) return writtenArrow(history, send, from, to);
-    return (isStore(clusterIn(history)) ? arrowOf : namedArrow)(send, from, to, values, key);
+    return (namesMessages ? namedArrow : arrowOf)(send, from, to, values, key);
   });
   const stubs = steps.flatMap((step): Stub[] => {
     const sends = step.chosen.filter(({ type }) => type === "send");
@@ -91,6 +93,7 @@ export function storyOf(
     (at < chosen.from ? -Infinity : placeOf(columns, at));
   return {
     key,
+    namesMessages,
     nodes,
     order,
     nameOf: (node) => laneName(history, node),

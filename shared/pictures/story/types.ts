@@ -143,6 +143,8 @@ export interface Column {
 export interface Story {
   /** The key whose values the lanes show. */
   readonly key: Key | null;
+  /** True for a kind of node whose messages go by their own names. */
+  readonly namesMessages: boolean;
   /** The nodes in natural order, or that of their sketch or trace, without those that were removed before the story begins. */
   readonly nodes: readonly NodeId[];
   /** The same from top to bottom, sorted by the sides of the latest partition. */

@@ -2,7 +2,7 @@
 import { isRequest } from "../../../trace/requests.ts";
 import type { Bar } from "../types.ts";
 import { drawClients } from "./draw-clients.ts";
-import type { Places } from "./labels.ts";
+import { beside, either, type Places } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
 
 function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong: string, soft: string] {
@@ -48,8 +48,9 @@ export function drawBars(sheet: Sheet): void {
         });
     }
     const outcome = bar.text.slice(bar.asked.label!.length + ": ".length);
+    const isFailed = bar.outcome === "failed";
     const beginnings =
-      isAsked || bar.outcome === "failed"
+      isAsked || isFailed
         ? []
         : [12, 8, 5, 3].map((letters) => `${outcome.slice(0, letters).toWellFormed()}…`);
     const text =
@@ -68,8 +69,10 @@ export function drawBars(sheet: Sheet): void {
     if (!isInside) sheet.taken.push(box);
     sheet.labels.push({
       lines: [{ text, fill: strong, font: fontOf(sheet) }],
-      importance: isInside ? 95 : isAsked ? 75 : 10,
-      places,
+      importance: isInside ? 95 : isAsked || isFailed ? 75 : 10,
+      places: isFailed
+        ? either(places, beside([(left + right) / 2, y], rows.barHeight / 2 + 1, true))
+        : places,
       halo: null,
       target,
     });

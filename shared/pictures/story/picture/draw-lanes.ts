@@ -65,6 +65,13 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
     sheet.story.marks
       .find(({ kind, node, x }) => kind === "discard" && node === band.node && x === band.to)
       ?.events.flatMap(({ name, detail }) => (name === "discarded" ? [detail?.["dot"]] : [])) ?? [];
+  // Where a write takes a round before it is stored, the old value beside its mark would seem to be what it writes.
+  const write = sheet.story.marks.findLast(
+    ({ kind, node, x }) =>
+      kind === "write" && node === band.node && band.from < x && x < (band.to ?? -Infinity),
+  );
+  const end =
+    sheet.story.namesMessages && write !== undefined ? Math.min(right, sheet.px(write.x) - em * 0.4) : right;
   for (const [index, { id, text, tone }] of values.entries()) {
     const top = row.y + (index - values.length / 2) * stripe;
     layers.bands.push({
@@ -96,7 +103,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
         },
       ],
       importance: band.to === null || discarded.includes(id) ? 70 : tone === "value-old" ? 25 : 45,
-      places: within(left, right, fits ? top + stripe / 2 : row.y, em),
+      places: within(left, end, fits ? top + stripe / 2 : row.y, em),
       halo: `${tone}-soft`,
       isOptional: true,
     });

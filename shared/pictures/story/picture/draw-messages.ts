@@ -44,10 +44,12 @@ export function drawMessages(sheet: Sheet): void {
       isMarked ||
       (story.key === null && !["consensus", "membership"].includes(to.events[0]!.op));
     const plain = way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
-    const phrase = isAnswer && !counts ? null : (label ?? (isAsked ? errandLabel(to.events[0]!) : null));
+    // Of the messages that go by their own names, only the loud ones and those of the chosen request are named.
+    const isSilent = isAnswer ? !counts : story.namesMessages && story.key !== null && !isLoud && !isAsked;
+    const phrase = isSilent ? null : (label ?? (isAsked ? errandLabel(to.events[0]!) : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
-      !isAnswer &&
+      (!isAnswer || story.namesMessages) &&
       story.key !== null &&
       said.size === said.add(`${phrase} ${to.request} ${Math.floor(to.x / 12)}`).size;
     drawArrow(sheet, arrow, { colour: hasColour ? value.tone : plain, isLoud }, isRepeated ? null : phrase);
@@ -56,7 +58,13 @@ export function drawMessages(sheet: Sheet): void {
     const isLoud =
       isNew(stub.value) ||
       (stub.from.request !== null && stub.from.request === focus.request && stub.fate !== "under way");
-    drawStub(sheet, stub, { colour: isLoud ? (stub.value?.tone ?? "text-3") : "faint", isLoud });
+    // The cut explains its crosses, and one text says that it has stopped a new value. Quiet stubs get no name.
+    const isSilent =
+      story.namesMessages &&
+      (stub.fate === "cut"
+        ? !isNew(stub.value) || said.size === said.add(`${stub.value.id} ${stub.receivers.join()}`).size
+        : !isLoud && story.key !== null);
+    drawStub(sheet, stub, { colour: isLoud ? (stub.value?.tone ?? "text-3") : "faint", isLoud }, isSilent);
   }
 }
 
@@ -142,8 +150,12 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   drawLine(sheet, [...corners, tip], pen, dashOf(sheet, arrow));
   drawHead(sheet, last, tip, pen);
   if (label === null) return;
-  const isAlongside = sheet.frame.slide !== undefined || arrow.role !== undefined;
+  const needsClearRoom = sheet.story.namesMessages && sheet.frame.slide === undefined;
+  const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
   const points = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => between(start, tip, share));
+  const places = isAlongside
+    ? alongside(start, tip, sheet.em * 0.25)
+    : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4));
   sheet.labels.push({
     lines: [
       {
@@ -154,12 +166,15 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     ],
     importance: guess !== undefined ? 82 : isOptional ? 5 : pen.isLoud ? 55 : 15,
     isOptional,
+    needsClearRoom,
     ...(isAlongside && { along: start }),
-    places: isAlongside
-      ? alongside(start, tip, sheet.em * 0.25)
-      : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4)),
+    places: (width, height) =>
+      places(width, height).filter(([, top]) => !needsClearRoom || !isOnLane(sheet, top, top + height)),
   });
 }
+
+const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =>
+  rows.rows.some(({ y }) => top < y + half * 0.8 && y - half * 0.8 < bottom);
 
 /** The marks, and the crosses at which nodes go down. */
 function obstaclesOf(sheet: Sheet): Obstacle[] {
@@ -210,7 +225,7 @@ export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, is
 }
 
 /** A stub ends at the cut that stopped it, or else before the next lane. It never ends on a lane. */
-function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
+function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
   const start = sheet.pointOf(stub.from);
   if (start === null || !sheet.sees(stub.from.x)) return;
@@ -263,6 +278,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
     // On a slide, a cross at a cut needs no words.
     if (
       text === null ||
+      isSilent ||
       (frame.slide !== undefined && stub.fate === "cut" && !pen.isLoud && stub.isNamed !== true)
     )
       continue;
@@ -275,6 +291,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen): void {
         },
       ],
       importance: pen.isLoud ? 58 : 12,
+      ...(story.namesMessages && frame.slide === undefined && { along: start, needsClearRoom: true }),
       places: either(level([end], em * 0.7), beside(end, em * 0.55)),
       target,
     });

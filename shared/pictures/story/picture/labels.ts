@@ -33,6 +33,8 @@ export interface Label {
   readonly about?: Point;
   /** The start of the arrow that it names. It keeps away from other arrows, so that it is not taken for theirs. */
   readonly along?: Point;
+  /** True when it is left out rather than put on a line, or near an arrow other than that of `along`. */
+  readonly needsClearRoom?: boolean;
   /** The height of the bar that it is written on. The bar hides the lines there. */
   readonly onBar?: number;
   /** Null draws no halo. When absent, the halo has the colour of the ground. */
@@ -92,10 +94,9 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
           subjects.some((other) => distance(other, middle) < distance(about, middle))
         )
           continue;
-        const cost =
-          rank +
-          crossingCost *
-            (avoided.filter((line) => crosses(line, box)).length + rivalsOf(label, box, room) / 3);
+        const flaws = avoided.filter((line) => crosses(line, box)).length + rivalsOf(label, box, room) / 3;
+        if (flaws > 0 && label.needsClearRoom === true) continue;
+        const cost = rank + crossingCost * flaws;
         if (best === null || cost < best.cost) best = { box, cost };
       }
       if (best === null || (label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)) {

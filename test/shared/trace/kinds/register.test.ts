@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import { nativeHasher } from "../../../../main/scenario/native-hasher.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { choose } from "../../../../shared/pictures/story/choose.ts";
+import { crosses } from "../../../../shared/pictures/story/picture/labels.ts";
 import { storyOf } from "../../../../shared/pictures/story/story.ts";
 import { scenarioSchema } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
@@ -18,6 +19,7 @@ import { copiesAt } from "../../../../shared/trace/kinds/readers.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { versionOrder } from "../../../../shared/trace/versions.ts";
+import { drawn, measure, textsIn, told } from "../../pictures/story/told.ts";
 import { recorded, TraceBuilder } from "../events.ts";
 
 function played(change: (source: string) => string = (source) => source) {
@@ -102,6 +104,80 @@ describe("a session of the register", () => {
     const { questions: fresh } = played((source) => source.replace("message: WRITE,", "message: WRITE_ACK,"));
     expect(fresh.flat().map(({ kind }) => kind)).toEqual(["origin", "origin"]);
   });
+});
+
+const withSteps = (...steps: string[]) =>
+  played((source) =>
+    source
+      .replace("writeBack: false, ", "")
+      .replace(
+        /steps:.*/s,
+        `steps:\n${steps.map((step) => `  - { after: 50ms, do: { ${step} } }\n`).join("")}end: 1s`,
+      ),
+  ).history;
+const put = (value: string, key = "x") => `put: { node: A, key: ${key}, value: ${value} }`;
+
+describe("the picture of a write and a read in a partition", () => {
+  const cut = "partition: { groups: [[A, B], [C]] }";
+  const story = told(withSteps(put("bread"), cut, put("milk"), "get: { node: B, key: x }"), ["x"]);
+  const { shapes } = drawn(story, { request: story.bars.at(-1)!.request });
+
+  it("has each name close to one arrow, and clear of all others", () => {
+    const names = textsIn(shapes).filter(({ text }) => /^(READ|WRITE)\S*( \w+)?$/.test(text));
+    const arrows = shapes.flatMap((shape) =>
+      shape.kind === "path" && shape.points.length === 2 && shape.dash === undefined ? [shape.points] : [],
+    );
+    expect(names.length).toBeGreaterThan(1);
+    for (const { at, text, font } of names) {
+      const [left, right] = [at[0] - 9, at[0] + measure(text, font) + 9];
+      const near = { left, right, top: at[1] - 16, bottom: at[1] + 16 };
+      const slanted = arrows.filter(([from, to]) => from![1] !== to![1] && crosses([from!, to!], near));
+      expect(slanted, text).toHaveLength(1);
+    }
+  });
+
+  it("has no name on a lane, also where arrows cross one", () => {
+    const whole = told(withSteps(put("bread")), ["x"]);
+    const picture = drawn(whole, { request: whole.bars[0]!.request });
+    const names = textsIn(picture.shapes).filter(({ text }) => /^(READ|WRITE)/.test(text));
+    expect(names.length).toBeGreaterThan(1);
+    expect(names.filter(({ at }) => picture.rows.some(({ y }) => Math.abs(y - at[1]) < 16))).toEqual([]);
+  });
+
+  it("has the old value of a lane before the write that replaces it", () => {
+    const { at } = textsIn(shapes).find(({ text }) => text === "write milk")!;
+    const lane = textsIn(shapes).filter((each) => each.text === "bread" && Math.abs(each.at[1] - at[1]) < 40);
+    expect(lane.filter((each) => each.at[0] > at[0] + 40)).toEqual([]);
+  });
+
+  it("says once what the cut stops", () => {
+    const losses = textsIn(shapes).filter(({ text }) => text.endsWith("lost"));
+    expect(losses.map(({ text }) => text)).toEqual(["WRITE to C: lost"]);
+  });
+});
+
+it("writes the outcome of a short failed bar that has a neighbour on each side", () => {
+  const alone = ["kill: B", "kill: C"];
+  const story = told(withSteps(...alone, ...["a", "b", "c", "d"].map((value) => put(value))), ["x"]);
+  const bars = story.bars
+    .map((bar, index) => ({ ...bar, from: 8 + index * 2, to: 9 + index * 2 }))
+    .slice(0, 3);
+  const texts = textsIn(drawn({ ...story, bars }).shapes).map(({ text }) => text);
+  expect(texts).toEqual(expect.arrayContaining(bars.map(({ text }) => text)));
+});
+
+it.each([
+  ["an old disk", "old-disk: { node: B, of: before }", ["old"]],
+  ["a wipe", "wipe: B", []],
+])("shows only what a node has after %s", (_, fault, values) => {
+  const history = withSteps(put("old"), "snapshot: before", put("new"), "kill: B", fault, "restart: B");
+  const { copies, writes } = copiesAt(history, x, null);
+  const versions = copies.find(({ node }) => node === "B")?.versions ?? [];
+  expect(versions.map(({ dot }) => writes.get(dot)!.value)).toEqual(values);
+  const { bands, faults } = told(history, ["x"]);
+  const { from } = faults.find(({ kind }) => kind === "down")!;
+  const later = bands.filter((band) => band.node === "B" && band.from >= from);
+  expect(later.map((band) => band.values[0]!.text)).toEqual(values);
 });
 
 it("orders versions by their counters, and then as the register breaks ties", () => {
