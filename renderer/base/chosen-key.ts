@@ -1,13 +1,12 @@
 import { useState } from "react";
 import { create } from "zustand";
-import { labStore, useLab } from "./store.ts";
+import { labStore, selectedEvent, useLab } from "./store.ts";
 
 /** The key that was selected last. It does not change when a node is selected. Null when no key was selected yet. */
 export function useChosenKey(): string | null {
-  const now = useLab(({ selection, history }) => {
-    if (selection?.kind === "key") return selection.key;
-    return selection?.kind === "event" ? (history.event(selection.id)?.key ?? null) : null;
-  });
+  const now = useLab((state) =>
+    state.selection?.kind === "key" ? state.selection.key : (selectedEvent(state)?.key ?? null),
+  );
   const [kept, setKept] = useState<string | null>(null);
   if (now !== null && now !== kept) setKept(now);
   return now ?? kept;

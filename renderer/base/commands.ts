@@ -1,5 +1,4 @@
 import type { LucideIcon } from "lucide-react";
-import { createStore } from "zustand/vanilla";
 import { isSupported, type Needing } from "./features.ts";
 import { isMac, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts";
 import type { PlaceName } from "./places.ts";
@@ -61,25 +60,16 @@ export interface WindowCommand extends Needing {
   run(state: LabStore): void | Promise<void>;
 }
 
-const registry = createStore<{ readonly commands: ReadonlyMap<string, WindowCommand> }>()(() => ({
-  commands: new Map(),
-}));
+const registry = new Map<string, WindowCommand>();
 
 /**
  * Adds commands and returns the function that removes them. A command with the same id as an earlier one replaces it.
  */
 export function registerCommands(commands: readonly WindowCommand[]): () => void {
-  registry.setState((state) => {
-    const next = new Map(state.commands);
-    for (const command of commands) next.set(command.id, command);
-    return { commands: next };
-  });
-  return () =>
-    registry.setState((state) => {
-      const next = new Map(state.commands);
-      for (const command of commands) if (next.get(command.id) === command) next.delete(command.id);
-      return { commands: next };
-    });
+  for (const command of commands) registry.set(command.id, command);
+  return () => {
+    for (const command of commands) if (registry.get(command.id) === command) registry.delete(command.id);
+  };
 }
 
 /** Whether the command is available now. In a recording, commands that would change the past are not. */
@@ -102,11 +92,11 @@ export function titleOf(command: WindowCommand, state: LabStore): string {
 }
 
 export function allCommands(): readonly WindowCommand[] {
-  return [...registry.getState().commands.values()];
+  return [...registry.values()];
 }
 
 export function findCommand(id: string): WindowCommand | undefined {
-  return registry.getState().commands.get(id);
+  return registry.get(id);
 }
 
 /** Runs a command by its id, for keys, menus and the native menu. Returns false when it cannot run now. */

@@ -162,6 +162,13 @@ export interface LabStore extends Prefs {
 export const conesOf = ({ causes, causality, dataCausality }: LabStore): Causality =>
   causes === "data" ? dataCausality : causality;
 
+export const selectedId = ({ selection }: Pick<LabStore, "selection">): number | null =>
+  selection?.kind === "event" ? selection.id : null;
+
+/** Undefined also when the page does not hold the event. */
+export const selectedEvent = ({ history, selection }: Pick<LabStore, "history" | "selection">) =>
+  selection?.kind === "event" ? history.event(selection.id) : undefined;
+
 /** Gossip and probes are shown only at the finest level of detail. */
 export const showsMembership = ({ detail }: Pick<LabStore, "detail">): boolean => detail === "everything";
 

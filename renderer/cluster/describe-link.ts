@@ -43,7 +43,7 @@ export function describeLink(
   from: string,
   to: string,
   settings: LinkSettings,
-  counts: LinkCounts | null,
+  counts: Pick<LinkCounts, "sent" | "blocked" | "lost"> | null,
 ): string {
   const state = [settings.blocked ? "blocked" : "open", ...settingTexts(settings)].join(", ");
   const seen =
@@ -57,7 +57,8 @@ export type LatencyKind = Latency["kind"] | "none";
 
 /** A latency of another kind with the same typical delay, so that the typed value is kept when the kind changes. */
 export function withLatencyKind(latency: Latency | null, kind: LatencyKind): Latency | null {
-  const typical = latency === null ? 50 : typicalMs(latency);
+  const [shortest = 50, longest = shortest] = timesOf(latency);
+  const typical = (shortest + longest) / 2;
   switch (kind) {
     case "none":
       return null;
@@ -70,28 +71,14 @@ export function withLatencyKind(latency: Latency | null, kind: LatencyKind): Lat
   }
 }
 
-function typicalMs(latency: Latency): number {
-  switch (latency.kind) {
-    case "constant":
-      return latency.ms;
-    case "uniform":
-      return (latency.minMs + latency.maxMs) / 2;
-    case "exponential":
-      return latency.meanMs;
-  }
-}
+/** The one time of a latency, or its shortest and longest. */
+const timesOf = (latency: Latency | null): number[] =>
+  Object.values(latency ?? {}).filter((value) => typeof value === "number");
 
 /** The problem with the settings in one sentence; null when there is none. */
 export function settingsProblem({ latency, loss, duplicate, reorder }: LinkSettings): string | null {
-  const times =
-    latency === null
-      ? []
-      : latency.kind === "constant"
-        ? [latency.ms]
-        : latency.kind === "uniform"
-          ? [latency.minMs, latency.maxMs]
-          : [latency.meanMs];
-  if (times.some((ms) => !(ms >= 0 && ms <= 60_000))) return "A latency lies between 0 and 60,000 ms.";
+  if (timesOf(latency).some((ms) => !(ms >= 0 && ms <= 60_000)))
+    return "A latency lies between 0 and 60,000 ms.";
   if (latency?.kind === "uniform" && latency.minMs > latency.maxMs)
     return "The shortest latency is longer than the longest one.";
   if ([loss, duplicate, reorder].some((share) => !(share >= 0 && share <= 1)))

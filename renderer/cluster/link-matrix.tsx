@@ -89,7 +89,6 @@ function Matrix({ model, nodes }: { readonly model: SessionModel; readonly nodes
                     isSelected={selection?.kind === "link" && selection.from === from && selection.to === to}
                     settings={settings.get(pairName(from, to)) ?? restingLink}
                     at={model.at}
-                    delayed={model.effect.delayed[pairName(from, to)] ?? 0}
                     onEdit={() => setDialog({ from, to })}
                     onKeyDown={onKeyDown}
                   />
@@ -118,7 +117,6 @@ interface CellProps {
   readonly isSelected: boolean;
   readonly settings: LinkSettings;
   readonly at: number;
-  readonly delayed: number;
   readonly onEdit: () => void;
   readonly onKeyDown: (event: KeyboardEvent<HTMLButtonElement>, here: GridCell) => void;
 }
@@ -132,12 +130,7 @@ function Cell(props: CellProps) {
       </td>
     );
   const counts = tallyOf(labStore.getState().history).on(from, to, props.at);
-  const said = describeLink(from, to, settings, {
-    ...counts,
-    delayed: props.delayed,
-    duplicated: 0,
-    reordered: 0,
-  });
+  const said = describeLink(from, to, settings, counts);
   const inside = (
     <>
       <Aloud>{`${from} to ${to}: `}</Aloud>

@@ -90,12 +90,7 @@ export function Members() {
             <tr key={observer.node} className={cx(!isWatching(observer) && styles["silent"])}>
               <th scope="row">
                 <NodeName node={observer.node} />
-                {isWatching(observer) && <span className={styles["more"]}>thinks:</span>}
-                {!isWatching(observer) && (
-                  <span className={styles["more"]}>
-                    {observer.status === "paused" ? "paused: last belief" : observer.status}
-                  </span>
-                )}
+                <span className={styles["more"]}>{describeObserver(observer)}</span>
               </th>
               {nodes.map((about) => (
                 <BeliefCell
@@ -115,6 +110,9 @@ export function Members() {
 }
 
 const isWatching = ({ status }: ShownNode) => status === "running" || status === "starting";
+
+const describeObserver = (observer: ShownNode) =>
+  isWatching(observer) ? "thinks:" : observer.status === "paused" ? "paused: last belief" : observer.status;
 
 function NodeName({ node }: { readonly node: string }) {
   const select = useLab((state) => state.select);

@@ -46,7 +46,7 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
       context.clearRect(0, 0, size.width, size.height);
       const colours = getComputedStyle(element);
       dots = dots.filter((dot) => now - dot.start < flightMs);
-      for (const dot of dots) drawDot(context, colours, dot, layout, (now - dot.start) / flightMs, layout.em);
+      for (const dot of dots) drawDot(context, colours, dot, layout, (now - dot.start) / flightMs);
       if (dots.length > 0) frame = requestAnimationFrame(draw);
     }
 
@@ -88,9 +88,8 @@ function drawDot(
   context: CanvasRenderingContext2D,
   colours: CSSStyleDeclaration,
   dot: Dot,
-  { places, radius }: MapLayout,
+  { places, radius, em }: MapLayout,
   progress: number,
-  em: number,
 ) {
   const [from, to] = [places.get(dot.from), places.get(dot.to)];
   if (from === undefined || to === undefined) return;

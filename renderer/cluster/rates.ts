@@ -88,15 +88,15 @@ export function ratesOf(events: Iterable<RecordedEvent>, from: number, to: numbe
     latencies: [] as number[],
   }));
   const tallies: Record<DataOperation, Tally> = { put: tally(), get: tally(), delete: tally() };
-  const messages = new Map<string, { op: Operation; sent: number; lost: number }>();
-  const nodes = new Map<string, { events: number; sent: number; received: number; lost: number }>();
+  const messages = new Map<string, Counts>();
+  const nodes = new Map<string, Counts>();
   const arrived = new Map<string, number>();
   let [conflicts, total] = [0, 0];
   for (const event of events) {
     if (event.at < from || event.at >= to) continue;
     total++;
-    if (event.op !== "lab") countNode(nodes, event);
-    if (event.type === "send" || event.type === "lost") countMessage(messages, event);
+    if (event.op !== "lab") countIn(nodes, event.node, event);
+    if (event.type === "send" || event.type === "lost") countIn(messages, event.name, event);
     if (event.name === "conflict") conflicts++;
     if (!isData(event.op) || event.request === undefined) continue;
     if (event.name === "request") arrived.set(event.request, event.at);
@@ -130,7 +130,13 @@ export function ratesOf(events: Iterable<RecordedEvent>, from: number, to: numbe
       .map(([name, { op, sent, lost }]) => ({ name, op, perSecond: sent / count, lost }))
       .sort((a, b) => b.perSecond - a.perSecond || b.lost - a.lost || (a.name < b.name ? -1 : 1)),
     nodes: [...nodes]
-      .map(([node, { events, ...ends }]) => ({ node, perSecond: events / count, ...ends }))
+      .map(([node, { events, sent, received, lost }]) => ({
+        node,
+        perSecond: events / count,
+        sent,
+        received,
+        lost,
+      }))
       .sort((a, b) => a.node.localeCompare(b.node, "en", { numeric: true })),
     conflicts,
     events: total,
@@ -139,24 +145,14 @@ export function ratesOf(events: Iterable<RecordedEvent>, from: number, to: numbe
 
 const tally = (): Tally => ({ done: 0, failed: 0, latencies: [] });
 
-function countNode(
-  nodes: Map<string, { events: number; sent: number; received: number; lost: number }>,
-  event: RecordedEvent,
-): void {
-  const counts = nodes.get(event.node) ?? { events: 0, sent: 0, received: 0, lost: 0 };
-  counts.events++;
-  if (event.type === "send") counts.sent++;
-  if (event.type === "receive") counts.received++;
-  if (event.type === "lost") counts.lost++;
-  nodes.set(event.node, counts);
-}
+/** The events of one node or one kind of message. `op` is that of the first. */
+type Counts = { readonly op: Operation } & Record<"events" | "sent" | "received" | "lost", number>;
 
-function countMessage(
-  messages: Map<string, { op: Operation; sent: number; lost: number }>,
-  event: RecordedEvent,
-): void {
-  const counts = messages.get(event.name) ?? { op: event.op, sent: 0, lost: 0 };
-  if (event.type === "send") counts.sent++;
-  else counts.lost++;
-  messages.set(event.name, counts);
+function countIn(all: Map<string, Counts>, name: string, { op, type }: RecordedEvent): void {
+  const counts = all.get(name) ?? { op, events: 0, sent: 0, received: 0, lost: 0 };
+  counts.events++;
+  if (type === "send") counts.sent++;
+  if (type === "receive") counts.received++;
+  if (type === "lost") counts.lost++;
+  all.set(name, counts);
 }

@@ -1,7 +1,7 @@
 import { ticks } from "d3-array";
 import { scaleLinear } from "d3-scale";
 import { curveStepAfter, line } from "d3-shape";
-import { useSize } from "../base/ui/use-size.ts";
+import { type Size, useSize } from "../base/ui/use-size.ts";
 import styles from "./spread-chart.module.css";
 import { type Spread, describeSpread } from "./use-news.ts";
 
@@ -16,12 +16,7 @@ export function SpreadChart({ news }: { readonly news: Spread }) {
   );
 }
 
-function Curve(props: {
-  readonly news: Spread;
-  readonly width: number;
-  readonly height: number;
-  readonly em: number;
-}) {
+function Curve(props: Size & { readonly news: Spread }) {
   const { news, width, em } = props;
   const height = props.height - em * 2;
   const [left, bottom, top] = [em * 2.6, height - em * 1.8, em * 0.8];

@@ -8,6 +8,7 @@ import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
 import { usePointed } from "../base/pointed.ts";
+import { scheduleInWindow } from "../base/schedule.ts";
 import { useLab } from "../base/store.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { useOwnersOf } from "../base/use-owners.ts";
@@ -42,10 +43,7 @@ export function useCopies(model: SessionModel, keys: readonly string[]): readonl
   useKeyPast(keys);
   const found = keys.map((key) => ({ key, ...cachedCopies(history, key, cursor) }));
   const waitMs = Math.max(0, ...found.map((each) => each.waitMs));
-  useEffect(() => {
-    const timer = waitMs > 0 ? setTimeout(redraw, waitMs) : undefined;
-    return () => clearTimeout(timer);
-  }, [waitMs]);
+  useEffect(() => (waitMs > 0 ? scheduleInWindow(waitMs, redraw) : undefined), [waitMs]);
   return found
     .map(({ key, copies }): ShownKey => {
       const strong = copies.writes.size > 0 ? null : strongCopiesAt(history, model, asKey(key), cursor);

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { Focus } from "../../shared/trace/store/divergence/focus.ts";
 import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
-import { asNodeId, type TimeMs } from "../../shared/ids.ts";
+import type { TimeMs } from "../../shared/ids.ts";
 import { type MerkleExchange, exchangesAt } from "../../shared/trace/store/exchange.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -36,7 +36,7 @@ export function Choices(props: Props) {
   );
 }
 
-const options = (names: readonly string[]) => names.map((node) => <option key={node}>{node}</option>);
+const options = (names: readonly string[]) => names.map((node) => [node, node] as const);
 
 function PairForm({ focus, choice, onChoose }: Props) {
   const isLive = useLab((state) => state.mode.kind === "live");
@@ -53,17 +53,15 @@ function PairForm({ focus, choice, onChoose }: Props) {
         <Select
           aria-label="Replica"
           value={from}
-          onChange={({ target: { value } }) => choose([asNodeId(value), value === to ? from : to])}
-        >
-          {options(nodes)}
-        </Select>
+          onValue={(node) => choose([node, node === to ? from : to])}
+          options={options(nodes)}
+        />
         <Select
           aria-label="against"
           value={to}
-          onChange={({ target }) => choose([from, asNodeId(target.value)])}
-        >
-          {options(nodes.filter((node) => node !== from))}
-        </Select>
+          onValue={(node) => choose([from, node])}
+          options={options(nodes.filter((node) => node !== from))}
+        />
         {isLive && <Button onClick={() => void compare()}>Compare now</Button>}
       </div>
       <Toggle

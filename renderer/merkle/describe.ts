@@ -12,31 +12,15 @@ import type { History } from "../../shared/trace/history.ts";
 import { bytesText, plural } from "../base/format.ts";
 
 export function describeMessage(exchange: MerkleExchange, message: ExchangeMessage): string {
-  const { kind, from, to, send, hashes, lost } = message;
-  const { detail = {} } = send;
-  const said = describeContent(
-    kind,
-    from,
-    to,
-    number(detail["level"]) ?? 0,
-    hashes,
-    detail["again"] === true,
-  );
-  const keys = texts(detail["keys"]).length;
-  const sentence = kind === "REPAIR" || kind === "REPAIRED" ? describeRepair(kind, from, to, keys) : said;
+  const { from, lost } = message;
+  const sentence = describeContent(message);
   if (wasReceived(exchange, message)) return sentence;
   const what = from === exchange.asker ? sentence : `${from} answers.`;
   return `${what} ${lost === null ? "The message did not arrive in time." : "The message was lost."}`;
 }
 
-function describeContent(
-  kind: string,
-  from: string,
-  to: string,
-  level: number,
-  count: number,
-  isAgain: boolean,
-): string {
+function describeContent({ kind, from, to, hashes: count, send: { detail = {} } }: ExchangeMessage): string {
+  const [level, keys] = [number(detail["level"]) ?? 0, texts(detail["keys"]).length];
   switch (kind) {
     case "COMPARE":
       if (level === 0) return `${from} sends ${to} one hash over all the keys both own.`;
@@ -48,13 +32,19 @@ function describeContent(
       if (level === 0) return `${from} answers: its hash is different, so some key differs.`;
       return `${from} answers: ${count === 1 ? "1 differs" : `${count} differ`}, the others are equal and stay closed.`;
     case "COMPARE_KEYS":
-      return isAgain
+      return detail["again"] === true
         ? `${from} waited for writes on their way and asks again about ${plural(count, "key")}.`
         : `${from} sends the digests of ${plural(count, "key")} under the leaves that differ.`;
     case "COMPARED_KEYS":
       return count === 0
         ? `${from} answers: these keys are equal now.`
         : `${from} answers: ${plural(count, "key")} ${count === 1 ? "differs" : "differ"}.`;
+    case "REPAIR":
+      return `${from} sends its versions of ${plural(keys, "key")}; ${to} merges them.`;
+    case "REPAIRED":
+      return keys === 0
+        ? `${from} has merged them and made them durable.`
+        : `${from} has merged them, and sends back ${plural(keys, "key")} of which it knew more.`;
     case "DECLINE":
       return `${from} declines: the two see different rings, so their trees cannot be compared yet.`;
     case "OFFER":
@@ -64,13 +54,6 @@ function describeContent(
     default:
       return `${from} sends ${kind} to ${to}.`;
   }
-}
-
-function describeRepair(kind: "REPAIR" | "REPAIRED", from: string, to: string, keys: number): string {
-  if (kind === "REPAIR") return `${from} sends its versions of ${plural(keys, "key")}; ${to} merges them.`;
-  return keys === 0
-    ? `${from} has merged them and made them durable.`
-    : `${from} has merged them, and sends back ${plural(keys, "key")} of which it knew more.`;
 }
 
 /** What repaired a difference that no comparison repaired. */
@@ -92,3 +75,5 @@ export function describeCost(bytes: number, everything: number): string {
   const percent = share >= 10 ? share.toFixed(0) : share >= 0.1 ? share.toFixed(1) : share.toPrecision(1);
   return `${bytesText(bytes)} instead of ${bytesText(everything)} for all keys (${percent} %)`;
 }
+
+export const signs = { equal: "=", differs: "≠", open: "?", unknown: "?" } as const;

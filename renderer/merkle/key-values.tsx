@@ -15,6 +15,7 @@ import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
+import { signs } from "./describe.ts";
 import type { Scene } from "./scene.ts";
 import styles from "./tree.module.css";
 
@@ -27,7 +28,6 @@ interface Value {
 /** More siblings than this are counted. */
 const listedMax = 2;
 
-const signs = { equal: "=", differs: "≠", open: "?", unknown: "?" } as const;
 const spoken = { equal: "equals", differs: "differs from", open: "against", unknown: "against" } as const;
 
 export function KeyValues(props: {

@@ -6,6 +6,7 @@ import { useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { type Size, useSize } from "../base/ui/use-size.ts";
 import { groupedCount } from "../base/format.ts";
+import { signs } from "./describe.ts";
 import { layoutOf, type Room, type Row } from "./layout.ts";
 import { describeLevel, type Scene } from "./scene.ts";
 import styles from "./tree.module.css";
@@ -157,13 +158,6 @@ function LevelName(props: {
     </>
   );
 }
-
-const signs: Readonly<Record<Twig["verdict"], string>> = {
-  equal: "=",
-  differs: "≠",
-  open: "?",
-  unknown: "?",
-};
 
 function Marks(props: {
   readonly level: Level;

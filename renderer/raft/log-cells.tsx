@@ -1,7 +1,7 @@
 /** A log as a row of cells that show their terms, as in the figures of the Raft paper. */
 import { Toolbar } from "radix-ui";
 import { formatIndex, type RaftMember, termAt } from "../../shared/trace/store/raft/state.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { labStore, selectedId, useLab } from "../base/store.ts";
 import { cellState, cellLabels } from "./cells.ts";
 import styles from "./raft.module.css";
 import { describeLog } from "./describe.ts";
@@ -32,7 +32,7 @@ export function LogCells(props: {
   readonly columns: Columns;
 }) {
   const { member, leader, columns } = props;
-  const selected = useLab(({ selection }) => (selection?.kind === "event" ? selection.id : null));
+  const selected = useLab(selectedId);
   const cell = (index: number | null, place: number) => {
     const state = index === null ? null : cellState(member, leader, index);
     if (index === null || state === null) return <span key={`gap ${place}`} />;

@@ -3,7 +3,7 @@
  * shown for the same few seconds, whatever it took in the run. After the last step the player stops, because the answer
  * is shown only when somebody asks for it.
  */
-import type { LabStore } from "../base/store.ts";
+import { type LabStore, selectedId } from "../base/store.ts";
 import type { Player } from "../session/replay.ts";
 import { scaleOf } from "../../shared/trace/waits.ts";
 import { lookAtStep } from "./look.ts";
@@ -33,10 +33,9 @@ export function createPlayer(): Player {
 
   return (state, ms) => {
     const steps = stepsOf(state.history.lab);
-    const { cursor, selection } = state;
+    const { cursor } = state;
     if (steps.length === 0 || cursor === null) return undefined;
-    const selected = selection?.kind === "event" ? selection.id : null;
-    const present = presentStep(steps, cursor, selected);
+    const present = presentStep(steps, cursor, selectedId(state));
     if (present === -1) return enter(state, steps, 0);
     if (playing?.step.event !== steps[present]!.event) {
       // If the present step is already completely visible, playing begins with the next one.

@@ -1,14 +1,14 @@
 import { Copy, Dices, Eye, Play, X } from "lucide-react";
 import type { ReactNode } from "react";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Problem } from "../base/ui/form.tsx";
 import { Bar } from "./bar.tsx";
 import styles from "./panel.module.css";
 import { isRevealed, openRun, startRun, useStudio, watchRun } from "./studio.ts";
-import { useShownRun } from "./use-steps.ts";
+import { useShownRun, useShownSession } from "./use-steps.ts";
 import { Verdict } from "./verdict.tsx";
 import { describeProgress, worldLabels } from "./describe.ts";
 
@@ -60,8 +60,6 @@ function Stage({ run }: { readonly run: ScenarioRunState }) {
       return run.status satisfies never;
   }
 }
-
-const useShownSession = () => useLab(({ mode }) => (mode.kind === "recorded" ? mode.session.id : null));
 
 function Running({ run }: { readonly run: ScenarioRunState }) {
   const label = describeProgress(run);

@@ -4,7 +4,7 @@ import type { ScenarioInfo, ScenarioRunState, World } from "../../shared/contrac
 import type { TimeMs } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { isPlayedInSteps } from "../../shared/trace/waits.ts";
-import { labStore, type LabStore } from "../base/store.ts";
+import { type LabStore, labStore, selectedId } from "../base/store.ts";
 import { neighbourMoment, useReplay } from "../session/replay.ts";
 import { openFromStart, openSession } from "./open.ts";
 import { createPlayer } from "./player.ts";
@@ -134,8 +134,6 @@ export function watchRuns(): () => void {
   });
 }
 
-const selectedEvent = ({ selection }: LabStore) => (selection?.kind === "event" ? selection.id : null);
-
 /**
  * Shows a step with everything that it caused, and nothing after that. "before" is the last moment before the first
  * step, and "end" is the whole scenario.
@@ -168,5 +166,5 @@ function beforeSteps(history: History): TimeMs {
 
 export function goToNeighbour(direction: 1 | -1): void {
   const state = labStore.getState();
-  goTo(neighbourStep(stepsOf(state.history.lab), state.cursor, selectedEvent(state), direction));
+  goTo(neighbourStep(stepsOf(state.history.lab), state.cursor, selectedId(state), direction));
 }

@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";
-import { useLab } from "../base/store.ts";
+import { selectedId, useLab } from "../base/store.ts";
 import { presentStep, type ShownStep, stepsOf } from "./steps.ts";
 
 /**
@@ -14,15 +14,16 @@ export function useSteps(): { readonly steps: readonly ShownStep[]; readonly pre
     () => (isRecorded && version > 0 ? stepsOf(history.lab) : []),
     [isRecorded, history, version],
   );
-  const present = useLab(({ cursor, selection }) =>
-    presentStep(steps, cursor, selection?.kind === "event" ? selection.id : null),
-  );
+  const present = useLab((state) => presentStep(steps, state.cursor, selectedId(state)));
   return { steps, present };
 }
+
+export const useShownSession = () =>
+  useLab(({ mode }) => (mode.kind === "recorded" ? mode.session.id : null));
 
 /** The run whose recording is open. */
 export function useShownRun(): ScenarioRunState | null {
   const run = useLab(({ lab }) => lab?.studio.run ?? null);
-  const shown = useLab(({ mode }) => (mode.kind === "recorded" ? mode.session.id : null));
+  const shown = useShownSession();
   return run !== null && run.session === shown ? run : null;
 }

@@ -114,11 +114,6 @@ export class RecordPager {
     if (this.#shown.follows) this.#set({ ...this.#shown, follows: false });
   }
 
-  /** Drops all pending answers. */
-  end(): void {
-    this.#wish += 1;
-  }
-
   get #segments(): readonly Segment[] {
     return this.#view?.log.segments ?? [];
   }

@@ -11,14 +11,16 @@ import { isTable } from "./geometry.ts";
 import styles from "./storage.module.css";
 import { clockText, isDurable, describePlace, problemOf, typeLabels } from "./describe.ts";
 
-/** One record of the log, with ways to damage it. */
-export function RecordDetails(props: {
+interface Props {
   readonly view: NodeStorage;
   readonly record: RecordView;
   /** The records with which it can be exchanged. */
   readonly records: readonly RecordView[];
   readonly onBreak: (damage: FileDamage) => void;
-}) {
+}
+
+/** One record of the log, with ways to damage it. */
+export function RecordDetails(props: Props) {
   const { view, record } = props;
   const durable = isDurable(view, record);
   const name = `Record ${describePlace(record)}`;
@@ -78,12 +80,7 @@ function Circumstances({ record }: { readonly record: RecordView }) {
   );
 }
 
-function BreakForm(props: {
-  readonly view: NodeStorage;
-  readonly record: RecordView;
-  readonly records: readonly RecordView[];
-  readonly onBreak: (damage: FileDamage) => void;
-}) {
+function BreakForm(props: Props) {
   const { view, record } = props;
   const [choice, setChoice] = useState<BreakChoice>(() => firstChoice(record));
   const hint = useId();

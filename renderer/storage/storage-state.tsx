@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { ComponentProps, ReactNode } from "react";
 import type { DiskCopy, NodeStorage } from "../../shared/contract/storage.ts";
 import { Button } from "../base/ui/button.tsx";
 import { bytesText, dateText, plural } from "../base/format.ts";
@@ -88,12 +88,7 @@ function Clock({ view }: { readonly view: NodeStorage }) {
   );
 }
 
-function Copies(props: {
-  readonly view: NodeStorage;
-  readonly onCopy: () => void;
-  readonly onPutBack: (copy: DiskCopy) => void;
-}) {
-  const { view, onCopy, onPutBack } = props;
+function Copies({ view, onCopy, onPutBack }: ComponentProps<typeof StorageState>) {
   return (
     <Part title="Copies of its directory">
       {view.copies.length === 0 && (

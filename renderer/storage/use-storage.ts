@@ -31,10 +31,10 @@ export function useStorage(node: string, status: NodeState["status"] | undefined
   useEffect(() => {
     const { connection } = labStore.getState();
     if (connection === null || connected !== "open") return undefined;
-    let timer: ReturnType<typeof setTimeout> | null = null;
+    let timer: ReturnType<typeof setTimeout> | undefined;
     let newest = 0;
     const ask = async () => {
-      if (timer !== null) clearTimeout(timer);
+      clearTimeout(timer);
       const own = ++newest;
       try {
         const view = await connection.call("node.storage", { node });
@@ -49,7 +49,7 @@ export function useStorage(node: string, status: NodeState["status"] | undefined
     return () => {
       newest = -1;
       askNow.current = null;
-      if (timer !== null) clearTimeout(timer);
+      clearTimeout(timer);
     };
   }, [node, periodMs, connected]);
   const refresh = useCallback(() => askNow.current?.(), []);

@@ -1,9 +1,7 @@
 /** The commands of the timeline, for keys and the palette. */
 import type { WindowCommand } from "../base/commands.ts";
-import type { LabStore } from "../base/store.ts";
+import { type LabStore, selectedId } from "../base/store.ts";
 import type { TimelineHandle } from "./types.ts";
-
-const selectedEvent = ({ selection }: LabStore) => (selection?.kind === "event" ? selection.id : null);
 
 export function timelineCommands(handle: () => TimelineHandle | null): readonly WindowCommand[] {
   /** The event that F centred last. A second F then shows everything. */
@@ -39,7 +37,7 @@ export function timelineCommands(handle: () => TimelineHandle | null): readonly 
       "Go to the selection; press again to fit all",
       ["F"],
       (timeline, state) => {
-        const id = selectedEvent(state);
+        const id = selectedId(state);
         if (id === null || id === centred) timeline.fit();
         else timeline.centreOn(id);
         centred = id === centred ? null : id;
@@ -53,7 +51,7 @@ export function timelineCommands(handle: () => TimelineHandle | null): readonly 
       group: "Timeline",
       keyOnly: true,
       run(state) {
-        const id = selectedEvent(state);
+        const id = selectedId(state);
         if (id !== null) handle()?.centreOn(id);
       },
     },

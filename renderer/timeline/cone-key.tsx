@@ -1,5 +1,5 @@
 import { isImported, useGuessedCones } from "../base/session/imported.ts";
-import { useLab } from "../base/store.ts";
+import { selectedId, useLab } from "../base/store.ts";
 import styles from "./timeline.module.css";
 
 /** Explains the lines of the lanes while an event is selected, and chooses which messages count as causes. */
@@ -7,9 +7,7 @@ export function ConeKey() {
   const causes = useLab((state) => state.causes);
   const setCauses = useLab((state) => state.setCauses);
   const hasGossip = !useLab(isImported);
-  const guessed = useGuessedCones(
-    useLab(({ selection }) => (selection?.kind === "event" ? selection.id : null)),
-  );
+  const guessed = useGuessedCones(useLab(selectedId));
   return (
     <div className={styles["coneKey"]}>
       <span data-side="past" title="The selected event could have known these">

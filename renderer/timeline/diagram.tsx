@@ -3,6 +3,7 @@ import { noAnnotations } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { evenScale } from "../../shared/trace/waits.ts";
+import { selectedId, selectedEvent } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { walkSentence } from "../../shared/trace/causes/walk.ts";
 import { Engine, type EngineInput } from "./engine.ts";
@@ -69,12 +70,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
       onLook: (from, to) => latest.current.onLook?.(from, to),
     });
     engine.current = made;
-    const hands = handsOf(latest, hover);
-    const letGo = attachGestures(
-      sheets,
-      () => made,
-      () => hands,
-    );
+    const letGo = attachGestures(sheets, made, handsOf(latest, hover));
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
       if (onKey(event.key, made, latest.current)) event.preventDefault();
@@ -93,8 +89,8 @@ export function Diagram({ ref, ...props }: DiagramProps) {
 
   useImperativeHandle(ref, () => handleOf(engine, latest, overlay), []);
 
-  const { history, causality, selection, live } = props;
-  const selected = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  const { history, causality, live } = props;
+  const selected = selectedEvent(props);
   return (
     <div ref={root} className={styles["timeline"]} data-idle="false">
       <div className={styles["minimap"]}>
@@ -211,12 +207,9 @@ function handleOf(
 }
 
 function step(engine: Engine, props: Given, direction: Parameters<typeof stepFrom>[2]): void {
-  const { history, causality, selection } = props;
-  const id = selection?.kind === "event" ? selection.id : null;
+  const id = selectedId(props);
   const next =
-    id === null
-      ? firstInSight(engine)
-      : stepFrom({ history, causality, tracks: engine.tracks }, id, direction);
+    id === null ? firstInSight(engine) : stepFrom({ ...props, tracks: engine.tracks }, id, direction);
   if (next === null) return;
   props.onSelect({ kind: "event", id: next });
   engine.camera.reveal(next);
@@ -237,22 +230,18 @@ function firstInSight(engine: Engine): number | null {
 
 /** Handles the keys of the diagram while it has the focus. Returns whether the key was handled. */
 function onKey(key: string, engine: Engine, props: Given): boolean {
-  const { history, causality, selection } = props;
-  const id = selection?.kind === "event" ? selection.id : null;
+  const id = selectedId(props);
   switch (key) {
     case "ArrowLeft":
-      step(engine, props, "previous");
-      return true;
     case "ArrowRight":
-      step(engine, props, "next");
+      step(engine, props, key === "ArrowLeft" ? "previous" : "next");
       return true;
     case "ArrowUp":
     case "ArrowDown": {
       if (id === null) step(engine, props, "next");
       else {
         const lanes = [...engine.layout.byNode.values()].map((row) => row.node);
-        const paths = { history, causality, tracks: engine.tracks };
-        const beside = besideOf(paths, lanes, id, key === "ArrowUp" ? -1 : 1);
+        const beside = besideOf({ ...props, tracks: engine.tracks }, lanes, id, key === "ArrowUp" ? -1 : 1);
         if (beside !== null) props.onSelect({ kind: "event", id: beside });
       }
       return true;
@@ -267,13 +256,11 @@ function onKey(key: string, engine: Engine, props: Given): boolean {
       if (props.live) props.onFollowChange(true);
       return props.live;
     case "PageUp":
-      engine.camera.panShare(-0.8);
-      return true;
     case "PageDown":
-      engine.camera.panShare(0.8);
+      engine.camera.panShare(key === "PageUp" ? -0.8 : 0.8);
       return true;
     case "Escape":
-      if (engine.chosen === null && selection === null) return false;
+      if (engine.chosen === null && props.selection === null) return false;
       if (engine.chosen === null) props.onSelect(null);
       engine.choose(null);
       return true;

@@ -13,6 +13,7 @@ import type { Density } from "../../shared/trace/density.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { Scale } from "../../shared/trace/waits.ts";
+import { selectedId, selectedEvent } from "../base/store.ts";
 import { BeliefIndex } from "./belief-index.ts";
 import { Camera } from "./navigation/camera.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
@@ -181,12 +182,10 @@ export class Engine {
       this.camera.rescale(before.scale, input.scale);
       this.#span = null;
     }
-    if (
-      input.selection !== before.selection ||
-      !shallow(input.annotations.lanes.order, before.annotations.lanes.order)
-    )
+    const isReordered = !shallow(input.annotations.lanes.order, before.annotations.lanes.order);
+    if (input.selection !== before.selection || isReordered)
       this.stack.wanted =
-        input.selection?.kind === "node" ? input.selection.node : (this.#selected?.node ?? null);
+        input.selection?.kind === "node" ? input.selection.node : (selectedEvent(input)?.node ?? null);
     if (input.follow && !before.follow) this.camera.widen();
     if (input.cursor !== before.cursor && input.cursor !== null) this.camera.keepInSight(input.cursor);
     this.stale();
@@ -406,11 +405,6 @@ export class Engine {
     return [this.camera.view.from, this.camera.view.to, this.stack.scroll];
   }
 
-  get #selected(): RecordedEvent | undefined {
-    const { history, selection } = this.#input;
-    return selection?.kind === "event" ? history.event(selection.id) : undefined;
-  }
-
   #px(place: number): number {
     return this.layout.gutter + pxOf(this.camera.view, this.plot, place);
   }
@@ -504,7 +498,7 @@ export class Engine {
     });
     const lanes = this.#lanes.filter((node) => !gone.includes(node));
     // Under the lanes stands the explanation of the light cone, or the way back to the present.
-    const hasFoot = (live && !follow) || (this.#selected?.node ?? labLane) !== labLane;
+    const hasFoot = (live && !follow) || (selectedEvent(this.#input)?.node ?? labLane) !== labLane;
     const layout = this.stack.layOut(lanes, cut, annotations.lanes, {
       width,
       height,
@@ -519,12 +513,11 @@ export class Engine {
 
   #paintOverlay(ctx: CanvasRenderingContext2D): void {
     this.#isOverlayStale = false;
-    const { cursor, history, selection, tokens } = this.#input;
+    const { cursor, history, tokens } = this.#input;
     this.#paintedNowX = this.#nowX;
     if (!shallow(this.#hoveredIn, this.#position)) this.#hover = null;
-    const px = (place: number) => this.#px(place);
     const anchor = history.event(this.#input.anchor ?? 0);
-    const measured = anchor === undefined ? [] : [anchor, this.#selected ?? anchor];
+    const measured = anchor === undefined ? [] : [anchor, selectedEvent(this.#input) ?? anchor];
     const [lane] = history.lanes;
     const cursorX = cursor === null || lane === undefined ? null : this.tracks.xOfTime(lane, cursor);
     const span = this.#span;
@@ -534,15 +527,16 @@ export class Engine {
       layout: this.layout,
       scene: this.scene,
       radius: this.radius,
-      selected: selection?.kind === "event" ? selection.id : null,
+      selected: selectedId(this.#input),
       place: this.#placeOfSelected(),
       hoveredMark: this.#hover?.kind === "mark" ? this.#hover.mark : null,
       hoveredArrow: this.#hover?.kind === "arrow" ? this.#hover.arrow : null,
       cursor:
         cursorX === null || cursor === null
           ? null
-          : { x: px(cursorX), text: elapsed(cursor - history.first, 1), isEnd: this.#isUnfolding },
-      span: span === null ? null : { x1: px(span[0]), x2: px(span[1]), text: this.#spanText(span) },
+          : { x: this.#px(cursorX), text: elapsed(cursor - history.first, 1), isEnd: this.#isUnfolding },
+      span:
+        span === null ? null : { x1: this.#px(span[0]), x2: this.#px(span[1]), text: this.#spanText(span) },
       ruler: {
         ends: measured.map(({ at, id }) => this.#pointOf({ at, event: id })),
         text: measureOf(this.#input),
@@ -554,7 +548,7 @@ export class Engine {
 
   /** The place of the selected event. Null for actions of the lab and lost messages, which are not on a lane. */
   #placeOfSelected(): { x: number; y: number; op: RecordedEvent["op"] } | null {
-    const event = this.#selected;
+    const event = selectedEvent(this.#input);
     const row = this.layout.rows.find(({ node }) => node === event?.node);
     if (event === undefined || row === undefined || event.type === "lost") return null;
     const x = this.#px(this.tracks.xOf(event));

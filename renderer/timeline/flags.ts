@@ -7,7 +7,7 @@ import { stepText } from "../base/format.ts";
 import { diskFlag } from "../../shared/trace/describe-disk.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
 import type { SceneInput } from "./scene.ts";
-import { pxOf } from "./navigation/view.ts";
+import { pxAt } from "./navigation/view.ts";
 
 export interface Flag {
   readonly x: number;
@@ -20,8 +20,8 @@ export interface Flag {
 const unflagged = new Set(["effect", "node-started", "load", "cluster"]);
 
 /** The visible actions of the lab. The end of a process has a flag only when nobody ended it on purpose. */
-export function flagsOf(input: SceneInput, plot: number): Flag[] {
-  const { bands, history, layout, now, radius, tracks, view } = input;
+export function flagsOf(input: SceneInput): Flag[] {
+  const { bands, history, now, radius, tracks, view } = input;
   const from = tracks.timeAt(view.from);
   const to = Math.min(now, tracks.timeAt(view.to));
   const [lane] = history.lanes;
@@ -33,7 +33,7 @@ export function flagsOf(input: SceneInput, plot: number): Flag[] {
     if (event.name === "exited" && event.detail?.["expected"] !== false) continue;
     const node = (text(event.detail?.["node"]) as NodeId | null) ?? lane;
     if (node === undefined) continue;
-    const x = layout.gutter + pxOf(view, plot, tracks.xOfTime(node, event.at));
+    const x = pxAt(input, tracks.xOfTime(node, event.at));
     const same = flags.at(-1);
     // Flags at the same place share one pole. If a person's note is among them, the flag shows the note.
     if (same !== undefined && Math.abs(same.x - x) < radius) {

@@ -4,7 +4,7 @@ import type { Note } from "../../shared/contract/annotations.ts";
 import { elapsed } from "../../shared/text/time.ts";
 import { annotate, redoEdit, useAnnotations } from "../base/session/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
-import { isGoingOn, labStore, type LabStore } from "../base/store.ts";
+import { isGoingOn, type LabStore, labStore, selectedEvent } from "../base/store.ts";
 import { shownTimeline } from "./shown.ts";
 
 type NoteAnchor = Pick<Note, "at" | "event">;
@@ -16,8 +16,8 @@ const allNotes = (): readonly Note[] => useAnnotations.getState().notes;
 
 /** The selected event, or else the time cursor, the present, or the middle of the view. */
 function placeOf(state: LabStore): NoteAnchor {
-  const { cursor, following, history, selection } = state;
-  const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  const { cursor, following, history } = state;
+  const event = selectedEvent(state);
   if (event !== undefined) return { at: event.at, event: event.id };
   const span = following && isGoingOn(state) ? undefined : shownTimeline.current?.shownSpan();
   return { at: cursor ?? (span == null ? history.last : (span.from + span.to) / 2) };

@@ -42,10 +42,7 @@ export function RequestFlowSection(props: FlowProps) {
 }
 
 function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly flow: RequestFlow }) {
-  const scale = scaleOf(
-    flow,
-    flow.legs.map((leg) => leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt),
-  );
+  const scale = scaleOf(flow, flow.legs.map(endOf));
   const { own, coordinator, hints } = flow;
   const line = (leg: Leg) => (
     <Line
@@ -54,8 +51,8 @@ function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly
       fate={fateOf(leg)}
       said={describeFate(leg)}
       from={scale(leg.sentAt)}
-      to={scale(leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt)}
-      isSelected={partsOf(leg).includes(selected)}
+      to={scale(endOf(leg))}
+      isSelected={[leg.sent, leg.arrived, leg.stored, leg.answered, leg.lost, leg.refused].includes(selected)}
       onClick={() => onSelectEvent(leg.answered ?? leg.lost ?? leg.refused ?? leg.arrived ?? leg.sent)}
     />
   );
@@ -134,14 +131,7 @@ function Steps(props: FlowProps & { readonly flow: Flow; readonly label: string;
   );
 }
 
-const partsOf = ({ sent, arrived, stored, answered, lost, refused }: Leg) => [
-  sent,
-  arrived,
-  stored,
-  answered,
-  lost,
-  refused,
-];
+const endOf = (leg: Leg) => leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt;
 
 /** Converts times to shares of the request's length. Messages after the reply are included in the length. */
 function scaleOf({ began, reply }: RequestFlow | Flow, ends: readonly number[]): (at: number) => number {

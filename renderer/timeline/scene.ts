@@ -13,7 +13,7 @@ import { type Flag, flagsOf } from "./flags.ts";
 import { cutBetween, type Layout, partitionIn, type Row } from "./lanes/layout.ts";
 import type { Track, Tracks } from "./lanes/tracks.ts";
 import type { TimelineSelection, View } from "./types.ts";
-import { pxOf, spanOf } from "./navigation/view.ts";
+import { pxAt, pxOf, spanOf } from "./navigation/view.ts";
 
 /** The relation of a mark to the selected event; "none" when no event is selected. */
 export type ConeSide = "past" | "self" | "future" | "concurrent" | "none";
@@ -108,7 +108,7 @@ const searchedMax = 32;
 export function sceneOf(input: SceneInput): Scene {
   const { layout, matches, selection, thinning = 1, tracks, view } = input;
   const plot = layout.width - layout.gutter;
-  const cone = coneOf(input, plot);
+  const cone = coneOf(input);
   const marks: Mark[] = [];
   const columns: LaneColumns[] = [];
   const arrows: Arrow[] = [];
@@ -144,10 +144,10 @@ export function sceneOf(input: SceneInput): Scene {
     }
   }
   const isDense = isCrowded || columns.length > 1;
-  const context = { ...input, plot, cone, fanned };
-  if (!isDense) gatherArrows(context, arrows);
-  else if (matches.size <= markedMax) gatherMarked(context, arrows);
-  gatherSelected(context, arrows);
+  const context = { ...input, plot, cone, fanned, arrows };
+  if (!isDense) gatherArrows(context);
+  else if (matches.size <= markedMax) gatherMarked(context);
+  gatherSelected(context);
   const hasLabels = marks.length <= labelsMax / Math.min(2, thinning);
   return {
     marks,
@@ -155,7 +155,7 @@ export function sceneOf(input: SceneInput): Scene {
     columnPx: columnWidth,
     hasLabels,
     arrows,
-    flags: flagsOf(input, plot),
+    flags: flagsOf(input),
     cuts: cutsIn(input.history),
     isDense,
     cone,
@@ -225,15 +225,12 @@ export function standingOf(
   return "concurrent";
 }
 
-function coneOf(
-  { causality, history, layout, selection, tracks, view }: SceneInput,
-  plot: number,
-): Scene["cone"] {
+function coneOf(input: SceneInput): Scene["cone"] {
+  const { causality, history, selection, tracks } = input;
   const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
   // No message leads to or from the lab's own actions, so they have no light cone.
   if (event === undefined || event.node === labLane) return null;
-  const px = (event: RecordedEvent | null) =>
-    event === null ? null : layout.gutter + pxOf(view, plot, tracks.xOf(event));
+  const px = (event: RecordedEvent | null) => (event === null ? null : pxAt(input, tracks.xOf(event)));
   const cone = new Map<NodeId, ConeBounds>();
   for (const [node, { lastPast, firstFuture }] of causality.cone(event.id))
     cone.set(node, { lastPast, firstFuture, past: px(lastPast), future: px(firstFuture) });
@@ -245,9 +242,11 @@ type ArrowContext = SceneInput & {
   readonly cone: Scene["cone"];
   /** Position in px of each event that stands beside its true place. */
   readonly fanned: ReadonlyMap<number, number>;
+  /** The arrows so far. */
+  readonly arrows: Arrow[];
 };
 
-function gatherArrows(context: ArrowContext, arrows: Arrow[]): void {
+function gatherArrows(context: ArrowContext): void {
   const { tracks, view, layout } = context;
   for (const row of layout.rows) {
     const track = tracks.of(row.node);
@@ -255,50 +254,45 @@ function gatherArrows(context: ArrowContext, arrows: Arrow[]): void {
     const end = track.indexAt(view.to);
     for (let index = track.indexAt(view.from); index < end; index++) {
       const event = track.events[index]!;
-      if (event.type === "receive") pushArrival(context, arrows, event, false);
-      else if (event.type === "send") pushSend(context, arrows, event, false);
+      if (event.type === "receive") pushArrival(context, event, false);
+      else if (event.type === "send") pushSend(context, event, false);
     }
   }
 }
 
-function gatherMarked(context: ArrowContext, arrows: Arrow[]): void {
+function gatherMarked(context: ArrowContext): void {
   const { history, matches } = context;
   for (const id of matches) {
     const event = history.event(id);
     if (event?.type !== "receive" || event.message === undefined) continue;
-    if (matches.has(history.send(event.message)?.id ?? 0)) pushArrival(context, arrows, event, false);
+    if (matches.has(history.send(event.message)?.id ?? 0)) pushArrival(context, event, false);
   }
 }
 
 /** Adds the messages of the selected event, even if there are too many to draw all. */
-function gatherSelected(context: ArrowContext, arrows: Arrow[]): void {
+function gatherSelected(context: ArrowContext): void {
   const { selection, history } = context;
   const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
   if (event?.message === undefined) return;
-  for (const receive of history.receives(event.message)) pushArrival(context, arrows, receive, true);
+  for (const receive of history.receives(event.message)) pushArrival(context, receive, true);
   const send = history.send(event.message);
-  if (send !== undefined) pushSend(context, arrows, send, true);
+  if (send !== undefined) pushSend(context, send, true);
 }
 
-function pushArrival(
-  context: ArrowContext,
-  arrows: Arrow[],
-  receive: RecordedEvent,
-  isSelected: boolean,
-): void {
+function pushArrival(context: ArrowContext, receive: RecordedEvent, isSelected: boolean): void {
   const send = receive.message === undefined ? undefined : context.history.send(receive.message);
   if (send === undefined) return;
   const isAgain = context.history.receives(receive.message!)[0] !== receive;
-  push(context, arrows, send, receive, isAgain ? "again" : "arrived", isSelected);
+  push(context, send, receive, isAgain ? "again" : "arrived", isSelected);
 }
 
 /** Draws the arrow of a sent message if no receive in sight draws it. */
-function pushSend(context: ArrowContext, arrows: Arrow[], send: RecordedEvent, isSelected: boolean): void {
+function pushSend(context: ArrowContext, send: RecordedEvent, isSelected: boolean): void {
   const { history, tracks, view, now, layout } = context;
   if (send.message === undefined) return;
   const receives = history.receives(send.message);
   const lost = history.lost(send.message);
-  if (lost !== undefined) push(context, arrows, send, lost, "lost", isSelected);
+  if (lost !== undefined) push(context, send, lost, "lost", isSelected);
   if (isSelected) return;
   for (const receive of receives)
     if (
@@ -306,10 +300,10 @@ function pushSend(context: ArrowContext, arrows: Arrow[], send: RecordedEvent, i
       receive.at > now ||
       layout.byNode.get(receive.node)?.isInSight === false
     )
-      pushArrival(context, arrows, receive, false);
+      pushArrival(context, receive, false);
   const isKnown = send.peer !== undefined && layout.byNode.has(send.peer);
   if (receives.length === 0 && lost === undefined && isKnown && now - send.at > openMs)
-    push(context, arrows, send, send, "open", isSelected);
+    push(context, send, send, "open", isSelected);
 }
 
 /**
@@ -320,13 +314,12 @@ const openMs = 900;
 
 function push(
   context: ArrowContext,
-  arrows: Arrow[],
   send: RecordedEvent,
   event: RecordedEvent,
   kind: Arrow["kind"],
   isSelected: boolean,
 ): void {
-  const { layout, view, plot, tracks, cone, selection, radius, fanned } = context;
+  const { arrows, layout, view, plot, tracks, cone, selection, radius, fanned, matches } = context;
   const row = layout.byNode.get(send.node);
   const target = kind === "lost" || kind === "open" ? send.peer : event.node;
   const peer = layout.byNode.get(target ?? "");
@@ -338,12 +331,10 @@ function push(
     kind === "arrived" || kind === "again"
       ? arrowStanding(standingOf(send, cone, selection), standingOf(event, cone, selection))
       : standingOf(send, cone, selection);
-  const { matches } = context;
   const isMarked = matches.size <= markedMax && matches.has(send.id) && matches.has(event.id);
   const shared = { kind, isMarked, op: send.op, x1, y1: row.y, standing, event, isSelected };
   if (kind === "lost" || kind === "open") {
-    const y2 =
-      peer === undefined ? row.top + (row.y - row.top) * 0.4 : deathOf(context, send, event, row, peer);
+    const y2 = peer === undefined ? row.top + (row.y - row.top) * 0.4 : deathOf(context, event, row, peer);
     arrows.push({ ...shared, x2: Math.max(px(event), x1 + radius * 1.6), y2 });
   } else if (peer !== undefined) arrows.push({ ...shared, x2: px(event), y2: peer.y });
 }
@@ -358,14 +349,8 @@ function arrowStanding(send: ConeSide, receive: ConeSide): ConeSide {
  * The height at which the arrow of a lost message ends: at the partition, or else at the edge of its sender's row.
  * Anywhere further it could end on the lane of a third node, which would seem to have dropped it.
  */
-function deathOf(
-  context: ArrowContext,
-  send: RecordedEvent,
-  event: RecordedEvent,
-  row: Row,
-  peer: Row,
-): number {
-  const reason = event === send ? null : text(event.detail?.["reason"]);
+function deathOf(context: ArrowContext, event: RecordedEvent, row: Row, peer: Row): number {
+  const reason = event.type === "send" ? null : text(event.detail?.["reason"]);
   const band = reason === "blocked" ? partitionIn(context.bands, event.at, event.at + 1) : null;
   const cut = band === null ? null : cutBetween(context.layout, band.groups, row.node, peer.node);
   return cut ?? (peer.y > row.y ? row.bottom : row.top);

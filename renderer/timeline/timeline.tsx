@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useFollowedTrace } from "../base/session/imported.ts";
-import { labStore, type LabStore, useLab } from "../base/store.ts";
+import { type LabStore, labStore, selectedId, useLab } from "../base/store.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
 import { entriesFor } from "./context-menu.ts";
@@ -78,7 +78,7 @@ export function Timeline() {
   const search = useLab((state) => state.search);
   const marked = useLab((state) => state.marked);
   const frame = useLab((state) => state.frame);
-  const selected = useLab(({ selection }) => (selection?.kind === "event" ? selection.id : null));
+  const selected = useLab(selectedId);
   const waitsFor = useLab(waitsForOf);
   const annotations = useAnnotations();
   const found = useMatches(history, search);

@@ -8,7 +8,7 @@ import { ClockLabel } from "./clock-label.tsx";
 import { mixOf } from "./clusters.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { isTimed } from "../../shared/trace/times.ts";
-import { eventOf, type Hit } from "./navigation/hit.ts";
+import { eventUnder, type Hit } from "./navigation/hit.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { elapsed } from "../base/format.ts";
 import styles from "./timeline.module.css";
@@ -38,7 +38,7 @@ export function Tooltip({ ref, history, causality, countedOf }: TooltipProps) {
   useImperativeHandle(ref, () => ({ show: setHover }), []);
   if (hover === null) return null;
   const { hit, x, y, width } = hover;
-  const event = eventUnder(hit, x);
+  const event = eventUnder(hit, x, null);
   if (event === null || history.event(event.id) === undefined) return null;
   const mark = hit?.kind === "mark" ? hit.mark : null;
   const count = mark === null ? 1 : mark.end - mark.start;
@@ -85,10 +85,4 @@ export function Tooltip({ ref, history, causality, countedOf }: TooltipProps) {
       {count > 1 && <p className={styles["hint"]}>{count} events lie here. Ctrl+wheel zooms in.</p>}
     </div>
   );
-}
-
-function eventUnder(hit: Hit, x: number): RecordedEvent | null {
-  if (hit?.kind === "mark") return eventOf(hit.mark, x, null);
-  if (hit?.kind === "arrow") return hit.arrow.event;
-  return hit?.kind === "flag" ? hit.flag.event : null;
 }

@@ -1,11 +1,10 @@
 import { type QueryScope, withSelected } from "../../../shared/trace/query.ts";
-import { conesOf, labStore, type LabStore } from "../store.ts";
+import { conesOf, type LabStore, labStore, selectedId } from "../store.ts";
 
 /** Causal terms of a search count the same messages as the light cone. */
 export const scopeOf = (state: LabStore): QueryScope => ({ history: state.history, order: conesOf(state) });
 
 /** Takes what was typed into a search field. */
 export function typeSearch(text: string): void {
-  const { selection, setSearch } = labStore.getState();
-  setSearch(withSelected(text, selection?.kind === "event" ? selection.id : null));
+  labStore.setState((state) => ({ search: withSelected(text, selectedId(state)) }));
 }

@@ -58,14 +58,8 @@ export function traceGlyph(pen: Pen, op: Operation, x: number, y: number, radius
   }
 }
 
-export function traceArrowHead(
-  pen: Pen,
-  x: number,
-  y: number,
-  angle: number,
-  length: number,
-  spread = 0.42,
-): void {
+export function traceArrowHead(pen: Pen, x: number, y: number, angle: number, length: number): void {
+  const spread = 0.42;
   pen.moveTo(x, y);
   pen.lineTo(x - length * Math.cos(angle - spread), y - length * Math.sin(angle - spread));
   pen.lineTo(x - length * Math.cos(angle + spread), y - length * Math.sin(angle + spread));

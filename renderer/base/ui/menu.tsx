@@ -129,11 +129,10 @@ export function Menu(props: { readonly entries: LazyEntries; readonly children: 
 /** A menu that opens at the pointer with a right click or the menu key, anywhere on the element inside of it. */
 export function ContextMenu(props: {
   readonly entries: readonly MenuEntry[];
-  readonly onOpenChange?: (open: boolean) => void;
   readonly children: ReactElement;
 }) {
   return (
-    <Context.Root modal={false} onOpenChange={(open) => props.onOpenChange?.(open)}>
+    <Context.Root modal={false}>
       <Context.Trigger asChild>{props.children}</Context.Trigger>
       <Context.Portal>
         <Context.Content onCloseAutoFocus={keepFocus} className={styles["menu"]} collisionPadding={8}>

@@ -3,7 +3,7 @@ import { X } from "lucide-react";
 import { type KeyboardEvent, useId, useState } from "react";
 import { findCommand, runCommand } from "../../base/commands.ts";
 import { typeSearch } from "../../base/session/searching.ts";
-import { labStore, useLab } from "../../base/store.ts";
+import { labStore, selectedId, useLab } from "../../base/store.ts";
 import { IconButton } from "../../base/ui/button.tsx";
 import { Kbd } from "../../base/ui/kbd.tsx";
 import { groupedCount } from "../../base/format.ts";
@@ -19,7 +19,7 @@ function Found({ search }: { readonly search: string }) {
     useLab((state) => state.history),
     search,
   );
-  const selected = useLab(({ selection }) => (selection?.kind === "event" ? selection.id : null));
+  const selected = useLab(selectedId);
   const place = selected !== null && matches.has(selected) ? [...matches].toReversed().indexOf(selected) : -1;
   return (
     <output className={styles["found"]}>

@@ -9,6 +9,7 @@ import type { TimeMs } from "../../../shared/ids.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { isPlayedInSteps, type Scale } from "../../../shared/trace/waits.ts";
 import { labClock } from "../../base/lab-clock.ts";
+import { selectedEvent } from "../../base/store.ts";
 import type { EngineInput } from "../engine.ts";
 import { viewAround } from "./navigate.ts";
 import type { Tracks } from "../lanes/tracks.ts";
@@ -96,7 +97,7 @@ export class Camera {
   #momentInSight(): TimeMs {
     const { tracks } = this.#stage;
     const { from, to } = this.view;
-    const selected = this.#selected;
+    const selected = selectedEvent(this.#stage.input);
     if (selected !== undefined) {
       const x = tracks.xOf(selected);
       if (x >= from && x <= to) return selected.at;
@@ -105,11 +106,6 @@ export class Camera {
     if (tracks.axis === 1) return tracks.timeAt(middle);
     const moments = [...tracks.all()].flatMap((track) => track.events[track.indexAt(middle)]?.at ?? []);
     return medianOf(moments) ?? tracks.timeAt(middle);
-  }
-
-  get #selected(): RecordedEvent | undefined {
-    const { history, selection } = this.#stage.input;
-    return selection?.kind === "event" ? history.event(selection.id) : undefined;
   }
 
   /** Keeps the same moments in view when idle time is folded or unfolded. */
@@ -142,7 +138,7 @@ export class Camera {
    */
   #align(): void {
     const { input, tracks } = this.#stage;
-    const selected = this.#selected;
+    const selected = selectedEvent(this.#stage.input);
     const isFollowing = input.live && input.follow;
     const stand = () => [tracks, input.filter, this.#isLaid, this.view, isFollowing && input.history.version];
     const isNew = selected !== undefined && selected !== this.#alignedFor?.selected;
@@ -192,7 +188,7 @@ export class Camera {
   #firstView(): void {
     const { axis, live, follow } = this.#stage.input;
     const limits = this.limits;
-    const selected = this.#selected;
+    const selected = selectedEvent(this.#stage.input);
     const before = this.#views.get(axis);
     this.#move = null;
     this.#isLaid = true;
@@ -269,7 +265,6 @@ export class Camera {
     if (lane === undefined) return;
     this.#stage.tracks.sync(filter, axis);
     const { to, spanMin } = this.limits;
-    this.#leave();
     this.#goTo(fitView({ from: this.#stage.tracks.xOfTime(lane, moment), to, spanMin }));
   }
 
@@ -283,7 +278,6 @@ export class Camera {
     const [start, end] = [Math.min(...places(from)), Math.max(...places(to))];
     // The text of an event stands to its right and needs room.
     const air = (end - start) * 0.06;
-    this.#leave();
     this.#goTo(fitView({ from: start, to: end + air, spanMin: this.limits.spanMin }));
   }
 
@@ -322,7 +316,6 @@ export class Camera {
     if (view === null) return;
     const x = this.#stage.tracks.xOf(this.#stage.input.history.event(id)!);
     const reach = Math.max(x - view.from, view.to - x);
-    this.#leave();
     this.#goTo({ from: x - reach, to: x + reach });
   }
 
@@ -345,7 +338,6 @@ export class Camera {
     if (near === null) return;
     const middle = (near.from + near.to) / 2;
     const half = Math.min(spanOf(near), spanOf(this.#move?.to ?? this.view)) / 2;
-    this.#leave();
     this.#goTo({ from: middle - half, to: middle + half });
   }
 
@@ -376,7 +368,6 @@ export class Camera {
     for (const x of near) [from, to] = [Math.min(from, x), Math.max(to, x)];
     if (from > to) return;
     const air = (to - from) * 0.06;
-    this.#leave();
     this.#goTo(fitView({ from: from - air, to: to + air, spanMin: this.limits.spanMin }));
   }
 
@@ -426,6 +417,7 @@ export class Camera {
 
   /** Goes to a view that does not depend on the previous one. Before the first frame, it becomes the first view. */
   #goTo(view: View): void {
+    this.#leave();
     if (this.#isLaid) return this.#moveTo(view);
     this.#isLaid = true;
     this.#setView(view);

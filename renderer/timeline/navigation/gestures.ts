@@ -3,8 +3,9 @@ import { noteGesture } from "../../base/gesture-rest.ts";
 import type { Note } from "../../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { listenOn } from "../../base/listen.ts";
+import { selectedId } from "../../base/store.ts";
 import type { Engine, Sheets } from "../engine.ts";
-import { eventOf, type Hit } from "./hit.ts";
+import { eventUnder, type Hit } from "./hit.ts";
 import { rowAt } from "../lanes/layout.ts";
 import { stepFrom } from "./navigate.ts";
 import type { TimelineSelection, TimelineTarget } from "../types.ts";
@@ -37,7 +38,7 @@ type Drag =
   | { readonly kind: "scroll" }
   | { readonly kind: "scrub" };
 
-export function attachGestures(sheets: Sheets, engine: () => Engine, hands: () => Hands): () => void {
+export function attachGestures(sheets: Sheets, engine: Engine, hands: Hands): () => void {
   const { overlay, minimap } = sheets;
   const abort = new AbortController();
   const [on, onMinimap] = [listenOn(overlay, abort.signal), listenOn(minimap, abort.signal)];
@@ -52,43 +53,42 @@ export function attachGestures(sheets: Sheets, engine: () => Engine, hands: () =
     noteGesture();
     const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 24 : 1;
     if (event.ctrlKey || event.metaKey)
-      engine().camera.zoomAt(Math.exp(-event.deltaY * lines * 0.0022), pointOf(event).x);
-    else if (event.altKey || pointOf(event).x < engine().layout.gutter)
-      engine().panPx(0, event.deltaY * lines);
-    else engine().panPx((event.deltaX + event.deltaY) * lines, 0);
+      engine.camera.zoomAt(Math.exp(-event.deltaY * lines * 0.0022), pointOf(event).x);
+    else if (event.altKey || pointOf(event).x < engine.layout.gutter) engine.panPx(0, event.deltaY * lines);
+    else engine.panPx((event.deltaX + event.deltaY) * lines, 0);
   });
 
   on("pointerdown", (event) => {
     if (event.button !== 0) return;
     const { x, y } = pointOf(event);
     overlay.setPointerCapture(event.pointerId);
-    hands().onHover(null, x, y, overlay.clientWidth);
-    const hit = engine().hitAt(x, y);
-    if (event.shiftKey) drag = { kind: "span", from: engine().valueAtPx(x), x };
-    else if (hit?.kind === "name" && hands().edits() !== undefined)
+    hands.onHover(null, x, y, overlay.clientWidth);
+    const hit = engine.hitAt(x, y);
+    if (event.shiftKey) drag = { kind: "span", from: engine.valueAtPx(x), x };
+    else if (hit?.kind === "name" && hands.edits() !== undefined)
       drag = { kind: "lane", node: hit.node, past: null };
     else if (hit?.kind === "scroll-bar") {
       drag = { kind: "scroll" };
-      scrollTo(engine(), y);
+      scrollTo(engine, y);
     } else if (hit?.kind === "axis") {
       drag = { kind: "scrub" };
-      hands().onCursor(engine().tracks.timeAt(engine().valueAtPx(x)));
+      hands.onCursor(engine.tracks.timeAt(engine.valueAtPx(x)));
     } else drag = { kind: "pan", x: event.clientX, y: event.clientY, moved: 0 };
   });
 
   on("pointermove", (event) => {
     const { x, y } = pointOf(event);
     if (drag === null) {
-      const hit = engine().hitAt(x, y);
-      engine().hover(hit);
+      const hit = engine.hitAt(x, y);
+      engine.hover(hit);
       overlay.style.cursor = hit === null ? "grab" : hit.kind === "axis" ? "col-resize" : "pointer";
       overlay.title =
-        hit?.kind === "note" ? hit.note.text : hit?.kind === "name" ? engine().nameOf(hit.node) : "";
-      hands().onHover(hit, x, y, overlay.clientWidth);
-    } else if (drag.kind === "span") engine().choose([drag.from, engine().valueAtPx(x)]);
-    else if (drag.kind === "scroll") scrollTo(engine(), y);
-    else if (drag.kind === "lane") drag.past = dragLane(engine(), drag.node, y);
-    else if (drag.kind === "scrub") hands().onCursor(engine().tracks.timeAt(engine().valueAtPx(x)));
+        hit?.kind === "note" ? hit.note.text : hit?.kind === "name" ? engine.nameOf(hit.node) : "";
+      hands.onHover(hit, x, y, overlay.clientWidth);
+    } else if (drag.kind === "span") engine.choose([drag.from, engine.valueAtPx(x)]);
+    else if (drag.kind === "scroll") scrollTo(engine, y);
+    else if (drag.kind === "lane") drag.past = dragLane(engine, drag.node, y);
+    else if (drag.kind === "scrub") hands.onCursor(engine.tracks.timeAt(engine.valueAtPx(x)));
     else {
       const [dx, dy] = [drag.x - event.clientX, drag.y - event.clientY];
       noteGesture();
@@ -96,49 +96,43 @@ export function attachGestures(sheets: Sheets, engine: () => Engine, hands: () =
       [drag.x, drag.y] = [event.clientX, event.clientY];
       if (drag.moved < clickPx) return;
       overlay.style.cursor = "grabbing";
-      engine().panPx(dx, dy);
+      engine.panPx(dx, dy);
     }
   });
 
   const release = (event: PointerEvent) => {
     const ended = drag;
     drag = null;
-    engine().showDrop(null);
+    engine.showDrop(null);
     if (ended === null || event.type === "pointercancel") return;
     const { x, y } = pointOf(event);
     if (ended.kind === "span" && Math.abs(x - ended.x) < clickPx) {
-      engine().choose(null);
-      const id = idOf(engine(), engine().hitAt(x, y), x);
-      if (id !== null) hands().edits()?.measureTo(id);
+      engine.choose(null);
+      const id = idOf(engine, engine.hitAt(x, y), x);
+      if (id !== null) hands.edits()?.measureTo(id);
     }
     if (ended.kind === "lane") {
-      if (ended.past === null) hands().onSelect({ kind: "node", node: ended.node });
-      else hands().edits()?.moveLane(ended.node, ended.past);
+      if (ended.past === null) hands.onSelect({ kind: "node", node: ended.node });
+      else hands.edits()?.moveLane(ended.node, ended.past);
     }
-    if (ended.kind === "pan" && ended.moved < clickPx) click(engine(), hands(), x, y);
+    if (ended.kind === "pan" && ended.moved < clickPx) click(engine, hands, x, y);
   };
   on("pointerup", release);
   on("pointercancel", release);
 
   on("pointerleave", () => {
-    engine().hover(null);
-    hands().onHover(null, 0, 0, 0);
+    engine.hover(null);
+    hands.onHover(null, 0, 0, 0);
   });
 
-  on("dblclick", (event) => doubleClick(engine(), hands(), pointOf(event)));
+  on("dblclick", (event) => doubleClick(engine, hands, pointOf(event)));
 
-  on(
-    "contextmenu",
-    // The event is not prevented here. The menu around the diagram opens only for events that nobody has prevented.
-    (event) => {
-      const { x, y } = pointOf(event);
-      hands().onContextMenu(targetAt(engine(), x, y));
-    },
-  );
+  // The event is not prevented here. The menu around the diagram opens only for events that nobody has prevented.
+  on("contextmenu", (event) => hands.onContextMenu(targetAt(engine, pointOf(event))));
 
   const toShare = (event: PointerEvent) => {
     const box = minimap.getBoundingClientRect();
-    engine().camera.showAtShare(Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)));
+    engine.camera.showAtShare(Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)));
   };
   onMinimap("pointerdown", (event) => {
     minimap.setPointerCapture(event.pointerId);
@@ -177,13 +171,8 @@ function click(engine: Engine, hands: Hands, x: number, y: number): void {
   hands.onSelect(id === null ? null : { kind: "event", id });
 }
 
-function idOf(engine: Engine, hit: Hit, x: number): number | null {
-  const { selection } = engine.input;
-  const selected = selection?.kind === "event" ? selection.id : null;
-  if (hit?.kind === "mark") return eventOf(hit.mark, x, selected).id;
-  if (hit?.kind === "arrow") return hit.arrow.event.id;
-  return hit?.kind === "flag" ? hit.flag.event.id : null;
-}
+const idOf = (engine: Engine, hit: Hit, x: number): number | null =>
+  eventUnder(hit, x, selectedId(engine.input))?.id ?? null;
 
 /** A double click on the axis goes back to the present. On an event it goes to its cause. */
 function doubleClick(engine: Engine, hands: Hands, { x, y }: { x: number; y: number }): void {
@@ -192,8 +181,7 @@ function doubleClick(engine: Engine, hands: Hands, { x, y }: { x: number; y: num
   if (hit?.kind === "name") return hands.edits()?.toggleGroup(hit.node);
   const chosen = engine.chosen;
   if (chosen !== null) return engine.camera.show({ from: Math.min(...chosen), to: Math.max(...chosen) });
-  const { selection } = engine.input;
-  const id = selection?.kind === "event" ? selection.id : idOf(engine, hit, x);
+  const id = selectedId(engine.input) ?? idOf(engine, hit, x);
   const cause =
     hit === null || id === null ? null : stepFrom({ ...engine.input, tracks: engine.tracks }, id, "cause");
   if (cause === null) return;
@@ -201,7 +189,7 @@ function doubleClick(engine: Engine, hands: Hands, { x, y }: { x: number; y: num
   engine.camera.reveal(cause);
 }
 
-function targetAt(engine: Engine, x: number, y: number): TimelineTarget {
+function targetAt(engine: Engine, { x, y }: { x: number; y: number }): TimelineTarget {
   const hit = engine.hitAt(x, y);
   if (hit?.kind === "name") return { kind: "node", node: hit.node };
   const id = idOf(engine, hit, x);

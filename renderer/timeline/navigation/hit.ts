@@ -27,9 +27,14 @@ export function hitAt(scene: Scene, layout: Layout, x: number, y: number, reach:
     return flag === undefined ? null : { kind: "flag", flag };
   }
   if (layout.scrollMax > 0 && x > layout.width - scrollBarPx) return { kind: "scroll-bar" };
-  const mark = nearestMark(scene.marks, x, y, reach);
+  const mark = nearest(scene.marks, reach, ({ x1, x2, row }) =>
+    Math.hypot(Math.max(x1 - x, 0, x - x2), row.y - y),
+  );
   if (mark !== null) return { kind: "mark", mark };
-  const arrow = nearestArrow(scene.arrows, x, y, reach);
+  const arrow = nearest(scene.arrows, reach * 0.6, (each) => {
+    const toCross = each.kind === "lost" ? Math.hypot(each.x2 - x, each.y2 - y) * 0.5 : Infinity;
+    return Math.min(toCross, distanceToSegment(x, y, each));
+  });
   return arrow === null ? columnAt(scene, x, y) : { kind: "arrow", arrow };
 }
 
@@ -55,26 +60,14 @@ function columnAt({ columns, columnPx }: Scene, x: number, y: number): Hit {
   return null;
 }
 
-function nearestMark(marks: readonly Mark[], x: number, y: number, reach: number): Mark | null {
-  let nearest: Mark | null = null;
+function nearest<Item>(items: readonly Item[], reach: number, distanceOf: (item: Item) => number) {
+  let found: Item | null = null;
   let best = reach;
-  for (const mark of marks) {
-    const dx = Math.max(mark.x1 - x, 0, x - mark.x2);
-    const distance = Math.hypot(dx, mark.row.y - y);
-    if (distance < best) [nearest, best] = [mark, distance];
+  for (const item of items) {
+    const distance = distanceOf(item);
+    if (distance < best) [found, best] = [item, distance];
   }
-  return nearest;
-}
-
-function nearestArrow(arrows: readonly Arrow[], x: number, y: number, reach: number): Arrow | null {
-  let nearest: Arrow | null = null;
-  let best = reach * 0.6;
-  for (const arrow of arrows) {
-    const died = arrow.kind === "lost" ? Math.hypot(arrow.x2 - x, arrow.y2 - y) * 0.5 : best;
-    const distance = Math.min(died, distanceToSegment(x, y, arrow));
-    if (distance < best) [nearest, best] = [arrow, distance];
-  }
-  return nearest;
+  return found;
 }
 
 export function distanceToSegment(
@@ -100,4 +93,10 @@ export function eventOf(mark: Mark, x: number, selected: number | null): Recorde
   if (mark.x2 - mark.x1 < 4) return track.events[start]!;
   const share = Math.min(1, Math.max(0, (x - mark.x1) / (mark.x2 - mark.x1)));
   return track.events[start + Math.round(share * (end - start - 1))]!;
+}
+
+export function eventUnder(hit: Hit, x: number, selected: number | null): RecordedEvent | null {
+  if (hit?.kind === "mark") return eventOf(hit.mark, x, selected);
+  if (hit?.kind === "arrow") return hit.arrow.event;
+  return hit?.kind === "flag" ? hit.flag.event : null;
 }

@@ -1,5 +1,6 @@
 /** The whole session in one strip: the number of events over time, faults, search results and the part in view. */
 import { columnPx } from "../clusters.ts";
+import { fillRect, setStroke, type Pen } from "../paint/canvas.ts";
 import { pxOf, spanOf } from "./view.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
 import { type Operation, operations } from "../../../shared/trace/event.ts";
@@ -8,16 +9,13 @@ import { failuresIn } from "../../../shared/trace/highlights.ts";
 import type { History } from "../../../shared/trace/history.ts";
 import { paintCrosses } from "../paint/paint-failures.ts";
 import { paintUnread, type Unread, unreadColumns } from "../paint/paint-unread.ts";
-import type { TimelineTokens } from "../paint/tokens.ts";
 import type { Tracks } from "../lanes/tracks.ts";
 import type { View } from "../types.ts";
 import { paintBookmark } from "../paint/paint-notes.ts";
 
-export interface MinimapPicture {
-  readonly ctx: CanvasRenderingContext2D;
+export interface MinimapPicture extends Pen {
   readonly width: number;
   readonly height: number;
-  readonly tokens: TimelineTokens;
   readonly history: History;
   readonly tracks: Tracks;
   readonly bands: readonly Band[];
@@ -93,12 +91,11 @@ export class Minimap {
 
 function paintBackdrop(picture: MinimapPicture): void {
   const { ctx, width, height, tokens, tracks, unread, whole } = picture;
-  ctx.fillStyle = tokens.surface2;
-  ctx.fillRect(0, 0, width, height);
+  fillRect(ctx, tokens.surface2, [0, 0, width, height]);
   const bandTop = height - Math.max(5, tokens.size * 0.5);
-  const px = (place: number) => ((place - whole.from) / spanOf(whole)) * width;
+  const px = (place: number) => pxOf(whole, width, place);
   for (const { from, to } of unread.parts)
-    paintUnread(ctx, tokens, { left: px(from), right: Math.min(width, px(to)), top: 0, bottom: height });
+    paintUnread(picture, { left: px(from), right: Math.min(width, px(to)), top: 0, bottom: height });
   paintFaults(picture, bandTop);
   const nodes = picture.history.lanes;
   const columns = [...densityOf(tracks, whole, width), ...unreadColumns(unread, tracks, nodes, whole, width)];
@@ -109,17 +106,15 @@ function paintBackdrop(picture: MinimapPicture): void {
     let y = bandTop - 1;
     for (const [op, count] of column.mix) {
       const part = (count / column.total) * top;
-      ctx.fillStyle = tokens[op];
-      ctx.globalAlpha = op === "internal" || op === "membership" ? 0.45 : 0.85;
-      ctx.fillRect(column.x, y - part, columnPx - 0.6, part);
+      const alpha = op === "internal" || op === "membership" ? 0.45 : 0.85;
       y -= part;
+      fillRect(ctx, tokens[op], [column.x, y, columnPx - 0.6, part], alpha);
     }
   }
-  ctx.globalAlpha = 1;
   paintMatches(picture);
   const failures = failuresIn(picture.history).filter(({ at }) => at <= picture.now);
   const points = failures.map((event) => [px(tracks.xOf(event)), height / 2] as const);
-  paintCrosses(ctx, tokens, points, tokens.size * 0.32);
+  paintCrosses(picture, points, tokens.size * 0.32);
 }
 
 /** Paints partitions over the full height, and faults of single nodes as marks at the bottom. */
@@ -131,23 +126,16 @@ function paintFaults(
   for (const band of bands) {
     const node = "node" in band ? band.node : lane;
     if (node === undefined) continue;
-    const px = (at: number) => ((tracks.xOfTime(node, at) - whole.from) / spanOf(whole)) * width;
+    const px = (at: number) => pxOf(whole, width, tracks.xOfTime(node, at));
     const left = px(band.from);
     const right = Math.max(left + 2, px(band.to ?? now));
     if (band.kind === "partition") {
-      ctx.fillStyle = tokens.cut;
-      ctx.globalAlpha = 0.2;
-      ctx.fillRect(left, 0, right - left, height);
-      ctx.globalAlpha = 0.8;
-      ctx.fillRect(left, 0, right - left, 3);
-      ctx.globalAlpha = 1;
+      fillRect(ctx, tokens.cut, [left, 0, right - left, height], 0.2);
+      fillRect(ctx, tokens.cut, [left, 0, right - left, 3], 0.8);
     } else {
-      ctx.fillStyle =
-        band.kind === "down" ? tokens.dead : band.kind === "paused" ? tokens.suspect : tokens.warning;
-      if (band.kind === "restart") ctx.fillStyle = band.clock === "restored" ? tokens.ok : tokens.warning;
-      ctx.globalAlpha = 0.85;
-      ctx.fillRect(left, top, right - left, height - top);
-      ctx.globalAlpha = 1;
+      const usual = band.kind === "restart" && band.clock === "restored" ? tokens.ok : tokens.warning;
+      const colour = band.kind === "down" ? tokens.dead : band.kind === "paused" ? tokens.suspect : usual;
+      fillRect(ctx, colour, [left, top, right - left, height - top], 0.85);
     }
   }
 }
@@ -167,14 +155,10 @@ function paintMatches(picture: MinimapPicture): void {
 }
 
 function paintViewport({ ctx, height, tokens, view, whole, width }: MinimapPicture): void {
-  const left = Math.max(0, ((view.from - whole.from) / spanOf(whole)) * width);
-  const right = Math.min(width, Math.max(left + 6, ((view.to - whole.from) / spanOf(whole)) * width));
-  ctx.fillStyle = tokens.bg;
-  ctx.globalAlpha = 0.55;
-  ctx.fillRect(0, 0, left, height);
-  ctx.fillRect(right, 0, width - right, height);
-  ctx.globalAlpha = 1;
-  ctx.strokeStyle = tokens.accent;
-  ctx.lineWidth = tokens.stroke;
+  const left = Math.max(0, pxOf(whole, width, view.from));
+  const right = Math.min(width, Math.max(left + 6, pxOf(whole, width, view.to)));
+  fillRect(ctx, tokens.bg, [0, 0, left, height], 0.55);
+  fillRect(ctx, tokens.bg, [right, 0, width - right, height], 0.55);
+  setStroke(ctx, tokens.accent, tokens.stroke);
   ctx.strokeRect(left + 0.75, 0.75, Math.max(4, right - left - 1.5), height - 1.5);
 }

@@ -24,16 +24,17 @@ export function ticksOf(
   aligned: number | null = null,
 ): readonly Tick[] {
   if (aligned !== null)
-    return scaleLinear([view.from - aligned, view.to - aligned], [0, 1])
-      .ticks(count)
-      .filter((value) => Number.isInteger(value))
-      .map((value) => ({
-        value: value + aligned,
-        label: value > 0 ? `+${value}` : String(value).replace("-", "−"),
-      }));
-  const waits = axis === 1 ? scale.waits.filter(({ place, end }) => end > view.from && place < view.to) : [];
+    return wholeNumbers(view.from - aligned, view.to - aligned, count).map((value) => ({
+      value: value + aligned,
+      label: value > 0 ? `+${value}` : String(value).replace("-", "−"),
+    }));
+  if (axis !== 1)
+    return wholeNumbers(view.from, view.to, count)
+      .filter((value) => value >= 0)
+      .map((value) => ({ value, label: String(value + 1) }));
+  const waits = scale.waits.filter(({ place, end }) => end > view.from && place < view.to);
   // Too many breaks would hide the lanes. The uneven marks still show that time is folded.
-  if (waits.length === 0 || waits.length > count * 5) return marksOf(view, axis, origin, count, scale);
+  if (waits.length === 0 || waits.length > count * 5) return marksOf(view, origin, count, scale);
   // The break of a wait that fills half of the view may be out of sight, and there is room for the times within it.
   const isWide = ({ place, end }: Wait) => end - place > (view.to - view.from) / 2;
   const edges = [view.from, ...waits.flatMap(({ place, end }) => [place, end]), view.to];
@@ -49,28 +50,18 @@ export function ticksOf(
     if (index % 2 === 1 && !isWide(waits[index >> 1]!)) continue;
     const part = { from: Math.max(view.from, edges[index]!), to: Math.min(view.to, edges[index + 1]!) };
     const room = Math.floor((part.to - part.from) * perPlace);
-    if (room >= 1) ticks.push(...marksOf(part, axis, origin, room, scale));
+    if (room >= 1) ticks.push(...marksOf(part, origin, room, scale));
   }
   return ticks;
 }
 
-/** The marks for an axis without shortened waits. */
-function marksOf(
-  { from: start, to: end }: View,
-  axis: AxisKind,
-  origin: number,
-  count: number,
-  scale: Scale,
-): readonly Tick[] {
-  const view = axis === 1 ? { from: scale.timeAt(start), to: scale.timeAt(end) } : { from: start, to: end };
-  if (axis !== 1) {
-    const whole = scaleLinear([view.from, view.to], [0, 1])
-      .ticks(count)
-      .filter((value) => Number.isInteger(value) && value >= 0);
-    return whole.map((value) => ({ value, label: String(value + 1) }));
-  }
-  const from = view.from - origin;
-  const to = view.to - origin;
+const wholeNumbers = (from: number, to: number, count: number): number[] =>
+  scaleLinear([from, to], [0, 1]).ticks(count).filter(Number.isInteger);
+
+/** The marks for a part of the axis of time without shortened waits. */
+function marksOf(view: View, origin: number, count: number, scale: Scale): readonly Tick[] {
+  const from = scale.timeAt(view.from) - origin;
+  const to = scale.timeAt(view.to) - origin;
   // Marks stand at round values of elapsed time: seconds, 5 s, 15 s, minutes.
   const marks = to - from < 20 ? scaleLinear([from, to], [0, 1]) : scaleUtc([from, to], [0, 1]);
   const values = marks.ticks(count).map(Number);

@@ -1,4 +1,5 @@
 /** The visible range of the axis, and functions that move it from one view to the next. */
+import type { Layout } from "../lanes/layout.ts";
 import type { View } from "../types.ts";
 
 /** The range of the axis with events, and how far one can zoom in. */
@@ -13,6 +14,10 @@ export const spanOf = (view: View) => view.to - view.from;
 export function pxOf(view: View, width: number, value: number): number {
   return ((value - view.from) / spanOf(view)) * width;
 }
+
+/** The position of a place in px of the whole picture, whose left part has the names of the lanes. */
+export const pxAt = ({ layout, view }: { layout: Layout; view: View }, place: number): number =>
+  layout.gutter + pxOf(view, layout.width - layout.gutter, place);
 
 export function valueAt(view: View, width: number, px: number): number {
   return view.from + (px / width) * spanOf(view);

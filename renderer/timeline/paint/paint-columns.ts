@@ -5,7 +5,7 @@ import type { Row } from "../lanes/layout.ts";
 import type { DensityColumn } from "../navigation/minimap.ts";
 import { paintUnread, unreadColumns } from "./paint-unread.ts";
 import type { Picture } from "./paint.ts";
-import { pxOf } from "../navigation/view.ts";
+import { pxAt } from "../navigation/view.ts";
 
 interface Strip {
   readonly row: Row;
@@ -15,11 +15,12 @@ interface Strip {
   readonly alpha: number;
 }
 
-export function paintUnreadParts({ ctx, layout, tokens, unread, view }: Picture): void {
-  const px = (place: number) => layout.gutter + pxOf(view, layout.width - layout.gutter, place);
+export function paintUnreadParts(picture: Picture): void {
+  const { layout, tokens, unread } = picture;
   for (const { from, to } of unread.parts) {
-    const [left, right] = [Math.max(layout.gutter, px(from)), Math.min(layout.width, px(to))];
-    paintUnread(ctx, tokens, { left, right, top: layout.top - tokens.size * 0.5, bottom: layout.height });
+    const left = Math.max(layout.gutter, pxAt(picture, from));
+    const right = Math.min(layout.width, pxAt(picture, to));
+    paintUnread(picture, { left, right, top: layout.top - tokens.size * 0.5, bottom: layout.height });
   }
 }
 

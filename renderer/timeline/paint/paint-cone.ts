@@ -3,6 +3,7 @@
  * at every zoom.
  */
 import type { Row } from "../lanes/layout.ts";
+import { fillRect, setStroke } from "./canvas.ts";
 import { endOfLane, strokeLane } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
 import type { ConeBounds } from "../scene.ts";
@@ -17,8 +18,7 @@ export function paintCone(picture: Picture): void {
   const last = clampPx(Math.max(...ends), layout.gutter, layout.width + 40);
   const edges = layout.rows.map((row) => ({ row, bounds: cone.get(row.node) }));
   ctx.fillStyle = tokens.accent;
-  ctx.strokeStyle = tokens.accent;
-  ctx.lineWidth = tokens.stroke * 0.6;
+  setStroke(ctx, tokens.accent, tokens.stroke * 0.6);
   for (const side of ["past", "future"] as const) {
     const far = side === "past" ? layout.gutter - 40 : last;
     ctx.beginPath();
@@ -59,11 +59,9 @@ export function paintConeLanes(picture: Picture): void {
     const end = clampPx(endOfLane(picture, node), layout.gutter, layout.width + 10);
     const past = clampPx(bounds?.past ?? layout.gutter, layout.gutter, end);
     const future = clampPx(bounds?.future ?? end, layout.gutter, end);
-    ctx.strokeStyle = tokens.surface;
-    ctx.lineWidth = Math.min(tokens.stroke * 2, layout.lane * 0.2);
+    setStroke(ctx, tokens.surface, Math.min(tokens.stroke * 2, layout.lane * 0.2));
     line(past + radius, future - radius, row, [radius * 0.8, radius * 0.5]);
-    ctx.strokeStyle = tokens.accent;
-    ctx.lineWidth = Math.min(tokens.stroke * 2.4, layout.lane * 0.1);
+    setStroke(ctx, tokens.accent, Math.min(tokens.stroke * 2.4, layout.lane * 0.1));
     line(layout.gutter, past, row, []);
     line(future, end, row, [radius * 2, radius * 0.7]);
   }
@@ -95,8 +93,8 @@ export function paintConeLabels(picture: Picture): void {
   // Below them, there may be the name of the selected event.
   const bottom = layout.flagsBottom - tokens.size * 0.5;
   for (const { word, left, right } of text) {
-    ctx.fillStyle = tokens.surface;
-    ctx.fillRect(left - 2, layout.axisBottom + 1, right - left + 4, bottom - layout.axisBottom - 1);
+    const top = layout.axisBottom + 1;
+    fillRect(ctx, tokens.surface, [left - 2, top, right - left + 4, bottom - top]);
     ctx.fillStyle = tokens.accent;
     ctx.fillText(word, left, (layout.axisBottom + bottom) / 2);
   }

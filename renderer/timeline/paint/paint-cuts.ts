@@ -1,7 +1,7 @@
 /** Paints the cut of each cluster snapshot: a line that crosses every lane where that node cut. */
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import type { Picture } from "./paint.ts";
-import { pxOf } from "../navigation/view.ts";
+import { pxAt } from "../navigation/view.ts";
 
 interface Crossing {
   readonly x: number;
@@ -56,7 +56,7 @@ function crossingsOf(picture: Picture, cut: ReadonlyMap<string, RecordedEvent>):
 
 /** A cut that a message caused passes just left of its mark, so that the message is seen to arrive after the cut. */
 function placeOf({ layout, radius, scene, tracks, view }: Picture, event: RecordedEvent): number {
-  const x = layout.gutter + pxOf(view, layout.width - layout.gutter, tracks.xOf(event));
+  const x = pxAt({ layout, view }, tracks.xOf(event));
   if (x < layout.gutter || x > layout.width) return x;
   const mark = scene.marks.find(({ track, start }) => track.events[start] === event);
   if (mark === undefined) return x;

@@ -1,6 +1,7 @@
 /** Paints the faults that one node has for a while, such as a slow disk or a blocked link, as a strip along its lane. */
 import { faultsDuring } from "../../../shared/trace/faults.ts";
 import type { Row } from "../lanes/layout.ts";
+import { fillRect } from "./canvas.ts";
 import { pxOfTime } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
 
@@ -37,8 +38,6 @@ export function faultStripsOf(picture: Picture): readonly FaultStrip[] {
 
 /** Their words are placed with the other labels. */
 export function paintFaultStrips({ ctx, radius, tokens }: Picture, strips: readonly FaultStrip[]): void {
-  ctx.fillStyle = tokens.cut;
-  ctx.globalAlpha = 0.14;
-  for (const { row, left, right } of strips) ctx.fillRect(left, row.y - radius, right - left, radius * 2);
-  ctx.globalAlpha = 1;
+  for (const { row, left, right } of strips)
+    fillRect(ctx, tokens.cut, [left, row.y - radius, right - left, radius * 2], 0.14);
 }

@@ -1,33 +1,27 @@
 /** Paints the frame around the lanes: the axis above, and the lab's flags below it. */
 import { traceGlyph } from "../../base/ui/glyphs.ts";
+import { clipTo, fillRect, setFont, setStroke, strokeLine } from "./canvas.ts";
 import { coneLabels } from "./paint-cone.ts";
 import type { Picture } from "./paint.ts";
-import { pxOf } from "../navigation/view.ts";
+import { pxAt } from "../navigation/view.ts";
 
 export function paintAxis({ ctx, layout, ticks, tokens, view }: Picture): void {
-  ctx.fillStyle = tokens.surface2;
-  ctx.fillRect(0, 0, layout.width, layout.axisBottom);
-  ctx.fillStyle = tokens.line;
-  ctx.fillRect(0, layout.axisBottom - 1, layout.width, 1);
-  ctx.font = `500 ${tokens.size * 0.82}px ${tokens.mono}`;
-  ctx.textAlign = "center";
-  ctx.textBaseline = "middle";
+  fillRect(ctx, tokens.surface2, [0, 0, layout.width, layout.axisBottom]);
+  fillRect(ctx, tokens.line, [0, layout.axisBottom - 1, layout.width, 1]);
+  setFont(ctx, `500 ${tokens.size * 0.82}px ${tokens.mono}`, "center");
   let free = layout.gutter + tokens.size * 0.3;
   // Labels of shortened waits get room first, because all slopes are misread without them.
   const byPlace = ticks.toSorted((a, b) => a.value - b.value);
   for (const [index, { value, label, isBreak }] of byPlace.entries()) {
-    const x = Math.round(layout.gutter + pxOf(view, layout.width - layout.gutter, value)) + 0.5;
+    const x = Math.round(pxAt({ layout, view }, value)) + 0.5;
     if (x < layout.gutter) continue;
-    if (isBreak !== true) {
-      ctx.fillStyle = tokens.line;
-      ctx.fillRect(x - 0.5, layout.axisBottom - 5, 1, 5);
-    }
+    if (isBreak !== true) fillRect(ctx, tokens.line, [x - 0.5, layout.axisBottom - 5, 1, 5]);
     const text = isBreak === true ? `⋯ ${label} ⋯` : label;
     const half = ctx.measureText(text).width / 2 + tokens.size * 0.3;
     const next = byPlace[index + 1];
     const room =
       isBreak !== true && next?.isBreak === true
-        ? layout.gutter + pxOf(view, layout.width - layout.gutter, next.value) - tokens.size * 3
+        ? pxAt({ layout, view }, next.value) - tokens.size * 3
         : layout.width;
     if (x - half < free || x + half > room) continue;
     free = x + half;
@@ -37,24 +31,20 @@ export function paintAxis({ ctx, layout, ticks, tokens, view }: Picture): void {
 }
 
 export function paintGrid({ ctx, layout, ticks, tokens, view }: Picture): void {
-  ctx.fillStyle = tokens.line;
-  ctx.globalAlpha = 0.45;
   for (const { value, isBreak } of ticks) {
-    const x = Math.round(layout.gutter + pxOf(view, layout.width - layout.gutter, value));
-    if (isBreak !== true) ctx.fillRect(x, layout.axisBottom, 1, layout.height);
+    const x = Math.round(pxAt({ layout, view }, value));
+    if (isBreak !== true) fillRect(ctx, tokens.line, [x, layout.axisBottom, 1, layout.height], 0.45);
   }
-  ctx.globalAlpha = 1;
 }
 
 /** Paints the poles of the flags through the lanes, behind events and their texts. */
 export function paintPoles({ ctx, layout, scene, tokens }: Picture): void {
-  ctx.fillStyle = tokens.lab;
   for (const { x, event } of scene.flags) {
     // Many poles, or one for each step of a lesson, would look like messages.
-    ctx.globalAlpha = event.name === "step" || scene.flags.length > 8 ? 0.1 : 0.3;
-    ctx.fillRect(x - tokens.stroke / 2, layout.axisBottom, tokens.stroke, layout.height);
+    const alpha = event.name === "step" || scene.flags.length > 8 ? 0.1 : 0.3;
+    const left = x - tokens.stroke / 2;
+    fillRect(ctx, tokens.lab, [left, layout.axisBottom, tokens.stroke, layout.height], alpha);
   }
-  ctx.globalAlpha = 1;
 }
 
 /** Paints a flag for each of the lab's actions, with its text if that does not overlap the next one. */
@@ -63,24 +53,13 @@ export function paintFlags(picture: Picture): void {
   const taken = coneLabels(picture);
   const y = (layout.axisBottom + layout.flagsBottom) / 2;
   const r = tokens.size * 0.46;
-  ctx.save();
-  ctx.beginPath();
-  ctx.rect(layout.gutter, layout.axisBottom, layout.width, layout.height);
-  ctx.clip();
-  ctx.font = `550 ${tokens.size * 0.82}px ${tokens.font}`;
-  ctx.textAlign = "left";
-  ctx.textBaseline = "middle";
+  clipTo(ctx, [layout.gutter, layout.axisBottom, layout.width, layout.height]);
+  setFont(ctx, `550 ${tokens.size * 0.82}px ${tokens.font}`);
   scene.flags.forEach((flag, index) => {
     const isSelected = selection?.kind === "event" && selection.id === flag.event.id;
-    ctx.fillStyle = isSelected ? tokens.accent : tokens.lab;
-    ctx.globalAlpha = isSelected ? 1 : 0.3;
-    ctx.fillRect(
-      flag.x - tokens.stroke / 2,
-      layout.axisBottom,
-      tokens.stroke,
-      isSelected ? layout.height : layout.top - layout.axisBottom - tokens.size * 0.5,
-    );
-    ctx.globalAlpha = 1;
+    const height = isSelected ? layout.height : layout.top - layout.axisBottom - tokens.size * 0.5;
+    const pole = [flag.x - tokens.stroke / 2, layout.axisBottom, tokens.stroke, height] as const;
+    fillRect(ctx, isSelected ? tokens.accent : tokens.lab, pole, isSelected ? 1 : 0.3);
     ctx.beginPath();
     traceGlyph(ctx, "lab", flag.x, y + r * 0.45, r);
     ctx.fill();
@@ -98,19 +77,13 @@ export function paintFlags(picture: Picture): void {
 export function paintClocksFrom({ clocksFrom, ctx, lanes, layout, tokens, tracks, view }: Picture): void {
   const [lane] = lanes;
   if (clocksFrom === null || lane === undefined) return;
-  const x = layout.gutter + pxOf(view, layout.width - layout.gutter, tracks.xOfTime(lane, clocksFrom));
+  const x = pxAt({ layout, view }, tracks.xOfTime(lane, clocksFrom));
   if (x < layout.gutter || x > layout.width) return;
-  ctx.strokeStyle = tokens.text2;
-  ctx.lineWidth = tokens.stroke * 0.8;
+  setStroke(ctx, tokens.text2, tokens.stroke * 0.8);
   ctx.setLineDash([3, 3]);
-  ctx.beginPath();
-  ctx.moveTo(x, layout.axisBottom);
-  ctx.lineTo(x, layout.height);
-  ctx.stroke();
+  strokeLine(ctx, x, layout.axisBottom, x, layout.height);
   ctx.setLineDash([]);
-  ctx.font = `500 ${tokens.size * 0.82}px ${tokens.font}`;
-  ctx.textAlign = "left";
-  ctx.textBaseline = "middle";
+  setFont(ctx, `500 ${tokens.size * 0.82}px ${tokens.font}`);
   ctx.fillStyle = tokens.text2;
   ctx.fillText("clocks count from here", x + 5, (layout.axisBottom + layout.flagsBottom) / 2);
 }
@@ -121,9 +94,8 @@ export function paintBreaks({ ctx, layout, ticks, tokens, view }: Picture): void
   ctx.globalAlpha = ticks.filter(({ isBreak }) => isBreak).length > 4 ? 0.35 : 1;
   for (const { value, isBreak } of ticks) {
     if (isBreak !== true) continue;
-    const x = Math.round(layout.gutter + pxOf(view, layout.width - layout.gutter, value));
-    ctx.strokeStyle = tokens.text3;
-    ctx.lineWidth = 1;
+    const x = Math.round(pxAt({ layout, view }, value));
+    setStroke(ctx, tokens.text3, 1);
     ctx.setLineDash([3, 3]);
     ctx.beginPath();
     for (const side of [x - apart, x + apart]) {

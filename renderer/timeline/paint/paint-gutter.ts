@@ -5,21 +5,18 @@ import { abbreviate } from "../../../shared/text/abbreviate.ts";
 import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
 import { sideOf } from "../../../shared/trace/sides.ts";
 import { laneName } from "../../../shared/trace/sketched.ts";
+import { fillRect, setFont } from "./canvas.ts";
 import { cutToFit } from "./paint-notes.ts";
 import type { Picture } from "./paint.ts";
 
 export function paintGutter(picture: Picture): void {
   const { bands, ctx, layout, now, tokens, tracks, view } = picture;
-  ctx.fillStyle = tokens.surface;
-  ctx.fillRect(0, layout.axisBottom, layout.gutter, layout.height);
-  ctx.fillStyle = tokens.surface2;
-  ctx.fillRect(0, 0, layout.gutter, layout.axisBottom - 1);
-  ctx.fillStyle = tokens.line;
-  ctx.fillRect(layout.gutter - 1, 0, 1, layout.height);
+  fillRect(ctx, tokens.surface, [0, layout.axisBottom, layout.gutter, layout.height]);
+  fillRect(ctx, tokens.surface2, [0, 0, layout.gutter, layout.axisBottom - 1]);
+  fillRect(ctx, tokens.line, [layout.gutter - 1, 0, 1, layout.height]);
   const partition = partitionIn(bands, tracks.timeAt(view.from), Math.min(now, tracks.timeAt(view.to)));
   // Lanes may be thinner than the smallest readable text. Then only some of them are named.
   const namedEvery = Math.ceil((tokens.size * 0.8) / layout.lane);
-  ctx.textBaseline = "middle";
   for (const [index, row] of layout.rows.entries()) {
     const above = layout.rows[index - 1];
     if (above?.index === row.index) continue;
@@ -28,12 +25,8 @@ export function paintGutter(picture: Picture): void {
     if (isBelowPins || (index > 0 && layout.lane > tokens.size * 2))
       ctx.fillRect(0, Math.round(row.top), isBelowPins ? layout.width : layout.gutter, 1);
     const side = partition === null ? -1 : sideOf(partition.groups, row.node);
-    if (side >= 0) {
-      ctx.fillStyle = tokens.cut;
-      ctx.globalAlpha = side % 2 === 0 ? 1 : 0.45;
-      ctx.fillRect(0, row.top, tokens.stroke * 2, layout.lane);
-      ctx.globalAlpha = 1;
-    }
+    if (side >= 0)
+      fillRect(ctx, tokens.cut, [0, row.top, tokens.stroke * 2, layout.lane], side % 2 === 0 ? 1 : 0.45);
     if (row.isPinned) paintPin(picture, row);
     if (row.group !== null) paintBracket(picture, row, above?.group !== row.group);
     if (row.index % namedEvery === 0) paintName(picture, row);
@@ -48,8 +41,7 @@ function paintName(picture: Picture, row: Row): void {
     row.group?.collapsed === true ? layout.rows.filter(({ index }) => index === row.index) : [row];
   const isSelected = selection?.kind === "node" && mates.some(({ node }) => node === selection.node);
   ctx.fillStyle = isSelected ? tokens.accent : tokens.text;
-  ctx.font = `600 ${Math.max(em * 0.75, Math.min(em, layout.lane * 0.7))}px ${tokens.font}`;
-  ctx.textAlign = "left";
+  setFont(ctx, `600 ${Math.max(em * 0.75, Math.min(em, layout.lane * 0.7))}px ${tokens.font}`);
   const room = layout.names - em * 2.5;
   ctx.fillText(
     mates.length > 1 ? `${mates.length} nodes` : fittedName(picture, row, room),
@@ -88,11 +80,9 @@ function paintPin({ ctx, tokens }: Picture, { y }: Row): void {
 function paintBracket({ ctx, layout, tokens }: Picture, row: Row, isFirst: boolean): void {
   const left = layout.names - tokens.size * 0.5;
   const gap = isFirst ? 3 : 0;
-  ctx.fillStyle = tokens.text2;
-  ctx.fillRect(left, row.top + gap, tokens.stroke, layout.lane - gap);
+  fillRect(ctx, tokens.text2, [left, row.top + gap, tokens.stroke, layout.lane - gap]);
   if (!isFirst) return;
-  ctx.font = `550 ${tokens.size * 0.82}px ${tokens.font}`;
-  ctx.textAlign = "left";
+  setFont(ctx, `550 ${tokens.size * 0.82}px ${tokens.font}`);
   ctx.fillText(cutToFit(ctx, row.group!.name, layout.gutter - layout.names - 2), layout.names, row.y);
 }
 
@@ -101,8 +91,7 @@ function paintScrollBar({ ctx, layout, tokens }: Picture): void {
   if (scrollMax === 0) return;
   const room = height - top;
   const thumb = (room * room) / (room + scrollMax);
-  ctx.fillStyle = tokens.surface2;
-  ctx.fillRect(width - scrollBarPx, top, scrollBarPx, room);
+  fillRect(ctx, tokens.surface2, [width - scrollBarPx, top, scrollBarPx, room]);
   ctx.fillStyle = tokens.text3;
   ctx.beginPath();
   ctx.roundRect(
@@ -113,8 +102,7 @@ function paintScrollBar({ ctx, layout, tokens }: Picture): void {
     3,
   );
   ctx.fill();
-  ctx.font = `500 ${tokens.size * 0.78}px ${tokens.font}`;
-  ctx.textAlign = "left";
+  setFont(ctx, `500 ${tokens.size * 0.78}px ${tokens.font}`);
   ctx.fillText(`${rows.length} of ${byNode.size}`, tokens.size * 0.9, top - tokens.size * 0.8);
 }
 

@@ -7,14 +7,13 @@ import { numbers, text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported.ts";
 import { valuesFound } from "../../../shared/trace/sentences.ts";
+import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
 import type { TextBox } from "./paint-losses.ts";
-import { notchText } from "./paint-lanes.ts";
-import { prepareHalo } from "./paint-notes.ts";
+import { notchText, pxOfTime } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
 import type { Row } from "../lanes/layout.ts";
 import type { Mark } from "../scene.ts";
-import { pxOf } from "../navigation/view.ts";
 import { raftLabel } from "../../../shared/trace/store/raft/sentences.ts";
 import { ribbonsIn } from "./paint-roles.ts";
 import { startsWithLog } from "../../../shared/trace/store/raft/role-spans.ts";
@@ -170,14 +169,14 @@ interface Notch {
   readonly tone: "ok" | "warning" | "consensus" | "cut";
 }
 
-function notchesIn({ bands, history, layout, tokens, tracks, view }: Picture, row: Row): readonly Notch[] {
-  const plot = layout.width - layout.gutter;
+function notchesIn(picture: Picture, row: Row): readonly Notch[] {
+  const { bands, history, tokens } = picture;
   return bands
     .filter((band) => band.kind === "restart")
     .filter((band) => band.node === row.node)
     .map((band) => ({
       text: notchText(band, startsWithLog(history, row.node, band.from)),
-      left: layout.gutter + pxOf(view, plot, tracks.xOfTime(row.node, band.from)) + tokens.size * 0.77,
+      left: pxOfTime(picture, row.node, band.from) + tokens.size * 0.77,
       tone: band.clock === "restored" ? "ok" : "warning",
     }));
 }
@@ -227,7 +226,7 @@ class Shelves {
     const left = Math.min(start, layout.width - width - 4);
     const away = this.#take(left, left + width, row, true);
     if (away === null) return;
-    prepareHalo(ctx, tokens, "middle");
+    prepareHalo(this.#picture);
     ctx.strokeText(phrase, left, row.y + away);
     ctx.fillStyle = tokens[tone];
     ctx.fillText(phrase, left, row.y + away);
@@ -249,15 +248,8 @@ class Shelves {
 
 const smallOf = ({ tokens }: Picture) => tokens.size * 0.8;
 
-function countLabel(picture: Picture, mark: Mark): Label {
-  const count = `×${mark.end - mark.start}`;
-  return {
-    mark,
-    parts: [{ text: count, isChanged: false }],
-    width: count.length * smallOf(picture) * 0.6,
-    isMono: true,
-  };
-}
+const countLabel = (picture: Picture, mark: Mark): Label =>
+  monoLabel(picture, mark, [{ text: `×${mark.end - mark.start}`, isChanged: false }]);
 
 function nameLabel(picture: Picture, mark: Mark, event: RecordedEvent): Label {
   const { ctx, tokens } = picture;
@@ -325,7 +317,7 @@ function stampBefore(events: readonly RecordedEvent[], index: number): VectorClo
 function paintParts(picture: Picture, { isMono, mark, parts }: Label, left: number, y: number): void {
   const { ctx, tokens } = picture;
   const size = smallOf(picture);
-  prepareHalo(ctx, tokens, "middle");
+  prepareHalo(picture);
   ctx.globalAlpha = mark.standing === "concurrent" && !mark.isMatch ? 0.5 : 1;
   const each = (paint: (part: ClockPart, x: number) => void) => {
     let x = left;

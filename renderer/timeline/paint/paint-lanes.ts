@@ -9,20 +9,20 @@ import type { MemberStatus } from "../../../shared/trace/names.ts";
 import { paintSkull } from "../../base/ui/glyphs.ts";
 import { type PartitionBand, type Row } from "../lanes/layout.ts";
 import { areApart, sideOf } from "../../../shared/trace/sides.ts";
-import { prepareHalo } from "./paint-notes.ts";
+import { fillRect, hatch, prepareHalo, setStroke, strokeLine, type Pen } from "./canvas.ts";
 import type { Picture } from "./paint.ts";
-import type { TimelineTokens } from "./tokens.ts";
-import { pxOf } from "../navigation/view.ts";
+import { pxAt } from "../navigation/view.ts";
 
 type DownBand = Extract<Band, { kind: "down" }>;
 type RestartBand = Extract<Band, { kind: "restart" }>;
+type Span = readonly [left: number, right: number];
 
 /** Position in px of a moment in a lane. Null means now. */
 export function pxOfTime({ layout, view, tracks, now }: Picture, node: NodeId, at: number | null): number {
-  return layout.gutter + pxOf(view, layout.width - layout.gutter, tracks.xOfTime(node, at ?? now));
+  return pxAt({ layout, view }, tracks.xOfTime(node, at ?? now));
 }
 
-function stretch(picture: Picture, band: Band, node: NodeId): readonly [number, number] | null {
+function stretch(picture: Picture, band: Band, node: NodeId): Span | null {
   const { layout } = picture;
   const left = pxOfTime(picture, node, band.from);
   const right = band.to === null ? endOfLane(picture, node) : pxOfTime(picture, node, band.to);
@@ -41,21 +41,17 @@ export function paintBands(picture: Picture): void {
 
 function paintPartition(picture: Picture, band: PartitionBand): void {
   const { ctx, layout, tokens } = picture;
-  let previous: { row: Row; span: readonly [number, number] } | null = null;
+  let previous: { row: Row; span: Span } | null = null;
   for (const row of layout.rows) {
     if (previous?.row.index === row.index) continue;
     const span = stretch(picture, band, row.node);
     const side = sideOf(band.groups, row.node);
     if (side === -1 && band.groups.length > 0) continue;
     if (span !== null) {
-      ctx.globalAlpha = side % 2 === 0 ? 0.1 : 0.045;
-      ctx.fillStyle = tokens.cut;
-      ctx.fillRect(span[0], row.top, span[1] - span[0], row.bottom - row.top);
-      ctx.globalAlpha = 0.55;
-      ctx.fillRect(span[0], row.top, tokens.stroke, row.bottom - row.top);
-      if (band.to !== null)
-        ctx.fillRect(span[1] - tokens.stroke, row.top, tokens.stroke, row.bottom - row.top);
-      ctx.globalAlpha = 1;
+      const [[from, to], height] = [span, row.bottom - row.top];
+      fillRect(ctx, tokens.cut, [from, row.top, to - from, height], side % 2 === 0 ? 0.1 : 0.045);
+      for (const edge of band.to === null ? [from] : [from, to - tokens.stroke])
+        fillRect(ctx, tokens.cut, [edge, row.top, tokens.stroke, height], 0.55);
       if (previous !== null && areApart(band.groups, previous.row.node, row.node)) {
         const left = Math.min(span[0], previous.span[0]);
         paintCut(picture, left, Math.max(span[1], previous.span[1]), row.top);
@@ -68,8 +64,7 @@ function paintPartition(picture: Picture, band: PartitionBand): void {
 /** Paints the partition itself: a torn line between the sides. */
 function paintCut({ ctx, radius, tokens }: Picture, left: number, right: number, y: number): void {
   const tooth = radius * 0.95;
-  ctx.strokeStyle = tokens.cut;
-  ctx.lineWidth = Math.min(tokens.stroke * 1.2, radius * 0.45);
+  setStroke(ctx, tokens.cut, Math.min(tokens.stroke * 1.2, radius * 0.45));
   ctx.lineJoin = "miter";
   ctx.beginPath();
   ctx.moveTo(left, y);
@@ -136,10 +131,7 @@ function paintStripe(
   ctx.globalAlpha = status === "alive" ? 0.4 : 1;
   ctx.lineWidth = status === "alive" ? 1 : Math.max(1, row.stripeStep * 0.72);
   ctx.setLineDash(status === "suspect" ? [4, 2.5] : status === "left" ? [1, 2] : []);
-  ctx.beginPath();
-  ctx.moveTo(left, y);
-  ctx.lineTo(right, y);
-  ctx.stroke();
+  strokeLine(ctx, left, y, right, y);
 }
 
 /** Overlapping stripes are joined, or the dashes of many observers would add up to a solid line. */
@@ -162,12 +154,8 @@ export function paintLanes(picture: Picture): void {
   const { ctx, layout, tokens, tracks, selection } = picture;
   for (const row of layout.rows) {
     const isSelected = selection?.kind === "node" && selection.node === row.node;
-    if (isSelected) {
-      ctx.fillStyle = tokens.accent;
-      ctx.globalAlpha = 0.09;
-      ctx.fillRect(layout.gutter, row.top, layout.width, row.bottom - row.top);
-      ctx.globalAlpha = 1;
-    }
+    if (isSelected)
+      fillRect(ctx, tokens.accent, [layout.gutter, row.top, layout.width, row.bottom - row.top], 0.09);
     const first = tracks.of(row.node)?.events[0];
     const begin = first === undefined ? layout.width : pxOfTime(picture, row.node, first.at);
     const shown = picture.ends?.find((end) => end.row === row)?.x ?? endOfLane(picture, row.node);
@@ -217,40 +205,17 @@ function paintState(picture: Picture, row: Row, band: Band): void {
   else if (band.kind === "restart") paintNotch(picture, row, span[0], band);
 }
 
-function paintPause(
-  { ctx, layout, radius, tokens }: Picture,
-  row: Row,
-  [left, right]: readonly [number, number],
-): void {
+function paintPause(picture: Picture, row: Row, [left, right]: Span): void {
+  const { ctx, layout, radius, tokens } = picture;
   const half = radius * 0.95;
-  ctx.save();
-  ctx.beginPath();
-  ctx.rect(left, row.y - half, right - left, half * 2);
-  ctx.clip();
-  ctx.strokeStyle = tokens.suspect;
-  ctx.lineWidth = tokens.stroke * 0.8;
-  ctx.beginPath();
   const step = half * 1.1;
-  const start = Math.floor(left / step) * step - half * 2;
-  for (let x = start; x < right; x += step) {
-    ctx.moveTo(x, row.y + half);
-    ctx.lineTo(x + half * 2, row.y - half);
-  }
-  ctx.stroke();
-  ctx.restore();
-  ctx.strokeStyle = tokens.suspect;
+  const rect = [left, row.y - half, right - left, half * 2] as const;
+  setStroke(ctx, tokens.suspect, tokens.stroke * 0.8);
+  hatch(ctx, rect, Math.floor(left / step) * step - half * 2, step);
   ctx.lineWidth = tokens.stroke;
-  ctx.strokeRect(left, row.y - half, right - left, half * 2);
+  ctx.strokeRect(...rect);
   if (row.bottom - row.top >= tokens.size)
-    caption(
-      ctx,
-      tokens,
-      "paused",
-      Math.max(left, layout.gutter) + half,
-      right,
-      row.y + tokens.size * 0.3,
-      tokens.suspect,
-    );
+    caption(picture, row, "paused", [Math.max(left, layout.gutter) + half, right], tokens.suspect);
 }
 
 /** The first place from `x` on that no mark of the lane covers. */
@@ -263,33 +228,23 @@ function freeFrom({ radius, scene }: Picture, row: Row, x: number): number {
   return free;
 }
 
-function paintDown(
-  picture: Picture,
-  row: Row,
-  band: DownBand,
-  [left, right]: readonly [number, number],
-): void {
+function paintDown(picture: Picture, row: Row, band: DownBand, [left, right]: Span): void {
   const { ctx, tokens } = picture;
   const isViolent = !isOrderly(band.how);
   const r = picture.radius * 1.41;
-  ctx.fillStyle = tokens.dead;
-  ctx.globalAlpha = (isViolent ? 0.08 : 0.04) * (picture.layout.lane < tokens.size ? 5 : 1);
+  const alpha = (isViolent ? 0.08 : 0.04) * (picture.layout.lane < tokens.size ? 5 : 1);
   // A node that was removed is not missed.
-  if (band.how !== "removed") ctx.fillRect(left, row.top, right - left, row.bottom - row.top);
-  ctx.globalAlpha = 1;
-  ctx.strokeStyle = isViolent ? tokens.dead : tokens.left;
-  ctx.lineWidth = tokens.stroke;
-  ctx.beginPath();
-  ctx.moveTo(left, row.y - r);
-  ctx.lineTo(left, row.y + r);
-  ctx.stroke();
+  if (band.how !== "removed")
+    fillRect(ctx, tokens.dead, [left, row.top, right - left, row.bottom - row.top], alpha);
+  setStroke(ctx, isViolent ? tokens.dead : tokens.left, tokens.stroke);
+  strokeLine(ctx, left, row.y - r, left, row.y + r);
   const start = freeFrom(picture, row, Math.max(left, picture.layout.gutter));
   if (right - start < r * 2.6 || picture.layout.lane < tokens.size || row.group?.collapsed === true) return;
   if (isViolent) paintSkull(ctx, start + r * 1.45, row.y, r, tokens.dead, tokens.surface);
   const x = isViolent ? start + r * 2.8 : start + r * 0.6;
   // The next event stands at the end.
   const end = right - picture.radius;
-  caption(ctx, tokens, band.how, x, end, row.y + tokens.size * 0.3, isViolent ? tokens.dead : tokens.left);
+  caption(picture, row, band.how, [x, end], isViolent ? tokens.dead : tokens.left);
 }
 
 const clockLabels = {
@@ -308,14 +263,9 @@ export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">, 
 function paintNotch({ ctx, radius, tokens }: Picture, row: Row, x: number, band: RestartBand): void {
   const isGood = band.clock === "restored";
   const r = radius * 1.25;
-  const colour = isGood ? tokens.ok : tokens.warning;
-  ctx.strokeStyle = colour;
-  ctx.fillStyle = colour;
+  ctx.strokeStyle = ctx.fillStyle = isGood ? tokens.ok : tokens.warning;
   ctx.lineWidth = tokens.stroke * 1.3;
-  ctx.beginPath();
-  ctx.moveTo(x, row.y - r * 1.5);
-  ctx.lineTo(x, row.y + r * 1.5);
-  ctx.stroke();
+  strokeLine(ctx, x, row.y - r * 1.5, x, row.y + r * 1.5);
   ctx.beginPath();
   ctx.moveTo(x, row.y - r * 1.6);
   ctx.lineTo(x + r, row.y - r * 2.2);
@@ -328,18 +278,11 @@ function paintNotch({ ctx, radius, tokens }: Picture, row: Row, x: number, band:
 }
 
 /** Writes a word in its colour, if there is room for it. */
-function caption(
-  ctx: CanvasRenderingContext2D,
-  tokens: TimelineTokens,
-  word: string,
-  left: number,
-  right: number,
-  y: number,
-  colour: string,
-): void {
+function caption({ ctx, tokens }: Pen, row: Row, word: string, [left, right]: Span, colour: string): void {
+  const y = row.y + tokens.size * 0.3;
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
   if (ctx.measureText(word).width > right - left) return;
-  prepareHalo(ctx, tokens, "alphabetic");
+  prepareHalo({ ctx, tokens }, "alphabetic");
   ctx.strokeText(word, left, y);
   ctx.fillStyle = colour;
   ctx.fillText(word, left, y);

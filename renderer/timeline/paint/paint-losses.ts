@@ -1,5 +1,5 @@
 /** Writes beside the cross of a lost message whom it was meant for. */
-import { prepareHalo } from "./paint-notes.ts";
+import { prepareHalo } from "./canvas.ts";
 import type { Picture } from "./paint.ts";
 import type { Arrow } from "../scene.ts";
 
@@ -24,7 +24,7 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
       boxes.every((box) => box.right < left || box.left > right || Math.abs(box.y - y) >= size),
     );
   ctx.font = `550 ${size}px ${tokens.font}`;
-  prepareHalo(ctx, tokens, "middle");
+  prepareHalo({ ctx, tokens });
   ctx.fillStyle = tokens.danger;
   for (const arrows of together(lost, size * 4)) {
     const [first, last] = [arrows[0]!, arrows.at(-1)!];

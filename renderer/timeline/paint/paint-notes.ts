@@ -1,5 +1,6 @@
 /** Paints notes and bookmarks in their strip above the lanes, each with a line to what it is about. */
 import type { Note } from "../../../shared/contract/annotations.ts";
+import { fillRect, setFont, setStroke, strokeLine } from "./canvas.ts";
 import type { Picture } from "./paint.ts";
 
 export interface PlacedNote {
@@ -42,18 +43,12 @@ export function paintNotes(
   const em = tokens.size;
   const top = layout.flagsBottom + em * 0.1;
   const inSight = notes.filter(({ x }) => x >= layout.gutter && x <= layout.width).sort((a, b) => a.x - b.x);
-  ctx.font = `550 ${em * 0.9}px ${tokens.font}`;
-  ctx.textAlign = "left";
-  ctx.textBaseline = "middle";
-  ctx.strokeStyle = tokens.warning;
-  ctx.lineWidth = tokens.stroke * 0.8;
+  setFont(ctx, `550 ${em * 0.9}px ${tokens.font}`);
+  setStroke(ctx, tokens.warning, tokens.stroke * 0.8);
   let taken = layout.gutter;
   return inSight.map(({ note, x, y }, index) => {
     ctx.setLineDash([2, 3]);
-    ctx.beginPath();
-    ctx.moveTo(x, top + em);
-    ctx.lineTo(x, y === null ? layout.height : y - radius);
-    ctx.stroke();
+    strokeLine(ctx, x, top + em, x, y === null ? layout.height : y - radius);
     ctx.setLineDash([]);
     const text = note.text.replaceAll(/\s+/g, " ");
     const [before, after] = [x - taken - em * 1.4, (inSight[index + 1]?.x ?? layout.width) - x - em * 1.4];
@@ -61,8 +56,7 @@ export function paintNotes(
     const label = cutToFit(ctx, text, isBefore ? before : after);
     const { width } = ctx.measureText(label);
     const left = isBefore ? x - em * 0.7 - width : x + em * 0.7;
-    ctx.fillStyle = tokens.surface;
-    ctx.fillRect(left, top, width, em);
+    fillRect(ctx, tokens.surface, [left, top, width, em]);
     ctx.fillStyle = tokens.text;
     ctx.fillText(label, left, top + em * 0.5);
     ctx.fillStyle = tokens.warning;
@@ -70,17 +64,4 @@ export function paintNotes(
     taken = Math.max(x + em * 0.6, left + width);
     return { note, left: Math.min(x - em * 0.6, left), right: taken };
   });
-}
-
-/** After this, `strokeText` draws a halo that keeps a text readable over lines. */
-export function prepareHalo(
-  ctx: Picture["ctx"],
-  tokens: Picture["tokens"],
-  baseline: CanvasTextBaseline,
-): void {
-  ctx.textAlign = "left";
-  ctx.textBaseline = baseline;
-  ctx.lineJoin = "round";
-  ctx.lineWidth = tokens.stroke * 2.4;
-  ctx.strokeStyle = tokens.surface;
 }

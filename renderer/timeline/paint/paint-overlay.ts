@@ -6,11 +6,9 @@ import type { Operation } from "../../../shared/trace/event.ts";
 import { traceGlyph } from "../../base/ui/glyphs.ts";
 import type { Layout } from "../lanes/layout.ts";
 import type { Arrow, Mark, Scene } from "../scene.ts";
-import type { TimelineTokens } from "./tokens.ts";
+import { clipTo, fillRect, setFont, setStroke, strokeLine, type Pen } from "./canvas.ts";
 
-export interface OverlayPicture {
-  readonly ctx: CanvasRenderingContext2D;
-  readonly tokens: TimelineTokens;
+export interface OverlayPicture extends Pen {
   readonly layout: Layout;
   readonly scene: Scene;
   readonly radius: number;
@@ -41,10 +39,7 @@ export interface OverlayPicture {
 
 export function paintOverlay(picture: OverlayPicture): void {
   const { ctx, layout } = picture;
-  ctx.save();
-  ctx.beginPath();
-  ctx.rect(layout.gutter, 0, layout.width - layout.gutter, layout.height);
-  ctx.clip();
+  clipTo(ctx, [layout.gutter, 0, layout.width - layout.gutter, layout.height]);
   paintNow(picture);
   paintHovered(picture);
   paintSelected(picture);
@@ -52,59 +47,41 @@ export function paintOverlay(picture: OverlayPicture): void {
   paintRuler(picture);
   paintCursor(picture);
   ctx.restore();
-  ctx.fillStyle = picture.tokens.accent;
-  if (picture.dropY !== null) ctx.fillRect(0, picture.dropY - 1.5, layout.width, 3);
+  if (picture.dropY !== null) fillRect(ctx, picture.tokens.accent, [0, picture.dropY - 1.5, layout.width, 3]);
 }
 
 function paintRuler({ ctx, layout, radius, ruler: { ends, text }, tokens }: OverlayPicture): void {
   const [anchor, other] = ends;
-  ctx.strokeStyle = tokens.text;
-  ctx.lineWidth = tokens.stroke;
+  setStroke(ctx, tokens.text, tokens.stroke);
   if (anchor?.y != null) circle(ctx, anchor.x, anchor.y, radius * 1.5);
   if (anchor === undefined || other === undefined || text === null) return;
   const y = (layout.axisBottom + layout.flagsBottom) / 2;
   const left = Math.max(layout.gutter, Math.min(anchor.x, other.x));
   const right = Math.min(layout.width, Math.max(anchor.x, other.x));
   if (left > right) return;
-  ctx.fillStyle = tokens.surface;
-  ctx.fillRect(
-    layout.gutter,
-    layout.axisBottom,
-    layout.width,
-    layout.flagsBottom - layout.axisBottom - tokens.size * 0.25,
-  );
-  ctx.fillStyle = tokens.text;
-  ctx.fillRect(left, y - tokens.stroke / 2, right - left, tokens.stroke);
+  const height = layout.flagsBottom - layout.axisBottom - tokens.size * 0.25;
+  fillRect(ctx, tokens.surface, [layout.gutter, layout.axisBottom, layout.width, height]);
+  fillRect(ctx, tokens.text, [left, y - tokens.stroke / 2, right - left, tokens.stroke]);
   for (const end of ends)
     ctx.fillRect(end.x - 0.5, y - 5, 1, Math.max(10, (end.y ?? layout.height) - radius * 5 - y + 5));
-  tag(ctx, tokens, text, (left + right) / 2, y, layout);
+  tag({ ctx, layout, tokens }, text, (left + right) / 2, y);
 }
 
 function paintNow({ ctx, layout, now, tokens }: OverlayPicture): void {
-  if (now === null) return;
-  ctx.fillStyle = tokens.ok;
-  ctx.globalAlpha = 0.5;
-  ctx.fillRect(now, layout.axisBottom, tokens.stroke, layout.height);
-  ctx.globalAlpha = 1;
+  if (now !== null) fillRect(ctx, tokens.ok, [now, layout.axisBottom, tokens.stroke, layout.height], 0.5);
 }
 
 function paintHovered({ ctx, hoveredArrow, hoveredMark, radius, tokens }: OverlayPicture): void {
-  ctx.strokeStyle = tokens.text;
-  ctx.lineWidth = tokens.stroke;
+  setStroke(ctx, tokens.text, tokens.stroke);
   if (hoveredMark !== null) pill(ctx, hoveredMark, radius * 2);
   if (hoveredArrow === null) return;
-  ctx.strokeStyle = tokens[hoveredArrow.op];
-  ctx.lineWidth = tokens.stroke * 2;
-  ctx.beginPath();
-  ctx.moveTo(hoveredArrow.x1, hoveredArrow.y1);
-  ctx.lineTo(hoveredArrow.x2, hoveredArrow.y2);
-  ctx.stroke();
+  setStroke(ctx, tokens[hoveredArrow.op], tokens.stroke * 2);
+  strokeLine(ctx, hoveredArrow.x1, hoveredArrow.y1, hoveredArrow.x2, hoveredArrow.y2);
 }
 
 function paintSelected({ ctx, layout, place, radius, scene, selected, tokens }: OverlayPicture): void {
   if (selected === null) return;
-  ctx.strokeStyle = tokens.accent;
-  ctx.lineWidth = tokens.stroke * 2;
+  setStroke(ctx, tokens.accent, tokens.stroke * 2);
   const mark = scene.marks.find(({ track, start, end }) => holds(track.events, start, end, selected));
   if (mark !== undefined) pill(ctx, mark, radius * 2.2);
   else if (place !== null) {
@@ -131,7 +108,7 @@ function circle(ctx: CanvasRenderingContext2D, x: number, y: number, r: number):
   ctx.stroke();
 }
 
-function pill(ctx: CanvasRenderingContext2D, { x1, x2, row }: Mark, r: number): void {
+export function pill(ctx: CanvasRenderingContext2D, { x1, x2, row }: Mark, r: number): void {
   ctx.beginPath();
   ctx.roundRect(x1 - r, row.y - r, x2 - x1 + r * 2, r * 2, r);
   ctx.stroke();
@@ -140,13 +117,10 @@ function pill(ctx: CanvasRenderingContext2D, { x1, x2, row }: Mark, r: number): 
 function paintSpan({ ctx, layout, span, tokens }: OverlayPicture): void {
   if (span === null) return;
   const [left, right] = [Math.min(span.x1, span.x2), Math.max(span.x1, span.x2)];
-  ctx.fillStyle = tokens.accent;
-  ctx.globalAlpha = 0.14;
-  ctx.fillRect(left, layout.axisBottom, right - left, layout.height);
-  ctx.globalAlpha = 1;
+  fillRect(ctx, tokens.accent, [left, layout.axisBottom, right - left, layout.height], 0.14);
   ctx.fillRect(left, layout.axisBottom, tokens.stroke, layout.height);
   ctx.fillRect(right - tokens.stroke, layout.axisBottom, tokens.stroke, layout.height);
-  tag(ctx, tokens, span.text, (left + right) / 2, layout.height - tokens.size * 1.4, layout);
+  tag({ ctx, layout, tokens }, span.text, (left + right) / 2, layout.height - tokens.size * 1.4);
 }
 
 function paintCursor({ ctx, cursor, layout, tokens }: OverlayPicture): void {
@@ -161,21 +135,12 @@ function paintCursor({ ctx, cursor, layout, tokens }: OverlayPicture): void {
       : cursor.x > layout.width
         ? `${cursor.text} →`
         : cursor.text;
-  tag(ctx, tokens, label, cursor.x, layout.axisBottom / 2, layout);
+  tag({ ctx, layout, tokens }, label, cursor.x, layout.axisBottom / 2);
 }
 
 /** Draws text on a background, inside the picture. */
-function tag(
-  ctx: CanvasRenderingContext2D,
-  tokens: TimelineTokens,
-  label: string,
-  x: number,
-  y: number,
-  layout: Layout,
-): void {
-  ctx.font = `600 ${tokens.size * 0.82}px ${tokens.mono}`;
-  ctx.textAlign = "center";
-  ctx.textBaseline = "middle";
+function tag({ ctx, layout, tokens }: Pen & { layout: Layout }, label: string, x: number, y: number): void {
+  setFont(ctx, `600 ${tokens.size * 0.82}px ${tokens.mono}`, "center");
   const half = ctx.measureText(label).width / 2 + tokens.size * 0.5;
   const middle = Math.min(Math.max(x, layout.gutter + half), layout.width - half);
   ctx.fillStyle = tokens.accent;

@@ -3,7 +3,7 @@ import { countBetween, type Density } from "../../../shared/trace/density.ts";
 import { operations } from "../../../shared/trace/event.ts";
 import { columnPx } from "../clusters.ts";
 import type { DensityColumn } from "../navigation/minimap.ts";
-import type { TimelineTokens } from "./tokens.ts";
+import { fillRect, hatch, setStroke, type Pen } from "./canvas.ts";
 import { passes, type Tracks } from "../lanes/tracks.ts";
 import type { TimelineFilter, View } from "../types.ts";
 import { pxOf, spanOf } from "../navigation/view.ts";
@@ -24,33 +24,16 @@ interface UnreadRange {
 }
 
 /** The hatching says that events are missing. If the part were empty, it would mean that nothing happened. */
-export function paintUnread(
-  ctx: CanvasRenderingContext2D,
-  tokens: TimelineTokens,
-  stretch: UnreadRange,
-): void {
-  const { left, right, top } = stretch;
+export function paintUnread({ ctx, tokens }: Pen, { left, right, top, bottom }: UnreadRange): void {
   if (right <= left) return;
-  ctx.fillStyle = tokens.surface2;
-  ctx.fillRect(left, top, right - left, stretch.bottom - top);
+  fillRect(ctx, tokens.surface2, [left, top, right - left, bottom - top]);
   // Only the upper edge is hatched: long slanted lines take most of a frame without a graphics card.
-  const bottom = top + tokens.size * 0.5;
-  const height = bottom - top;
+  const height = tokens.size * 0.5;
   const step = tokens.size * 0.6;
-  ctx.save();
-  ctx.beginPath();
-  ctx.rect(left, top, right - left, height);
-  ctx.clip();
-  ctx.strokeStyle = tokens.text3;
+  setStroke(ctx, tokens.text3, tokens.stroke * 0.7);
   ctx.globalAlpha = 0.6;
-  ctx.lineWidth = tokens.stroke * 0.7;
-  ctx.beginPath();
-  for (let x = Math.floor((left - height) / step) * step; x < right; x += step) {
-    ctx.moveTo(x, bottom);
-    ctx.lineTo(x + height, top);
-  }
-  ctx.stroke();
-  ctx.restore();
+  hatch(ctx, [left, top, right - left, height], Math.floor((left - height) / step) * step, step);
+  ctx.globalAlpha = 1;
 }
 
 /** The number of events of some lanes in each column of the unread parts. Positions begin at the left of the view. */

@@ -1,6 +1,7 @@
 /** Paints a scene: first the lanes and everything that lasts, then messages, then events, and the frame last. */
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
+import { clipTo, fillRect, setStroke, type Pen } from "./canvas.ts";
 import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
 import { paintCuts } from "./paint-cuts.ts";
 import { faultStripsOf, paintFaultStrips } from "./paint-faults.ts";
@@ -14,11 +15,11 @@ import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { paintCone, paintConeLanes, paintConeLabels } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
+import { pill } from "./paint-overlay.ts";
 import type { Unread } from "./paint-unread.ts";
-import type { Arrow, Mark, Scene, ConeSide } from "../scene.ts";
+import type { Arrow, Mark, Scene } from "../scene.ts";
 import type { BeliefIndex } from "../belief-index.ts";
 import type { Tick } from "../navigation/ticks.ts";
-import type { TimelineTokens } from "./tokens.ts";
 import type { Tracks } from "../lanes/tracks.ts";
 import type { TimelineSelection, View } from "../types.ts";
 import type { History } from "../../../shared/trace/history.ts";
@@ -31,9 +32,7 @@ export interface LaneEnd {
   readonly x: number;
 }
 
-export interface Picture {
-  readonly ctx: CanvasRenderingContext2D;
-  readonly tokens: TimelineTokens;
+export interface Picture extends Pen {
   readonly layout: Layout;
   readonly view: View;
   readonly scene: Scene;
@@ -61,14 +60,10 @@ const dimmed = 0.28;
 
 export function paintScene(picture: Picture): void {
   const { ctx, layout, tokens } = picture;
-  ctx.fillStyle = tokens.surface;
-  ctx.fillRect(0, 0, layout.width, layout.height);
-  ctx.save();
-  ctx.beginPath();
+  fillRect(ctx, tokens.surface, [0, 0, layout.width, layout.height]);
   // The words above the events of the first lane need some of the room under the flags.
   const top = layout.top - tokens.size * 0.5;
-  ctx.rect(layout.gutter, top, layout.width - layout.gutter, layout.height - top);
-  ctx.clip();
+  clipTo(ctx, [layout.gutter, top, layout.width - layout.gutter, layout.height - top]);
   paintGrid(picture);
   paintUnreadParts(picture);
   paintPoles(picture);
@@ -108,33 +103,24 @@ function paintEnds({ ctx, ends, layout, tokens }: Picture): void {
   }
 }
 
-function strengthOf(standing: ConeSide): number {
-  return standing === "concurrent" ? dimmed : 1;
-}
-
 function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
   const crowd = Math.max(0.32, 0.8 - scene.arrows.length / 900);
   for (const arrow of scene.arrows) {
     const isTouched =
       arrow.isSelected || arrow.isMarked || (selection?.kind === "event" && arrow.event.id === selection.id);
     const isCone = arrow.standing === "past" || arrow.standing === "future";
-    ctx.globalAlpha = isTouched ? 1 : (isCone ? Math.max(crowd, 0.75) : crowd) * strengthOf(arrow.standing);
+    const strength = arrow.standing === "concurrent" ? dimmed : 1;
+    ctx.globalAlpha = isTouched ? 1 : (isCone ? Math.max(crowd, 0.75) : crowd) * strength;
     ctx.lineWidth = tokens.stroke * (isTouched ? 1.9 : isCone ? 1.15 : 0.85);
     // Lines of one pixel are the cheapest, and keep a crowd readable.
     if (!scene.hasLabels && !isTouched) ctx.lineWidth = 1;
-    paintArrow(ctx, arrow, tokens, radius, radius * (scene.arrows.length <= 20 ? 2 : 1.25));
+    paintArrow({ ctx, tokens }, arrow, radius, radius * (scene.arrows.length <= 20 ? 2 : 1.25));
   }
   ctx.globalAlpha = 1;
   ctx.setLineDash([]);
 }
 
-function paintArrow(
-  ctx: CanvasRenderingContext2D,
-  arrow: Arrow,
-  tokens: TimelineTokens,
-  radius: number,
-  headPx: number,
-): void {
+function paintArrow({ ctx, tokens }: Pen, arrow: Arrow, radius: number, headPx: number): void {
   const { x1, y1, x2, y2, kind } = arrow;
   const angle = Math.atan2(y2 - y1, x2 - x1);
   const length = Math.hypot(x2 - x1, y2 - y1);
@@ -144,14 +130,10 @@ function paintArrow(
   const isDashed = kind === "again" || guessedMessage(arrow.event) !== null;
   ctx.setLineDash(isDashed ? [radius, radius * 0.7] : kind === "open" ? [2, 3] : []);
   ctx.beginPath();
-  if (y1 === y2) {
-    // The node sent the message to itself.
-    ctx.moveTo(x1, y1);
-    ctx.bezierCurveTo(x1, y1 - radius * 4, x2, y2 - radius * 4, x2, y2 - tip);
-  } else {
-    ctx.moveTo(x1, y1);
-    ctx.lineTo(x2 - Math.cos(angle) * tip, y2 - Math.sin(angle) * tip);
-  }
+  ctx.moveTo(x1, y1);
+  // A message that a node sent to itself is an arc.
+  if (y1 === y2) ctx.bezierCurveTo(x1, y1 - radius * 4, x2, y2 - radius * 4, x2, y2 - tip);
+  else ctx.lineTo(x2 - Math.cos(angle) * tip, y2 - Math.sin(angle) * tip);
   ctx.stroke();
   if (kind === "arrived" || kind === "again") {
     const heading = y1 === y2 ? Math.PI / 2 : angle;
@@ -175,9 +157,8 @@ function paintMarks(picture: Picture): void {
   const groups = Map.groupBy(scene.marks, ({ op, standing }) => `${op} ${standing === "concurrent"}`);
   for (const group of groups.values()) paintGroup(picture, group);
   for (const mark of scene.marks) {
-    if (scene.hasLabels && (mark.standing === "past" || mark.standing === "future"))
-      paintEdge(ctx, mark, tokens, radius);
-    if (mark.isWarned) paintCorner(ctx, mark, tokens, radius);
+    if (scene.hasLabels && (mark.standing === "past" || mark.standing === "future")) paintEdge(picture, mark);
+    if (mark.isWarned) paintCorner(picture, mark);
     if (mark.isConflict) ring(ctx, mark, tokens.warning, tokens.stroke * 1.2, radius * 1.9);
     if (mark.isMatch) ring(ctx, mark, tokens.accent, tokens.stroke * 1.7, radius * 2.3);
     if (mark.isKey) ring(ctx, mark, tokens.accent, tokens.stroke * 0.8, radius * 1.75);
@@ -217,8 +198,7 @@ function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Mar
     ctx.setLineDash([]);
   } else {
     // A border in the background colour separates signs from the lines behind them.
-    ctx.strokeStyle = tokens.surface;
-    ctx.lineWidth = Math.min(tokens.stroke * 1.8, radius * 0.6);
+    setStroke(ctx, tokens.surface, Math.min(tokens.stroke * 1.8, radius * 0.6));
     if (scene.hasLabels) each("stroke");
     each("fill");
   }
@@ -232,23 +212,17 @@ function sizeOf(mark: Mark, radius: number): number {
 }
 
 /** Marks an event of the past on its left edge, and an event of the future on its right edge. */
-function paintEdge(ctx: CanvasRenderingContext2D, mark: Mark, tokens: TimelineTokens, radius: number): void {
+function paintEdge({ ctx, radius, tokens }: Picture, mark: Mark): void {
   const x = mark.standing === "past" ? mark.x1 - radius * 1.7 : mark.x2 + radius * 1.7;
   ctx.fillStyle = tokens.accent;
   ctx.fillRect(x - tokens.stroke * 0.6, mark.row.y - radius * 0.95, tokens.stroke * 1.2, radius * 1.9);
 }
 
 /** Marks the corner of an event whose clock is wrong. */
-function paintCorner(
-  ctx: CanvasRenderingContext2D,
-  mark: Mark,
-  tokens: TimelineTokens,
-  radius: number,
-): void {
+function paintCorner({ ctx, radius, tokens }: Picture, mark: Mark): void {
   const [x, y] = [mark.x + radius * 0.7, mark.row.y - radius * 0.7];
   ctx.fillStyle = tokens.warning;
-  ctx.strokeStyle = tokens.surface;
-  ctx.lineWidth = tokens.stroke;
+  setStroke(ctx, tokens.surface, tokens.stroke);
   ctx.beginPath();
   ctx.moveTo(x - radius * 0.2, y - radius * 1.1);
   ctx.lineTo(x + radius * 1.1, y - radius * 1.1);
@@ -259,9 +233,6 @@ function paintCorner(
 }
 
 function ring(ctx: CanvasRenderingContext2D, mark: Mark, colour: string, width: number, r: number): void {
-  ctx.strokeStyle = colour;
-  ctx.lineWidth = width;
-  ctx.beginPath();
-  ctx.roundRect(mark.x1 - r, mark.row.y - r, mark.x2 - mark.x1 + r * 2, r * 2, r);
-  ctx.stroke();
+  setStroke(ctx, colour, width);
+  pill(ctx, mark, r);
 }

@@ -1,7 +1,7 @@
 /** Collects the shapes of a figure in layers, with the words and arrows that all figures need. */
 import { between, type Font, type Point, type Shape, type Target } from "../../story/picture/shapes.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { Canvas, Drawn } from "../types.ts";
+import type { Canvas, Drawn, Figure } from "../types.ts";
 import { heightOf, wrap } from "../wrap.ts";
 
 export const fonts = {
@@ -49,16 +49,20 @@ export class Easel {
   readonly marks: Shape[] = [];
   readonly missing: string[] = [];
   readonly texts: Shape[] = [];
-  readonly #measure: Canvas["measure"];
+  readonly measure: Canvas["measure"];
 
   constructor({ width, height, measure }: Canvas) {
-    [this.width, this.height, this.#measure] = [width, height, measure];
+    [this.width, this.height, this.measure] = [width, height, measure];
     this.isNarrow = width < 800;
     this.margin = width < 600 ? 22 : 40;
   }
 
   widthOf({ text, font }: Pick<TextRun, "text" | "font">): number {
-    return this.#measure(text, font);
+    return this.measure(text, font);
+  }
+
+  widest(lines: readonly Pick<TextRun, "text" | "font">[]): number {
+    return Math.max(0, ...lines.map((line) => this.widthOf(line)));
   }
 
   /** One line, with its middle at the height of the point. */
@@ -70,7 +74,7 @@ export class Easel {
   /** Breaks the words into lines of this width. */
   wrapped(parts: readonly TextRun[], width: number): TextRun[] {
     return parts.flatMap((part) =>
-      wrap(part.text, part.font, width, this.#measure).map((text) => ({ ...part, text })),
+      wrap(part.text, part.font, width, this.measure).map((text) => ({ ...part, text })),
     );
   }
 
@@ -116,3 +120,14 @@ export class Easel {
 
 export const heightOfLines = (lines: readonly TextRun[]): number =>
   lines.reduce((sum, { text, font }) => sum + heightOf([text], font), 0);
+
+/** A figure that stands beside others, and is painted on an easel. */
+export const easelFigure = (words: string, paint: (easel: Easel) => void): Figure => ({
+  isWide: false,
+  words,
+  draw(canvas, selected) {
+    const easel = new Easel(canvas);
+    paint(easel);
+    return easel.finish(selected);
+  },
+});

@@ -20,7 +20,7 @@ import {
 } from "./disks/draw-rows.ts";
 import { type Moment, momentsOf } from "./disks/moments.ts";
 import { type Note, notesOf } from "./disks/notes.ts";
-import { Easel, fonts } from "../figures/easel.ts";
+import { type Easel, easelFigure, fonts } from "../figures/easel.ts";
 
 interface Scene {
   readonly rows: readonly Row[];
@@ -44,15 +44,7 @@ export function disksOf(options: DisksOptions, shot: Shot): Figure {
   const noteTexts = scene.notes.map(
     ({ moment, text, note = "" }) => `At ${moment.node}: ${`${text} ${note}`.trim()}.`,
   );
-  return {
-    isWide: false,
-    words: [...noteTexts, ...held].join(" "),
-    draw(canvas, selected) {
-      const easel = new Easel(canvas);
-      draw(easel, scene);
-      return easel.finish(selected);
-    },
-  };
+  return easelFigure([...noteTexts, ...held].join(" "), (easel) => draw(easel, scene));
 }
 
 function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): Scene {

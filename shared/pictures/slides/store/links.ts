@@ -1,7 +1,7 @@
 /** Who reaches whom in a Raft group: its nodes with their roles, the links that work, its leaders and its clients. */
 import type { LinksOptions } from "../../../scenario/store/schema/pictures/links.ts";
 import type { Shot } from "../shot.ts";
-import type { Drawn, Figure } from "../types.ts";
+import type { Figure } from "../types.ts";
 import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
 import { drawGraph, type Graph } from "./raft/draw-graph.ts";
 import { type Link, linksIn, placesIn } from "./raft/network.ts";
@@ -29,7 +29,7 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
       if (cast.length === 0) return { layers: [], missing: [noGroup] };
       const graph = { cast, links, roles, remarks };
       return layouts
-        .map((layout) => draw(new Pen(canvas, selected), graph, rows, options, layout))
+        .map((layout) => draw(new Pen(canvas), graph, rows, options, layout).finish(selected))
         .reduce((best, drawn) => (drawn.missing.length < best.missing.length ? drawn : best));
     },
   };
@@ -55,7 +55,7 @@ function draw(
   rows: readonly ChipRow[],
   { places }: LinksOptions,
   { above, words }: (typeof layouts)[number],
-): Drawn {
+): Pen {
   const { cast, links } = graph;
   const bottom = pen.height - rows.length * chipRowHeight - 8;
   const bounds = { left: pen.margin / 2, top: 2, right: pen.width - pen.margin / 2, bottom };
@@ -72,7 +72,7 @@ function draw(
       ends.at(-1)!,
       pen.height - chipRowHeight / 2,
     );
-  return pen.drawn;
+  return pen;
 }
 
 const pairsOf = ({ length }: readonly Actor[]): number => (length * (length - 1)) / 2;
@@ -80,10 +80,10 @@ const pairsOf = ({ length }: readonly Actor[]): number => (length * (length - 1)
 /** Says what the lines are, if there is room right of `left`. */
 function drawKey(pen: Pen, text: string, left: number, y: number): void {
   const lines = [{ text, font: pen.font(24, 600), fill: "cut" }];
-  const start = pen.width - pen.margin - pen.widthOf(lines);
+  const start = pen.width - pen.margin - pen.widest(lines);
   if (start - 70 < left) return;
   pen.rule(start - 56, start - 14, y, "faint", 5);
-  pen.write(lines, [start, y], 0);
+  pen.writeLines(lines, [start, y], 0);
 }
 
 const describeRow = ({ name, chips }: ChipRow): string =>

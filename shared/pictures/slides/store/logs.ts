@@ -41,7 +41,7 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
 function draw(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
   const { cast, table, remarks } = logs;
   if (cast.length === 0) return { layers: [], missing: [noGroup] };
-  const pen = new Pen(canvas, selected);
+  const pen = new Pen(canvas);
   const { stage, listed } = arranged(pen, logs, []);
   const loud = remarks.flatMap(({ isLoud, event }) => (isLoud ? event.id : []));
   const beside = remarks.filter((remark) => !hasRoomAlong(pen, stage, remark) && !listed.includes(remark));
@@ -49,7 +49,7 @@ function draw(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
   drawTable(pen, table, stage.grid, new Set(loud));
   for (const remark of remarks) drawMessage(pen, stage, remark);
   drawNotes(pen, stage, beside, listOf(pen, listed));
-  return pen.drawn;
+  return pen.finish(selected);
 }
 
 /** The list below the table takes height from the rows. Then fewer words fit between them, and the list may grow. */
@@ -73,7 +73,7 @@ function drawNodes(pen: Pen, { cast, roles }: Logs, { discs, grid }: Stage): voi
       font: pen.font(23, actor.isLeader && index === 0 ? 700 : 500),
     }));
     pen.node(actor, discs[row]!);
-    pen.write(lines, [discs[row]!.right + 16, grid.rows[row]!], 0, actor.event);
+    pen.writeLines(lines, [discs[row]!.right + 16, grid.rows[row]!], 0, actor.event);
   }
 }
 

@@ -4,7 +4,7 @@ import type { MerkleOptions } from "../../../scenario/store/schema/pictures/merk
 import type { Box, Point } from "../../story/picture/shapes.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
-import { Easel, fonts, withCommas, type TextRun } from "../figures/easel.ts";
+import { type Easel, easelFigure, fonts, type TextRun, withCommas } from "../figures/easel.ts";
 import { type Comparison, comparisonOf, type Twig } from "./merkle/comparison.ts";
 import { cardHeight, drawCard } from "./merkle/draw-card.ts";
 import { drawClosed, drawLevels, drawRoot, placesOf } from "./merkle/draw-tree.ts";
@@ -13,16 +13,11 @@ const nothing = "No two nodes compare their trees in this run.";
 
 export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   const comparison = comparisonOf(shot, nth);
-  return {
-    isWide: false,
-    words: comparison === null ? nothing : describeComparison(comparison),
-    draw(canvas, selected) {
-      const easel = new Easel(canvas);
-      if (comparison === null) easel.note(nothing);
-      else drawComparison(easel, comparison);
-      return easel.finish(selected);
-    },
-  };
+  const words = comparison === null ? nothing : describeComparison(comparison);
+  return easelFigure(words, (easel) => {
+    if (comparison === null) easel.note(nothing);
+    else drawComparison(easel, comparison);
+  });
 }
 
 function drawComparison(easel: Easel, comparison: Comparison): void {

@@ -3,7 +3,7 @@ import type { RingOptions } from "../../../scenario/store/schema/pictures/ring.t
 import { listed } from "../../../text/listed.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
-import { Easel, fonts, heightOfLines } from "../figures/easel.ts";
+import { type Easel, easelFigure, fonts, heightOfLines } from "../figures/easel.ts";
 import { barsHeight, drawMoved, drawShares } from "./ring/draw-bars.ts";
 import { drawModulo, describeModulo } from "./ring/draw-modulo.ts";
 import { drawRing } from "./ring/draw-ring.ts";
@@ -13,17 +13,13 @@ const rule = "A key belongs to the next node clockwise.";
 
 export function ringOf({ bars = "none", placing = "ring" }: RingOptions, shot: Shot): Figure {
   const join = joinOf(shot);
-  return {
-    isWide: false,
-    words: placing === "ring" ? describeRing(join, bars) : `With the hash modulo n, ${describeModulo(join)}.`,
-    draw(canvas, selected) {
-      const easel = new Easel(canvas);
-      if (placing === "modulo") drawModulo(easel, join);
-      else if (easel.isNarrow) drawAbove(easel, join, bars);
-      else drawBeside(easel, join, bars);
-      return easel.finish(selected);
-    },
-  };
+  const words =
+    placing === "ring" ? describeRing(join, bars) : `With the hash modulo n, ${describeModulo(join)}.`;
+  return easelFigure(words, (easel) => {
+    if (placing === "modulo") drawModulo(easel, join);
+    else if (easel.isNarrow) drawAbove(easel, join, bars);
+    else drawBeside(easel, join, bars);
+  });
 }
 
 type Bars = NonNullable<RingOptions["bars"]>;

@@ -6,7 +6,7 @@ import { plural } from "../../../text/phrases.ts";
 import type { SpreadOptions } from "../../../scenario/store/schema/pictures/spread.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
-import { Easel, fonts, heightOfLines } from "../figures/easel.ts";
+import { type Easel, easelFigure, fonts, heightOfLines } from "../figures/easel.ts";
 import { drawNodes, drawRounds, tones } from "./spread/draw-rounds.ts";
 import { type Rumour, rumourOf } from "./spread/rounds.ts";
 
@@ -15,23 +15,18 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
   const rumour = rumourOf(shot, about);
   const { counts, listeners, source, hearers } = rumour;
   const remark = remarkOn(rumour, repeats);
-  return {
-    isWide: false,
-    words: [
-      `The news of a node spreads among ${plural(listeners, "node")}.`,
-      ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
-      `${remark.text}.`,
-    ].join(" "),
-    draw(canvas, selected) {
-      const easel = new Easel(canvas);
-      if (source === undefined && hearers.length === 0) drawNodes(easel, rumour);
-      else {
-        const top = drawExplanation(easel, rumour, remark);
-        drawRounds(easel, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
-      }
-      return easel.finish(selected);
-    },
-  };
+  const words = [
+    `The news of a node spreads among ${plural(listeners, "node")}.`,
+    ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
+    `${remark.text}.`,
+  ].join(" ");
+  return easelFigure(words, (easel) => {
+    if (source === undefined && hearers.length === 0) drawNodes(easel, rumour);
+    else {
+      const top = drawExplanation(easel, rumour, remark);
+      drawRounds(easel, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
+    }
+  });
 }
 
 interface Remark {

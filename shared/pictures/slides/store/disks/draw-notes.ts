@@ -56,8 +56,7 @@ export function stripOf(easel: Easel, notes: readonly Note[]): Strip {
   };
 }
 
-const widthOf = (easel: Easel, lines: readonly TextRun[]) =>
-  Math.max(...lines.map((line) => easel.widthOf(line))) + gap;
+const widthOf = (easel: Easel, lines: readonly TextRun[]) => easel.widest(lines) + gap;
 
 /** The notes in the longest lines with which they fit side by side. No word is broken. */
 function fitted(easel: Easel, notes: readonly Note[], room: number): TextRun[][] {
@@ -75,18 +74,10 @@ function fitted(easel: Easel, notes: readonly Note[], room: number): TextRun[][]
       { text: note.note ?? "", font: second, fill },
     ];
   });
-  const least = parts.map(
-    (lines) =>
-      Math.min(
-        room - gap,
-        widthOf(
-          easel,
-          lines.flatMap((line) => line.text.split(" ").map((text) => ({ ...line, text }))),
-        ),
-      ) -
-      gap +
-      1,
-  );
+  const least = parts.map((lines) => {
+    const words = lines.flatMap((line) => line.text.split(" ").map((text) => ({ ...line, text })));
+    return Math.min(room - gap, widthOf(easel, words)) - gap + 1;
+  });
   for (let width = widthMax; ; width -= 10) {
     const blocks = parts.map((lines, index) => easel.wrapped(lines, Math.max(width, least[index]!)));
     if (width < 100 || blocks.reduce((sum, lines) => sum + widthOf(easel, lines), 0) <= room) return blocks;

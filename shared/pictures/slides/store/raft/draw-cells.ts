@@ -36,7 +36,7 @@ export function drawTable(
     drawVerdict(pen, column, boxOf(grid, rows.length - 1, place));
     for (const [row, cells] of rows.entries())
       if (column.kind !== "lost" && !cells.some(({ from, to }) => from <= place && place <= to))
-        pen.layers.back.push({ kind: "box", box: boxOf(grid, row, place), radius: 8, fill: "surface-2" });
+        pen.back.push({ kind: "box", box: boxOf(grid, row, place), radius: 8, fill: "surface-2" });
   }
   for (const [row, cells] of rows.entries())
     for (const cell of cells) drawCell(pen, cell, boxOf(grid, row, cell.from, cell.to), loud.has(cell.event));
@@ -49,7 +49,7 @@ function drawHead(pen: Pen, columns: readonly Column[], place: number, grid: Gri
   const box = boxOf(grid, 0, columns[place - 1]?.kind === "lost" ? place - 1 : place, place);
   const [font, range] = [pen.font(23, 500), first === last ? `${first}` : `${first}–${last}`];
   const isNamed = kind === "entry" && pen.measure(`index ${range}`, font) < box.right - box.left;
-  pen.write(
+  pen.writeLines(
     [{ text: isNamed ? `index ${range}` : range, font, fill: "text-3" }],
     [middleOf(box)[0], box.top - 28],
     0.5,
@@ -63,17 +63,17 @@ function drawVerdict(pen: Pen, { kind, verdict }: Column, lowest: Box): void {
     (parts) =>
       [24, sizeMin].map((size) => parts.map((text) => ({ text, fill, font: pen.font(size, weight) }))),
   );
-  const lines = forms.find((form) => pen.widthOf(form) <= lowest.right - lowest.left + 4);
+  const lines = forms.find((form) => pen.widest(form) <= lowest.right - lowest.left + 4);
   if (verdict.length === 0 || lines === undefined) return;
   pen.rule(lowest.left, lowest.right, lowest.bottom + 10);
-  pen.write(lines, [middleOf(lowest)[0], lowest.bottom + 14 + heightOfLines(lines) / 2], 0.5);
+  pen.writeLines(lines, [middleOf(lowest)[0], lowest.bottom + 14 + heightOfLines(lines) / 2], 0.5);
 }
 
 /** A committed entry has a solid edge, as in RaftScope, and any other a dashed one. */
 function drawCell(pen: Pen, cell: Cell, box: Box, isLoud: boolean): void {
   const { kind, tone, isCommitted, event } = cell;
   const isSnapshot = kind === "snapshot";
-  pen.layers.parts.push({
+  pen.marks.push({
     kind: "box",
     box,
     radius: 8,
@@ -84,14 +84,14 @@ function drawCell(pen: Pen, cell: Cell, box: Box, isLoud: boolean): void {
     target: targetOf(event),
   });
   const lines = formsOf(cell, isSnapshot ? "surface" : tone).find(
-    (form) => pen.widthOf(form) <= box.right - box.left - 10 && heightOfLines(form) <= box.bottom - box.top,
+    (form) => pen.widest(form) <= box.right - box.left - 10 && heightOfLines(form) <= box.bottom - box.top,
   );
   if (lines === undefined) pen.missing.push(cell.text);
-  else pen.write(lines, middleOf(box), 0.5, event, kind === "lost" ? `${tone}-soft` : undefined);
+  else pen.writeLines(lines, middleOf(box), 0.5, event, kind === "lost" ? `${tone}-soft` : undefined);
   if (kind !== "lost") return;
   const stroke = { stroke: "danger", width: 4, target: targetOf(event) };
   const points = [[box.left + 3, box.bottom - 6] as const, [box.right - 3, box.top + 6] as const];
-  pen.layers.parts.push({ kind: "path", points, ...stroke });
+  pen.marks.push({ kind: "path", points, ...stroke });
 }
 
 /** The ways to write a cell, the best one first. The shorter ones leave the key out. */

@@ -38,7 +38,7 @@ export function drawGraph(
     const isUsed = remarks.some(({ message }) =>
       link.every(({ node }) => node === message?.from || node === message?.to),
     );
-    if (!isUsed) pen.layers.back.push({ kind: "path", points: lines[place]!, stroke: "faint", width: 5 });
+    if (!isUsed) pen.back.push({ kind: "path", points: lines[place]!, stroke: "faint", width: 5 });
   }
   for (const actor of cast) {
     const disc = discs.get(actor.node)!;
@@ -62,7 +62,7 @@ export function drawGraph(
       (other) => other.message?.from === message.to && other.message.to === message.from,
     );
     const way = wayBetween(from, to, isCrossed ? 13 : 0);
-    pen.arrow(way, colour, isLoud, event.id, message.isLost);
+    pen.message(way, colour, isLoud, event.id, message.isLost);
     lines.push(way);
     labels.push(...labelOf([remark], pen.linesOf(remark, width), besideLine(way, isCrossed ? [1] : [1, -1])));
   }
@@ -70,7 +70,7 @@ export function drawGraph(
     labels.push(...labelOf([remark], pen.linesOf(remark, width), inCorner(bounds, pen.margin / 2)));
   const taken = [...discs.values()].map((disc) => grown(disc, 6));
   const onLeftOut = (label: Label) => pen.missing.push(label.lines[0]!.text);
-  pen.layers.words.push(
+  pen.texts.push(
     ...placeLabels(labels, { bounds, taken, lines, groundAt: () => "surface", onLeftOut }, pen.measure),
   );
 }

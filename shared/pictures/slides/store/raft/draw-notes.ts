@@ -71,8 +71,8 @@ export const hasRoomAlong = (pen: Pen, stage: Stage, remark: Remark): boolean =>
 export function drawMessage(pen: Pen, stage: Stage, remark: Remark): void {
   const { colour, isLoud, event, message } = remark;
   const [way, text] = [wayOf(stage, remark), along(pen, stage, remark)];
-  if (way.length > 0) pen.arrow(way, colour, isLoud, event.id, message?.isLost);
-  if (text !== null) pen.write(text.lines, text.at, 0, event.id);
+  if (way.length > 0) pen.message(way, colour, isLoud, event.id, message?.isLost);
+  if (text !== null) pen.writeLines(text.lines, text.at, 0, event.id);
 }
 
 /** In the list, each remark is one sentence that names its place. */
@@ -95,7 +95,7 @@ export function drawNotes(pen: Pen, stage: Stage, beside: readonly Remark[], lis
     })),
   );
   for (const { lines, event } of list) {
-    pen.write(lines, [pen.margin, top + heightOfLines(lines) / 2], 0, event);
+    pen.writeLines(lines, [pen.margin, top + heightOfLines(lines) / 2], 0, event);
     top += heightOfLines(lines);
   }
 }
@@ -127,6 +127,6 @@ function drawBeside(
     const height = heightOfLines(lines);
     limit = Math.min(top, limit - height) - 8;
     if (limit < -8) pen.missing.push(lines[0]!.text);
-    else pen.write(lines, [left, limit + 8 + height / 2], 0, event);
+    else pen.writeLines(lines, [left, limit + 8 + height / 2], 0, event);
   }
 }

@@ -66,7 +66,7 @@ const gap = 8;
 export function drawChips(pen: Pen, { name, chips }: ChipRow, y: number): number {
   if (chips.length === 0) return pen.margin;
   const nameFont = pen.font(23, 500);
-  pen.write([{ text: name, font: nameFont, fill: "text-3" }], [pen.margin, y], 0);
+  pen.writeLines([{ text: name, font: nameFont, fill: "text-3" }], [pen.margin, y], 0);
   let left = pen.margin + pen.measure("leaders", nameFont) + 14;
   const [font, padding] = [pen.font(26, 650), pen.isNarrow ? 8 : 20];
   const widthOf = (text: string) => pen.measure(text, font) + 2 * padding;
@@ -82,8 +82,13 @@ export function drawChips(pen: Pen, { name, chips }: ChipRow, y: number): number
   for (const { text, tone, event } of fitting ?? []) {
     const box = { left, right: left + widthOf(text), top: y - 22, bottom: y + 22 };
     const target = event !== undefined && { target: targetOf(event) };
-    pen.layers.parts.push({ kind: "box", box, radius: 8, fill: `${tone}-soft`, ...target });
-    pen.write([{ text, font, fill: tone.startsWith("node") ? "text" : tone }], middleOf(box), 0.5, event);
+    pen.marks.push({ kind: "box", box, radius: 8, fill: `${tone}-soft`, ...target });
+    pen.writeLines(
+      [{ text, font, fill: tone.startsWith("node") ? "text" : tone }],
+      middleOf(box),
+      0.5,
+      event,
+    );
     left = box.right + gap;
   }
   return left;

@@ -42,22 +42,14 @@ export function drawShares(easel: Easel, { after, toneOf }: Join, { left, right,
       { text: node, font: fonts.strong, fill },
       { text: percent(share), font: fonts.small, fill },
     ];
-    return {
-      lines,
-      middle: (from + end) / 2,
-      width: Math.max(...lines.map((line) => easel.widthOf(line))) + 12,
-    };
+    return { lines, middle: (from + end) / 2, width: easel.widest(lines) + 12 };
   });
   const widths = parts.map(({ width }) => width);
   if (widths.reduce((sum, width) => sum + width) > right - left) {
     easel.missing.push("the share of each node");
     return;
   }
-  for (const [index, x] of spread(
-    parts.map(({ middle }) => middle),
-    widths,
-    left,
-    right,
-  ).entries())
+  const middles = parts.map(({ middle }) => middle);
+  for (const [index, x] of spread(middles, widths, left, right).entries())
     easel.writeAll(parts[index]!.lines, [x, top + 58], 0, { align: "centre" });
 }
