@@ -24,6 +24,11 @@ export interface TimedFault {
 /** Links that were changed within this time were changed by one act. */
 const togetherMs = 250;
 
+const downLabels: Readonly<Record<string, string>> = {
+  failed: "crashed",
+  "leave failed": "leave failed: data not handed over",
+};
+
 export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[] {
   const timed = (fault: Unplaced<Fault>, { from, to }: Pick<Band, "from" | "to">): TimedFault => ({
     fault,
@@ -37,10 +42,7 @@ export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[
     if (band.kind === "paused")
       return timed({ kind: band.kind, event, text: "paused", node: band.node }, band);
     if (band.kind !== "down") return [];
-    return timed(
-      { kind: band.kind, event, text: band.how === "failed" ? "crashed" : band.how, node: band.node },
-      band,
-    );
+    return timed({ kind: band.kind, event, text: downLabels[band.how] ?? band.how, node: band.node }, band);
   });
   const ofLinks = linkActs(chosen.bands).map((links) => {
     const [node, peer] = links[0]!.link.split(">") as [NodeId, NodeId];

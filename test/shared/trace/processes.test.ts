@@ -28,7 +28,11 @@ describe("a leave that fails", () => {
     expect(failure).toMatch(/has not left the cluster: .* waiting for B, C. Keep its data folder/);
     expect(standingFaults(history, null).map(faultLabel)).toContain("A leave failed");
     const { faults } = storyOf(history, choose(history, { keys: [asKey("k")] }));
-    expect(faults.map(({ text }) => text)).toEqual(["killed", "killed", "leave failed"]);
+    expect(faults.map(({ text }) => text)).toEqual([
+      "killed",
+      "killed",
+      "leave failed: data not handed over",
+    ]);
   });
 
   it("is over when the node starts again", () => {
