@@ -176,7 +176,7 @@ export class Cluster implements LabCluster {
       version,
       pace: this.tempo.pace,
       cluster: { ...this.backend.kind.state, name: this.settings.name },
-      nodes: this.supervisor.list(),
+      nodes: this.supervisor.all().map(({ state }) => state),
       links: this.#links.list(),
       partition: this.#links.partition,
       load: this.tempo.load,

@@ -30,27 +30,23 @@ export interface CommandContext {
 }
 
 export function createHandlers(context: CommandContext): Handlers {
+  const { clusters, sessions, queries } = context;
   return {
-    ...labHandlers(context),
+    "lab.state": context.state,
+    "cluster.new": context.newCluster,
+    "cluster.list": () => ({ clusters: clusters.list() }),
+    "cluster.resume": ({ cluster }) => context.resumeCluster(cluster),
+    "cluster.delete": ({ cluster }) => clusters.delete(cluster),
+    "sql.query": ({ session, sql, id }) => queries.run({ path: sessions.open(session).path, sql }, id),
+    "sql.cancel": ({ id }) => queries.cancel(id),
     ...clusterHandlers(context.cluster),
     ...diskHandlers(context),
     ...sessionHandlers(context),
     ...afterCheck(context, readingHandlers(context)),
     ...backendHandlers(context),
-    ...sqlHandlers(context),
     ...context.transfers.handlers,
     ...context.studio.handlers,
   };
-}
-
-function labHandlers({ clusters, state, newCluster, resumeCluster }: CommandContext) {
-  return {
-    "lab.state": state,
-    "cluster.new": newCluster,
-    "cluster.list": () => ({ clusters: clusters.list() }),
-    "cluster.resume": ({ cluster: name }) => resumeCluster(name),
-    "cluster.delete": ({ cluster: name }) => clusters.delete(name),
-  } satisfies Partial<Handlers>;
 }
 
 function sessionHandlers({ clusters, sessions, transfers }: CommandContext) {
@@ -107,12 +103,5 @@ function readingHandlers({ sessions }: CommandContext) {
     "events.density": async ({ session }) => ({ density: await sessions.density(session) }),
     "events.piece": ({ session, before, at }) =>
       at === undefined ? sessions.piece(session, before) : sessions.around(session, at),
-  } satisfies Partial<Handlers>;
-}
-
-function sqlHandlers({ sessions, queries }: CommandContext) {
-  return {
-    "sql.query": ({ session, sql, id }) => queries.run({ path: sessions.open(session).path, sql }, id),
-    "sql.cancel": ({ id }) => queries.cancel(id),
   } satisfies Partial<Handlers>;
 }

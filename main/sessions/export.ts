@@ -23,7 +23,8 @@ export function exportTarget(path: string, ownDir: string, force: boolean): stri
   const log = companions.map((companion) => target + companion).find((name) => exists(name));
   // Programs reserve a name with an empty file, as mktemp makes it. Replacing that loses nothing.
   const isFree = found === undefined || (found.isFile() && found.size === 0);
-  const strange = !isFree && !isExported(target) ? target : log;
+  // An export is closed, and a running recording is not.
+  const strange = !isFree && SessionFile.endAt(target) !== "closed" ? target : log;
   if (strange !== undefined && !force) {
     throw new LabError(
       "wrong_state",
@@ -36,20 +37,6 @@ export function exportTarget(path: string, ownDir: string, force: boolean): stri
 }
 
 const exists = (path: string) => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
-
-/**
- * Whether this is a complete session that was closed by its lab. That is true for an export, but not for a running
- * recording.
- */
-function isExported(path: string): boolean {
-  try {
-    const file = SessionFile.open(path, false);
-    file.close();
-    return file.end === "closed";
-  } catch {
-    return false;
-  }
-}
 
 /** The place itself, or the file to which a link leads. A missing folder is noticed when the file is written. */
 function followed(path: string): string {

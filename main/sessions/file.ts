@@ -189,6 +189,17 @@ export class SessionFile {
     }
   }
 
+  /** How the recording in a file ended; null when it cannot be opened. */
+  static endAt(path: string): SessionEnd | null {
+    try {
+      const file = SessionFile.open(path, false);
+      file.close();
+      return file.end;
+    } catch {
+      return null;
+    }
+  }
+
   get last(): number {
     return this.#last;
   }

@@ -24,7 +24,7 @@ export class SessionImport {
     assertAbsolute(from);
     if (!existsSync(from) || !statSync(from).isFile())
       throw new LabError("bad_input", `There is no file ${from}: give the whole path of a session file.`);
-    this.#end = live.some(({ path }) => isSameFile(path, from)) ? "recording" : endOfOriginal(from);
+    this.#end = live.some(({ path }) => isSameFile(path, from)) ? "recording" : SessionFile.endAt(from);
     if (this.#end === "recording")
       throw new LabError(
         "wrong_state",
@@ -101,16 +101,6 @@ export class SessionImport {
       error.message.replace(basename(this.#copy), () => basename(this.#from)),
       error.definite,
     );
-  }
-}
-
-function endOfOriginal(path: string): SessionEnd | null {
-  try {
-    const file = SessionFile.open(path, false);
-    file.close();
-    return file.end;
-  } catch {
-    return null;
   }
 }
 

@@ -31,17 +31,13 @@ export class Hunts {
   readonly #workerEntry: string;
   /** Recordings of minimised runs, by seed. Each is imported once. */
   readonly #sessions = new Map<number, string>();
-  #state: HuntState | null = null;
+  state: HuntState | null = null;
   #running: { readonly ending: AbortController; readonly over: Promise<void> } | null = null;
 
   constructor(tools: StudioTools, version: string, workerEntry: string) {
     this.#tools = tools;
     this.#version = version;
     this.#workerEntry = workerEntry;
-  }
-
-  get state(): HuntState | null {
-    return this.#state;
   }
 
   /** Throws LabError when a hunt is running already, or the range makes no sense. */
@@ -55,7 +51,7 @@ export class Hunts {
     const folder = nextHuntFolder(resolve(this.#tools.dataDir, "hunts"), new Date());
     const ending = new AbortController();
     this.#sessions.clear();
-    this.#state = {
+    this.state = {
       scenario: scenario.name,
       from,
       to,
@@ -121,8 +117,8 @@ export class Hunts {
   }
 
   #change(changes: Partial<HuntState>): void {
-    if (this.#state === null) return;
-    this.#state = { ...this.#state, ...changes };
+    if (this.state === null) return;
+    this.state = { ...this.state, ...changes };
     this.#tools.onChange();
   }
 

@@ -37,7 +37,7 @@ const pageLimit = 10_000;
 export class Runs {
   readonly #tools: StudioTools;
   readonly #worlds: Worlds;
-  #state: ScenarioRunState | null = null;
+  state: ScenarioRunState | null = null;
   #count = 0;
   /** Recordings of simulated runs, by scenario, seed and the hash of their trace. */
   readonly #recorded = new Map<string, { readonly session: string; readonly text: string }>();
@@ -48,10 +48,6 @@ export class Runs {
     this.#worlds = worlds;
   }
 
-  get state(): ScenarioRunState | null {
-    return this.#state;
-  }
-
   /** Returns the run's id. Throws LabError when one is running already. */
   start(loaded: LoadedScenario, world: World, seed: number): string {
     if (this.#running !== null) {
@@ -59,7 +55,7 @@ export class Runs {
     }
     this.#count += 1;
     const id = `run-${this.#count}`;
-    this.#state = runBegun(id, loaded, world, seed);
+    this.state = runBegun(id, loaded, world, seed);
     const ending = new AbortController();
     this.#running = { ending, over: this.#play(loaded, world, seed, ending.signal) };
     this.#tools.onChange();
@@ -70,7 +66,7 @@ export class Runs {
   async record(loaded: LoadedScenario, seed: number): Promise<string> {
     this.start(loaded, "simulated", seed);
     await this.#running?.over;
-    const { session, error } = this.#state!;
+    const { session, error } = this.state!;
     if (session === null) throw new LabError("refused", error ?? "The run was cancelled.");
     return session;
   }
@@ -96,7 +92,7 @@ export class Runs {
             admissions.push(sessions.admit(recording));
           },
           onRecorded: (watchable, events) => {
-            if (this.#state?.watchable !== watchable) this.#change({ watchable });
+            if (this.state?.watchable !== watchable) this.#change({ watchable });
             this.#tools.onRecorded(watchable, events);
           },
         },
@@ -150,8 +146,8 @@ export class Runs {
   }
 
   #change(changes: Partial<ScenarioRunState>): void {
-    if (this.#state === null) return;
-    this.#state = { ...this.#state, ...changes };
+    if (this.state === null) return;
+    this.state = { ...this.state, ...changes };
     this.#tools.onChange();
   }
 }

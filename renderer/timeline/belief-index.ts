@@ -1,5 +1,6 @@
 /** What each node has believed about each other node over time, for the stripes under the lanes. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
+import { none } from "../../shared/lists.ts";
 import { text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Following, type History } from "../../shared/trace/history.ts";
@@ -12,7 +13,6 @@ export interface BeliefChange {
   readonly status: MemberStatus | null;
 }
 
-const none: readonly BeliefChange[] = [];
 const statuses: readonly string[] = ["alive", "suspect", "dead", "left"] satisfies MemberStatus[];
 
 export class BeliefIndex {

@@ -140,9 +140,9 @@ class Search {
     do {
       this.#hasProgressed = false;
       smallest = this.#withoutSettings(smallest);
-      smallest = this.#withFewerFaults(smallest);
+      smallest = this.#withFewerPlanned(smallest, "faults");
       if (whole.expect.some(expectsProgress)) continue;
-      smallest = this.#withFewerOperations(smallest);
+      smallest = this.#withFewerPlanned(smallest, "operations");
       smallest = this.#withFewerSteps(smallest);
       smallest = this.#withShorterSteps(smallest);
       smallest = this.#withFewerNodes(smallest);
@@ -150,18 +150,11 @@ class Search {
     return smallest;
   }
 
-  #withFewerFaults(scenario: Scenario): Scenario {
-    return this.#fewer(scenario, scenario.planned?.faults ?? [], (faults) => ({
-      ...scenario,
-      planned: { ...scenario.planned, operations: scenario.planned?.operations ?? [], faults: [...faults] },
-    }));
-  }
-
-  #withFewerOperations(scenario: Scenario): Scenario {
-    return this.#fewer(scenario, scenario.planned?.operations ?? [], (operations) => ({
-      ...scenario,
-      planned: { ...scenario.planned, faults: scenario.planned?.faults ?? [], operations: [...operations] },
-    }));
+  #withFewerPlanned(scenario: Scenario, list: "faults" | "operations"): Scenario {
+    const { planned } = scenario;
+    if (planned === undefined) return scenario;
+    const rebuild = (items: readonly unknown[]) => ({ ...scenario, planned: { ...planned, [list]: items } });
+    return this.#fewer<unknown>(scenario, planned[list], rebuild);
   }
 
   #withFewerSteps(scenario: Scenario): Scenario {
@@ -238,20 +231,19 @@ function withoutNode(scenario: Scenario, node: NodeId): Scenario | null {
   const nodes = scenario.cluster.nodes.filter((other) => other !== node);
   if (nodes.length === 0) return null;
   const mentions = (value: unknown): boolean =>
-    value === node || (Array.isArray(value) && value.some(mentions)) || isObjectMentioning(value, mentions);
+    value === node || (typeof value === "object" && value !== null && Object.values(value).some(mentions));
   if (mentions(scenario.expect) || mentions(scenario.label) || mentions(scenario.steps)) return null;
   const { n } = scenario.cluster;
   if (n !== undefined && n > nodes.length) return null;
   const { faults, operations } = scenario.planned ?? { faults: [], operations: [] };
-  const kept = <Item extends { readonly do: Action }>(items: readonly Item[]) =>
-    items.filter((item) => !mentions(item.do.value));
+  const stays = (item: { readonly do: Action }) => !mentions(item.do.value);
   return {
     ...scenario,
     cluster: { ...scenario.cluster, nodes },
     planned: {
       ...scenario.planned,
-      faults: withSides(kept(faults), faults, node),
-      operations: kept(operations),
+      faults: faults.flatMap((fault) => (stays(fault) ? [fault] : partitionWithout(fault, node))),
+      operations: operations.filter(stays),
     },
   };
 }
@@ -259,26 +251,11 @@ function withoutNode(scenario: Scenario, node: NodeId): Scenario | null {
 type PlannedFault = NonNullable<Scenario["planned"]>["faults"][number];
 
 /** Removes the node from the groups of a partition, if at least two groups remain. */
-function withSides(
-  kept: readonly PlannedFault[],
-  all: readonly PlannedFault[],
-  node: NodeId,
-): PlannedFault[] {
-  const keptSet = new Set(kept);
-  const faults: PlannedFault[] = [];
-  for (const fault of all) {
-    if (keptSet.has(fault)) faults.push(fault);
-    else if (fault.do.name === "partition") {
-      const groups = fault.do.value.groups
-        .map((group) => group.filter((other) => other !== node))
-        .filter((group) => group.length > 0);
-      if (groups.length > 1)
-        faults.push({ ...fault, do: { name: "partition", value: { ...fault.do.value, groups } } });
-    }
-  }
-  return faults;
-}
-
-function isObjectMentioning(value: unknown, mentions: (value: unknown) => boolean): boolean {
-  return typeof value === "object" && value !== null && Object.values(value).some(mentions);
+function partitionWithout(fault: PlannedFault, node: NodeId): PlannedFault[] {
+  if (fault.do.name !== "partition") return [];
+  const groups = fault.do.value.groups
+    .map((group) => group.filter((other) => other !== node))
+    .filter((group) => group.length > 0);
+  if (groups.length < 2) return [];
+  return [{ ...fault, do: { name: "partition", value: { ...fault.do.value, groups } } }];
 }

@@ -3,18 +3,6 @@ import type { NodeId } from "../ids.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import type { Emitted } from "../node/types.ts";
 
-/** Consecutive events of one lane. The first has this id and this seq. */
-export interface Batch {
-  readonly id: number;
-  readonly node: NodeId;
-  readonly life: number;
-  readonly seq: number;
-  readonly events: readonly Emitted[];
-}
-
-export const recordedOf = ({ id, node, life, seq, events }: Batch): RecordedEvent[] =>
-  events.map((event, index) => recorded(id + index, node, life, seq + index, event));
-
 /**
  * The same fields in the same order as `{ id, node, life, seq, ...event }`. The most frequent kinds of events have
  * their own object literals, because JavaScript engines need half the memory and a fraction of the time for these.

@@ -6,6 +6,7 @@
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
+import { none } from "../lists.ts";
 import { memoise } from "../memoise.ts";
 import { duration } from "../text/time.ts";
 import { isTurn } from "./bands.ts";
@@ -46,8 +47,6 @@ export interface NodeFault {
   readonly words: string;
 }
 
-const none: readonly string[] = [];
-const noFaults: readonly Fault[] = [];
 const acts: ReadonlySet<string> = new Set(["rule", "end-rule", "clock", "disk", "step"]);
 /** More links than this with the same fault are counted instead of named. */
 const linksNamedMax = 4;
@@ -64,12 +63,12 @@ export function faultsAt(history: History, moment: Moment): readonly string[] {
 /** The faults in force at a time; null means the end of the history. The same array until the faults change. */
 export function standingFaults(history: History, at: TimeMs | null): readonly Fault[] {
   const period = at === null ? periodsIn(history).at(-1) : periodAt(history, { at, id: Infinity });
-  return period?.standing ?? noFaults;
+  return period?.standing ?? none;
 }
 
 /** The faults in force at an event, including one that it begins. */
 export const standingAt = (history: History, moment: Moment): readonly Fault[] =>
-  periodAt(history, moment)?.standing ?? noFaults;
+  periodAt(history, moment)?.standing ?? none;
 
 function periodAt(history: History, moment: Moment): Period | undefined {
   const periods = periodsIn(history);

@@ -226,18 +226,13 @@ export class ManagedNode implements NodeSetup {
     return seen;
   }
 
-  /** True when the process has ended within the time. */
-  ended(ms: number): Promise<boolean> {
-    return within(ms, this.#ended);
-  }
-
   #running(): NodeProcess {
     pidOf(this);
     return this.#process!;
   }
 
   async #mustEnd(ms: number): Promise<void> {
-    if (!(await this.ended(ms))) throw this.#notEnded(ms);
+    if (!(await within(ms, this.#ended))) throw this.#notEnded(ms);
   }
 
   #notEnded(ms: number): LabError {

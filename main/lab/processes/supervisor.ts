@@ -9,12 +9,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { LabError } from "../../../shared/contract/errors.ts";
-import {
-  type ClockStoreKind,
-  type LinkSettings,
-  type NodeState,
-  type NodeStatus,
-} from "../../../shared/contract/state.ts";
+import type { ClockStoreKind, LinkSettings, NodeStatus } from "../../../shared/contract/state.ts";
 import { storageDefaults, type StorageSettings } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { nodeIn } from "../../../shared/lab/node-checks.ts";
@@ -96,10 +91,6 @@ export class Supervisor implements NodeOwner {
     this.#options = options;
     this.#guard = new Guard(options.settings.scratch ?? null);
     this.#secret = options.settings.secret ?? newSecret();
-  }
-
-  list(): NodeState[] {
-    return [...this.#nodes.values()].map((node) => node.state);
   }
 
   all(): ManagedNode[] {

@@ -10,16 +10,7 @@ export type ReplicationParams = z.input<typeof replicationParams>;
 
 /** Each node has all others as seeds, so five nodes form a cluster in the time that one takes to start. */
 export function storeFlags(settings: StoreSettings, { peers, hasServed }: NodeLaunch): string[] {
-  const {
-    preset,
-    quorum,
-    virtualNodes,
-    gossip = true,
-    membership,
-    replication,
-    merges,
-    requestTimeoutMs,
-  } = settings;
+  const { preset, quorum, virtualNodes, membership, replication, merges, requestTimeoutMs } = settings;
   return [
     ...peers.map(({ address }) => `--seed-node=${address}`),
     ...(hasServed ? ["--existing-cluster"] : []),
@@ -28,7 +19,7 @@ export function storeFlags(settings: StoreSettings, { peers, hasServed }: NodeLa
     `--r=${quorum.r}`,
     `--w=${quorum.w}`,
     `--virtual-nodes=${virtualNodes}`,
-    `--gossip=${gossip}`,
+    `--gossip=${settings.gossip ?? true}`,
     ...(quorum.r + quorum.w > quorum.n ? [] : ["--allow-stale-reads"]),
     ...(membership === undefined ? [] : [`--membership=${JSON.stringify(membership)}`]),
     ...(Object.keys(replication).length === 0 ? [] : [`--replication=${JSON.stringify(replication)}`]),

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
 import { type Key, asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import type { KeyState } from "../../../shared/clock/dotted.ts";
+import { type KeyState, parseDot } from "../../../shared/clock/dotted.ts";
 import type { MemberStatus } from "../../../shared/trace/names.ts";
 import { dataAnswered } from "../../../shared/scenario/client-answers.ts";
 import { actAnswered, type StoreView, strongAnswered } from "../../../shared/scenario/store/requests.ts";
@@ -48,8 +48,10 @@ export function storeAnswerOf(request: StoreCall, body: unknown): CallAnswer | n
   switch (request.kind) {
     case "data":
       return readData(body, request.op);
-    case "act":
-      return readAct(body);
+    case "act": {
+      const act = actSchema.safeParse(body).data;
+      return act === undefined ? null : actAnswered(act.id, act.request_id);
+    }
     case "steer":
       return steeredSchema.safeParse(body).success ? strongAnswered() : null;
     case "transaction": {
@@ -73,11 +75,6 @@ function readData(body: unknown, op: string): CallAnswer | null {
   });
 }
 
-function readAct(body: unknown): CallAnswer | null {
-  const parsed = actSchema.safeParse(body);
-  return parsed.success ? actAnswered(parsed.data.id, parsed.data.request_id) : null;
-}
-
 const statuses: Readonly<Record<string, MemberStatus>> = {
   alive: "alive",
   suspected: "suspect",
@@ -95,16 +92,14 @@ const membersSchema = z.object({
   ),
 });
 const ringSchema = z.object({ virtual_nodes: z.number(), nodes: z.record(z.string(), z.unknown()) });
-const dotText = z.string().transform((text) => {
-  const colon = text.lastIndexOf(":");
-  return { node: asNodeId(text.slice(0, colon)), counter: Number(text.slice(colon + 1)) };
-});
 const keysSchema = z.object({
   keys: z.array(
     z.object({
       key: z.string().transform(asKey),
       context: clock,
-      versions: z.array(z.object({ dot: dotText, value: z.string().nullable(), at: z.number() })),
+      versions: z.array(
+        z.object({ dot: z.string().transform(parseDot), value: z.string().nullable(), at: z.number() }),
+      ),
     }),
   ),
   next: z.string().nullable(),

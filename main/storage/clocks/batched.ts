@@ -91,7 +91,8 @@ class BatchedClockStore implements VectorClockStore {
       const batch = this.#next;
       this.#next = null;
       try {
-        for (const [node, clock] of batch.changes) await this.#writeOne(node, clock);
+        for (const [node, clock] of batch.changes)
+          await (clock === null ? this.#store.delete(node) : this.#store.save(node, clock));
       } catch (error) {
         this.#fail(error, batch);
         break;
@@ -101,10 +102,6 @@ class BatchedClockStore implements VectorClockStore {
       await setImmediate();
     }
     this.#writing = null;
-  }
-
-  async #writeOne(node: NodeId, clock: VectorClock | null): Promise<void> {
-    await (clock === null ? this.#store.delete(node) : this.#store.save(node, clock));
   }
 
   #fail(error: unknown, batch: Batch): void {

@@ -65,42 +65,31 @@ export class FileClockStore implements VectorClockStore {
   }
 
   save(node: NodeId, clock: VectorClock): void {
-    this.#assertOpen();
+    const path = this.#fileOf(node);
     assertStorable(node, clock);
-    const path = clockFile(this.#dir, node);
     attempt(`The vector clock cannot be saved to ${path}; check the disk's free space and permissions.`, () =>
       replaceWhole(this.#disk, path, Buffer.from(encodeClock(clock))),
     );
   }
 
   load(node: NodeId): VectorClock | null {
-    this.#assertOpen();
-    assertNode(node);
-    const path = clockFile(this.#dir, node);
+    const path = this.#fileOf(node);
     const found = read(this.#disk, path);
     if (found === null) return null;
     if ("clock" in found) return found.clock;
     const what = `The vector clock in ${path} ${found.problem}`;
     const wayOut = `Put a good copy there (JSON like {"node-1":42}), or start without one: timestamps may then repeat.`;
-    if (this.#onCorrupt === "leave") {
-      throw new VectorClockStoreError("corrupt", `${what}; nothing was changed. ${wayOut}`);
-    }
-    throw new VectorClockStoreError(
-      "corrupt",
-      `${what}; it was set aside as ${this.#setAside(path)}. ${wayOut}`,
-    );
+    const done =
+      this.#onCorrupt === "leave" ? "nothing was changed" : `it was set aside as ${this.#setAside(path)}`;
+    throw new VectorClockStoreError("corrupt", `${what}; ${done}. ${wayOut}`);
   }
 
   has(node: NodeId): boolean {
-    this.#assertOpen();
-    assertNode(node);
-    return this.#disk.exists(clockFile(this.#dir, node));
+    return this.#disk.exists(this.#fileOf(node));
   }
 
   delete(node: NodeId): void {
-    this.#assertOpen();
-    assertNode(node);
-    const path = clockFile(this.#dir, node);
+    const path = this.#fileOf(node);
     attempt(`The vector clock ${path} cannot be deleted; check its permissions.`, () => {
       this.#disk.remove(path);
       this.#disk.syncDirectory(this.#dir);
@@ -124,8 +113,11 @@ export class FileClockStore implements VectorClockStore {
     return aside;
   }
 
-  #assertOpen(): void {
+  /** Throws when the store is closed, or when this is not a node id. */
+  #fileOf(node: NodeId): string {
     if (this.#closed) throw closedError();
+    assertNode(node);
+    return clockFile(this.#dir, node);
   }
 }
 

@@ -68,7 +68,7 @@ export function retrying(store: VectorClockStore, options: RetryOptions = {}): V
   }
 
   const wrapped = around(store, (_, action) => {
-    if (queue.isBusy) return queue.add(() => recovering(inTime(action), action));
+    if (queue.isBusy) return queue.add(() => recovering(Promise.try(action), action));
     try {
       const answer = action();
       return answer instanceof Promise ? queue.add(() => recovering(answer, action)) : answer;
@@ -83,9 +83,6 @@ export function retrying(store: VectorClockStore, options: RetryOptions = {}): V
   };
   return { ...wrapped, close };
 }
-
-/** Turns an exception into a rejected promise. */
-const inTime = async <Result>(action: () => Result | Promise<Result>): Promise<Result> => action();
 
 /** Runs actions one after the other, whether they succeed or fail. */
 class Queue {

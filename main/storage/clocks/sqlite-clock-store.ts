@@ -58,11 +58,11 @@ export class SqliteClockStore implements VectorClockStore {
     if ("clock" in found) return found.clock;
     const what = `The vector clock of ${node} in ${this.#database.name} ${found.problem}`;
     const wayOut = `Put a good one into table "clock" (JSON like {"node-1":42}), or start without: timestamps may then repeat.`;
-    if (this.#onCorrupt === "leave") {
-      throw new VectorClockStoreError("corrupt", `${what}; nothing was changed. ${wayOut}`);
-    }
-    const aside = this.#setAside(node);
-    throw new VectorClockStoreError("corrupt", `${what}; its row was set aside as "${aside}". ${wayOut}`);
+    const done =
+      this.#onCorrupt === "leave"
+        ? "nothing was changed"
+        : `its row was set aside as "${this.#setAside(node)}"`;
+    throw new VectorClockStoreError("corrupt", `${what}; ${done}. ${wayOut}`);
   }
 
   /** Like `load`, but a damaged clock is null and stays where it is. */

@@ -50,13 +50,10 @@ async function observeLater<Result>(
   answer: Promise<Result>,
   ended: (failure: { readonly error: unknown } | null) => void,
 ): Promise<Result> {
-  let result: Result;
-  try {
-    result = await answer;
-  } catch (error) {
+  const result = await answer.catch((error: unknown) => {
     ended({ error });
     throw error;
-  }
+  });
   ended(null);
   return result;
 }

@@ -9,17 +9,17 @@
  */
 import { join } from "node:path";
 import type { TimeMs } from "../../../shared/ids.ts";
-import type { Disk, DiskFile } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
 import type { LogOwner } from "../log/transaction-log.ts";
 import { setAsideDirectory } from "../set-aside.ts";
 import {
+  attempt,
   type Bytes,
-  cannot,
-  closed,
-  FramedWriter,
+  FramedStore,
+  type FrameSink,
   infoOf,
   missing,
-  type FrameSink,
+  type Scan,
   snapshotOf,
 } from "./framed.ts";
 import {
@@ -29,7 +29,6 @@ import {
   type SnapshotHead,
   type SnapshotInfo,
   type SnapshotStore,
-  type SnapshotWriter,
 } from "./snapshot-store.ts";
 
 export interface FileSnapshotOptions {
@@ -52,43 +51,19 @@ const namePattern = /^\d{12}\.snapshot$/;
 const leftoverPattern = /^\d{12}\.snapshot\.tmp$/;
 const nameOf = (position: number) => `${folder}/${String(position).padStart(12, "0")}.snapshot`;
 
-export class FileSnapshotStore implements SnapshotStore {
+export class FileSnapshotStore extends FramedStore implements SnapshotStore {
   readonly #options: FileSnapshotOptions;
-  #writer: SnapshotWriter | null = null;
-  #isClosed = false;
 
   /** Throws SnapshotError "foreign", "newer_format" or "io", with nothing changed. */
   constructor(options: FileSnapshotOptions) {
+    super(options.owner);
     this.#options = options;
-    this.#scan();
+    this.scan();
     if (options.readOnly !== true) this.#removeLeftovers();
   }
 
-  begin(head: SnapshotHead): SnapshotWriter {
-    this.#assertOpen();
-    this.#writer?.abandon();
-    const { disk, owner } = this.#options;
-    const name = nameOf(head.position);
-    const sink = this.#attempt(`The snapshot ${name} cannot be written`, () => {
-      disk.makeDirectory(this.#path(folder));
-      disk.remove(this.#path(`${name}.tmp`));
-      return this.#sink(name);
-    });
-    return (this.#writer = new FramedWriter(sink, owner, head));
-  }
-
-  list(): readonly SnapshotInfo[] {
-    this.#assertOpen();
-    return this.#scan().sound;
-  }
-
-  damaged(): readonly DamagedSnapshot[] {
-    this.#assertOpen();
-    return this.#scan().damaged;
-  }
-
   open(position: number): Snapshot {
-    this.#assertOpen();
+    this.assertOpen();
     const name = nameOf(position);
     if (!this.#options.disk.exists(this.#path(name))) throw missing(String(position));
     const open = () => this.#open(name);
@@ -103,18 +78,18 @@ export class FileSnapshotStore implements SnapshotStore {
   prune(count: number): void {
     const old = this.list().slice(count);
     if (old.length === 0) return;
-    this.#attempt("Old snapshots cannot be removed", () => {
+    attempt("Old snapshots cannot be removed", () => {
       for (const { name } of old) this.#options.disk.remove(this.#path(name));
       this.#options.disk.syncDirectory(this.#path(folder));
     });
   }
 
   setAside(name: string): string {
-    this.#assertOpen();
+    this.assertOpen();
     const { disk, dataDir, now } = this.#options;
     const base = name.slice(folder.length + 1);
     if (!namePattern.test(base) || !disk.exists(this.#path(name))) throw missing(name);
-    return this.#attempt(`The snapshot ${name} cannot be set aside`, () => {
+    return attempt(`The snapshot ${name} cannot be set aside`, () => {
       const dir = setAsideDirectory(disk, dataDir, "snapshot", now());
       disk.rename(this.#path(name), this.#path(`${dir}/${base}`));
       disk.syncDirectory(this.#path(dir));
@@ -123,13 +98,8 @@ export class FileSnapshotStore implements SnapshotStore {
     });
   }
 
-  close(): void {
-    this.#writer?.abandon();
-    this.#isClosed = true;
-  }
-
   /** Reads the beginning and the end of every file. */
-  #scan(): { sound: SnapshotInfo[]; damaged: DamagedSnapshot[] } {
+  protected scan(): Scan {
     const sound: SnapshotInfo[] = [];
     const damaged: DamagedSnapshot[] = [];
     for (const base of this.#names(namePattern)) {
@@ -154,21 +124,21 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 
   #names(pattern: RegExp): string[] {
-    return this.#attempt(`The directory ${this.#path(folder)} cannot be read`, () =>
+    return attempt(`The directory ${this.#path(folder)} cannot be read`, () =>
       this.#options.disk.list(this.#path(folder)).filter((name) => pattern.test(name)),
     );
   }
 
   #removeLeftovers(): void {
     for (const name of this.#names(leftoverPattern)) {
-      this.#attempt(`The unfinished snapshot ${folder}/${name} cannot be removed`, () =>
+      attempt(`The unfinished snapshot ${folder}/${name} cannot be removed`, () =>
         this.#options.disk.remove(this.#path(`${folder}/${name}`)),
       );
     }
   }
 
-  #open(name: string): Bytes & { close(): void } {
-    return this.#attempt(`The snapshot ${name} cannot be read`, () => {
+  #open(name: string): Required<Bytes> {
+    return attempt(`The snapshot ${name} cannot be read`, () => {
       const file = this.#options.disk.open(this.#path(name), "read");
       const read = (offset: number, length: number) => {
         const into = Buffer.allocUnsafe(length);
@@ -178,11 +148,16 @@ export class FileSnapshotStore implements SnapshotStore {
     });
   }
 
-  #sink(name: string): FrameSink {
+  protected sinkFor({ position }: SnapshotHead): FrameSink {
     const { disk } = this.#options;
+    const name = nameOf(position);
     const path = this.#path(name);
     const temporary = `${path}.tmp`;
-    const file: DiskFile = disk.open(temporary, "create");
+    const file = attempt(`The snapshot ${name} cannot be written`, () => {
+      disk.makeDirectory(this.#path(folder));
+      disk.remove(temporary);
+      return disk.open(temporary, "create");
+    });
     let end = 0;
     let synced = 0;
     /**
@@ -219,17 +194,5 @@ export class FileSnapshotStore implements SnapshotStore {
 
   #path(name: string): string {
     return join(this.#options.dataDir, name);
-  }
-
-  #attempt<Result>(sentence: string, action: () => Result): Result {
-    try {
-      return action();
-    } catch (error) {
-      throw cannot(sentence, error);
-    }
-  }
-
-  #assertOpen(): void {
-    if (this.#isClosed) throw closed();
   }
 }

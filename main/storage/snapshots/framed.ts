@@ -12,6 +12,7 @@ import {
   readRows,
 } from "./frames.ts";
 import {
+  type DamagedSnapshot,
   type Snapshot,
   SnapshotError,
   type SnapshotHead,
@@ -34,6 +35,52 @@ export interface Bytes {
   readonly name: string;
   readonly size: number;
   readonly read: ReadBytes;
+  close?(): void;
+}
+
+export interface Scan {
+  /** Newest first. */
+  readonly sound: readonly SnapshotInfo[];
+  readonly damaged: readonly DamagedSnapshot[];
+}
+
+/** Lets a store write one snapshot at a time, and refuses calls after `close`. */
+export abstract class FramedStore {
+  readonly #owner: LogOwner;
+  #writer: SnapshotWriter | null = null;
+  #isClosed = false;
+
+  constructor(owner: LogOwner) {
+    this.#owner = owner;
+  }
+
+  protected abstract sinkFor(head: SnapshotHead): FrameSink;
+  protected abstract scan(): Scan;
+
+  begin(head: SnapshotHead): SnapshotWriter {
+    this.assertOpen();
+    this.#writer?.abandon();
+    return (this.#writer = new FramedWriter(this.sinkFor(head), this.#owner, head));
+  }
+
+  list(): readonly SnapshotInfo[] {
+    this.assertOpen();
+    return this.scan().sound;
+  }
+
+  damaged(): readonly DamagedSnapshot[] {
+    this.assertOpen();
+    return this.scan().damaged;
+  }
+
+  close(): void {
+    this.#writer?.abandon();
+    this.#isClosed = true;
+  }
+
+  protected assertOpen(): void {
+    if (this.#isClosed) throw new SnapshotError("closed", "The snapshot store is closed.");
+  }
 }
 
 export class FramedWriter implements SnapshotWriter {
@@ -116,7 +163,7 @@ function* rowsOf(bytes: Bytes): Generator<Mutation> {
 }
 
 /** `open` is called when rows are requested, and `close` when no more are needed. */
-export function snapshotOf(info: SnapshotInfo, open: () => Bytes & { close(): void }): Snapshot {
+export function snapshotOf(info: SnapshotInfo, open: () => Bytes): Snapshot {
   return {
     info,
     *rows() {
@@ -124,7 +171,7 @@ export function snapshotOf(info: SnapshotInfo, open: () => Bytes & { close(): vo
       try {
         yield* rowsOf(bytes);
       } finally {
-        bytes.close();
+        bytes.close?.();
       }
     },
   };
@@ -178,4 +225,11 @@ export function cannot(sentence: string, error: unknown): Error {
 
 export const missing = (what: string) =>
   new SnapshotError("missing", `There is no snapshot ${what}; list those there are.`);
-export const closed = () => new SnapshotError("closed", "The snapshot store is closed.");
+
+export function attempt<Result>(sentence: string, action: () => Result): Result {
+  try {
+    return action();
+  } catch (error) {
+    throw cannot(sentence, error);
+  }
+}

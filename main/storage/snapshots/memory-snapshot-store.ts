@@ -2,66 +2,43 @@
  * Snapshots that live as long as the store object: for tests, and for nodes that are meant to forget. They use the same
  * bytes as those on a disk, so a reader never gets the object that was written.
  */
-import type { LogOwner } from "../log/transaction-log.ts";
-import { closed, FramedWriter, missing, snapshotOf } from "./framed.ts";
-import type {
-  Snapshot,
-  SnapshotHead,
-  SnapshotInfo,
-  SnapshotStore,
-  SnapshotWriter,
-} from "./snapshot-store.ts";
+import { FramedStore, type FrameSink, missing, type Scan, snapshotOf } from "./framed.ts";
+import type { Snapshot, SnapshotHead, SnapshotInfo, SnapshotStore } from "./snapshot-store.ts";
 
 interface Kept {
   readonly info: SnapshotInfo;
   readonly bytes: Buffer;
 }
 
-export class MemorySnapshotStore implements SnapshotStore {
-  readonly #owner: LogOwner;
+export class MemorySnapshotStore extends FramedStore implements SnapshotStore {
   readonly #kept = new Map<number, Kept>();
-  #writer: SnapshotWriter | null = null;
-  #isClosed = false;
 
-  constructor(owner: LogOwner) {
-    this.#owner = owner;
-  }
-
-  begin(head: SnapshotHead): SnapshotWriter {
-    this.#assertOpen();
-    this.#writer?.abandon();
+  protected sinkFor(head: SnapshotHead): FrameSink {
     const frames: Buffer[] = [];
     const name = `snapshot ${head.position}`;
-    const sink = {
+    return {
       name,
-      write: (frame: Buffer) => void frames.push(frame),
-      finish: ({ rows }: { rows: number }) => {
+      write: (frame) => void frames.push(frame),
+      finish: ({ rows }) => {
         const bytes = Buffer.concat(frames);
         this.#kept.set(head.position, { info: { ...head, name, bytes: bytes.length, rows }, bytes });
       },
       abandon: () => void (frames.length = 0),
     };
-    return (this.#writer = new FramedWriter(sink, this.#owner, head));
   }
 
-  list(): readonly SnapshotInfo[] {
-    this.#assertOpen();
+  protected scan(): Scan {
     const all = [...this.#kept.values()].map(({ info }) => info);
-    return all.sort((a, b) => b.position - a.position);
-  }
-
-  damaged(): readonly [] {
-    this.#assertOpen();
-    return [];
+    return { sound: all.sort((a, b) => b.position - a.position), damaged: [] };
   }
 
   open(position: number): Snapshot {
-    this.#assertOpen();
+    this.assertOpen();
     const found = this.#kept.get(position);
     if (found === undefined) throw missing(String(position));
     const { info, bytes } = found;
     const read = (offset: number, length: number) => bytes.subarray(offset, offset + length);
-    return snapshotOf(info, () => ({ name: info.name, size: bytes.length, read, close: () => {} }));
+    return snapshotOf(info, () => ({ name: info.name, size: bytes.length, read }));
   }
 
   prune(count: number): void {
@@ -69,19 +46,10 @@ export class MemorySnapshotStore implements SnapshotStore {
   }
 
   setAside(name: string): string {
-    this.#assertOpen();
+    this.assertOpen();
     const found = [...this.#kept.values()].find(({ info }) => info.name === name);
     if (found === undefined) throw missing(name);
     this.#kept.delete(found.info.position);
     return `set-aside ${name}`;
-  }
-
-  close(): void {
-    this.#writer?.abandon();
-    this.#isClosed = true;
-  }
-
-  #assertOpen(): void {
-    if (this.#isClosed) throw closed();
   }
 }

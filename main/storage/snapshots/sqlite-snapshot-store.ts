@@ -14,13 +14,14 @@ import type Database from "better-sqlite3";
 import type { Disk } from "../disk/disk.ts";
 import type { LogOwner } from "../log/transaction-log.ts";
 import {
+  attempt,
   type Bytes,
   cannot,
-  closed,
-  FramedWriter,
+  FramedStore,
+  type FrameSink,
   infoOf,
   missing,
-  type FrameSink,
+  type Scan,
   snapshotOf,
 } from "./framed.ts";
 import type { Foot } from "./frames.ts";
@@ -31,7 +32,6 @@ import {
   type SnapshotHead,
   type SnapshotInfo,
   type SnapshotStore,
-  type SnapshotWriter,
 } from "./snapshot-store.ts";
 import { hasTable } from "../has-table.ts";
 
@@ -66,51 +66,28 @@ interface Found {
 const normal = 1;
 const full = 2;
 
-export class SqliteSnapshotStore implements SnapshotStore {
+export class SqliteSnapshotStore extends FramedStore implements SnapshotStore {
   readonly #options: SqliteSnapshotOptions;
   readonly #isThere: boolean;
-  #writer: SnapshotWriter | null = null;
-  #isClosed = false;
 
   /** Throws SnapshotError "foreign", "newer_format" or "io", with no snapshot changed. */
   constructor(options: SqliteSnapshotOptions) {
+    super(options.owner);
     this.#options = options;
     const { database, readOnly } = options;
     if (readOnly !== true) this.#write("The tables of snapshots cannot be made", () => database.exec(schema));
     this.#isThere = hasTable(database, "snapshot_frames");
-    this.#scan();
+    this.scan();
     if (readOnly !== true)
       this.#write("Unfinished snapshots cannot be removed", () => this.#remove("state = 'writing'"));
   }
 
-  begin(head: SnapshotHead): SnapshotWriter {
-    this.#assertOpen();
-    this.#writer?.abandon();
-    const { database, owner } = this.#options;
-    const name = this.#nameOf(head.position);
-    const { lastInsertRowid } = this.#write(`The snapshot ${name} cannot be written`, () =>
-      database.prepare("INSERT INTO snapshots (position, state) VALUES (?, 'writing')").run(head.position),
-    );
-    const sink = this.#sink(name, Number(lastInsertRowid), head.position);
-    return (this.#writer = new FramedWriter(sink, owner, head));
-  }
-
-  list(): readonly SnapshotInfo[] {
-    this.#assertOpen();
-    return this.#scan().sound;
-  }
-
-  damaged(): readonly DamagedSnapshot[] {
-    this.#assertOpen();
-    return this.#scan().damaged;
-  }
-
   open(position: number): Snapshot {
-    this.#assertOpen();
+    this.assertOpen();
     const found = this.#complete().find((one) => one.position === position);
     if (found === undefined) throw missing(String(position));
     const bytes = this.#bytes(found);
-    return snapshotOf(infoOf(bytes, this.#options.owner), () => ({ ...bytes, close: () => {} }));
+    return snapshotOf(infoOf(bytes, this.#options.owner), () => bytes);
   }
 
   prune(count: number): void {
@@ -128,7 +105,7 @@ export class SqliteSnapshotStore implements SnapshotStore {
   }
 
   setAside(name: string): string {
-    this.#assertOpen();
+    this.assertOpen();
     const found = this.#complete().find(({ position }) => this.#nameOf(position) === name);
     if (found === undefined) throw missing(name);
     const { database, disk } = this.#options;
@@ -143,28 +120,15 @@ export class SqliteSnapshotStore implements SnapshotStore {
     return `${name} (set aside, number ${found.id})`;
   }
 
-  close(): void {
-    if (this.#isClosed) return;
-    this.#writer?.abandon();
-    this.#isClosed = true;
-  }
-
   #complete(): Found[] {
     if (!this.#isThere) return [];
+    const query = "SELECT id, position, bytes FROM snapshots WHERE state = 'complete' ORDER BY position DESC";
     const { database } = this.#options;
-    try {
-      return database
-        .prepare<[], Found>(
-          "SELECT id, position, bytes FROM snapshots WHERE state = 'complete' ORDER BY position DESC",
-        )
-        .all();
-    } catch (error) {
-      throw cannot("The snapshots cannot be read", error);
-    }
+    return attempt("The snapshots cannot be read", () => database.prepare<[], Found>(query).all());
   }
 
   /** Reads the beginning and the end of every snapshot. */
-  #scan(): { sound: SnapshotInfo[]; damaged: DamagedSnapshot[] } {
+  protected scan(): Scan {
     const sound: SnapshotInfo[] = [];
     const damaged: DamagedSnapshot[] = [];
     for (const found of this.#complete()) {
@@ -193,15 +157,19 @@ export class SqliteSnapshotStore implements SnapshotStore {
     return { name: this.#nameOf(position), size: bytes, read };
   }
 
-  #sink(name: string, id: number, position: number): FrameSink {
+  protected sinkFor({ position }: SnapshotHead): FrameSink {
     const { database, disk } = this.#options;
+    const name = this.#nameOf(position);
+    const sentence = `The snapshot ${name} cannot be written`;
+    const { lastInsertRowid: id } = this.#write(sentence, () =>
+      database.prepare("INSERT INTO snapshots (position, state) VALUES (?, 'writing')").run(position),
+    );
     const put = database.prepare("INSERT INTO snapshot_frames (snapshot, at, frame) VALUES (?, ?, ?)");
     let end = 0;
     const mark = database.transaction(({ bytes }: Foot) => {
       this.#remove(`state = 'complete' AND position = ${position}`);
       database.prepare("UPDATE snapshots SET state = 'complete', bytes = ? WHERE id = ?").run(bytes, id);
     });
-    const sentence = `The snapshot ${name} cannot be written`;
     return {
       name,
       write: (frame) => {
@@ -259,10 +227,6 @@ export class SqliteSnapshotStore implements SnapshotStore {
 
   #nameOf(position: number): string {
     return `${basename(this.#options.database.name)}/snapshots/${String(position).padStart(12, "0")}`;
-  }
-
-  #assertOpen(): void {
-    if (this.#isClosed) throw closed();
   }
 }
 

@@ -5,6 +5,7 @@
 import type { LabEvents } from "../../contract/contract.ts";
 import type { LabState, Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
+import type { Emitted } from "../../node/types.ts";
 import type { Network } from "../network/network.ts";
 import { Pacer } from "../pacer.ts";
 import { ContextCheck } from "../contexts.ts";
@@ -12,7 +13,7 @@ import { Tempo } from "../tempo.ts";
 import type { LabBackend, LabCluster, LabRecorder } from "../types.ts";
 import { UndoStack } from "../undo.ts";
 import { noRarePaths } from "../../buggify.ts";
-import { type Batch, recordedOf } from "../../simulation/recorded.ts";
+import { recorded } from "../../simulation/recorded.ts";
 import { Streams } from "../../simulation/streams.ts";
 import { usOf } from "../../simulation/virtual-time.ts";
 import { World } from "../../simulation/world.ts";
@@ -69,7 +70,7 @@ export class SimulatedCluster implements LabCluster {
       network: undefined,
       streams,
       rare: noRarePaths,
-      recorded: (node, life, seq, events) => this.#record({ id: this.#count + 1, node, life, seq, events }),
+      recorded: (node, life, seq, events) => this.#record(node, life, seq, events),
       lab: {
         started: (node, life) => this.#started(node, life),
         ended: (node, why) => this.#ended(node, why),
@@ -160,13 +161,12 @@ export class SimulatedCluster implements LabCluster {
     this.#waits.end();
   }
 
-  #record(batch: Batch): void {
-    const events = recordedOf(batch);
-    this.#count += events.length;
+  #record(node: NodeId, life: number, seq: number, emitted: readonly Emitted[]): void {
+    const events = emitted.map((event, index) => recorded(++this.#count, node, life, seq + index, event));
     this.#contexts.observe(events);
     for (const event of events) this.#untaken.push(event);
     // Each change of a node's status is an event of the lab.
-    if (batch.node === labLane) this.#options.onChange();
+    if (node === labLane) this.#options.onChange();
   }
 
   #started(node: NodeId, life: number): void {

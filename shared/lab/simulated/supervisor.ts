@@ -16,7 +16,7 @@ class SimulatedNode implements LabNode {
   life: number | null = null;
   /** Why its last life ended by itself. */
   error: string | null = null;
-  #diskFaults: readonly LiveDiskFault[] = [];
+  diskFaults: readonly LiveDiskFault[] = [];
 
   constructor(machine: Machine) {
     this.id = machine.node;
@@ -32,10 +32,6 @@ class SimulatedNode implements LabNode {
     return process !== null || status === "starting" ? pid : null;
   }
 
-  get diskFaults(): readonly LiveDiskFault[] {
-    return this.#diskFaults;
-  }
-
   get state(): NodeState {
     const { id, pid, life, status, error } = this;
     const stores = { clockStore: "sqlite", storage: storageDefaults, dataDir: "" } as const;
@@ -44,8 +40,8 @@ class SimulatedNode implements LabNode {
 
   breakDisk(fault: Exclude<LiveDiskFault, { kind: "power-cut" }>): void {
     const { disk } = this.machine;
-    const before = this.#diskFaults;
-    const faults = (this.#diskFaults = withDiskFault(before, fault));
+    const before = this.diskFaults;
+    const faults = (this.diskFaults = withDiskFault(before, fault));
     if (fault.kind === "fail") disk.fail(fault);
     for (const each of before) if (each.kind === "fail" && !faults.includes(each)) disk.endFailure(each);
     const slowMs = faults.findLast((each) => each.kind === "slow")?.ms;

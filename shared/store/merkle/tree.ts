@@ -42,6 +42,7 @@ interface Inner {
 
 type Node = Leaf | Inner;
 
+const leafOf = (entries: Entry[]): Leaf => ({ entries, hash: null });
 const isLeaf = (node: Node): node is Leaf => "entries" in node;
 const countOf = (node: Node) => (isLeaf(node) ? node.entries.length : node.count);
 /** The digit of a position that chooses the child of a node at this depth. */
@@ -49,7 +50,7 @@ const digitAt = (position: number, depth: number) => (position >>> (28 - 4 * dep
 
 export class MerkleTree {
   readonly #entries: Entries;
-  #root: Node = { entries: [], hash: null };
+  #root: Node = leafOf([]);
   #size = 0;
   #hashed = 0;
 
@@ -89,7 +90,7 @@ export class MerkleTree {
     const known = this.#find(key, position);
     if (known === undefined) return;
     this.#size -= this.#entries.size(known);
-    this.#root = this.#remove(this.#root, 0, known) ?? { entries: [], hash: null };
+    this.#root = this.#remove(this.#root, 0, known) ?? leafOf([]);
     this.#entries.remove(known);
   }
 
@@ -111,9 +112,7 @@ export class MerkleTree {
    * them has such a node.
    */
   hash(prefix: string): string {
-    const found = this.#at(prefix);
-    if (!found) return emptyHash;
-    return Array.isArray(found) ? this.#hashOf({ entries: found, hash: null }) : this.#hashOf(found);
+    return this.#hashOf(this.#at(prefix));
   }
 
   /**
@@ -128,37 +127,31 @@ export class MerkleTree {
 
   /** Returns true when a comparison must continue with single keys, because the tree has no smaller nodes here. */
   isLeaf(prefix: string): boolean {
-    const found = this.#at(prefix);
-    return !found || Array.isArray(found) || isLeaf(found);
+    return isLeaf(this.#at(prefix));
   }
 
   countUnder(prefix: string): number {
-    const found = this.#at(prefix);
-    if (!found) return 0;
-    return Array.isArray(found) ? found.length : countOf(found);
+    return countOf(this.#at(prefix));
   }
 
   /** All keys whose position begins with `prefix`, with their digests as hex, in the order of their positions. */
   keysUnder(prefix: string): [Key, string][] {
-    const found = this.#at(prefix);
-    if (!found) return [];
-    const entries = Array.isArray(found) ? found : entriesUnder(found);
-    const sorted = entries.toSorted((a, b) => this.#entries.compare(a, b));
+    const sorted = entriesUnder(this.#at(prefix)).toSorted((a, b) => this.#entries.compare(a, b));
     return sorted.map((entry) => [this.#entries.key(entry), this.#entries.digest(entry)]);
   }
 
-  /** The node at a prefix; a list of entries when it lies below a leaf; null when there is nothing. */
-  #at(prefix: string): Node | Entry[] | null {
+  /** The node at a prefix. Where the tree has none, a leaf with the keys that belong there. */
+  #at(prefix: string): Node {
     let node: Node | null = this.#root;
     for (let depth = 0; depth < prefix.length && node; depth++) {
       if (isLeaf(node)) {
         const shift = 32 - 4 * prefix.length;
         const wanted = Number.parseInt(prefix, 16);
-        return node.entries.filter((entry) => this.#entries.position(entry) >>> shift === wanted);
+        return leafOf(node.entries.filter((entry) => this.#entries.position(entry) >>> shift === wanted));
       }
       node = node.children[Number.parseInt(prefix[depth]!, 16)]!;
     }
-    return node;
+    return node ?? leafOf([]);
   }
 
   #find(key: Key, position: number): Entry | undefined {
@@ -181,7 +174,7 @@ export class MerkleTree {
 
   /** Returns the node that stands in this place afterwards. */
   #insert(node: Node | null, depth: number, entry: Entry): Node {
-    if (!node) return { entries: [entry], hash: null };
+    if (!node) return leafOf([entry]);
     node.hash = null;
     if (isLeaf(node)) {
       node.entries.push(entry);

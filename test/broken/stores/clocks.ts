@@ -108,7 +108,7 @@ export const clockStores: readonly BrokenStore[] = [
   {
     name: "corrupt-clock-touched",
     rule: "strict changes nothing",
-    edits: [clocks("file-clock-store", 'if (this.#onCorrupt === "leave") {', 'if (this.#dir === "") {')],
+    edits: [clocks("file-clock-store", 'this.#onCorrupt === "leave"', 'this.#dir === ""')],
     foundBy: at("file-clock-store"),
     breaks: "changes nothing where it is told to leave what is damaged",
   },
@@ -118,8 +118,8 @@ export const clockStores: readonly BrokenStore[] = [
     edits: [
       clocks(
         "sqlite-clock-store",
-        'if (this.#onCorrupt === "leave") {',
-        'if (node === "" && this.#onCorrupt === "leave") {',
+        'this.#onCorrupt === "leave"',
+        'node === "" && this.#onCorrupt === "leave"',
       ),
     ],
     foundBy: at("sqlite-clock-store"),
@@ -207,8 +207,8 @@ export const clockStores: readonly BrokenStore[] = [
     edits: [
       clocks(
         "retrying",
-        "if (queue.isBusy) return queue.add(() => recovering(inTime(action), action));",
-        "void inTime;",
+        "if (queue.isBusy) return queue.add(() => recovering(Promise.try(action), action));",
+        "",
       ),
     ],
     foundBy: at("retrying"),

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asKey, asMessageId, asNodeId } from "../../../shared/ids.ts";
-import { recordedOf } from "../../../shared/simulation/recorded.ts";
+import { recorded } from "../../../shared/simulation/recorded.ts";
 import type { Operation } from "../../../shared/trace/event.ts";
 import type { Emitted } from "../../../shared/node/types.ts";
 
@@ -27,7 +27,7 @@ describe("an event with its place", () => {
     fc.assert(
       fc.property(fc.array(anyEvent), (events) => {
         const node = asNodeId("A");
-        const placed = recordedOf({ id: 7, node, life: 3, seq: 11, events });
+        const placed = events.map((event, i) => recorded(7 + i, node, 3, 11 + i, event));
         const spread = events.map((event, i) => ({ id: 7 + i, node, life: 3, seq: 11 + i, ...event }));
         expect(JSON.stringify(placed)).toBe(JSON.stringify(spread));
       }),

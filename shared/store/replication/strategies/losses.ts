@@ -7,9 +7,8 @@
  * So losses are remembered together with the merged state.
  */
 import { isAmong, isSeen, type KeyState, type Version } from "../../../clock/dotted.ts";
+import { none } from "../../../lists.ts";
 import { isLost } from "./last-write-wins.ts";
-
-const none: readonly Version[] = [];
 
 export class Losses {
   readonly #of = new WeakMap<KeyState, readonly Version[]>();
