@@ -7,7 +7,7 @@ import { drawSlide, sizeFor, slideSize } from "../../../../shared/pictures/slide
 import { sketchDeck } from "../../../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, sketchDiagram } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { crossing, sketchOf, validTexts } from "../sketch/sketches.ts";
-import { told } from "../story/told.ts";
+import { told } from "../story/draw-story.ts";
 import { indexOf, measure, shapesOn, wordsOn } from "./decks.ts";
 
 const deckOf = (text: string) => sketchDeck({ text, file: "week 3.sketch" });

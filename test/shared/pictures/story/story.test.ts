@@ -10,7 +10,7 @@ import { Causality } from "../../../../shared/trace/causality.ts";
 import { History } from "../../../../shared/trace/history.ts";
 import { Traffic } from "../../../bench/long-session.ts";
 import { played } from "../../trace/causes/played.ts";
-import { drawn, textsIn, told } from "./told.ts";
+import { drawn, textsIn, told } from "./draw-story.ts";
 
 const labelled = ({ marks }: Story, label: string) => marks.find((mark) => mark.label === label)!;
 const clocksIn = (story: Story, selected: Story["marks"]) =>

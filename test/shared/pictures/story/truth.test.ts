@@ -11,7 +11,7 @@ import type { History } from "../../../../shared/trace/history.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { strongVersions, versionAt } from "../../../../shared/trace/store/raft/versions.ts";
 import { played } from "../../trace/causes/played.ts";
-import { drawn, measure, textsIn, told } from "./told.ts";
+import { drawn, measure, textsIn, told } from "./draw-story.ts";
 
 /** The naive twin of the clocks: the marks from which lanes and arrows lead to each mark. */
 function pastsOf({ marks, arrows }: Story): Map<Mark, Set<Mark>> {

@@ -9,7 +9,7 @@ import { evenScale, scaleOf } from "../../../../shared/trace/waits.ts";
 import { read, sample } from "../../formats/import/logs.ts";
 import { epoch, imported, span } from "../../formats/import/spans/spans.ts";
 import { recorded } from "../../trace/events.ts";
-import { drawn, textsIn, told } from "./told.ts";
+import { drawn, textsIn, told } from "./draw-story.ts";
 
 const ofSpans = (spans: readonly Span[]) => recorded(imported(spans).events).history;
 const ofText = (text: string) => recorded(read(text).events).history;

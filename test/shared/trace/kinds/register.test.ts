@@ -19,7 +19,7 @@ import { copiesAt } from "../../../../shared/trace/kinds/readers.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { versionOrder } from "../../../../shared/trace/versions.ts";
-import { drawn, measure, textsIn, told } from "../../pictures/story/told.ts";
+import { drawn, measure, textsIn, told } from "../../pictures/story/draw-story.ts";
 import { recorded, TraceBuilder } from "../events.ts";
 
 function played(change: (source: string) => string = (source) => source) {
