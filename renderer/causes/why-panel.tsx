@@ -35,8 +35,8 @@ export function WhyPanel() {
 }
 
 /** In a narrow column, a line would often end after "node-". */
-const unbroken = (words: string): ReactNode =>
-  words.split(/(node-\d+)/).map((part, index) =>
+const unbroken = (text: string): ReactNode =>
+  text.split(/(node-\d+)/).map((part, index) =>
     index % 2 === 0 ? (
       part
     ) : (

@@ -43,8 +43,8 @@ export function Progress() {
   const progress = useComparing((state) => state.progress);
   if (progress === null) return null;
   return (
-    <EmptyState title={progress.words} action={<Button onClick={cancelComparing}>Cancel</Button>}>
-      <progress aria-label={progress.words} value={progress.share} />
+    <EmptyState title={progress.label} action={<Button onClick={cancelComparing}>Cancel</Button>}>
+      <progress aria-label={progress.label} value={progress.share} />
     </EmptyState>
   );
 }

@@ -41,7 +41,7 @@ interface Comparing {
   readonly row: Row | null;
   /** The kind of the differences that are walked through; null for all. */
   readonly kind: DifferenceKind | null;
-  readonly progress: { readonly words: string; readonly share?: number } | null;
+  readonly progress: { readonly label: string; readonly share?: number } | null;
   readonly error: string | null;
 }
 
@@ -87,7 +87,7 @@ export async function compare(
   try {
     const runs = { left: await runOf(sources.left, tell), right: await runOf(sources.right, tell) };
     const work = compareRuns({ left: runs.left.history, right: runs.right.history }, hasBackground);
-    const comparison = await inSlices(work, signal, (share) => tell({ words: "Comparing…", share }));
+    const comparison = await inSlices(work, signal, (share) => tell({ label: "Comparing…", share }));
     if (comparison === null) return;
     const kind = sources.opensWith ?? null;
     const row = walkedOf(comparison, kind)[0] ?? null;
@@ -107,7 +107,7 @@ async function runOf(source: Source, tell: (progress: Comparing["progress"]) => 
   if ("history" in source) return source;
   const { title } = source;
   const connection = labStore.getState().connection!;
-  tell({ words: `${"session" in source ? "Opening" : "Simulating"} “${title}”…` });
+  tell({ label: `${"session" in source ? "Opening" : "Simulating"} “${title}”…` });
   const { session } =
     "session" in source
       ? source
@@ -119,7 +119,7 @@ async function runOf(source: Source, tell: (progress: Comparing["progress"]) => 
     );
   const history = new History();
   for (let after = 0; after < size; after += pageLimit) {
-    tell({ words: `Reading “${title}”…`, share: after / size });
+    tell({ label: `Reading “${title}”…`, share: after / size });
     history.append((await connection.call("events.page", { session, after, limit: pageLimit })).events);
   }
   return {

@@ -75,7 +75,7 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
   const causality = useLab((state) => state.causality);
   const version = useLab((state) => state.historyVersion);
   // A finished proof does not change. A proof that lacked an event is searched for again when events arrive.
-  const words = useMemo(
+  const explanation = useMemo(
     () => {
       const proof = proofOf(history, causality, asKey(keyName), [a, b]);
       return proof && describeConflict(new Inquiry(history, causality), proof);
@@ -83,15 +83,15 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
     // oxlint-disable-next-line react/exhaustive-deps
     [history, causality, keyName, a, b, version],
   );
-  if (words === null) return <NoProof history={history} keyName={keyName} dots={[a, b]} />;
-  const events = eventsIn(words.sentences);
+  if (explanation === null) return <NoProof history={history} keyName={keyName} dots={[a, b]} />;
+  const events = eventsIn(explanation.sentences);
   return (
     <>
       <p>
-        <strong>{words.cause}</strong> {words.bothStay}
+        <strong>{explanation.cause}</strong> {explanation.bothStay}
       </p>
       <ol className={styles["sentences"]}>
-        {words.sentences.map((sentence) => (
+        {explanation.sentences.map((sentence) => (
           <li key={sentence.words}>
             <ProofSentence sentence={sentence} />
           </li>

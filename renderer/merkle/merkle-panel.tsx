@@ -41,7 +41,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const { exchange, lead } = focus;
   const [fact, consequence] = scene.sentences;
   const text = (
-    <div className={styles["words"]}>
+    <div className={styles["text"]}>
       <p aria-live={hasActed && model.load?.running !== true ? "polite" : "off"} aria-atomic>
         <span>{fact}</span> <span>{consequence}</span>
       </p>

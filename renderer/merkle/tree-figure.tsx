@@ -24,8 +24,8 @@ export function TreeFigure(props: {
   const isLecture = useLab((state) => state.lecture !== "off");
   const room = size === null ? null : roomIn(size, isLarge);
   const levels = drawnOf(scene);
-  const words = levels.map((level) => describeLevel(level, scene.isPast));
-  const label = `Merkle trees of ${name}: ${words.filter(Boolean).join("; ") || "not compared yet"}`;
+  const captions = levels.map((level) => describeLevel(level, scene.isPast));
+  const label = `Merkle trees of ${name}: ${captions.filter(Boolean).join("; ") || "not compared yet"}`;
   const layout = room === null ? null : layoutOf(levels, room);
   const last = layout?.rows.at(-1);
   const end = scene.values === null ? undefined : last?.xs[levels.at(-1)!.way];
@@ -50,7 +50,7 @@ export function TreeFigure(props: {
                   <LevelName
                     level={level}
                     y={layout.rows[depth]!.y}
-                    words={words[depth]!}
+                    caption={captions[depth]!}
                     hasHashes={!isLecture && layout.step > 2.4 * room.em}
                   />
                 )}
@@ -139,16 +139,16 @@ function Edges({ level: { twigs, way }, row }: { readonly level: Level; readonly
 function LevelName(props: {
   readonly level: Level;
   readonly y: number;
-  readonly words: string;
+  readonly caption: string;
   readonly hasHashes: boolean;
 }) {
-  const { level, y, words, hasHashes } = props;
+  const { level, y, caption, hasHashes } = props;
   const { verdict, hashes } = level.twigs[level.way] ?? {};
   const isLoud = level.kind === "root" && verdict === "differs";
   return (
     <>
       <text className={cx(styles["level"], isLoud && styles["loud"])} y={y}>
-        {words}
+        {caption}
       </text>
       {hashes !== undefined && hasHashes && (
         <text className={styles["hashes"]} y={y} dy="1.7em">

@@ -67,7 +67,7 @@ function Chips(props: { readonly steps: readonly ShownStep[]; readonly present: 
             onKeyDown={onKeyDown}
           >
             <span className={styles["number"]}>{step.number}</span>
-            <span className={styles["words"]}>{step.words}</span>
+            <span className={styles["text"]}>{step.words}</span>
           </button>
         </li>
       ))}

@@ -107,7 +107,7 @@ function ResultSummary({ result: { verdict, words, found } }: { readonly result:
     <>
       <Icon className={styles["icon"]} aria-hidden />
       <span className={styles["what"]}>
-        <span className={styles["words"]}>
+        <span className={styles["text"]}>
           <b>{verdictTitles[verdict]}</b> {words}
         </span>
         <span className={styles["found"]}>{found}</span>

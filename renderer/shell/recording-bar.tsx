@@ -35,7 +35,7 @@ export function RecordingBar() {
     : [...(hasDate(session) ? [] : [dateText(session.createdAt)]), plural(session.events, "event")];
   return (
     <div className={styles["bar"]} data-part="recording">
-      <output className={styles["words"]}>
+      <output className={styles["text"]}>
         <span className={styles["sign"]}>
           <History aria-hidden />
           {session.recording ? "A scenario on real processes" : recorded}

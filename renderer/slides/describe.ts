@@ -23,7 +23,9 @@ export function describeSlide(deck: Deck, index: number, chosen: number | null):
   const isChoice = slide.kind === "question" && deck.choices.length > 0;
   const below = isChoice
     ? deck.choices.map((choice, place) => `${place + 1}: ${choice}.`)
-    : slide.panels().map(({ heading, figure }) => `${heading === null ? "" : `${heading}: `}${figure.words}`);
+    : slide
+        .panels()
+        .map(({ heading, figure }) => `${heading === null ? "" : `${heading}: `}${figure.description}`);
   return [
     `Slide ${index + 1} of ${deck.slides.length}.`,
     slide.kind === "answer" ? describePrediction(deck, chosen) : null,

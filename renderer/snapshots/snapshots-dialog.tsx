@@ -69,7 +69,7 @@ function Item({
   const isUsable = !isBusy && problem === null;
   return (
     <li className={styles["item"]} aria-label={`Snapshot ${id}`}>
-      <div className={styles["words"]}>
+      <div className={styles["text"]}>
         <strong>{id}</strong>
         <p>{facts.filter(Boolean).join(" · ")}</p>
         {problem !== null && <p className={styles["problem"]}>{problem}</p>}

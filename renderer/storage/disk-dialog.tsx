@@ -82,10 +82,10 @@ export function DiskDialog() {
 }
 
 function sentence(fault: LiveDiskFault): string {
-  const words = describeFault(fault);
+  const description = describeFault(fault);
   const isOnce = fault.kind === "fail" && fault.lasts === "once";
   const end = isOnce ? "; those after it succeed." : " until it is healed or the node ends.";
-  return capitalised(words) + end;
+  return capitalised(description) + end;
 }
 
 function FailFields({

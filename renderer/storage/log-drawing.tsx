@@ -310,7 +310,7 @@ const signs = [
 export function Legend() {
   return (
     <ul className={styles["legend"]} aria-hidden>
-      {signs.map(([look, words]) => (
+      {signs.map(([look, label]) => (
         <li key={look}>
           <svg width="1.1em" height="0.9em" viewBox="0 0 12 10">
             <g className={cx(styles["block"], styles[look])}>
@@ -318,7 +318,7 @@ export function Legend() {
               {look === "broken" && <path className={styles["cross"]} d="M1,1L11,9M11,1L1,9" />}
             </g>
           </svg>
-          {words}
+          {label}
         </li>
       ))}
     </ul>

@@ -47,7 +47,7 @@ function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly
   const line = (leg: Leg) => (
     <Line
       key={leg.sent}
-      words={describeLeg(leg)}
+      label={describeLeg(leg)}
       fate={fateOf(leg)}
       said={describeFate(leg)}
       from={scale(leg.sentAt)}
@@ -61,7 +61,7 @@ function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly
       <p>{describeFlow(flow)}</p>
       <ol className={styles["legs"]} aria-label="Who was asked">
         <Line
-          words={`client to ${flow.node}`}
+          label={`client to ${flow.node}`}
           fate="counted"
           said=""
           from={0}
@@ -72,7 +72,7 @@ function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly
         {flow.legs.filter(({ kind }) => kind === "forward").map(line)}
         {own !== null && (
           <Line
-            words={`own copy of ${coordinator}`}
+            label={`own copy of ${coordinator}`}
             fate={own.counted ? "counted" : "late"}
             said="✓"
             from={scale(own.at)}
@@ -85,7 +85,7 @@ function Legs({ history, flow, selected, onSelectEvent }: FlowProps & { readonly
         {hints.map(({ holder, target, event }) => (
           <Line
             key={event}
-            words={`${holder} keeps a hint for ${target}`}
+            label={`${holder} keeps a hint for ${target}`}
             fate="late"
             said=""
             from={scale(history.event(event)?.at ?? flow.began.at)}
@@ -106,17 +106,17 @@ function Steps(props: FlowProps & { readonly flow: Flow; readonly label: string;
     flow,
     steps.map(({ first, last }) => (last ?? first).at),
   );
-  const client: FlowStep = { words: `client to ${began.node}`, first: began, last: reply };
+  const client: FlowStep = { label: `client to ${began.node}`, first: began, last: reply };
   return (
     <Section title="The whole request">
       <p>{props.summary}</p>
       <ol className={styles["legs"]} aria-label={props.label}>
         {[client, ...steps].map((step) => {
-          const { words, first, last = first } = step;
+          const { label, first, last = first } = step;
           return (
             <Line
               key={first.id}
-              words={words}
+              label={label}
               {...stepFate(history, step)}
               {...(step === client && { said: "" })}
               from={scale(first.at)}
@@ -143,7 +143,7 @@ function scaleOf({ began, reply }: RequestFlow | Flow, ends: readonly number[]):
 const percent = (share: number) => `${(share * 100).toFixed(2)}%`;
 
 function Line(props: {
-  readonly words: string;
+  readonly label: string;
   readonly said: string;
   readonly fate: string;
   readonly from: number;
@@ -151,7 +151,7 @@ function Line(props: {
   readonly isSelected: boolean;
   readonly onClick: () => void;
 }) {
-  const { words, said, fate, from, to, isSelected } = props;
+  const { label, said, fate, from, to, isSelected } = props;
   return (
     <li>
       <button
@@ -159,7 +159,7 @@ function Line(props: {
         className={cx(styles["leg"], styles[fate], isSelected && styles["selected"])}
         onClick={props.onClick}
       >
-        <span className={styles["words"]}>{words}</span>
+        <span className={styles["text"]}>{label}</span>
         <span className={styles["said"]}>{said}</span>
         <svg className={styles["bar"]} aria-hidden>
           <line className={styles["rail"]} x1="0" x2="100%" y1="50%" y2="50%" />

@@ -44,7 +44,7 @@ export interface NodeFault {
   readonly node: string;
   /** "disk", "clock", or an outgoing link: "link to node-4". */
   readonly part: string;
-  readonly words: string;
+  readonly label: string;
 }
 
 const acts: ReadonlySet<string> = new Set(["rule", "end-rule", "clock", "disk", "step"]);
@@ -127,7 +127,7 @@ class Periods {
     const state = this.#state;
     this.#last = event;
     state.take(event);
-    const faults = state.words();
+    const faults = state.describe();
     // The words leave out what a partition still cuts, and a second fault of the same kind on a disk.
     const isOfPart = event.name === "disk" || (event.name === "link" && state.isPartitioned);
     if (isOfPart || faults.join() !== (this.all.at(-1)?.faults ?? none).join())
@@ -177,17 +177,17 @@ class FaultState {
   ofNodes(): NodeFault[] {
     const links = [...this.#network.links].map(([link, settings]) => {
       const [node = "", to] = link.split(">");
-      return { node, to, words: this.#textOf(settings) };
+      return { node, to, label: this.#textOf(settings) };
     });
     return [
-      ...[...Map.groupBy(links, ({ node, words }) => `${node} ${words}`).values()].map((same) => ({
+      ...[...Map.groupBy(links, ({ node, label }) => `${node} ${label}`).values()].map((same) => ({
         node: same[0]!.node,
         part: same.length > 2 ? `${same.length} links` : `link to ${same.map(({ to }) => to).join(", ")}`,
-        words: same[0]!.words,
+        label: same[0]!.label,
       })),
-      ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", words: describeDisk(disk) })),
-      ...[...this.#clocks].map(([node, clock]) => ({ node, part: "clock", words: describeClock(clock) })),
-    ].filter(({ words }) => words !== "");
+      ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", label: describeDisk(disk) })),
+      ...[...this.#clocks].map(([node, clock]) => ({ node, part: "clock", label: describeClock(clock) })),
+    ].filter(({ label }) => label !== "");
   }
 
   #textOf(settings: object): string {
@@ -195,13 +195,13 @@ class FaultState {
     return this.#linkTexts.get(settings)!;
   }
 
-  words(): string[] {
+  describe(): string[] {
     const { partition, links } = this.#network;
     const sides = partition?.groups.map((group) => group.join(", ")).join(" | ");
     const alike = Map.groupBy(links, ([, settings]) => this.#textOf(settings));
     return [
       ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
-      ...[...alike].map(([words, same]) => `${linkNames(same.map(([link]) => link))}: ${words}`),
+      ...[...alike].map(([label, same]) => `${linkNames(same.map(([link]) => link))}: ${label}`),
       ...this.#notRunning().map(([node, status]) => `${node} ${status}`),
       ...this.#rules.map((rule) => `rule: ${describeRule(rule)}`),
       ...[...this.#clocks].flatMap(([node, clock]) => about(`clock of ${node}`, describeClock(clock))),
@@ -270,7 +270,7 @@ function changedDisk(before: readonly Detail[], change: Detail, isReplacing: boo
 }
 
 const joined = (parts: readonly (string | false)[]) => parts.filter(Boolean).join(", ");
-const about = (subject: string, words: string) => (words === "" ? [] : [`${subject}: ${words}`]);
+const about = (subject: string, label: string) => (label === "" ? [] : [`${subject}: ${label}`]);
 const amount = (value: Json | undefined) => number(value) ?? 0;
 
 function linkNames(links: readonly string[]): string {

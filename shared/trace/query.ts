@@ -163,8 +163,8 @@ export function termsOf(query: string): Term[] {
 }
 
 /** Takes every word as it is written. */
-export const plainTermsOf = (words: string): Term[] =>
-  (words.toLowerCase().match(/\S+/g) ?? []).map((word) => ({
+export const plainTermsOf = (phrase: string): Term[] =>
+  (phrase.toLowerCase().match(/\S+/g) ?? []).map((word) => ({
     field: null,
     values: [word],
     isNegated: false,

@@ -20,7 +20,7 @@ export const beginsStrong = ({ name, detail }: RecordedEvent): boolean =>
 export const isReply = ({ name }: RecordedEvent): boolean => name === "reply" || name === "raft-reply";
 
 export interface FlowStep {
-  readonly words: string;
+  readonly label: string;
   /** A send, or a local event. */
   readonly first: RecordedEvent;
   /** The event that completed the step; undefined when there is none yet. */
@@ -45,7 +45,7 @@ export function messageFlowOf(history: History, request: RequestId): Flow | null
     .map((first): FlowStep => {
       const [last] = history.receives(first.message!);
       const isLate = last !== undefined && reply !== undefined && timeOrder(last, reply) > 0;
-      return { words: `${first.name}, ${first.node} to ${first.peer ?? "a node"}`, first, last, isLate };
+      return { label: `${first.name}, ${first.node} to ${first.peer ?? "a node"}`, first, last, isLate };
     });
   return began === undefined ? null : { began, reply, steps };
 }

@@ -18,7 +18,7 @@ interface Armed {
   left: number;
 }
 
-const words = { write: "write", sync: "flush", rename: "rename or removal" } as const;
+const operationLabels = { write: "write", sync: "flush", rename: "rename or removal" } as const;
 const never = new Int32Array(new SharedArrayBuffer(4));
 
 export class FaultPlan {
@@ -92,7 +92,7 @@ export class FaultPlan {
 }
 
 function sentence({ operation, lasts }: Failure, left: number): string {
-  const what = words[operation];
+  const what = operationLabels[operation];
   if (lasts === "once")
     return left === 1 ? `The next ${what} fails.` : `The ${nth(left)} ${what} from now fails.`;
   return left === 1 ? `Every ${what} fails.` : `The ${nth(left)} ${what} from now fails, and all after it.`;

@@ -12,7 +12,7 @@ import { showToast } from "../toasts.ts";
 
 interface Edit {
   /** What the person did: "hide node-2". */
-  readonly words: string;
+  readonly label: string;
   readonly change: AnnotationChange;
   readonly inverse: AnnotationChange;
   /** What the lab would have undone at that time. If it offers something else now, that is newer than this edit. */
@@ -85,16 +85,16 @@ function inverseOf(change: AnnotationChange, { notes, lanes, folds }: Annotation
 }
 
 /** Makes a change that can be undone. Resolves to false when it could not be saved. */
-export function annotate(words: string, change: AnnotationChange): Promise<boolean> {
+export function annotate(label: string, change: AnnotationChange): Promise<boolean> {
   const state = useAnnotations.getState();
-  const edit = { words, change, inverse: inverseOf(change, state), labUndo: labUndoOf(labStore.getState()) };
+  const edit = { label, change, inverse: inverseOf(change, state), labUndo: labUndoOf(labStore.getState()) };
   return save(change, { done: [...state.done, edit], undone: [] });
 }
 
 /** The words for the edit that Ctrl+Z takes back; null when there is none, or an action on the cluster is newer. */
 export function editToUndo(state: LabStore): string | null {
   const edit = useAnnotations.getState().done.at(-1);
-  return edit !== undefined && [null, edit.labUndo].includes(labUndoOf(state)) ? edit.words : null;
+  return edit !== undefined && [null, edit.labUndo].includes(labUndoOf(state)) ? edit.label : null;
 }
 
 export async function undoEdit(): Promise<void> {
@@ -104,7 +104,7 @@ export async function undoEdit(): Promise<void> {
     edit !== undefined &&
     (await save(edit.inverse, { done: done.slice(0, -1), undone: [...undone, edit] }))
   )
-    showToast({ level: "info", text: `Undone: ${edit.words}.` });
+    showToast({ level: "info", text: `Undone: ${edit.label}.` });
 }
 
 export async function redoEdit(): Promise<void> {

@@ -68,7 +68,7 @@ export function Choice<Name extends string>(props: {
 /** A choice in plain words behind its label, for places where buttons would compete with a picture. */
 export function WordChoice<Name extends string>(props: Parameters<typeof Choice<Name>>[0]) {
   return (
-    <span className={styles["words"]}>
+    <span className={styles["text"]}>
       <span aria-hidden>{props.label}:</span>
       <Choice {...props} />
     </span>

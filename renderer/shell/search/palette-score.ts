@@ -3,10 +3,10 @@
  * count most, then other words of the title, then the additional words of the command. Scattered letters do not match,
  * because a wrong command in the first place would be run by mistake.
  */
-export function scoreOf(title: string, words: string, typed: string): number {
+export function scoreOf(title: string, keywords: string, typed: string): number {
   const wanted = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const inTitle = title.toLowerCase();
-  const besides = words.toLowerCase();
+  const besides = keywords.toLowerCase();
   let score = 1;
   for (const word of wanted) {
     if (inTitle.startsWith(word)) score *= 1;

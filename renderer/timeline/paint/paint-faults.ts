@@ -23,7 +23,7 @@ export function faultStripsOf(picture: Picture): readonly FaultStrip[] {
     for (const [node, faults] of Map.groupBy(ofNodes, (fault) => fault.node)) {
       const row = layout.byNode.get(node);
       if (row?.isInSight !== true) continue;
-      const text = faults.map(({ part, words }) => `${part}: ${words}`).join(" · ");
+      const text = faults.map(({ part, label }) => `${part}: ${label}`).join(" · ");
       const left = Math.max(layout.gutter, pxOfTime(picture, row.node, from.at));
       const right = Math.min(layout.width, pxOfTime(picture, row.node, periods[index + 1]?.from.at ?? null));
       let strip = open.get(node);

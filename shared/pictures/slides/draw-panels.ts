@@ -38,7 +38,7 @@ export function drawPanels(
     const start = left + (isStacked || index === 0 ? margin : margin / 4);
     const box = { left: start, right: start + room, top: top + 2, bottom: top + used };
     const ground: Shape = { kind: "box", box, radius: 6, fill: isChanged ? "accent-soft" : "surface-2" };
-    const text = heading.words.map((shape) => moved(shape, [start + padding, box.top]));
+    const text = heading.shapes.map((shape) => moved(shape, [start + padding, box.top]));
     return { layers: [...placed, [ground], text], missing };
   });
   return { layers: drawn.flatMap(({ layers }) => layers), missing: drawn.flatMap(({ missing }) => missing) };
@@ -49,7 +49,7 @@ function headingOf(
   { heading, isChanged }: Panel,
   room: number,
   measure: Measure,
-): { words: Shape[]; height: number } | null {
+): { shapes: Shape[]; height: number } | null {
   if (heading === null) return null;
   const [name = "", ...rest] = heading.split(": ");
   const [reason, fill] = [rest.join(": "), isChanged ? "accent" : "text-2"];
@@ -59,7 +59,7 @@ function headingOf(
   const reasons = wrap(reason, reasonFont, room, measure);
   const below = firstLine + (names.length - 1) * nextLine;
   return {
-    words: [
+    shapes: [
       ...paragraph(names, 0, 3, nameFont, fill),
       ...paragraph(reasons, isBehind ? behind : 0, isBehind ? 5 : below - 3, reasonFont, fill),
     ],

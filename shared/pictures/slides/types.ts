@@ -29,7 +29,7 @@ export interface Figure {
   /** Wide figures stand above each other, and all others side by side. */
   readonly isWide: boolean;
   /** What it shows, in words for a screen reader. */
-  readonly words: string;
+  readonly description: string;
   /** `selected`: the id of an event that somebody has clicked. */
   draw(canvas: Canvas, selected: number | null): Drawn;
 }

@@ -108,15 +108,15 @@ function linkLabel(history: History, links: readonly LinkBand[]): string {
 function ofMachines(history: History, { from, to }: Chosen): TimedFault[] {
   const periods = faultsDuring(history, from, to);
   return periods.flatMap(({ from: begin, ofNodes }, index) =>
-    ofNodes.flatMap(({ node, part, words }): TimedFault[] => {
+    ofNodes.flatMap(({ node, part, label }): TimedFault[] => {
       const lasts = (period?: (typeof periods)[number]) =>
-        period?.ofNodes.some((each) => each.node === node && each.part === part && each.words === words) ===
+        period?.ofNodes.some((each) => each.node === node && each.part === part && each.label === label) ===
         true;
       if ((part !== "disk" && part !== "clock") || lasts(periods[index - 1])) return [];
       const end = periods.slice(index).find((period) => !lasts(period))?.from ?? null;
       return [
         {
-          fault: { kind: "node", event: begin.id, text: `${part} ${words}`, node: node as NodeId },
+          fault: { kind: "node", event: begin.id, text: `${part} ${label}`, node: node as NodeId },
           begin,
           end,
         },

@@ -9,20 +9,20 @@ export interface Range {
   readonly least: number;
   readonly most: number;
   /** "exactly 2", "at least 1", "2 to 5". */
-  readonly words: string;
+  readonly text: string;
 }
 
 /** What was asked for; where nothing was said, at least `usual`. */
 export function rangeOf(numbers: Numbers, usual = 1): Range {
   const { count, "at-least": atLeast, "at-most": atMost } = numbers;
-  if (count !== undefined) return { least: count, most: count, words: `exactly ${count}` };
+  if (count !== undefined) return { least: count, most: count, text: `exactly ${count}` };
   if (atLeast === undefined && atMost === undefined) {
-    return { least: usual, most: Infinity, words: `at least ${usual}` };
+    return { least: usual, most: Infinity, text: `at least ${usual}` };
   }
   const least = atLeast ?? 0;
   const most = atMost ?? Infinity;
-  if (atMost === undefined) return { least, most, words: `at least ${least}` };
-  return { least, most, words: atLeast === undefined ? `at most ${most}` : `${least} to ${most}` };
+  if (atMost === undefined) return { least, most, text: `at least ${least}` };
+  return { least, most, text: atLeast === undefined ? `at most ${most}` : `${least} to ${most}` };
 }
 
 const isWithin = (count: number, { least, most }: Range) => count >= least && count <= most;
@@ -35,8 +35,8 @@ export function verdictOn(range: Range, count: number, more = 0): "holds" | "vio
 }
 
 /** One speaks of such a number as of one thing: "no put stays", "exactly 1 put stays", but "at least 2 puts stay". */
-export const isSingular = ({ most, words }: Range) => most === 0 || words.endsWith(" 1");
+export const isSingular = ({ most, text }: Range) => most === 0 || text.endsWith(" 1");
 
 /** "no put", "exactly 1 put", "at least 2 puts". `many` where an s is not enough. */
 export const amountOf = (range: Range, one: string, many = `${one}s`) =>
-  `${range.most === 0 ? "no" : range.words} ${isSingular(range) ? one : many}`;
+  `${range.most === 0 ? "no" : range.text} ${isSingular(range) ? one : many}`;

@@ -14,14 +14,14 @@ const searchedMax = 200;
  * kept the news of the earlier event from the node of the later one.
  */
 export const whyApart = (history: History, a: RecordedEvent, b: RecordedEvent): string | null =>
-  faultBetween(history, a, b)?.words ?? null;
+  faultBetween(history, a, b)?.description ?? null;
 
 /** The same with the event that proves it: the beginning of the fault, or the loss of the message. */
 export function faultBetween(
   history: History,
   a: RecordedEvent,
   b: RecordedEvent,
-): { readonly words: string; readonly event: number } | null {
+): { readonly description: string; readonly event: number } | null {
   if (a.node === b.node || a.node === labLane || b.node === labLane) return null;
   const [first, second] = timeOrder(a, b) <= 0 ? [a, b] : [b, a];
   const start = placeOf(history, first);
@@ -33,7 +33,7 @@ export function faultBetween(
   const isLost = lost !== undefined && lost.at <= second.at;
   const way = { sender: first.node, receiver: second.node, from: first.at, to: isLost ? lost.at : first.at };
   const fault = faultOn(history, way);
-  const blame = (words: string) => (fault === undefined ? null : { words, event: fault.event });
+  const blame = (description: string) => (fault === undefined ? null : { description, event: fault.event });
   if (fault?.kind === "partition") return blame("The network was cut between them");
   if (fault?.kind === "down" || fault?.kind === "paused")
     return blame(`${fault.node} was ${fault.kind} when ${first.node} could have told it`);
@@ -41,7 +41,7 @@ export function faultBetween(
   if (fault?.kind === "link" && fault.isBlocked) return blame(`The link ${link} was blocked`);
   if (isLost) {
     const fate = text(lost.detail?.["reason"]) === "rule" ? "dropped" : "lost";
-    return { words: `The message ${link} was ${fate}`, event: lost.id };
+    return { description: `The message ${link} was ${fate}`, event: lost.id };
   }
   const [arrival] = news?.message === undefined ? [] : history.receives(news.message);
   const isUnderWay = news !== undefined && news.at <= second.at && (arrival?.at ?? Infinity) > second.at;

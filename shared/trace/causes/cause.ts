@@ -75,7 +75,7 @@ function actClause(
     return `the scenario ${ruleVerbs[text(detail?.["do"]) ?? ""] ?? "delayed"} messages on purpose`;
   if (name !== "disk") return null;
   const node = text(detail?.["node"]) ?? "a node";
-  const label = faultsOfNode(history, node, reply).find(({ part }) => part === "disk")?.words ?? "";
+  const label = faultsOfNode(history, node, reply).find(({ part }) => part === "disk")?.label ?? "";
   return `the disk of ${node} was ${/^(slow|full)/.test(label) ? label.split(", ")[0] : "faulty"}`;
 }
 

@@ -23,7 +23,7 @@ const press: Press = {
 };
 
 function deckWith(caption: string, shapes: readonly Shape[] = [], missing: readonly string[] = []): Deck {
-  const figure = { isWide: true, words: "", draw: () => ({ layers: [shapes], missing }) };
+  const figure = { isWide: true, description: "", draw: () => ({ layers: [shapes], missing }) };
   const panels = () => [{ heading: null, figure, isChanged: false }];
   const slide = { kind: "step", caption, text: null, events: [], at: null, panels } as const;
   return { title: caption, notes: null, choices: [], right: null, slides: [slide], problems: [] };

@@ -75,25 +75,25 @@ export function drawContinued(sheet: Sheet, { leaving, arriving }: Strip, number
     ...[...together.values()].map((arrows) => {
       const [arrow, receivers] = [arrows[0]!, [...new Set(arrows.map(({ to }) => story.nameOf(to.node)))]];
       const half = drawHalf(sheet, arrow, arrow.from, isDown(arrow));
-      return { ...half, words: `to ${nodesLabel(receivers)}` };
+      return { ...half, caption: `to ${nodesLabel(receivers)}` };
     }),
     ...arriving.filter(isDrawn).map((arrow) => ({
       ...drawHalf(sheet, arrow, arrow.to, isDown(arrow)),
-      words: labelFor(arrow, arrow.label),
+      caption: labelFor(arrow, arrow.label),
     })),
   ];
   const all = ends.map(({ loose }) => loose);
-  for (const { arrow, loose, isBelow, isLeaving, fill, words } of ends) {
+  for (const { arrow, loose, isBelow, isLeaving, fill, caption } of ends) {
     const near = (gap: number) => either(level([loose], gap), beside(loose, gap * 0.5, isBelow));
     const label = (text: string) => [{ text, fill, font: fonts.quiet }];
     // The number comes before all other words: without it, the message cannot be followed.
     const number = `(${numbers.get(arrow.from)!})`;
     const places = nearestTo(loose, all, either(near(em * 0.35), near(em * 0.7)));
     sheet.labels.push({ lines: label(number), importance: 110, places });
-    if (words === null) continue;
+    if (caption === null) continue;
     const behind = level([loose], frame.measure(number, fonts.quiet) + em * 0.9);
     const further = nearestTo(loose, all, isLeaving ? behind : either(behind, near(em * 3)));
-    sheet.labels.push({ lines: label(words), importance: 50, places: further, isOptional: isLeaving });
+    sheet.labels.push({ lines: label(caption), importance: 50, places: further, isOptional: isLeaving });
   }
 }
 

@@ -38,7 +38,7 @@ export class Diagram implements Figure {
     this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
   }
 
-  get words(): string {
+  get description(): string {
     const { marks, bars, faults } = this.story;
     const parts = [
       ...marks.flatMap(({ x, node, label }) => (label === null ? [] : [{ x, text: `${node}: ${label}` }])),

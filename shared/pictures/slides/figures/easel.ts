@@ -122,9 +122,9 @@ export const heightOfLines = (lines: readonly TextRun[]): number =>
   lines.reduce((sum, { text, font }) => sum + heightOf([text], font), 0);
 
 /** A figure that stands beside others, and is painted on an easel. */
-export const easelFigure = (words: string, paint: (easel: Easel) => void): Figure => ({
+export const easelFigure = (description: string, paint: (easel: Easel) => void): Figure => ({
   isWide: false,
-  words,
+  description,
   draw(canvas, selected) {
     const easel = new Easel(canvas);
     paint(easel);

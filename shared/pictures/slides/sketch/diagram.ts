@@ -27,7 +27,7 @@ class SketchDiagram extends Diagram {
     this.#shown = shown;
   }
 
-  override get words(): string {
+  override get description(): string {
     const lanes = `A diagram with the lanes ${this.#shown.lanes.map(({ name }) => name).join(", ")}.`;
     return [lanes, ...stepsOf({ ...this.#shown, captions: [] }).map(({ caption }) => caption)].join(" ");
   }

@@ -24,7 +24,7 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
   ];
   return {
     isWide: false,
-    words: spoken(sentences),
+    description: spoken(sentences),
     draw(canvas, selected) {
       if (cast.length === 0) return { layers: [], missing: [noGroup] };
       const graph = { cast, links, roles, remarks };
@@ -40,10 +40,10 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
  * layout in which all words have room is taken.
  */
 const layouts = [
-  { above: 0.25, words: 0.42 },
-  { above: 0.25, words: 0.55 },
-  { above: 0.36, words: 0.55 },
-  { above: 0.36, words: 0.28 },
+  { above: 0.25, textWidth: 0.42 },
+  { above: 0.25, textWidth: 0.55 },
+  { above: 0.36, textWidth: 0.55 },
+  { above: 0.36, textWidth: 0.28 },
 ];
 
 /** From the middle of a node to the top of a role in two lines. */
@@ -54,7 +54,7 @@ function draw(
   graph: Graph,
   rows: readonly ChipRow[],
   { places }: LinksOptions,
-  { above, words }: (typeof layouts)[number],
+  { above, textWidth }: (typeof layouts)[number],
 ): Pen {
   const { cast, links } = graph;
   const bottom = pen.height - rows.length * chipRowHeight - 8;
@@ -62,7 +62,7 @@ function draw(
   const across = pen.width * (pen.isNarrow ? 0.17 : 0.2);
   const top = Math.max(bottom * above, Math.min(roleHeight, bottom / 2));
   const room = { left: across, right: pen.width - across, top, bottom: bottom * 0.8 };
-  drawGraph(pen, graph, placesIn(room, cast, places), bounds, Math.min(pen.width, 810) * words);
+  drawGraph(pen, graph, placesIn(room, cast, places), bounds, Math.min(pen.width, 810) * textWidth);
   pen.rule(pen.margin, pen.width - pen.margin, bottom + 2);
   const ends = rows.map((row, place) => drawChips(pen, row, bottom + 8 + (place + 0.5) * chipRowHeight));
   if (links.length < pairsOf(cast))

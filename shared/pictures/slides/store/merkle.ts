@@ -13,8 +13,8 @@ const nothing = "No two nodes compare their trees in this run.";
 
 export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   const comparison = comparisonOf(shot, nth);
-  const words = comparison === null ? nothing : describeComparison(comparison);
-  return easelFigure(words, (easel) => {
+  const description = comparison === null ? nothing : describeComparison(comparison);
+  return easelFigure(description, (easel) => {
     if (comparison === null) easel.note(nothing);
     else drawComparison(easel, comparison);
   });

@@ -13,9 +13,9 @@ const rule = "A key belongs to the next node clockwise.";
 
 export function ringOf({ bars = "none", placing = "ring" }: RingOptions, shot: Shot): Figure {
   const join = joinOf(shot);
-  const words =
+  const description =
     placing === "ring" ? describeRing(join, bars) : `With the hash modulo n, ${describeModulo(join)}.`;
-  return easelFigure(words, (easel) => {
+  return easelFigure(description, (easel) => {
     if (placing === "modulo") drawModulo(easel, join);
     else if (easel.isNarrow) drawAbove(easel, join, bars);
     else drawBeside(easel, join, bars);

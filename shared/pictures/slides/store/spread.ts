@@ -15,12 +15,12 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
   const rumour = rumourOf(shot, about);
   const { counts, listeners, source, hearers } = rumour;
   const remark = remarkOn(rumour, repeats);
-  const words = [
+  const description = [
     `The news of a node spreads among ${plural(listeners, "node")}.`,
     ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
     `${remark.text}.`,
   ].join(" ");
-  return easelFigure(words, (easel) => {
+  return easelFigure(description, (easel) => {
     if (source === undefined && hearers.length === 0) drawNodes(easel, rumour);
     else {
       const top = drawExplanation(easel, rumour, remark);

@@ -20,8 +20,8 @@ export const judgeExchange: Judge<"exchange"> = (
   const label = [
     `comparison ${nth} of ${node ?? "any node"}${peer === undefined ? "" : ` with ${peer}`}`,
     ...(outcome === undefined ? [] : [`ends ${outcome}`]),
-    ...(keys === undefined ? [] : [`transfers ${keyRange.words} keys`]),
-    ...(hashes === undefined ? [] : [`compares ${hashRange.words} hashes`]),
+    ...(keys === undefined ? [] : [`transfers ${keyRange.text} keys`]),
+    ...(hashes === undefined ? [] : [`compares ${hashRange.text} hashes`]),
   ].join(", ");
   const endings = subject.inTime.filter(
     (event) =>

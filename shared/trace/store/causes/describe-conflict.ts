@@ -39,7 +39,7 @@ export function describeConflict(inquiry: Inquiry, proof: ConflictProof): Confli
     cause:
       fault === null
         ? describeUnseen(second, first.write)
-        : `${fault.words}, so neither write knew of the other.`,
+        : `${fault.description}, so neither write knew of the other.`,
     bothStay: `Neither ${describeVersion(first.write)} nor ${describeVersion(second.write)} replaces the other. So both stay, until a client reads them and writes again.`,
     sentences: inquiry.inTime([
       ...[...reasons, ...(fault === null ? [] : [fault.event])].flatMap((id) => sentenceAt(inquiry, id)),

@@ -82,7 +82,7 @@ class Lanes {
   /** One step for each receiver: the first message to it, up to the first acknowledgement that covers it. */
   round(
     sends: Iterable<RecordedEvent>,
-    words: string,
+    label: string,
     reaches: (ack: RecordedEvent, send: RecordedEvent) => boolean,
     decided: RecordedEvent | undefined,
   ): FlowStep[] {
@@ -95,13 +95,13 @@ class Lanes {
             ack.peer === peer && numberIn(ack, "term") === numberIn(first, "term") && reaches(ack, first),
         );
         const isLate = last !== undefined && last.node === decided?.node && programOrder(last, decided) > 0;
-        return { words: `${words} ${peer ?? "a follower"}`, first, last, isLate };
+        return { label: `${label} ${peer ?? "a follower"}`, first, last, isLate };
       },
     );
   }
 }
 
-const local = (words: string, event: RecordedEvent): FlowStep => ({ words, first: event, last: event });
+const local = (label: string, event: RecordedEvent): FlowStep => ({ label, first: event, last: event });
 
 const covers = (ack: RecordedEvent, send: RecordedEvent) =>
   numberIn(ack, "match") >= numberIn(send, "previousIndex") + numberIn(send, "entries");
@@ -112,7 +112,7 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
   const commits = named("raft-commit");
   const [decided] = commits;
   const steps: FlowStep[] = named("PROPOSE").map((first) => ({
-    words: `${origin} proposes to ${first.peer ?? "the leader"}`,
+    label: `${origin} proposes to ${first.peer ?? "the leader"}`,
     first,
     last: lanes.arrival(first),
   }));
@@ -162,7 +162,7 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
   const steps: FlowStep[] = [];
   if (question !== undefined)
     steps.push({
-      words: `${began.node} asks ${question.peer ?? "the leader"} for a read index`,
+      label: `${began.node} asks ${question.peer ?? "the leader"} for a read index`,
       first: question,
       last: lanes.arrival(question),
     });
@@ -174,7 +174,7 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
   }
   if (answered !== undefined)
     steps.push({
-      words: `${answered.node} gives the read index ${indexIn(answered)}`,
+      label: `${answered.node} gives the read index ${indexIn(answered)}`,
       first: answered,
       last: answer,
     });

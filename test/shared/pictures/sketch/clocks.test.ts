@@ -8,7 +8,7 @@ import type { Item } from "../../../../shared/pictures/sketch/types.ts";
 import { runOf } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
-import { told } from "../story/draw-story.ts";
+import { storyOfKeys } from "../story/draw-story.ts";
 import { crossing, pastsOf, sketchOf, validTexts } from "./sketches.ts";
 
 const sketches = validTexts.map(sketchOf);
@@ -46,7 +46,7 @@ describe("the events of a sketch", () => {
         const { history, ofItem, itemOf } = runOf(sketch);
         const [causality, story, stamps, pasts] = [
           new Causality(history),
-          told(history, []),
+          storyOfKeys(history, []),
           stampsOf(sketch),
           pastsOf(sketch),
         ];

@@ -7,7 +7,7 @@ import { drawSlide, sizeFor, slideSize } from "../../../../shared/pictures/slide
 import { sketchDeck } from "../../../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, sketchDiagram } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { crossing, sketchOf, validTexts } from "../sketch/sketches.ts";
-import { told } from "../story/draw-story.ts";
+import { storyOfKeys } from "../story/draw-story.ts";
 import { indexOf, measure, shapesOn, wordsOn } from "./decks.ts";
 
 const deckOf = (text: string) => sketchDeck({ text, file: "week 3.sketch" });
@@ -65,7 +65,7 @@ describe("the slides of a sketch", () => {
   it("show names as they are written, also to a screen reader", () => {
     const named = deckOf("clocks: none\n<b>Al B</b> -x 节点: <i>\n节点 crashes");
     expect(wordsOn(named, 0).toSorted()).toEqual(["<b>Al B</b>", "<i>, to 节点", "crashed", "节点"]);
-    expect(named.slides[0]!.panels()[0]!.figure.words).toContain(
+    expect(named.slides[0]!.panels()[0]!.figure.description).toContain(
       "<b>Al B</b> sends “<i>” to 节点, but it is lost. 节点 crashes.",
     );
   });
@@ -108,7 +108,7 @@ describe("the diagram of a sketch", () => {
     "P crashes\nP restarts\n".repeat(40),
   ])("is whole at the limit, also at the story level (%#)", (text) => {
     const run = runOf(sketchOf(text));
-    for (const { marks, faults, hasEarlier } of [sketchDiagram(run).story, told(run.history, [])])
+    for (const { marks, faults, hasEarlier } of [sketchDiagram(run).story, storyOfKeys(run.history, [])])
       expect([marks.length + faults.length, hasEarlier]).toEqual([run.sketch.items.length, false]);
     expect(() => sketchOf(text + text)).toThrow("A sketch can have");
   });

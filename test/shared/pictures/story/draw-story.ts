@@ -9,8 +9,11 @@ import { storyOf } from "../../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 
-export const told = (history: History, keys: readonly string[], more: Omit<Subject, "keys"> = {}): Story =>
-  storyOf(history, choose(history, { keys: keys.map(asKey), ...more }));
+export const storyOfKeys = (
+  history: History,
+  keys: readonly string[],
+  more: Omit<Subject, "keys"> = {},
+): Story => storyOf(history, choose(history, { keys: keys.map(asKey), ...more }));
 
 export const measure = (text: string, { size }: Font) => text.length * size * 0.56;
 

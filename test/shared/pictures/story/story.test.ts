@@ -10,7 +10,7 @@ import { Causality } from "../../../../shared/trace/causality.ts";
 import { History } from "../../../../shared/trace/history.ts";
 import { Traffic } from "../../../bench/long-session.ts";
 import { played } from "../../trace/causes/played.ts";
-import { drawn, textsIn, told } from "./draw-story.ts";
+import { drawn, textsIn, storyOfKeys } from "./draw-story.ts";
 
 const labelled = ({ marks }: Story, label: string) => marks.find((mark) => mark.label === label)!;
 const clocksIn = (story: Story, selected: Story["marks"]) =>
@@ -39,7 +39,7 @@ const shopping = (...more: readonly unknown[]) =>
 
 describe("two writes on the two sides of a cut", () => {
   const history = shopping({ after: "20ms", do: { kill: "B" } });
-  const story = told(history, ["cart"]);
+  const story = storyOfKeys(history, ["cart"]);
   const [milk, eggs] = [labelled(story, "write milk"), labelled(story, "write eggs")];
 
   it("each lane shows what its node holds, and the replaced value is grey", () => {
@@ -94,7 +94,7 @@ describe("two writes on the two sides of a cut", () => {
   });
 
   it("what has not happened yet is not drawn", () => {
-    const before = told(history, ["cart"], { until: milk.lead.at });
+    const before = storyOfKeys(history, ["cart"], { until: milk.lead.at });
     expect(before.marks.at(-1)!.label).toBe("write milk");
     expect(before.stubs.map(({ fate, receivers }) => `${fate} ${receivers.join()}`)).toEqual([
       "under way B,C",
@@ -114,7 +114,7 @@ it("after healing, every owner holds both values, and the hints that brought the
     { when: { settled: true }, do: { note: "healed" } },
     { after: "5s", do: { note: "later" } },
   );
-  const story = told(history, ["cart"]);
+  const story = storyOfKeys(history, ["cart"]);
   for (const node of ["A", "B", "C"]) expect(bandsOf(story, node).at(-1)).toBe("milk value-1 + eggs value-2");
   for (const mark of story.marks.filter(
     ({ value, kind, lead }) => value !== null && kind === "step" && lead.name === "stored",
@@ -123,7 +123,7 @@ it("after healing, every owner holds both values, and the hints that brought the
 });
 
 it("clients are bars with their outcomes, and a read that overlaps a write lies inside its bar", () => {
-  const { bars } = told(played("12-quorum-not-linearizable").history, ["k"]);
+  const { bars } = storyOfKeys(played("12-quorum-not-linearizable").history, ["k"]);
   expect(bars.map(({ text }) => text)).toEqual(["write v0: ok", "write v1: ok", "read: v1", "read: v0"]);
   const [, write, first, second] = bars;
   expect([write!.from < first!.from, first!.to! < second!.from, second!.to! < write!.to!]).toEqual([
@@ -134,7 +134,7 @@ it("clients are bars with their outcomes, and a read that overlaps a write lies 
 });
 
 it("a write that last-write-wins discards keeps its colour, and its end is named", () => {
-  const story = told(played("old/06-last-write-wins-loses").history, ["lww"]);
+  const story = storyOfKeys(played("old/06-last-write-wins-loses").history, ["lww"]);
   expect(bandsOf(story, "A")).toEqual(["later value-2", "first value-1"]);
   expect(story.marks.filter(({ kind }) => kind === "discard").map(({ label }) => label)).toContain(
     "later discarded",
@@ -143,7 +143,7 @@ it("a write that last-write-wins discards keeps its colour, and its end is named
 });
 
 it("a node that lost its clock shows its own counter, and its lane has a gap", () => {
-  const story = told(played("18-crash-amnesia").history, []);
+  const story = storyOfKeys(played("18-crash-amnesia").history, []);
   const pair = [story.marks[2]!, labelled(story, "restarted without its clock")];
   expect(pair.map((mark) => shownClock(story, pair, mark).text)).toEqual([
     `clock = ${pair[0]!.lead.clock!["A"]}`,
@@ -154,7 +154,7 @@ it("a node that lost its clock shows its own counter, and its lane has a gap", (
 
 it("a strong key shows the leader of its group, and the stale value that it still holds", () => {
   const { history } = played("27-stale-leader");
-  const story = told(history, [latestKey(history, null)!]);
+  const story = storyOfKeys(history, [latestKey(history, null)!]);
   expect(story.roles.filter(({ isLeader, to }) => isLeader && to === null).map(({ text }) => text)).toEqual([
     "leader, term 1",
     "leader, term 2",
@@ -175,7 +175,7 @@ it("in the log of another program each event is a mark, also with a key, and a r
     event(2, "bank", 10, { type: "receive", message: "m" }),
     event(3, "bank", 10, { type: "local", name: "charged" }),
   ]);
-  const { marks, arrows } = told(history, []);
+  const { marks, arrows } = storyOfKeys(history, []);
   expect(marks.map(({ node, label }) => `${node} ${label}`)).toEqual([
     "shop ORDER",
     "bank ORDER",
@@ -195,7 +195,7 @@ describe("under load on 16 nodes", () => {
   });
 
   it("the picture has few labels", () => {
-    const { shapes, plot } = drawn(told(history, ["key-1"]));
+    const { shapes, plot } = drawn(storyOfKeys(history, ["key-1"]));
     const labels = textsIn(shapes).filter(({ at }) => at[0] >= plot.left);
     expect(labels.length).toBeGreaterThan(8);
     expect(labels.length).toBeLessThan(45);
@@ -207,7 +207,7 @@ it("suspicions are drawn only after somebody has broken something", () => {
   const without = (...names: readonly string[]) => {
     const history = new History();
     history.append(run.all.filter(({ name }) => !names.includes(name)));
-    return told(history, []).marks.map(({ label }) => label);
+    return storyOfKeys(history, []).marks.map(({ label }) => label);
   };
   expect(without("step")).toContain("thinks C is dead");
   expect(
@@ -227,7 +227,7 @@ it("suspicions are drawn only after somebody has broken something", () => {
 });
 
 it("the keyboard follows a write to a copy before it follows it to a hint", () => {
-  const story = told(played("old/13-hinted-handoff").history, ["k"]);
+  const story = storyOfKeys(played("old/13-hinted-handoff").history, ["k"]);
   const arrows = story.arrows.toSorted((a, b) => b.to.x - a.to.x);
   expect(arrows.find(({ from }) => from === labelled(story, "write one"))!.to.label).toBe("hint for C");
   expect(markFrom({ ...story, arrows }, labelled(story, "write one"), "effect")!.lead.name).toBe("stored");

@@ -11,7 +11,7 @@ import type { History } from "../../../../shared/trace/history.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { strongVersions, versionAt } from "../../../../shared/trace/store/raft/versions.ts";
 import { played } from "../../trace/causes/played.ts";
-import { drawn, measure, textsIn, told } from "./draw-story.ts";
+import { drawn, measure, textsIn, storyOfKeys } from "./draw-story.ts";
 
 /** The naive twin of the clocks: the marks from which lanes and arrows lead to each mark. */
 function pastsOf({ marks, arrows }: Story): Map<Mark, Set<Mark>> {
@@ -185,7 +185,7 @@ describe.each([
                 .slice(0, 1 + (pick % 2))
                 .flatMap((index) => requests[index % requests.length]?.key ?? []),
             );
-            const story = told(history, [...keys], {
+            const story = storyOfKeys(history, [...keys], {
               until,
               around: history.first + (until - history.first) * middle,
             });
@@ -222,7 +222,7 @@ it.each([
 ])("the marks of %s are ordered exactly as data messages order their events", (name, keys) => {
   const { history } = played(name);
   const truth = new Causality(history, carriesDataIn(history));
-  const { marks } = told(history, keys);
+  const { marks } = storyOfKeys(history, keys);
   expect(marks.length).toBeGreaterThan(6);
   for (const a of marks)
     expect(marks.map((b) => relationOf(a, b))).toEqual(

@@ -9,7 +9,7 @@ import { evenScale, scaleOf } from "../../../../shared/trace/waits.ts";
 import { read, sample } from "../../formats/import/logs.ts";
 import { epoch, imported, span } from "../../formats/import/spans/spans.ts";
 import { recorded } from "../../trace/events.ts";
-import { drawn, textsIn, told } from "./draw-story.ts";
+import { drawn, textsIn, storyOfKeys } from "./draw-story.ts";
 
 const ofSpans = (spans: readonly Span[]) => recorded(imported(spans).events).history;
 const ofText = (text: string) => recorded(read(text).events).history;
@@ -50,7 +50,7 @@ it("folds the pauses of a log", () => {
 });
 
 it("names a failure once, where it began", () => {
-  const { shapes, missing } = drawn(told(ofSpans(call("a", 0, "no funds")), []));
+  const { shapes, missing } = drawn(storyOfKeys(ofSpans(call("a", 0, "no funds")), []));
   expect(textsIn(shapes).filter(({ text }) => text === "failed: no funds")).toHaveLength(1);
   expect(missing).toEqual([]);
 });
@@ -60,7 +60,9 @@ it.each([
   [{ "service.name": "shop" }, 1],
 ])("marks the order in the lane of %j as a guess %i times", (process, count) => {
   const history = ofSpans([span("A", process, 0, 1), span("B", process, 5, 6, { trace: "u" })]);
-  expect(textsIn(drawn(told(history, [])).shapes).filter(({ text }) => text === "?")).toHaveLength(count);
+  expect(textsIn(drawn(storyOfKeys(history, [])).shapes).filter(({ text }) => text === "?")).toHaveLength(
+    count,
+  );
 });
 
 it("leaves the words of a log as they are, and states no delay without times", () => {

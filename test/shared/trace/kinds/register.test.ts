@@ -19,7 +19,7 @@ import { copiesAt } from "../../../../shared/trace/kinds/readers.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { versionOrder } from "../../../../shared/trace/versions.ts";
-import { drawn, measure, textsIn, told } from "../../pictures/story/draw-story.ts";
+import { drawn, measure, textsIn, storyOfKeys } from "../../pictures/story/draw-story.ts";
 import { recorded, TraceBuilder } from "../events.ts";
 
 function played(change: (source: string) => string = (source) => source) {
@@ -119,7 +119,7 @@ const put = (value: string, key = "x") => `put: { node: A, key: ${key}, value: $
 
 describe("the picture of a write and a read in a partition", () => {
   const cut = "partition: { groups: [[A, B], [C]] }";
-  const story = told(withSteps(put("bread"), cut, put("milk"), "get: { node: B, key: x }"), ["x"]);
+  const story = storyOfKeys(withSteps(put("bread"), cut, put("milk"), "get: { node: B, key: x }"), ["x"]);
   const { shapes } = drawn(story, { request: story.bars.at(-1)!.request });
 
   it("has each name close to one arrow, and clear of all others", () => {
@@ -137,7 +137,7 @@ describe("the picture of a write and a read in a partition", () => {
   });
 
   it("has no name on a lane, also where arrows cross one", () => {
-    const whole = told(withSteps(put("bread")), ["x"]);
+    const whole = storyOfKeys(withSteps(put("bread")), ["x"]);
     const picture = drawn(whole, { request: whole.bars[0]!.request });
     const names = textsIn(picture.shapes).filter(({ text }) => /^(READ|WRITE)/.test(text));
     expect(names.length).toBeGreaterThan(1);
@@ -158,7 +158,7 @@ describe("the picture of a write and a read in a partition", () => {
 
 it("writes the outcome of a short failed bar that has a neighbour on each side", () => {
   const alone = ["kill: B", "kill: C"];
-  const story = told(withSteps(...alone, ...["a", "b", "c", "d"].map((value) => put(value))), ["x"]);
+  const story = storyOfKeys(withSteps(...alone, ...["a", "b", "c", "d"].map((value) => put(value))), ["x"]);
   const bars = story.bars
     .map((bar, index) => ({ ...bar, from: 8 + index * 2, to: 9 + index * 2 }))
     .slice(0, 3);
@@ -174,7 +174,7 @@ it.each([
   const { copies, writes } = copiesAt(history, x, null);
   const versions = copies.find(({ node }) => node === "B")?.versions ?? [];
   expect(versions.map(({ dot }) => writes.get(dot)!.value)).toEqual(values);
-  const { bands, faults } = told(history, ["x"]);
+  const { bands, faults } = storyOfKeys(history, ["x"]);
   const { from } = faults.find(({ kind }) => kind === "down")!;
   const later = bands.filter((band) => band.node === "B" && band.from >= from);
   expect(later.map((band) => band.values[0]!.text)).toEqual(values);

@@ -43,8 +43,8 @@ export class Pen extends Easel {
 
   /** `y` is the middle of the lines. `anchor`: 0 when `x` is their left edge, 0.5 their middle, 1 their right edge. */
   writeLines(lines: readonly Line[], [x, y]: Point, anchor: number, event?: number, halo?: string): void {
-    const words = lines.map(({ text, font, fill }) => ({ text, font, fill, ...(halo && { halo }) }));
-    this.writeAll(words, [x, y], 0.5, {
+    const spans = lines.map(({ text, font, fill }) => ({ text, font, fill, ...(halo && { halo }) }));
+    this.writeAll(spans, [x, y], 0.5, {
       align: anchor,
       event: event === undefined ? undefined : { id: event },
     });

@@ -10,7 +10,7 @@ const power = lessonOf(textOf("23-power-cut.yaml"));
 describe("the figure of disks", () => {
   it("shows a damaged value until the start discards it, and then the copy of another node", () => {
     const states = [0, 1, 2].map(
-      (later) => /C: disk (\w+)\.$/.exec(figureOn(rot.deck, "step", later).words)![1],
+      (later) => /C: disk (\w+)\.$/.exec(figureOn(rot.deck, "step", later).description)![1],
     );
     expect(states).toEqual(["damaged", "empty", "milk"]);
     const aimed = shapesOf(figureOn(rot.deck, "answer")).map((shape) => rot.history.event(idOf(shape))?.name);
@@ -20,18 +20,18 @@ describe("the figure of disks", () => {
   it.each([1, 2, 3])("does not claim to know what a failed flush has left, under seed %i", (seed) => {
     // Without the lesson's own words at the reply, the figure says who has acknowledged.
     const text = textOf("22-flush-fails.yaml").replace(/ +answered: \{ text: .*\n/, "");
-    const { words } = figureOn(lessonOf(text, seed).deck, "answer");
-    expect(words).toContain("acknowledged by A and B.");
-    expect(words).toContain("B: memory milk, disk milk. C: memory not running, disk unknown.");
+    const { description } = figureOn(lessonOf(text, seed).deck, "answer");
+    expect(description).toContain("acknowledged by A and B.");
+    expect(description).toContain("B: memory milk, disk milk. C: memory not running, disk unknown.");
   });
 
   it("does not show the failure before it happens", () => {
-    expect(figureOn(flush.deck, "step", 1).words).toMatch(/C: memory empty, disk empty\.$/);
+    expect(figureOn(flush.deck, "step", 1).description).toMatch(/C: memory empty, disk empty\.$/);
   });
 
   it("keeps a write that is not flushed in memory only, and loses it with the power", () => {
     const states = [0, 1, 2].map(
-      (later) => /C: (memory .*)\.$/.exec(figureOn(power.deck, "step", later).words)![1],
+      (later) => /C: (memory .*)\.$/.exec(figureOn(power.deck, "step", later).description)![1],
     );
     expect(states).toEqual([
       "memory milk, disk empty",
@@ -44,7 +44,7 @@ describe("the figure of disks", () => {
   });
 
   it("tells a kill from a power cut", () => {
-    const [flushed, killed] = [0, 1].map((later) => figureOn(power.deck, "change", later, 1).words);
+    const [flushed, killed] = [0, 1].map((later) => figureOn(power.deck, "change", later, 1).description);
     expect(flushed).toMatch(/power cut.*read: milk.*C: memory milk, disk milk/);
     expect(killed).toMatch(/killed.*read: milk.*C: memory milk, disk milk/);
   });

@@ -5,7 +5,7 @@ import { layoutFaults, lesson, shapesOf, shotOf, textsOf } from "./raft/shots.ts
 
 const [bridge, leaves, star] = ["30-bridge", "31-two-leaves", "32-star"];
 
-const sentencesOf = (...given: Parameters<typeof linksOf>) => linksOf(...given).words.split(". ");
+const sentencesOf = (...given: Parameters<typeof linksOf>) => linksOf(...given).description.split(". ");
 
 it("has the links that work, how far the leader reaches, and a client that waits", () => {
   expect(sentencesOf({}, shotOf(bridge, "write"))).toEqual([
@@ -28,7 +28,7 @@ it("has the leaders in turn with the time without one, and the client's outcome"
 
 it("shows a write that fails while the old leader stays", () => {
   const [, changed] = lesson(star).deck.slides.at(-1)!.panels();
-  expect(changed!.figure.words).toContain(
+  expect(changed!.figure.description).toContain(
     "The leader: A, term 1. The client: write at hub: timed out after 5 s",
   );
 });

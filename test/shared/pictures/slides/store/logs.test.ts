@@ -13,7 +13,7 @@ const [kept, recovery, votes, figure8] = [
 
 const sentencesOf = (...given: Parameters<typeof logsOf>) =>
   logsOf(...given)
-    .words.split(". ")
+    .description.split(". ")
     .slice(1);
 
 it("has the value and the term of each entry, and knows nothing of what comes later", () => {
@@ -28,7 +28,9 @@ it("has the value and the term of each entry, and knows nothing of what comes la
 
 it("strikes out an overwritten entry on each node that had it", () => {
   const figure = logsOf({ indexes: [4] }, shotOf(figure8));
-  expect(figure.words).toContain("S3: x = new of term 1 (lost), no-op of term 2 (committed). S4: no-op");
+  expect(figure.description).toContain(
+    "S3: x = new of term 1 (lost), no-op of term 2 (committed). S4: no-op",
+  );
   expect(shapesOf(figure).filter(({ kind, stroke }) => kind === "path" && stroke === "danger")).toHaveLength(
     3,
   );
@@ -42,7 +44,7 @@ it("names the votes of the newest term on request", () => {
 
 it("tells entries of one index and term apart where Raft is broken", () => {
   const figure = logsOf({}, shotOf(votes));
-  expect(figure.words.split(". ").slice(1)).toEqual([
+  expect(figure.description.split(". ").slice(1)).toEqual([
     "A leader term 3: seat = Ann (committed)",
     "B: seat = Ann (lost), seat = Bob (committed)",
     "C leader term 3: seat = Bob (committed)",
@@ -89,8 +91,8 @@ it("leads from a cell to the event that appended it, and marks the cell when tha
 
 it("says so when a run has no Raft group", () => {
   const figure = logsOf({}, shotOf("12-quorum-not-linearizable"));
-  expect(figure.draw({ width: 1024, height: 600, measure }, null).missing).toEqual([figure.words]);
-  expect(figure.words).toBe("This run has no Raft group");
+  expect(figure.draw({ width: 1024, height: 600, measure }, null).missing).toEqual([figure.description]);
+  expect(figure.description).toBe("This run has no Raft group");
 });
 
 it.each([kept, recovery, votes, figure8])("of %s fits every size", (name) => {

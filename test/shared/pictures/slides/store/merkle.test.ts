@@ -31,7 +31,7 @@ describe("the figure of a Merkle tree", () => {
     expect(textsOf(answer)).toEqual(
       expect.arrayContaining(["15 of 16 equal", "cart:ada", "A: milk", "B: bread", "39 hashes compared"]),
     );
-    expect(answer.words).toContain("Key cart:ada: milk on A, bread on B, now repaired.");
+    expect(answer.description).toContain("Key cart:ada: milk on A, bread on B, now repaired.");
   });
 
   it("opens nothing below equal roots, and one way for each key that differs", () => {
@@ -56,7 +56,7 @@ describe("the figure of a Merkle tree", () => {
       ["to: B,", "to: C,"],
     ] as const;
     const ranges = edited(file, ...edits).deck;
-    expect(figureOn(ranges, "answer").words).toContain("Level 1: 1 of 2 equal");
+    expect(figureOn(ranges, "answer").description).toContain("Level 1: 1 of 2 equal");
     expect(layoutFaults(ranges)).toEqual([]);
   });
 });

@@ -28,14 +28,14 @@ describe("the figure of the ring", () => {
   it("says how many keys move, on the ring and with modulo", () => {
     const answer = figureOn(deck, "answer");
     expect(textsOf(answer)).toEqual(expect.arrayContaining(["5 of 30 keys", "17 %", "77 %"]));
-    expect(answer.words).toContain(
+    expect(answer.description).toContain(
       "5 of 30 keys move from C to E. With the hash modulo n, 23 of 30 keys move.",
     );
     expect(textsOf(figureOn(deck, "why", 1))).toContain("23 of 30 keys move");
   });
 
   it("names every giver when there are many tokens", () => {
-    expect(figureOn(deck, "change", 0, 1).words).toContain("move from A, B, C and D to E");
+    expect(figureOn(deck, "change", 0, 1).description).toContain("move from A, B, C and D to E");
   });
 
   it("marks the dots of the selected event", () => {

@@ -28,7 +28,7 @@ describe("the figure of a rumour", () => {
     const times = (verdict.results[0]!.detail as { rounds: number[] }).rounds.slice(1);
     const last = Math.round(times.at(-1)!);
     for (let round = 1; round <= last; round++)
-      expect(answer.words).toContain(
+      expect(answer.description).toContain(
         `After round ${round}, ${times.filter((time) => time < round + 0.5).length} know.`,
       );
     expect(textsOf(answer)).toContain(`all 24 know after ${last} rounds`);
@@ -51,7 +51,7 @@ describe("the figure of a rumour", () => {
   });
 
   it("tells of lost messages only where there are some", () => {
-    const [plain, lossy] = [0, 1].map((panel) => figureOn(deck, "change", 0, panel).words);
+    const [plain, lossy] = [0, 1].map((panel) => figureOn(deck, "change", 0, panel).description);
     expect(plain).not.toContain("lost");
     const [lost, sent] = /(\d+) of (\d+) messages are lost/.exec(lossy!)!.slice(1).map(Number);
     expect(lost! / sent!).toBeCloseTo(0.5, 0.7);
