@@ -42,8 +42,8 @@ export interface NodeExit {
 }
 
 export interface NodeListener {
-  onMessage(message: NodeToLab): void;
-  onExit(exit: NodeExit): void;
+  readonly onMessage: (message: NodeToLab) => void;
+  readonly onExit: (exit: NodeExit) => void;
 }
 
 export interface NodeProcess {

@@ -1,7 +1,6 @@
 /** The handlers of the commands that work on any running cluster, real or simulated. */
 import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
 import { plural } from "../text/phrases.ts";
-import type { Detail } from "../trace/event.ts";
 import { kindHandlers, listKinds } from "./kinds.ts";
 import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
@@ -77,7 +76,7 @@ function dataHandlers(cluster: () => LabCluster) {
       const { backend, recorder } = cluster();
       const checked = parsedOrRefused(backend.kind.requests, request, "the request");
       const running = runningNode(cluster(), node);
-      recorder.lab("call", { node, request: request as Detail });
+      recorder.lab("call", { node, request });
       return { result: (await backend.call(running, checked)) ?? null };
     },
   } satisfies Partial<Handlers>;

@@ -32,7 +32,7 @@ export interface Dialect {
   /** `mendMs`: how long lost copies take to be made again. */
   storm?(cluster: Cluster, draw: Draw, mendMs: TimeMs): KindStorm;
   /** Replaces the history of plain puts, gets and deletes. */
-  historyOf?(record: Pick<RunRecord, "calls" | "events">): History;
+  readonly historyOf?: (record: Pick<RunRecord, "calls" | "events">) => History;
   /** Replaces the judge of that history. */
   readonly judgeCheck?: Judge<"check">;
   /** The name under which the expectation "operations" finds a request. */

@@ -79,7 +79,8 @@ export class Faults {
         const { process } = this.#in(node, "running");
         this.#comparisons += 1;
         this.#world.lab("compare", { node, with: peer });
-        process!.command({ kind: "compare", exchange: `compare-${this.#comparisons}`, peer });
+        const command = { kind: "compare", exchange: `compare-${this.#comparisons}`, peer };
+        process!.command(command);
         break;
       }
       case "note":

@@ -142,14 +142,14 @@ export class SimulatedHost {
   }
 
   /** `Answer` is the outcome that the node's kind gives to this request. */
-  request<Request extends Tagged, Answer extends Outcome>(request: Request, caller: Caller<Answer>): void {
+  request<Answer extends Outcome>(request: Tagged, caller: Caller<Answer>): void {
     this.#requests += 1;
     const id = asRequestId(this.#requestPrefix + this.#requests);
     this.#replies.set(id, caller);
     this.input({ kind: "request", id, request });
   }
 
-  command<Command extends Tagged>(command: Command): void {
+  command(command: Tagged): void {
     this.input({ kind: "command", command });
   }
 

@@ -15,7 +15,7 @@ export interface SimulationOptions {
    */
   readonly buggify: boolean;
   /** Called with the events as they happen, in the order of their ids. When absent, they are only in the record. */
-  onEvents?(events: readonly RecordedEvent[]): void;
+  readonly onEvents?: (events: readonly RecordedEvent[]) => void;
   /**
    * False to leave events out of the record, for long runs whose expectations do not need them. "judged" leaves out
    * sends and receives, which are most of a run's memory, unless an expectation reads them. The verdict is the same.

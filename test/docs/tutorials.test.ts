@@ -7,7 +7,12 @@ import { temporaryDir } from "../main/lab/temporary.ts";
 import { follow, instructionsOf } from "./tutorial.ts";
 
 const patternOf = (prints: string): RegExp =>
-  new RegExp(`^${prints.split(/…\n?/).map(RegExp.escape).join("[^]*")}$`);
+  new RegExp(
+    `^${prints
+      .split(/…\n?/)
+      .map((part) => RegExp.escape(part))
+      .join("[^]*")}$`,
+  );
 
 /** Returns the folder with the reader's files, and the exit code of each command. */
 function followAll(name: string): { folder: string; statuses: (number | null)[] } {

@@ -12,6 +12,11 @@ import { keyProblem, valueProblem } from "../../node/key-problems.ts";
 /** Longer than a strong request in slow motion may take, so that its own answer arrives. */
 const answerUs = 10_000_000;
 
+interface Answered<Result> {
+  readonly result: Result;
+  readonly ms: number;
+}
+
 export class SimulatedBackend implements LabBackend {
   readonly kind: LabKind;
   readonly faults = allFaults;
@@ -35,11 +40,7 @@ export class SimulatedBackend implements LabBackend {
   }
 
   /** `isHarmless`: the request changes nothing, whether it is answered or not. */
-  protected ask<Result>(
-    node: string,
-    request: Tagged,
-    isHarmless: boolean,
-  ): Promise<{ readonly result: Result; readonly ms: number }> {
+  protected ask<Result>(node: string, request: Tagged, isHarmless: boolean): Promise<Answered<Result>> {
     const { world, supervisor, waits } = this.parts;
     const begunUs = world.time.us;
     return waits.until((resolve, reject) =>

@@ -23,13 +23,14 @@ it("the example is not linearizable, holds without the cut, and is refused a jud
   expect(() => verdictOf(`${scenario}  - fresh-reads: true\n`)).toThrow(/dots/);
 });
 
+const having = (feature: string): string =>
+  kinds
+    .filter(({ features }) => features.some((each) => each === feature))
+    .map(({ name }) => name)
+    .join(", ");
+
 it("the table of features says which kinds have each", () => {
   const rows = [...page.matchAll(/^\| `(\w+)` \| .+ \| ((?:store|register)[\w, ]*) \|$/gm)];
-  const having = (feature: string): string =>
-    kinds
-      .filter(({ features }) => features.some((each) => each === feature))
-      .map(({ name }) => name)
-      .join(", ");
   expect(rows.map(([, feature, names]) => [feature, names])).toEqual(
     Object.keys(featureNames).map((feature) => [feature, having(feature)]),
   );

@@ -206,7 +206,11 @@ const firstHunt: Scene = {
     await take("first-hunt");
     const scenario = instructionsOf("first-hunt.md").filter((each) => each.kind === "save")[1]!;
     await drop(page, scenario.file, scenario.text);
-    await page.getByRole("status").getByText(/seed 1/).first().waitFor();
+    await page
+      .getByRole("status")
+      .getByText(/seed 1/)
+      .first()
+      .waitFor();
     await goTo(page, "Hunts");
     await page.getByLabel("Scenario", { exact: true }).selectOption({ label: "Quorums in a storm" });
     await page.getByRole("button", { name: "Hunt", exact: true }).click();

@@ -63,9 +63,9 @@ describe.each(Object.keys(parts) as (keyof typeof parts)[])("%s with the registe
       const { verdict, record } = play(scenario);
       expect(verdict.broken).toBeNull();
       expect(verdict.results.filter((one) => one.verdict === "unknown")).toEqual([]);
-      expect(record.events.filter(({ detail }) => String(detail?.["text"]).startsWith("Left out"))).toEqual(
-        [],
-      );
+      expect(
+        record.events.filter(({ detail }) => JSON.stringify(detail ?? {}).includes('"text":"Left out')),
+      ).toEqual([]);
       // The minimiser writes the storm and the load as a plan, which must be accepted too.
       const planned = expand(scenario, 1);
       expect(parseScenario(scenarioToYaml(planned), "x.yaml")).toEqual(planned);

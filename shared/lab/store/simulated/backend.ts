@@ -86,7 +86,8 @@ export class SimulatedStoreBackend extends SimulatedBackend implements StoreOper
     if (!others.some(({ status }) => status === "alive"))
       throw new LabError("refused", `${id} sees no other node alive to compare with.`);
     const exchange = `compare-${(this.#comparisons += 1)}`;
-    host.command({ kind: "compare", exchange, peer: supervisor.get(other).id });
+    const command = { kind: "compare", exchange, peer: supervisor.get(other).id };
+    host.command(command);
     return { exchange };
   }
 
