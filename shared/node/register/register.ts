@@ -16,7 +16,7 @@ import { asRequestId, type Key, type NodeId, type RequestId } from "../../ids.ts
 import type { Detail } from "../../trace/event.ts";
 import { tracedValue } from "../../trace/traced-value.ts";
 import { defineNode, type Node } from "../define-node.ts";
-import type { About, KeyRequest } from "../types.ts";
+import type { About, KeyRequest, KeyResult, Outcome } from "../types.ts";
 
 const settings = z.strictObject({
   writeBack: z
@@ -63,6 +63,9 @@ interface Types {
   readonly row: Version;
 }
 
+/** Begins the name of the timer that repeats a round. The time-out of a request has only its id as its name. */
+const resend = "resend ";
+
 export const register = defineNode<Types>({
   name: "register",
   about: "The ABD register: linearizable puts and gets through majorities, without a leader.",
@@ -87,7 +90,7 @@ export const register = defineNode<Types>({
     };
     node.memory.set(id, operation);
     node.setTimer(id, node.settings.requestTimeout);
-    for (const peer of node.peers) node.send(peer, { kind: "READ", about });
+    sendRound(node, operation);
     countAnswer(node, operation, node.id);
   },
 
@@ -110,14 +113,22 @@ export const register = defineNode<Types>({
   },
 
   onTimer(node, name) {
-    const { about, round, answered } = node.memory.get(asRequestId(name))!;
-    node.memory.delete(about.request);
+    const operation = node.memory.get(asRequestId(name.replace(resend, "")))!;
+    if (name.startsWith(resend)) return sendRound(node, operation);
+    const { about, round, answered } = operation;
     const message = `Only ${answered.size} of ${node.peers.length + 1} nodes answered in time, which is not a majority.`;
     // A write that has reached its second round is on some nodes, and a later get may find it.
     const definite = round === "read" || about.op === "get";
-    node.reply(about.request, { ok: false, error: { code: "timed_out", message, definite } });
+    finish(node, about.request, { ok: false, error: { code: "timed_out", message, definite } });
   },
 });
+
+/** Asks the nodes that have not answered in this round. It is repeated, because messages can be lost. */
+function sendRound(node: Node<Types>, { about, round, answered, version }: Operation): void {
+  const message: Message = round === "read" ? { kind: "READ", about } : { kind: "WRITE", about, version };
+  for (const peer of node.peers) if (!answered.has(peer)) node.send(peer, message);
+  node.setTimer(resend + about.request, Math.ceil(node.settings.requestTimeout / 3));
+}
 
 /** Ends the round when a majority has answered. */
 function countAnswer(node: Node<Types>, operation: Operation, from: NodeId): void {
@@ -125,9 +136,17 @@ function countAnswer(node: Node<Types>, operation: Operation, from: NodeId): voi
   answered.add(from);
   if (2 * answered.size <= node.peers.length + 1) return;
   if (round === "read" && (about.op !== "get" || node.settings.writeBack)) return beginWrite(node, operation);
-  node.memory.delete(about.request);
-  node.clearTimer(about.request);
-  node.reply(about.request, { ok: true, result: { values: version.value === null ? [] : [version.value] } });
+  finish(node, about.request, {
+    ok: true,
+    result: { values: version.value === null ? [] : [version.value] },
+  });
+}
+
+function finish(node: Node<Types>, request: RequestId, outcome: Outcome<KeyResult>): void {
+  node.memory.delete(request);
+  node.clearTimer(request);
+  node.clearTimer(resend + request);
+  node.reply(request, outcome);
 }
 
 function beginWrite(node: Node<Types>, operation: Operation): void {
@@ -140,7 +159,7 @@ function beginWrite(node: Node<Types>, operation: Operation): void {
   operation.round = "write";
   operation.answered = new Set();
   adopt(node, about, operation.version);
-  for (const peer of node.peers) node.send(peer, { kind: "WRITE", about, version: operation.version });
+  sendRound(node, operation);
   countAnswer(node, operation, node.id);
 }
 

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { asNodeId } from "../../../../shared/ids.ts";
+import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { register } from "../../../../shared/node/register/register.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
@@ -64,6 +64,21 @@ describe("the register", () => {
       const text = JSON.stringify(answer, (name, value: unknown) => (name === "request" ? undefined : value));
       return answer === undefined ? lines : [...lines, `answer ${text}`];
     });
+  });
+
+  it("repeats a round whose messages were lost", () => {
+    const lab = cluster(["A", "B", "C"]);
+    lab.act({ name: "rule", value: { do: "drop", message: "READ" } });
+    lab.send({
+      id: 1,
+      client: "test",
+      node: node("A"),
+      request: { kind: "data", op: "get", key: asKey("x") },
+    });
+    lab.run(100);
+    lab.act({ name: "heal", value: "all" });
+    lab.until(() => lab.answers.has(1));
+    expect(lab.answers.get(1)).toMatchObject({ ok: true });
   });
 
   it("is linearizable in storms, and a write that definitely failed is stored nowhere", () => {
