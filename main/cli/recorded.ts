@@ -8,10 +8,10 @@ import { tell } from "../terminal/print.ts";
 export function withSession<Result>(file: string, use: (session: SessionFile) => Result): Result {
   const session = SessionFile.open(resolve(file), true);
   try {
-    const result = use(session);
-    if (session.note !== null) tell(`${basename(file)}: ${session.note}`);
-    return result;
+    return use(session);
   } finally {
+    // The note may explain a refusal too.
+    if (session.note !== null) tell(`${basename(file)}: ${session.note}`);
     session.close();
   }
 }
