@@ -36,8 +36,6 @@ const ways: readonly Way[] = [
       "main/hunt/ledger.ts": "a file that the product wrote",
       "main/scenario/run-files.ts": "a file that the product wrote",
       "main/hunt/hunt-folder.ts": "a file that the product wrote",
-      "main/web/running.ts": "a file that the product wrote",
-      "main/electron/window.ts": "a file that the product wrote",
       "main/electron/manual.ts": "files of the project",
       "main/electron/locate.ts": "files of the package electron",
       "main/lab/processes/process-host.ts": "a file of the system",
