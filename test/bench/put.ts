@@ -1,7 +1,6 @@
 /** Durable writes over HTTP against three nodes on this machine, beside three etcd members with the same client. */
 import { join } from "node:path";
 import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
-import { release, unpackRelease } from "../main/worker/old/release.ts";
 import { freePorts, isInstalled, until, withCluster, withProcesses } from "./processes.ts";
 import { steadyLeader } from "./raft.ts";
 import { inPairs, median, percentile, report } from "./report.ts";
@@ -31,16 +30,11 @@ function load(ports: readonly number[], connections: number, method: "PUT" | "GE
   });
 }
 
-function lightcone(connections: number, flags: readonly string[], entry?: string) {
-  return withCluster(
-    3,
-    flags,
-    async (ports) => {
-      if (flags === strong) await steadyLeader(ports);
-      return load(ports, connections, "PUT");
-    },
-    entry,
-  );
+function lightcone(connections: number, flags: readonly string[]) {
+  return withCluster(3, flags, async (ports) => {
+    if (flags === strong) await steadyLeader(ports);
+    return load(ports, connections, "PUT");
+  });
 }
 
 async function etcd(connections: number) {
@@ -125,34 +119,6 @@ async function put(
   });
 }
 
-/** The present version and the old release in turn. The value is the median of the five pairs' ratios. */
-function putBesideRelease(bench: string, connections: number): Promise<void> {
-  return withProcesses(async (dir) => {
-    const old = unpackRelease(dir);
-    const { own, peer } = await inPairs(
-      () => lightcone(connections, []),
-      () => lightcone(connections, [], old),
-    );
-    const percent = (field: "perSecond" | "later") =>
-      median(own.map((run, pair) => (100 * run[field]) / peer[pair]![field]));
-    report({
-      bench,
-      value: percent("perSecond"),
-      unit: `% of ${release}`,
-      target: 95,
-      better: "higher",
-      detail: {
-        later: Math.round(percent("later")),
-        rates: own.map(({ perSecond }) => Math.round(perSecond)),
-        releaseRates: peer.map(({ perSecond }) => Math.round(perSecond)),
-        failed: [...own, ...peer].reduce((sum, { failed }) => sum + failed, 0),
-      },
-    });
-  });
-}
-
-export const put64BesideRelease = () => putBesideRelease("put-64-release", 64);
-export const put1BesideRelease = () => putBesideRelease("put-1-release", 1);
 export const put64 = () => put("put-64", 64, 1.2, 4000);
 export const put1 = () => put("put-1", 1, 1.1, 900);
 export const strongPut64 = () => put("strong-put-64", 64, 1, 4000, strong);
