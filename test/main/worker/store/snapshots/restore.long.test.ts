@@ -11,7 +11,7 @@ it("a restore goes on when its group has lost the quorum for longer than a reque
   const [node, other] = (await cluster.startMany(2, { flags })) as [TestNode, TestNode];
   const keys = Array.from({ length: 60 }, (_, index) => `key-${index}`);
   const value = "x".repeat(150_000);
-  for (const key of keys) expect((await node.put(key, value)).status).toBe(200);
+  for (const key of keys) expect(await node.put(key, value), key).toMatchObject({ status: 200 });
   await node.request("POST", "/api/v1/cluster-snapshots");
   for (const key of keys) await node.put(key, "later");
 
