@@ -44,6 +44,8 @@ export function seenIn(options: Omit<StormOptions, "changes" | "watch">): Pictur
   return picture!.seen;
 }
 
+const statusOf = ({ status, leaveFailure }: Machine) => (leaveFailure === null ? status : "leave failed");
+
 /** Somebody opens the session after so many checks. */
 const lateEvery = 50;
 
@@ -82,7 +84,7 @@ class Picture {
       return band.kind === "link" && band.isBlocked ? [band.link] : [];
     });
     this.#same(`links drawn as cut, ${at}`, [...new Set(drawn)], cut);
-    const statuses = machines.map(({ node, status }) => `${node} ${shownAs(status)}`);
+    const statuses = machines.map((machine) => `${machine.node} ${shownAs(statusOf(machine))}`);
     const shown = [...model.nodes.values()].filter(({ status }) => status !== "removed");
     this.#same(
       `states of nodes, ${at}`,
@@ -100,7 +102,7 @@ class Picture {
     this.#same(
       `lanes drawn as down or paused, ${at}`,
       resting.filter((each) => !starting.some((node) => each.startsWith(node))),
-      idle.map(({ node, status }) => `${node} ${status}`),
+      idle.map((machine) => `${machine.node} ${statusOf(machine)}`),
     );
     this.#same(`keys in conflict, ${at}`, [...model.conflicts.keys()], conflictsAmong(machines));
     this.#beliefs(model, machines, at);
