@@ -41,7 +41,7 @@ export interface Action {
   readonly queue?: { readonly kind: "enqueue" | "dequeue" | "anything"; readonly value: string };
 }
 
-/** A read that is possible only in this state. Null is no state. */
+/** A read that is possible only in this state. With null, it is never possible. */
 export const reading = (value: string | null): Action => ({
   effect: `read ${value}`,
   isRead: true,
