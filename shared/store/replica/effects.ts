@@ -4,10 +4,19 @@
  */
 import type { BroadcastEffects } from "../broadcast/broadcast.ts";
 import type { RarePaths } from "../../buggify.ts";
-import type { NodeId } from "../../ids.ts";
+import type { VectorClock } from "../../clock/vector-clock.ts";
+import type { MessageId, NodeId, RequestId, TimeMs } from "../../ids.ts";
+import type { Detail } from "../../trace/event.ts";
 import type { MembershipEffects } from "../membership/types.ts";
 import { hasData, isCounted } from "../replication/rebalance/records.ts";
-import type { ReplicationEffects } from "../replication/types.ts";
+import type { ReplicationMessage } from "../replication/messages.ts";
+import type {
+  LogEntry,
+  OperationLogItem,
+  OperationOutcome,
+  ReplicationEffects,
+  ReplicationRecord,
+} from "../replication/types.ts";
 import { cutOf } from "../cluster-snapshots/cut.ts";
 import type { CutterEffects } from "../cluster-snapshots/cutter.ts";
 import { aboutConsensus, aboutStrongMessage } from "../strong/describe.ts";
@@ -17,7 +26,7 @@ import { aboutMembership } from "./describe.ts";
 import type { StoreOutbox } from "./outbox.ts";
 import type { Parts } from "./parts.ts";
 import { createRandom } from "../../random.ts";
-import type { Destination } from "../../node/types.ts";
+import type { About, Destination } from "../../node/types.ts";
 import { internal } from "../../node/outbox.ts";
 import { isAboutRecords } from "./readiness.ts";
 import type { Topology } from "./topology.ts";
@@ -36,37 +45,72 @@ export function membershipEffects(out: StoreOutbox, gone: (node: NodeId) => void
   };
 }
 
-export function replicationEffects(
-  out: StoreOutbox,
-  rare: RarePaths,
-  destination: (node: NodeId) => Destination,
-  strong: Pick<StrongStore, "charter">,
-): ReplicationEffects {
-  return {
-    get now() {
-      return out.now;
-    },
-    get wall() {
-      return out.wall;
-    },
-    get clock() {
-      return out.stamps.stamp;
-    },
-    rare,
-    get logIndex() {
-      return out.logIndex;
-    },
-    nextCounter: (floor) => out.nextCounter(floor),
-    local: (name, about, detail) => out.local(name, about, detail),
-    append: (entry) => out.append(entry),
-    record: (record) => out.record(record),
-    send: (to, message, about) => {
-      const isMarked = strong.charter !== null && isAboutRecords(message);
-      return out.send(destination(to), isMarked ? { ...message, hasGroups: true } : message, about);
-    },
-    reply: (request, about, outcome, mayOvertake) => out.reply(request, about, outcome, mayOvertake),
-    logged: (item) => out.logOperation(item),
-  };
+/** A class, because V8 keeps an object literal with getters as a hash table, and every step uses these effects. */
+export class OutboxEffects implements ReplicationEffects {
+  readonly rare: RarePaths;
+  readonly #out: StoreOutbox;
+  readonly #destination: (node: NodeId) => Destination;
+  readonly #strong: StrongStore;
+
+  constructor(
+    out: StoreOutbox,
+    rare: RarePaths,
+    destination: (node: NodeId) => Destination,
+    strong: StrongStore,
+  ) {
+    this.rare = rare;
+    this.#out = out;
+    this.#destination = destination;
+    this.#strong = strong;
+  }
+
+  get now(): TimeMs {
+    return this.#out.now;
+  }
+
+  get wall(): TimeMs {
+    return this.#out.wall;
+  }
+
+  get clock(): VectorClock {
+    return this.#out.stamps.stamp;
+  }
+
+  get logIndex(): number {
+    return this.#out.logIndex;
+  }
+
+  nextCounter(floor: number): number {
+    const { stamps } = this.#out;
+    stamps.raise(floor);
+    return stamps.counter + 1;
+  }
+
+  local(name: string, about: About, detail: Detail | (() => Detail)): void {
+    this.#out.local(name, about, detail);
+  }
+
+  append({ term, op, key, state, origin, replicas }: Omit<LogEntry, "index" | "clock" | "at">): void {
+    const index = (this.#out.logIndex += 1);
+    this.#out.record({ kind: "entry", entry: { index, term, op, key, state, origin, replicas } });
+  }
+
+  record(record: ReplicationRecord): void {
+    this.#out.record(record);
+  }
+
+  send(to: NodeId, message: ReplicationMessage, about: About): MessageId {
+    const isMarked = this.#strong.charter !== null && isAboutRecords(message);
+    return this.#out.send(this.#destination(to), isMarked ? { ...message, hasGroups: true } : message, about);
+  }
+
+  reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake?: boolean): void {
+    this.#out.reply(request, about, outcome, mayOvertake);
+  }
+
+  logged(item: OperationLogItem): void {
+    this.#out.logOperation(item);
+  }
 }
 
 export function applicationEffects(

@@ -4,7 +4,7 @@ import type { RequestId, TimeMs } from "../../ids.ts";
 import { Outbox } from "../../node/outbox.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import type { About } from "../../node/types.ts";
-import type { LogEntry, OperationOutcome } from "../replication/types.ts";
+import type { OperationOutcome } from "../replication/types.ts";
 import { replyDetail, sentDetail } from "./describe.ts";
 import { mutationOf } from "./durable.ts";
 import type { DurableRecord, MessageBody, ReplicaConfig, Restored } from "./types.ts";
@@ -18,20 +18,10 @@ export class StoreOutbox extends Outbox<MessageBody> {
     this.logIndex = logIndex;
   }
 
-  nextCounter(floor: number): number {
-    this.stamps.raise(floor);
-    return this.stamps.counter + 1;
-  }
-
   /** Answers a put, get or delete, and emits "reply". */
   reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake = false): void {
     this.local("reply", about, () => replyDetail(outcome));
     this.answer(request, outcome, mayOvertake);
-  }
-
-  append({ term, op, key, state, origin, replicas }: Omit<LogEntry, "index" | "clock" | "at">): void {
-    const index = (this.logIndex += 1);
-    this.record({ kind: "entry", entry: { index, term, op, key, state, origin, replicas } });
   }
 
   record(record: DurableRecord): void {

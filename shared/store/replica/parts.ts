@@ -7,7 +7,7 @@
 import { aboutMembership } from "./describe.ts";
 import { createRandom } from "../../random.ts";
 import type { StoreOutbox } from "./outbox.ts";
-import { Topology, viewOf } from "./topology.ts";
+import { LiveView, Topology } from "./topology.ts";
 import type { ReplicaConfig, Restored } from "./types.ts";
 import { noRarePaths } from "../../buggify.ts";
 import type { TimeMs } from "../../ids.ts";
@@ -89,7 +89,7 @@ export class Parts {
     this.topology = new Topology(node);
     this.records = new Records(restored.topology);
     this.placements = new Placements(this.records, config.virtualNodes);
-    const view = viewOf(node, this.membership, this.records, this.placements, () => this.rebalancer);
+    const view = new LiveView(node, this);
     this.view = view;
     const common = { node, config: replication, view, store: this.store };
     this.hints = new HintedHandoff({ ...common, restored: restored.hints });

@@ -24,7 +24,7 @@ import type { HintProgress } from "../replication/hinted-handoff.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { TopologyView } from "../replication/rebalance/progress.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
-import type { Hint, OperationLogItem, ReplicationEffects } from "../replication/types.ts";
+import type { ClientRequest, Hint, OperationLogItem, ReplicationEffects } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
 import type { Mutation } from "../../node/tables/types.ts";
@@ -42,7 +42,7 @@ import {
   applicationEffects,
   cutterEffects,
   membershipEffects,
-  replicationEffects,
+  OutboxEffects,
   strongEffects,
 } from "./effects.ts";
 import { Calls } from "./calls.ts";
@@ -52,6 +52,7 @@ import { Parts } from "./parts.ts";
 import { isAboutRecords, type Obstacle, Readiness } from "./readiness.ts";
 import { StrongRequests } from "./strong-requests.ts";
 import type {
+  DataRequest,
   Input,
   MessageBody,
   Output,
@@ -123,7 +124,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     );
     const { coordinator, store, topology } = this.#parts;
     const destination = (to: NodeId) => this.#destination(to);
-    this.#replicationEffects = replicationEffects(this.#out, rare, destination, this.#strong.store);
+    this.#replicationEffects = new OutboxEffects(this.#out, rare, destination, this.#strong.store);
     this.#membershipEffects = membershipEffects(this.#out, (gone) => {
       // A dead verdict does not say which messages arrived: a node that was only paused may have received them all.
       if (gone !== node) coordinator.unreachable(this.#replicationEffects, gone, []);
@@ -380,9 +381,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#options?.note(id, request, this.#out.now);
     switch (request.kind) {
       case "data": {
-        // A request may be forwarded, so it must have only the fields that other nodes know.
-        const { kind: _kind, isLoad: _isLoad, ...fields } = request;
-        const asked = Object.assign(fields, { id });
+        const asked = clientRequestOf(id, request);
         if (this.#strong.isStrong(asked)) return this.#strong.request(asked);
         return this.#parts.coordinator.request(this.#replicationEffects, asked);
       }
@@ -524,4 +523,13 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     const address = member?.address ?? this.#parts.records.get(node)?.address ?? this.#strangers.get(node);
     return address === undefined ? undefined : { node, address };
   }
+}
+
+/** A request may be forwarded, so it must have only the fields that other nodes know. A rest pattern is far slower. */
+function clientRequestOf(id: RequestId, request: DataRequest): ClientRequest {
+  const asked: Record<string, unknown> = { id };
+  for (const name in request) {
+    if (name !== "kind" && name !== "isLoad") asked[name] = request[name as keyof DataRequest];
+  }
+  return asked as unknown as ClientRequest;
 }

@@ -6,13 +6,15 @@
  * otherwise every crash would move keys that the next restart moves back. A new node gets its place step by step. Both
  * are handled by replication/rebalance.
  */
-import type { NodeId } from "../../ids.ts";
+import type { Key, NodeId } from "../../ids.ts";
+import { isActive } from "../membership/claims.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { Claim, Member } from "../membership/types.ts";
 import type { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import type { Placements } from "../replication/rebalance/placements.ts";
 import type { Records } from "../replication/rebalance/records.ts";
-import type { ClusterView } from "../replication/types.ts";
+import type { ClusterView, Placement } from "../replication/types.ts";
+import type { Ring } from "../ring/ring.ts";
 import type { Destination } from "../../node/types.ts";
 
 export class Topology {
@@ -48,7 +50,7 @@ export class Topology {
     this.#present = members.filter(({ status }) => status !== "left").map(({ node }) => node);
     const before = new Set(this.#reachable);
     this.#reachable = members
-      .filter(({ node, status }) => node !== this.#node && (status === "alive" || status === "suspect"))
+      .filter(({ node, status }) => node !== this.#node && isActive(status))
       .map(({ node }) => node);
     return this.#reachable.filter((node) => !before.has(node));
   }
@@ -70,31 +72,56 @@ export class Topology {
   }
 }
 
+interface ViewedParts {
+  readonly membership: Membership;
+  readonly records: Records;
+  readonly placements: Placements;
+  readonly rebalancer: Rebalancer;
+}
+
 /**
  * The cluster as replication sees it, always up to date. A node with a place on the ring counts as alive even if no
  * rumour has named it yet, because another node has met it.
  */
-export function viewOf(
-  node: NodeId,
-  membership: Membership,
-  records: Records,
-  placements: Placements,
-  rebalancer: () => Pick<Rebalancer, "behind" | "isWithoutCluster">,
-): ClusterView {
-  return {
-    get ring() {
-      return placements.everybody;
-    },
-    placement: (key, n) => placements.of(key, n),
-    behind: (_epoch, from) => rebalancer().behind(from),
-    isWithoutCluster: () => rebalancer().isWithoutCluster,
-    entering: () =>
-      membership
-        .members()
-        .filter(({ status }) => status === "alive" || status === "suspect")
-        .map(({ node }) => node)
-        .filter((node) => (records.get(node)?.phase ?? "joining") === "joining"),
-    isJoining: () => records.get(node)?.phase === "joining",
-    status: (other) => membership.member(other)?.status ?? (records.hasPlace(other) ? "alive" : undefined),
-  };
+export class LiveView implements ClusterView {
+  readonly #node: NodeId;
+  readonly #parts: ViewedParts;
+
+  constructor(node: NodeId, parts: ViewedParts) {
+    this.#node = node;
+    this.#parts = parts;
+  }
+
+  get ring(): Ring {
+    return this.#parts.placements.everybody;
+  }
+
+  placement(key: Key, n: number): Placement {
+    return this.#parts.placements.of(key, n);
+  }
+
+  behind(_epoch: number, from: NodeId): void {
+    this.#parts.rebalancer.behind(from);
+  }
+
+  isWithoutCluster(): boolean {
+    return this.#parts.rebalancer.isWithoutCluster;
+  }
+
+  entering(): readonly NodeId[] {
+    const { membership, records } = this.#parts;
+    return membership
+      .members()
+      .filter(({ node, status }) => isActive(status) && (records.get(node)?.phase ?? "joining") === "joining")
+      .map(({ node }) => node);
+  }
+
+  isJoining(): boolean {
+    return this.#parts.records.get(this.#node)?.phase === "joining";
+  }
+
+  status(node: NodeId): Member["status"] | undefined {
+    const { membership, records } = this.#parts;
+    return membership.member(node)?.status ?? (records.hasPlace(node) ? "alive" : undefined);
+  }
 }
