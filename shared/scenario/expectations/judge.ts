@@ -37,9 +37,11 @@ function entryOf(
   return { ...(judges[name] as unknown as JudgeEntry<never>), name, value };
 }
 
-/** False when the expectation has the same result without the events of sends and receives. */
+/** False when the expectation has the same result without the events of sends and receives, and without causal hashes. */
 export const readsMessages = (expectation: Expectation): boolean =>
-  "event" in expectation ? expectation.event.type !== "local" : entryOf(expectation).reads === "messages";
+  "event" in expectation
+    ? expectation.event.type !== "local" || expectation.event.detail?.["hash"] !== undefined
+    : entryOf(expectation).reads === "messages";
 
 /**
  * Judges every expectation. `limits` bounds searches and comparisons, and results beyond them are unknown. The verdict

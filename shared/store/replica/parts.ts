@@ -72,7 +72,7 @@ export class Parts {
     });
     const memory = new Memory(node, this.store);
     this.memory = memory;
-    this.operations = new OperationLog(node, restored.operations);
+    this.operations = new OperationLog(node, restored.operations, config.skipsMessages !== true);
     const members = config.gossip ? restored.members : [];
     this.membership = new Membership({
       config: config.membership,

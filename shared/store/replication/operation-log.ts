@@ -38,13 +38,16 @@ export function valueRead(values: readonly string[]): string | null {
 
 export class OperationLog {
   readonly #node: NodeId;
+  readonly #isHashed: boolean;
   /** Between one and two times `operationsMax` lines, so that removing old ones costs little. */
   #items: OperationLogItem[];
   #count: number;
   #parent: string;
 
-  constructor(node: NodeId, restored: readonly OperationLogItem[]) {
+  /** Without `isHashed`, all hashes are empty. That is for simulated runs whose hashes nobody reads. */
+  constructor(node: NodeId, restored: readonly OperationLogItem[], isHashed = true) {
     this.#node = node;
+    this.#isHashed = isHashed;
     this.#items = restored.slice(-operationsMax);
     this.#count = restored.length;
     this.#parent = restored.at(-1)?.hash ?? firstParent;
@@ -68,7 +71,7 @@ export class OperationLog {
     clock: VectorClock,
     at: TimeMs,
   ): OperationLogItem {
-    const hash = causalHash(this.#parent, op, key, value, clock);
+    const hash = this.#isHashed ? causalHash(this.#parent, op, key, value, clock) : "";
     const shown =
       value !== null && value.length > valueShownMax ? `${value.slice(0, valueShownMax)}…` : value;
     const item = { id, op, key, value: shown, clock, hash, at, node: this.#node };

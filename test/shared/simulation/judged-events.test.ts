@@ -21,3 +21,32 @@ test.each([
   expect(judged.events).toBe(whole.events);
   expect(judged.record.events.length < whole.events).toBe(isSmaller);
 });
+
+const onePut = (expectation: string, keepEvents: true | "judged") => {
+  const text = `name: One put
+cluster: { nodes: 3 }
+steps: [{ at: 1s, do: [{ put: { node: node-1, key: k, value: v } }] }]
+expect: [${expectation}]`;
+  const scenario = parseScenario(text, "one-put.yaml");
+  const { record, verdict } = simulate({
+    scenario,
+    seed: 1,
+    version: "test",
+    buggify: false,
+    hasher: null,
+    keepEvents,
+  });
+  return {
+    hash: record.events.find(({ name }) => name === "reply")?.detail?.["hash"],
+    verdict: verdict.verdict,
+  };
+};
+
+test("causal hashes are left out with the messages, unless an expectation names one", () => {
+  const anyReply = "{ event: { type: local, name: reply } }";
+  const hash = onePut(anyReply, true).hash as string;
+  expect(hash).toMatch(/^[0-9a-f]{64}$/);
+  expect(onePut(anyReply, "judged")).toEqual({ hash: "", verdict: "holds" });
+  const thisReply = `{ event: { type: local, name: reply, detail: { hash: "${hash}" } } }`;
+  expect(onePut(thisReply, "judged")).toEqual({ hash, verdict: "holds" });
+});
