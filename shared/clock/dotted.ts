@@ -117,16 +117,23 @@ export function write(state: KeyState, version: Version, context: VectorClock): 
  * adds nothing, and otherwise `b` itself when `a` adds nothing.
  */
 export function sync(a: KeyState, b: KeyState): KeyState {
-  const kept = a.versions.filter((mine) => !isSeen(mine.dot, b.context) || isAmong(mine.dot, b.versions));
-  const gained = b.versions.filter((theirs) => !isSeen(theirs.dot, a.context));
-  const isKept = kept.length === a.versions.length;
+  if (a === b || covers(a, b)) return a;
+  if (covers(b, a)) return b;
+  const kept = a.versions.filter((mine) => survives(mine, b));
+  const gained = gainedVersions(a, b);
   const marks = joinMarks(a.marks, b.marks);
-  if (gained.length === 0 && isKept && marks === a.marks && descends(a.context, b.context)) return a;
-  if (kept.length + gained.length === b.versions.length && descends(b.context, a.context)) {
-    if (joinMarks(b.marks, a.marks) === b.marks) return b;
-  }
   return stateOf(merge(a.context, b.context), [...kept, ...gained].sort(byDot), marks);
 }
+
+/** True unless `other` knows that the version was overwritten. */
+const survives = ({ dot }: Version, other: KeyState): boolean =>
+  !isSeen(dot, other.context) || isAmong(dot, other.versions);
+
+/** True when `b` adds nothing to `a`. */
+const covers = (a: KeyState, b: KeyState): boolean =>
+  descends(a.context, b.context) &&
+  a.versions.every((version) => survives(version, b)) &&
+  joinMarks(a.marks, b.marks) === a.marks;
 
 /**
  * The combined state of two replicas when `versions` are the remaining versions of both, in the order of their dots.

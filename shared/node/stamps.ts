@@ -20,6 +20,8 @@ export class Stamps {
   readonly #node: NodeId;
   /** The entries of the next stamp. It is changed in place, and copied only when somebody needs a stamp. */
   #entries: Record<string, number>;
+  /** The node's own entry. It changes with every event, so it is written to `#entries` only when a stamp is made. */
+  #counter: number;
   /** The stamp of the latest event; null when none was made for it. */
   #stamp: VectorClock | null;
   #retired: VectorClock = emptyClock;
@@ -30,16 +32,19 @@ export class Stamps {
     this.#entries = copyOf(clock);
     this.#stamp = clock;
     this.#all = clock;
+    this.#counter = clock[node] ?? 0;
   }
 
   /** The stamp of the latest event. */
   get stamp(): VectorClock {
-    return (this.#stamp ??= copyOf(this.#entries));
+    if (this.#stamp !== null) return this.#stamp;
+    if (this.#counter > 0) this.#entries[this.#node] = this.#counter;
+    return (this.#stamp = copyOf(this.#entries));
   }
 
   /** The number of this node's latest event. */
   get counter(): number {
-    return this.#entries[this.#node] ?? 0;
+    return this.#counter;
   }
 
   /** The entries that are left out of the stamps. */
@@ -61,7 +66,7 @@ export class Stamps {
 
   /** Counts one more event that needs no stamp. */
   pass(): void {
-    this.#set(this.#node, this.counter + 1);
+    this.raise(this.#counter + 1);
   }
 
   /** Merges the stamp of another node. */
@@ -74,7 +79,9 @@ export class Stamps {
 
   /** Raises the node's own counter to at least `floor`. */
   raise(floor: number): void {
-    if (floor > this.counter) this.#set(this.#node, floor);
+    if (floor <= this.#counter) return;
+    this.#counter = floor;
+    this.#stamp = null;
   }
 
   /** Leaves the entries of these nodes out of the stamps from now on. */
@@ -96,13 +103,12 @@ export class Stamps {
   #merge(clock: VectorClock): void {
     for (const node in clock) {
       const counter = clock[node]!;
-      if (counter > (this.#entries[node] ?? 0)) this.#set(node, counter);
+      if (node === this.#node) this.raise(counter);
+      else if (counter > (this.#entries[node] ?? 0)) {
+        this.#entries[node] = counter;
+        this.#stamp = null;
+      }
     }
-  }
-
-  #set(node: string, counter: number): void {
-    this.#entries[node] = counter;
-    this.#stamp = null;
   }
 
   #retire(entries: VectorClock): void {

@@ -2,6 +2,7 @@
  * Describes messages for the trace: the operation to which a message belongs, and the details that shared/trace/names
  * promises.
  */
+import type { Mutable } from "../../mutable.ts";
 import type { Claim } from "../membership/types.ts";
 import { isTracedWhole, tracedValue } from "../../trace/traced-value.ts";
 import type { OperationOutcome } from "../replication/types.ts";
@@ -129,17 +130,9 @@ export function replyDetail(outcome: OperationOutcome): Detail {
   if (!outcome.ok) return { ok: false, error: outcome.error.code, answered: outcome.error.successful };
   const { op, hash, successful: answered, raft } = outcome.result;
   const values = valuesShown(outcome.result);
-  const siblings = values.length;
-  if (op !== "get") return { ok: true, siblings, hash, answered, ...raft };
-  const traced = values.map(tracedValue);
-  return {
-    ok: true,
-    siblings,
-    hash,
-    answered,
-    [values.every(isTracedWhole) ? "values" : "digests"]: traced,
-    ...raft,
-  };
+  const detail: Mutable<Detail> = { ok: true, siblings: values.length, hash, answered };
+  if (op === "get") detail[values.every(isTracedWhole) ? "values" : "digests"] = values.map(tracedValue);
+  return raft === undefined ? detail : { ...detail, ...raft };
 }
 
 /** The detail of a "start" event. A clock is "lost" when there was an earlier life but its clock is missing. */

@@ -182,13 +182,14 @@ export class KeyStore {
     }
     this.#noteConflict(key, state);
     for (const version of gained) this.#clock.met(stampOf(version), fx.wall);
-    const dotsOf = () => state.versions.map(({ dot }) => formatDot(dot));
+    let dots: string[] | undefined;
+    const dotsOf = () => (dots ??= state.versions.map(({ dot }) => formatDot(dot)));
     // A handover moves many keys at once and has its own event.
     if (from.op !== "handover") {
       for (const version of gained) {
         fx.local("stored", withOp(about, version.value), () => {
-          const dots = dotsOf();
-          return { dot: formatDot(version.dot), siblings: dots.length, dots };
+          const all = dotsOf();
+          return { dot: all[state.versions.indexOf(version)]!, siblings: all.length, dots: all };
         });
       }
     }

@@ -39,7 +39,7 @@ export interface OperationStart {
    * For a read that this node does for itself, before a write: called instead of sending an answer. `found` is what the
    * owners have, and it is in the store by then. `isEnough` is false when fewer than R of them have answered.
    */
-  readonly resumeWrite?: (fx: ReplicationEffects, found: Pending, isEnough: boolean) => void;
+  readonly resumeWrite?: ((fx: ReplicationEffects, found: Pending, isEnough: boolean) => void) | undefined;
 }
 
 /** An operation that this node coordinates, until each node that was asked has answered, failed, or has a fallback. */
@@ -89,8 +89,7 @@ export const openPending = (
   state: absentKey,
   hash: "",
   repeated: false,
-  // The engine adds the fields behind a spread one by one, slowly.
-  ...(start.resumeWrite && { resumeWrite: start.resumeWrite }),
+  resumeWrite: start.resumeWrite,
 });
 
 /** A fallback counts instead of an owner until the owner itself has answered. */

@@ -72,11 +72,8 @@ export function problemOf({ n, r, w }: Quorum, members: number): string | null {
 }
 
 function isPlausible(context: VectorClock, heard: VectorClock): boolean {
-  const counters = Object.entries(context);
-  return (
-    counters.length <= contextNodesMax &&
-    counters.every(([node, counter]) => counter <= (heard[node] ?? 0) + contextLeadMax)
-  );
+  for (const node in context) if (!(context[node]! <= (heard[node] ?? 0) + contextLeadMax)) return false;
+  return Object.keys(context).length <= contextNodesMax;
 }
 
 /** Explains why an operation was given up: there are too few owners, or too few can be reached. */

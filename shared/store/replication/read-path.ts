@@ -71,14 +71,14 @@ export class ReadPath {
     const { n, r, w } = quorum;
     const isForWrite = start.resumeWrite !== undefined;
     const isBlocking = config.readRepair === "blocking" && !isForWrite;
-    const read: PendingRead = {
-      ...openPending(start, r, failed, isForWrite ? this.#halfTime(start) : this.#endOf(start)),
+    const deadline = isForWrite ? this.#halfTime(start) : this.#endOf(start);
+    const read: PendingRead = Object.assign(openPending(start, r, failed, deadline), {
       answers: [],
       holdersNeeded: isBlocking ? Math.max(r, w, Math.floor(n / 2) + 1) : 0,
       chosen: null,
       forgotten: emptyClock,
       askAt: null,
-    };
+    });
     const fallbacks = start.isSloppy && failed.length > 0 ? fallbacksLeft(view, node, read).length : 0;
     const atLeast = Math.max(r, read.holdersNeeded);
     if (isQuorumImpossible(read, atLeast - fallbacks)) {

@@ -8,8 +8,8 @@ export const versionCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/node/stamps.ts",
-        find: "this.#entries = copyOf(clock);\n    this.#stamp = clock;\n    this.#all = clock;",
-        put: "this.#entries = {};\n    this.#stamp = {};\n    this.#all = {};",
+        find: "this.#entries = copyOf(clock);\n    this.#stamp = clock;\n    this.#all = clock;\n    this.#counter = clock[node] ?? 0;",
+        put: "this.#entries = {};\n    this.#stamp = {};\n    this.#all = {};\n    this.#counter = 0;",
       },
       {
         file: "shared/store/replication/writing.ts",

@@ -131,8 +131,10 @@ export class Placements {
   }
 
   #refresh(): void {
-    const { revision, all } = this.#records;
-    if (revision === this.#revision) return;
+    if (this.#records.revision !== this.#revision) this.#follow(this.#records);
+  }
+
+  #follow({ revision, all }: Records): void {
     this.#revision = revision;
     this.#known = new Map();
     this.#stable = new Map();
