@@ -17,6 +17,7 @@ import { isNodeId, type NodeId, type TimeMs } from "../ids.ts";
 import { copyOf, descends, hasCounters, merge, type VectorClock } from "./vector-clock.ts";
 
 const actorEpochSuffix = /\._[0-9a-z]{7}$/;
+const actorEpochLength = 9;
 
 /**
  * The actor under which a node writes after it has lost data; see replication/actor. It is nine characters longer
@@ -26,7 +27,8 @@ export const actorName = (node: NodeId, unique: number): NodeId =>
   `${node}._${(unique >>> 0).toString(36).padStart(7, "0")}` as NodeId;
 
 /** The node behind the name in a dot or a context. An id may end like an actor epoch: see {@link isNameOf}. */
-export const nodeOf = (writer: string): NodeId => writer.replace(actorEpochSuffix, "") as NodeId;
+export const nodeOf = (writer: string): NodeId =>
+  (actorEpochSuffix.test(writer) ? writer.slice(0, -actorEpochLength) : writer) as NodeId;
 
 /** Whether the name in a dot or a context belongs to a node for which `isWanted` is true. */
 export const isNameOf = (writer: string, isWanted: (node: NodeId) => boolean): boolean =>

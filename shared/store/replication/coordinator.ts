@@ -197,7 +197,7 @@ export class Coordinator implements ReplicationPart {
 
   tick(fx: ReplicationEffects): void {
     this.#forwarder.tick(fx);
-    this.#copies.tick();
+    this.#copies.tick(fx);
     this.#writes.tick(fx);
     this.#reads.tick(fx);
     if (fx.now >= this.#early.deadline) for (const start of this.#early.take()) this.#coordinate(fx, start);

@@ -18,7 +18,7 @@ import type { ReplicationEffects } from "./types.ts";
 export class Copies {
   readonly #options: CoordinatorOptions;
   /** Acknowledgements that wait for the next tick. Only used when rare paths are taken on purpose. */
-  #late: (() => void)[] = [];
+  readonly #late: Parameters<ReplicationEffects["send"]>[] = [];
 
   constructor(options: CoordinatorOptions) {
     this.#options = options;
@@ -28,8 +28,8 @@ export class Copies {
     return this.#late.length > 0 ? 0 : Infinity;
   }
 
-  tick(): void {
-    for (const send of this.#late.splice(0)) send();
+  tick(fx: ReplicationEffects): void {
+    if (this.#late.length > 0) for (const late of this.#late.splice(0)) fx.send(...late);
   }
 
   replicate(fx: ReplicationEffects, from: NodeId, message: Message<"REPLICATE">, about: About): void {
@@ -37,8 +37,7 @@ export class Copies {
     const { node, store, hints } = this.#options;
     if (hintFor !== undefined && hintFor !== node) {
       hints.keep(fx, hintFor, key, message.state, about);
-      const ack = { kind: "REPLICATE_ACK", request, op, key, hintFor } as const;
-      this.#acknowledge(fx, () => fx.send(from, ack, about));
+      this.#acknowledge(fx, from, { kind: "REPLICATE_ACK", request, op, key, hintFor }, about);
       return;
     }
     if (this.#isStale(fx, from, message, op, about)) return;
@@ -50,7 +49,7 @@ export class Copies {
       const by = op === "get" ? "repair" : op;
       store.replace(fx, key, state, about, { op: by, origin, replicas, term: epoch });
     }
-    this.#acknowledge(fx, () => fx.send(from, { kind: "REPLICATE_ACK", request, op, key }, about));
+    this.#acknowledge(fx, from, { kind: "REPLICATE_ACK", request, op, key }, about);
   }
 
   read(fx: ReplicationEffects, from: NodeId, message: Message<"READ">, about: About): void {
@@ -67,9 +66,9 @@ export class Copies {
     fx.send(from, { kind: "READ_REPLY", request, key, state, insteadOf }, about);
   }
 
-  #acknowledge(fx: ReplicationEffects, send: () => void): void {
-    if (fx.rare.buggify("an acknowledgement waits for the next tick")) this.#late.push(send);
-    else send();
+  #acknowledge(fx: ReplicationEffects, to: NodeId, ack: Message<"REPLICATE_ACK">, about: About): void {
+    if (fx.rare.buggify("an acknowledgement waits for the next tick")) this.#late.push([to, ack, about]);
+    else fx.send(to, ack, about);
   }
 
   /**

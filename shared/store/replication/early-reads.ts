@@ -8,6 +8,7 @@
  * recent enough waits, or says so).
  */
 import type { TimeMs } from "../../ids.ts";
+import { none } from "../../lists.ts";
 import type { Pending } from "./pending.ts";
 
 const askAgainAfter: TimeMs = 50;
@@ -50,8 +51,8 @@ export class EarlyReads<Read extends EarlyRead> {
   }
 
   /** The reads that must be repeated or given up now. */
-  due(now: TimeMs): Read[] {
-    if (now < this.#deadline) return [];
+  due(now: TimeMs): readonly Read[] {
+    if (now < this.#deadline) return none;
     const due: Read[] = [];
     let earliest = Infinity;
     for (const read of this.#reads) {

@@ -6,6 +6,7 @@
  * nodes that it waited for.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
+import { none } from "../../lists.ts";
 import type { OperationStart } from "./pending.ts";
 import type { ClusterView } from "./types.ts";
 
@@ -32,13 +33,13 @@ export class EarlyRequests {
   waitedFor({
     request: { op },
     quorum,
-    placement: { owners, rebuilding = [] },
+    placement: { owners, rebuilding = none },
   }: OperationStart): readonly NodeId[] {
     // A node that is being refilled takes writes but answers no reads.
-    const absent = op === "get" ? rebuilding : [];
+    const absent = op === "get" ? rebuilding : none;
     const needed = op === "get" ? quorum.r : quorum.w;
     const missing = needed - (owners.length - absent.length);
-    if (missing <= 0) return [];
+    if (missing <= 0) return none;
     const coming = [...absent, ...(this.#view.entering?.() ?? [])];
     return coming.length < missing ? [] : coming;
   }

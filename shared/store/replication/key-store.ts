@@ -162,8 +162,9 @@ export class KeyStore {
    * remembers for {@link replace} which versions were lost.
    */
   merge(key: Key, a: KeyState, b: KeyState): KeyState {
-    const state = this.behaviour(key).merge(a, b);
-    if (this.#strategies.of(key) === "last-write-wins") this.#losses.merged(a, b, state);
+    const strategy = this.#strategies.of(key);
+    const state = behaviourOf(strategy).merge(a, b);
+    if (strategy === "last-write-wins") this.#losses.merged(a, b, state);
     return state;
   }
 

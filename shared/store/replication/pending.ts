@@ -196,11 +196,11 @@ export class PendingList<Operation extends Pending> {
   }
 
   /** Removes and returns the operations whose time is over. */
-  takeDue(fx: ReplicationEffects): Operation[] {
-    const due: Operation[] = [];
-    if (this.#deadline === Infinity) return due;
+  takeDue(fx: ReplicationEffects): readonly Operation[] {
+    if (this.#deadline === Infinity) return none;
     let isEarly = fx.now < this.#deadline;
-    if (isEarly && !fx.rare.buggify("a coordinator gives up early")) return due;
+    if (isEarly && !fx.rare.buggify("a coordinator gives up early")) return none;
+    const due: Operation[] = [];
     let earliest = Infinity;
     for (const operation of this.#all.values()) {
       if (operation.deadline > fx.now && !isEarly) {

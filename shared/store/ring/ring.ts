@@ -69,6 +69,8 @@ export class Ring {
   readonly virtualNodes: number;
   /** Sorted by name. */
   readonly nodes: readonly NodeId[];
+  /** The nodes with spaces between them, as messages name a ring. */
+  readonly name: string;
   #points: readonly RingPoint[] | null = null;
   /** Lists of owners found so far: by number of owners, then by the point at which the walk begins. */
   readonly #walks = new Map<number, (readonly NodeId[] | undefined)[]>();
@@ -77,6 +79,7 @@ export class Ring {
 
   private constructor(nodes: readonly NodeId[], virtualNodes: number) {
     this.nodes = nodes;
+    this.name = nodes.join(" ");
     this.virtualNodes = virtualNodes;
   }
 
@@ -84,8 +87,9 @@ export class Ring {
     if (!Number.isInteger(virtualNodes) || virtualNodes < 1) {
       throw new RangeError(`a node needs at least one virtual node, not ${virtualNodes}`);
     }
-    const sorted = [...new Set(nodes)].sort();
-    return rings.of(`${virtualNodes} ${sorted.join(" ")}`, () => new Ring(sorted, virtualNodes));
+    const isSorted = nodes.every((node, index) => index === 0 || nodes[index - 1]! < node);
+    const sorted = isSorted ? nodes : [...new Set(nodes)].sort();
+    return rings.of(`${virtualNodes} ${sorted.join(" ")}`, () => new Ring([...sorted], virtualNodes));
   }
 
   /** This ring plus one node. A node that is already on it is not added again. */

@@ -5,7 +5,7 @@
  * look new there, and an old copy could bring one back beside its own successor. So an entry is removed only together
  * with all other members, when no copy holds anything older, and never while a version still has a dot of that node.
  */
-import { isNameOf, type KeyState } from "../../../clock/dotted.ts";
+import { type KeyState, nodeOf } from "../../../clock/dotted.ts";
 import type { NodeId } from "../../../ids.ts";
 
 /** Whether `state` has entries that no member needs any more. */
@@ -32,4 +32,4 @@ export function withoutDeparted(state: KeyState, members: ReadonlySet<string>): 
 }
 
 const isDeparted = (writer: string, { versions }: KeyState, members: ReadonlySet<string>): boolean =>
-  !isNameOf(writer, (node) => members.has(node)) && !versions.some(({ dot }) => dot.node === writer);
+  !members.has(writer) && !members.has(nodeOf(writer)) && !versions.some(({ dot }) => dot.node === writer);

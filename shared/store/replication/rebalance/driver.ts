@@ -12,7 +12,6 @@ import type { ReplicationEffects } from "../types.ts";
 import { internal } from "../../../node/outbox.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { agreementOf, ownersBefore } from "./required-owners.ts";
-import { nameOf } from "./placements.ts";
 import { initialProgress, isAhead, type Move, type MoveProgress, phaseAfter } from "./progress.ts";
 import {
   canRefill,
@@ -76,7 +75,7 @@ export class MoveDriver {
 
   /** Agreements were given for the earlier ring, so they are dropped when the ring changes. */
   ringChanged(): void {
-    const ring = nameOf(this.#options.placements.ring.nodes);
+    const ring = this.#options.placements.ring.name;
     for (const move of this.#moves.values()) {
       if (move.ring === ring) continue;
       move.agreed.clear();
@@ -184,7 +183,7 @@ export class MoveDriver {
     if (known?.record === record) return known;
     const move: Move = {
       record,
-      ring: nameOf(placements.ring.nodes),
+      ring: placements.ring.name,
       epoch: records.epoch,
       agreed: new Map(),
       progress: initialProgress(record),

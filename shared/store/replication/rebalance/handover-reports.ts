@@ -7,7 +7,6 @@ import { isReachable } from "../reach.ts";
 import type { ReplicationEffects } from "../types.ts";
 import { internal } from "../../../node/outbox.ts";
 import type { RebalanceOptions } from "./options.ts";
-import { nameOf } from "./placements.ts";
 import { isCollecting } from "./records.ts";
 
 interface Report {
@@ -62,7 +61,7 @@ export class HandoverReports {
     }
     const collecting = records.unfinished.filter((record) => isCollecting(record) && record.by !== node);
     if (collecting.length === 0) return;
-    const ring = nameOf(placements.ring.nodes);
+    const ring = placements.ring.name;
     for (const record of collecting) {
       const { node: about, version, by } = record;
       if (!handover.isDone(record)) {

@@ -57,6 +57,8 @@ export class Placements {
   #rebuilding: ReadonlySet<NodeId> = new Set();
   /** The rings that differ from the counting ring by one move. */
   #others: readonly Ring[] = [];
+  /** The records of these moves, in the same order. */
+  #moving: readonly TopologyRecord[] = [];
   /** Cached placements: by number of replicas, then by key. */
   #known = new Map<number, Map<Key, Placement>>();
   /**
@@ -100,7 +102,7 @@ export class Placements {
   rings(record: TopologyRecord): Rings {
     const { ring } = this;
     if (record.phase === "rebuilding") return { before: ring, after: ring, coming: this.#others };
-    const other = toggled(ring, record);
+    const other = this.#others[this.#moving.indexOf(record)] ?? toggled(ring, record);
     const isAhead = record.phase === "joining" || record.phase === "leaving";
     return isAhead ? { before: ring, after: other } : { before: other, after: ring };
   }
@@ -119,7 +121,8 @@ export class Placements {
   #placement(owners: readonly NodeId[], lists: readonly (readonly NodeId[])[]): Placement {
     const { epoch } = this.#records;
     const others = distinct(owners, lists);
-    const pending = [...new Set(others.flat())].filter((node) => !owners.includes(node));
+    const pending =
+      others.length === 0 ? none : [...new Set(others.flat())].filter((node) => !owners.includes(node));
     const rebuilding = owners.filter((owner) => this.#rebuilding.has(owner));
     return {
       owners,
@@ -143,6 +146,7 @@ export class Placements {
     const present = all.filter(({ phase }) => phase !== "left").map(({ node }) => node);
     this.#everybody = Ring.of(present, this.#virtualNodes);
     const moving = all.filter((record) => isMoving(record) || mayLeave(record));
+    this.#moving = moving;
     this.#others = moving.map((record) => toggled(this.#ring, record));
     // An evicted node is gone, or was not refilled before it left.
     const lost = all.filter((record) => record.phase === "rebuilding" || isEvicted(record));
@@ -170,7 +174,7 @@ function distinct(
   owners: readonly NodeId[],
   lists: readonly (readonly NodeId[])[],
 ): readonly (readonly NodeId[])[] {
-  if (lists.length === 0) return [];
+  if (lists.length === 0) return none;
   const found = new Map([[nameOf(owners), owners]]);
   for (const list of lists) if (list.length > 0) found.set(nameOf(list), list);
   found.delete(nameOf(owners));
