@@ -1,5 +1,6 @@
 /** Converts the calls of a run to a history for the checkers. */
 import type { NodeId, RequestId } from "../ids.ts";
+import type { Mutable } from "../mutable.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import type { EventRef, History, Operation } from "../checks/types.ts";
 import type { CallRecord, RunRecord } from "./run.types.ts";
@@ -7,10 +8,10 @@ import type { CallRecord, RunRecord } from "./run.types.ts";
 const nsPerMs = 1e6;
 
 /** What a checker must know of a call, beyond who made it and when. */
-export type Meaning = Pick<
-  Operation,
-  "f" | "key" | "input" | "output" | "outcome" | "token" | "if" | "isMismatch" | "version" | "held"
->;
+export interface Meaning extends Mutable<Pick<Operation, "f" | "key" | "input" | "output" | "outcome">> {
+  /** The fields that most operations do not have. */
+  rare?: Pick<Operation, "token" | "if" | "isMismatch" | "version" | "held">;
+}
 
 /** A get that found nothing has the answer null, and one that found concurrent values has a list. */
 export function meaningOfData({ call: { request }, outcome, answer }: CallRecord): Meaning | null {
@@ -34,19 +35,26 @@ export function historyOf(
     const meaning = meaningOf(record);
     if (meaning === null) continue;
     const { call, invoked, returned, invokedAt, returnedAt, answer } = record;
-    const own = answer?.ok === true && answer.request !== undefined ? traced.get(answer.request) : undefined;
-    operations.push({
+    const own =
+      answer?.ok === true && answer.request !== undefined ? traced.get(answer.request)!.refs : undefined;
+    const { f, key, input, output, outcome, rare } = meaning;
+    const operation: Mutable<Operation> = {
       id: operations.length,
       process: call.client,
-      ...meaning,
+      f,
+      key,
+      input,
+      output,
+      outcome,
       invoked,
       // A write without an answer may still take effect later.
-      returned: meaning.outcome === "unknown" ? Number.POSITIVE_INFINITY : returned,
+      returned: outcome === "unknown" ? Number.POSITIVE_INFINITY : returned,
       invokedNs: Math.round(invokedAt * nsPerMs),
       returnedNs: returnedAt === null ? null : Math.round(returnedAt * nsPerMs),
       node: call.node,
-      ...(own !== undefined && { events: own }),
-    });
+    };
+    if (own !== undefined && own.length > 0) operation.events = own;
+    operations.push(rare === undefined ? operation : Object.assign(operation, rare));
   }
   return operations;
 }
@@ -55,19 +63,18 @@ export function historyOf(
 function eventsByRequest(
   calls: readonly CallRecord[],
   events: readonly RecordedEvent[],
-): ReadonlyMap<RequestId, readonly EventRef[]> {
-  const asked = new Map<RequestId, NodeId>();
+): ReadonlyMap<RequestId, { readonly refs: readonly EventRef[] }> {
+  const asked = new Map<RequestId, { readonly node: NodeId; readonly refs: EventRef[] }>();
   for (const { call, answer } of calls) {
-    if (answer?.ok === true && answer.request !== undefined) asked.set(answer.request, call.node);
+    if (answer?.ok === true && answer.request !== undefined)
+      asked.set(answer.request, { node: call.node, refs: [] });
   }
-  const refs = new Map<RequestId, EventRef[]>();
-  for (const { request, type, name, node, life, seq } of events) {
-    if (request === undefined || type !== "local" || (name !== "request" && name !== "reply")) continue;
-    if (asked.get(request) !== node) continue;
-    const ref = { node, life, seq };
-    const known = refs.get(request);
-    if (known === undefined) refs.set(request, [ref]);
-    else known.push(ref);
+  for (const event of events) {
+    const { name } = event;
+    if (name !== "request" && name !== "reply") continue;
+    const { request, type, node, life, seq } = event;
+    const known = request === undefined || type !== "local" ? undefined : asked.get(request);
+    if (known?.node === node) known.refs.push({ node, life, seq });
   }
-  return refs;
+  return asked;
 }

@@ -24,16 +24,15 @@ import {
 
 export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Unexplained | null {
   const { writes } = history;
-  const puts = Map.groupBy(writes.filter(isPut), ({ operation }) => operation.input as string);
+  const everyPut = writes.filter(isPut);
+  const puts = Map.groupBy(everyPut, ({ operation }) => operation.input as string);
   const mayEnd = (other: ClientOperation, write: ClientOperation) =>
     isLastOnly ? other !== write : mayReplace(other, write);
   /**
    * Each put, with the first write that may explain why a read does not show it. The writes are in the order of
    * invocation: if any such ender is in time for a read, the first one is.
    */
-  const enders = writes
-    .filter(isPut)
-    .map((put) => ({ put, first: writes.find((other) => mayEnd(other, put)) }));
+  const enders = everyPut.map((put) => ({ put, first: writes.find((other) => mayEnd(other, put)) }));
   const deletes = writes.filter(isDelete);
   const based = writes.filter(({ basis }) => basis !== null);
 
@@ -51,20 +50,18 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
   return null;
 
   function missing(read: ClientOperation, sources: readonly ClientOperation[]): Unexplained | null {
-    let any: ClientOperation | undefined;
-    let last: ClientOperation | undefined;
     for (const { put, first } of enders) {
       if (!isInTime(read, put)) break;
-      if (!history.isOwed(read, put)) continue;
-      if ((first === undefined || !isInTime(read, first)) && !sources.includes(put))
+      if (first !== undefined && isInTime(read, first)) continue;
+      if (!sources.includes(put) && history.isOwed(read, put))
         return isLost(read, put, "Nobody wrote or deleted the key with knowledge of it.");
-      any ??= put;
-      last = put;
     }
-    if (any === undefined || last === undefined) return null;
+    const isOwed = (put: ClientOperation) => history.isOwed(read, put);
+    const last = everyPut.findLast(isOwed);
+    if (last === undefined) return null;
     if (isLastOnly) {
       const isExplained = sources.length > 0 || deletes.some((write) => isInTime(read, write));
-      return isExplained ? null : isLost(read, any, "Nobody deleted the key.");
+      return isExplained ? null : isLost(read, everyPut.find(isOwed)!, "Nobody deleted the key.");
     }
     const isAfter = ({ operation }: ClientOperation) => operation.returned > last.operation.invoked;
     if (sources.some(isAfter) || deletes.some((write) => isInTime(read, write) && isAfter(write)))

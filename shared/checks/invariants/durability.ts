@@ -175,7 +175,8 @@ function keptDots(
   believe: boolean,
 ): Set<string> {
   const kept = new Set(held.keys());
-  const dots = new Map(writes.flatMap(({ dot }) => (dot === null ? [] : [[dot, parseDot(dot)] as const])));
+  const dots = new Set<string>();
+  for (const { dot } of writes) if (dot !== null) dots.add(dot);
   // A held version that no reply has named may come from a write that was not answered.
   const unnamed = Map.groupBy(
     [...held].filter(([name]) => !dots.has(name)).map(([, version]) => version),
@@ -190,9 +191,9 @@ function keptDots(
       ? covers(write, dot)
       : believe &&
         heldAs(write).some(({ contexts }) => contexts.some((context) => !context || isSeen(dot, context)));
-  let unexplained = Array.from(dots, ([name, dot]) => ({ name, dot }));
+  let unexplained = [...dots].map((name) => ({ name, dot: parseDot(name) }));
   const counted = new Set<WrittenVersion>();
-  for (let hasGrown = true; hasGrown;) {
+  for (let hasGrown = true; hasGrown && unexplained.length > 0;) {
     hasGrown = false;
     // Newest first, because a write explains the absence of older ones.
     for (const write of writes.toReversed()) {

@@ -43,7 +43,10 @@ export function* staleReads(
   accesses: readonly Access[],
 ): Generator<{ readonly read: Access; readonly missed: Access }> {
   for (const ofKey of Map.groupBy(accesses, ({ operation }) => operation.key ?? "").values()) {
-    const writes = ofKey.flatMap(writtenBy).sort((a, b) => returned(a) - returned(b));
+    const writes = ofKey
+      .filter(({ dot }) => dot !== null)
+      .map(writtenBy)
+      .sort((a, b) => returned(a) - returned(b));
     const reads = ofKey.filter(({ dot }) => dot === null).sort((a, b) => invoked(a) - invoked(b));
     /** The newest acknowledged write of each coordinator. */
     const newest = new Map<string, Written>();
@@ -74,6 +77,7 @@ function stale(verdicts: Verdicts, write: Access, read: Access): Verdict {
 const invoked = ({ operation }: Access) => operation.invoked;
 const returned = ({ access }: Written) => access.operation.returned;
 
-function writtenBy(access: Access): Written[] {
-  return access.dot === null ? [] : [{ access, ...parseDot(access.dot) }];
+function writtenBy(access: Access): Written {
+  const { node, counter } = parseDot(access.dot!);
+  return { access, node, counter };
 }

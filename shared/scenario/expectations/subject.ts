@@ -2,7 +2,7 @@
 import type { EventRef, Limits, Verdict } from "../../checks/types.ts";
 import type { NodeId } from "../../ids.ts";
 import { Causality } from "../../trace/causality.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { History, timeOrder } from "../../trace/history.ts";
 import type { Dialect } from "../dialect.ts";
 import { candidates } from "../match.ts";
@@ -38,6 +38,7 @@ export class Subject<View extends NodeView = NodeView> {
   #history: History | null = null;
   #causality: Causality | null = null;
   #inTime: readonly RecordedEvent[] | null = null;
+  #ofLab: readonly RecordedEvent[] | null = null;
 
   constructor(scenario: Scenario, record: RunRecord, limits: Limits, dialect: Dialect) {
     this.dialect = dialect;
@@ -61,6 +62,11 @@ export class Subject<View extends NodeView = NodeView> {
    */
   get inTime(): readonly RecordedEvent[] {
     return (this.#inTime ??= [...this.record.events].sort(timeOrder));
+  }
+
+  /** The events of the lab's lane. */
+  get ofLab(): readonly RecordedEvent[] {
+    return (this.#ofLab ??= this.record.events.filter(({ node }) => node === labLane));
   }
 
   /** The states of the running nodes at the end. */

@@ -1,5 +1,6 @@
 /** The history of a run of the store: put, get, delete and cas of a key, txn, and mint. */
 import type { History } from "../../checks/types.ts";
+import { withoutAbsent } from "../../fields.ts";
 import { historyOf, type Meaning, meaningOfData } from "../history.ts";
 import type { CallRecord, DataRequest, RunRecord } from "../run.types.ts";
 import type { TransactionRequest } from "./requests.ts";
@@ -21,9 +22,11 @@ function meaningOf(record: CallRecord): Meaning | null {
     outcome,
     answer,
   } = record;
-  const token = "token" in request && { token: request.token };
-  if (request.kind === "data") return { ...ofData(request, record), ...token };
-  if (request.kind === "transaction") return { ...ofTransaction(request, record), ...token };
+  if (request.kind === "data" || request.kind === "transaction") {
+    const meaning = request.kind === "data" ? ofData(request, record) : ofTransaction(request, record);
+    if (request.token !== undefined) meaning.rare = { ...meaning.rare, token: request.token };
+    return meaning;
+  }
   if (request.kind !== "act" || request.act.kind !== "mint") return null;
   return {
     f: "mint",
@@ -38,11 +41,13 @@ function ofData({ op, value, expected }: DataRequest, record: CallRecord): Meani
   const { answer } = record;
   const version =
     answer?.ok === true && op !== "delete" ? raftDot.exec(answer.dots?.[0] ?? "")?.[1] : undefined;
-  const plain = { ...meaningOfData(record)!, ...(version !== undefined && { version: Number(version) }) };
+  const plain = meaningOfData(record)!;
+  if (version !== undefined) plain.rare = { version: Number(version) };
   if (expected === undefined) return plain;
   const isMismatch = answer?.ok === false && answer.code === "compare_failed";
   // A write that expects a version keeps its condition; see checks/conditions.
-  if ("version" in expected) return { ...plain, if: expected, ...(isMismatch && { isMismatch }) };
+  if ("version" in expected)
+    return { ...plain, rare: { ...plain.rare, if: expected, ...(isMismatch && { isMismatch }) } };
   // A cas that found another value has read the key, so its answer is checked too.
   return {
     ...plain,
@@ -62,7 +67,6 @@ function ofTransaction(request: TransactionRequest, { outcome, answer }: CallRec
     input: historySteps(request),
     output: answer?.ok === true ? historySteps(request, result) : null,
     outcome,
-    ...(version !== undefined && { version }),
-    ...(held !== undefined && { held }),
+    rare: withoutAbsent({ version, held }),
   };
 }

@@ -64,8 +64,8 @@ export const judgeUniqueIds: Judge<"unique-ids"> = (areUnique, subject) => {
 };
 
 /** The number of replicas: that of the scenario, unless a step gave all nodes another one. */
-function replicasAtEnd({ scenario, record }: Subject): number {
-  const change = record.events.findLast(
+function replicasAtEnd({ scenario, ofLab }: Subject): number {
+  const change = ofLab.findLast(
     ({ op, name, detail }) =>
       op === "lab" && name === "settings" && detail?.["n"] !== undefined && detail["node"] === undefined,
   );

@@ -10,7 +10,8 @@ import type { Unexplained } from "../../../checks/explained-reads/key-history.ts
 import type { Access } from "../../../checks/invariants/fresh-reads.ts";
 import type { Operation } from "../../../checks/types.ts";
 import { did } from "../../../checks/describe.ts";
-import { emptyClock, merge } from "../../../clock/vector-clock.ts";
+import { parseDot } from "../../../clock/dotted.ts";
+import { memoise } from "../../../memoise.ts";
 import { asSentence } from "../../../text/phrases.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { isStrongCall } from "../strong.ts";
@@ -48,12 +49,9 @@ export function doubtsOf(
     const unexplained = unexplainedIn({ kind, all: operations }, () => true);
     return unexplained === null ? [] : contradiction(unexplained);
   });
-  // The answer to a repeated write has the dot of the first attempt.
-  const firsts = accessesOf(subject, (call) => !isStrong(call) && !(call.answer?.ok && call.answer.repeated));
-  const byKey = Map.groupBy(firsts, ({ operation }) => operation.key ?? "");
   return [
     ...byValues.toSorted((a, b) => Number(b.isLoss) - Number(a.isLoss)),
-    ...[...byKey].flatMap(([key, accesses]) => (isWanted(key) ? usedAgain(accesses) : [])),
+    ...dotsUsedAgain(subject).filter(({ proof }) => isWanted(proof[0]!.key ?? "")),
     ...(record.calls.some(isStrong) ? ofStrongKeys(subject) : []),
   ];
 }
@@ -65,19 +63,30 @@ function contradiction({ summary, why, proof, isLoss = false }: Unexplained): Do
   return { isLoss, found: [lead, summary, ...why].join(" "), proof };
 }
 
+const dotsUsedAgain = memoise((subject: Subject): Doubt[] => {
+  // The answer to a repeated write has the dot of the first attempt.
+  const firsts = accessesOf(
+    subject,
+    (call) => !isStrongCall(call, subject.scenario.cluster) && !(call.answer?.ok && call.answer.repeated),
+  );
+  return [...Map.groupBy(firsts, ({ operation }) => operation.key).values()].flatMap(usedAgain);
+});
+
 /** The first write of a key whose dot an answer had covered before the write began. */
 function usedAgain(accesses: readonly Access[]): Doubt[] {
   const byReturn = accesses.toSorted((a, b) => a.operation.returned - b.operation.returned);
-  let seen = emptyClock;
+  const seen = new Map<string, number>();
   let next = 0;
   for (const { operation, dot } of accesses) {
-    for (; byReturn[next]!.operation.returned < operation.invoked; next++)
-      seen = merge(seen, byReturn[next]!.seen);
+    for (; byReturn[next]!.operation.returned < operation.invoked; next++) {
+      const context = byReturn[next]!.seen;
+      for (const node in context) if (context[node]! > (seen.get(node) ?? 0)) seen.set(node, context[node]!);
+    }
     if (dot === null) continue;
-    const colon = dot.lastIndexOf(":");
-    const [writer, counter] = [dot.slice(0, colon), Number(dot.slice(colon + 1))];
-    if (counter > (seen[writer] ?? 0)) continue;
-    const how = asSentence(`${did(operation)} as ${dot}, after an answer had seen ${writer}:${seen[writer]}`);
+    const { node: writer, counter } = parseDot(dot);
+    const highest = seen.get(writer) ?? 0;
+    if (counter > highest) continue;
+    const how = asSentence(`${did(operation)} as ${dot}, after an answer had seen ${writer}:${highest}`);
     const found = `The dots cannot be believed, because ${writer} has counted from the beginning again. ${how} Use "explained-reads", which judges by values.`;
     return [{ isLoss: false, found, proof: [operation] }];
   }

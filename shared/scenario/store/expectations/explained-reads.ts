@@ -18,7 +18,6 @@ import { memoise } from "../../../memoise.ts";
 import { behaviourOf, Strategies } from "../../../store/replication/strategies/behaviours.ts";
 import type { CallRecord } from "../../run.types.ts";
 import type { StoreView } from "../requests.ts";
-import { labLane } from "../../../trace/event.ts";
 import { quorumOf } from "../quorum.ts";
 import { isStrongCall } from "../strong.ts";
 import { lostKeys } from "./lost-keys.ts";
@@ -137,16 +136,16 @@ const ringActs: ReadonlySet<string> = new Set(["node-removed", "stop", "wipe", "
  * quorums with which the cluster was started, and otherwise for any two quorums that meet. Copies on stand-ins do not
  * count.
  */
-function meetsIn({ scenario, record }: Subject, callOf: ReadonlyMap<number, CallRecord>) {
+function meetsIn({ scenario, ofLab }: Subject, callOf: ReadonlyMap<number, CallRecord>) {
   const { cluster } = scenario;
   const usual = quorumOf(cluster);
-  const ofLab = record.events.filter(({ node }) => node === labLane);
   const added = ofLab.filter(({ name }) => name === "node-added").length;
   const isStill =
     ofLab.length > 0 && added <= cluster.nodes.length && !ofLab.some(({ name }) => ringActs.has(name));
   const askedOf = memoise(({ id }: Operation) => {
     const request = callOf.get(id)!.call.request as Extract<CallRecord["call"]["request"], { kind: "data" }>;
-    return { ...usual, isSloppy: request.sloppy ?? cluster.replication?.sloppy ?? false, ...request.quorum };
+    const { n = usual.n, r = usual.r, w = usual.w } = request.quorum ?? {};
+    return { n, r, w, isSloppy: request.sloppy ?? cluster.replication?.sloppy ?? false };
   });
   return (read: Operation, write: Operation): boolean => {
     if (!callOf.has(read.id)) return true;

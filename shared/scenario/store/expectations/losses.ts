@@ -13,7 +13,7 @@ import { amountOf, isSingular, type Range, rangeOf, verdictOn } from "../../expe
 import { isWrite } from "../../expectations/clients.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
-import { accessesOf, writtenVersions } from "./writes.ts";
+import { accessesOf, requestedVersions, writtenVersions } from "./writes.ts";
 
 const ofKey = (key: string | undefined) => (key === undefined ? "" : ` of key ${key}`);
 const isOf = (key: string | undefined) => (operation: Operation) =>
@@ -48,7 +48,10 @@ export const judgeNoLostWrites: Judge<"no-lost-writes"> = (_, subject) => {
   if (!writes.some((call) => call.outcome === "ok")) {
     return result(words, "unknown", "No write was acknowledged.");
   }
-  const verdict = checkDurability(writtenVersions(subject), subject.running);
+  // The trace is needed only when the answers do not explain every write that is gone.
+  const byAnswers = checkDurability(requestedVersions(subject), subject.running);
+  const verdict =
+    byAnswers.verdict === "valid" ? byAnswers : checkDurability(writtenVersions(subject), subject.running);
   if (
     verdict.verdict === "invalid" &&
     events.length === 0 &&

@@ -42,7 +42,8 @@ export const judgeSameView: Judge<"same-view"> = ({ node, about, statuses, after
   return result(label, "holds", `It was the same ${turns.length} times.`, proof);
 };
 
-export const judgeSettled: Judge<"settled"> = (_, { running, inTime }) => {
+export const judgeSettled: Judge<"settled"> = (_, subject) => {
+  const { running } = subject;
   const label = "at the end every running node sees the running ones alive, and no others";
   if (running.length === 0) return result(label, "unknown", "No node was running at the end.");
   const nodes = running.map((view) => view.node);
@@ -51,7 +52,7 @@ export const judgeSettled: Judge<"settled"> = (_, { running, inTime }) => {
     const other = nodes.find((one) => !alive.has(one)) ?? [...alive].find((one) => !nodes.includes(one));
     if (other === undefined) continue;
     const status = members.find((member) => member.node === other)?.status ?? "not known at all";
-    const last = inTime.findLast((event) => event.node === node && isBelief(event, other));
+    const last = subject.inTime.findLast((event) => event.node === node && isBelief(event, other));
     const is = nodes.includes(other) ? "runs" : "does not run";
     const found = `For ${node}, ${other} is ${status}, but it ${is}.`;
     return result(label, "violated", found, last === undefined ? [] : [last]);

@@ -9,7 +9,7 @@
  */
 import type { WrittenVersion } from "../../../checks/invariants/durability.ts";
 import type { Access } from "../../../checks/invariants/fresh-reads.ts";
-import { isNameOf } from "../../../clock/dotted.ts";
+import { isNameOf, parseDot } from "../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
@@ -40,28 +40,35 @@ export function accessesOf(subject: Subject, isWanted: (call: CallRecord) => boo
   return accesses;
 }
 
-export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
-  const writes = dataCallsOf(subject).filter(({ record }) => isWrite(record));
-  const traced = tracedWrites(subject);
+/** The writes that clients asked for, as their answers describe them. */
+export function requestedVersions(subject: Subject): readonly WrittenVersion[] {
   /** The answer to a repeated write shows the present state of the key, not the state of the first attempt. */
-  const overwroteFirst = (dot: string | undefined) => traced.find((write) => write.dot === dot)?.overwrote;
-  const requested = writes.map(({ operation, record: { call, answer } }): WrittenVersion => {
+  const overwroteFirst = (dot: string | undefined) =>
+    tracedWrites(subject).find((write) => write.dot === dot)?.overwrote;
+  return writesOf(subject).map(({ operation, record: { call, answer } }): WrittenVersion => {
     const context = call.request.kind === "data" ? call.request.context : undefined;
     const answered = answer?.ok === true ? answer : null;
     const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
     return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
   });
+}
+
+const writesOf = (subject: Subject) => dataCallsOf(subject).filter(({ record }) => isWrite(record));
+
+/** The requested versions, and those that only the trace shows. These can only explain why others are gone. */
+export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
+  const requested = requestedVersions(subject);
   const known = new Set(requested.map(({ dot }) => dot));
   // It is not known which of the unanswered writes had their own context. So for their keys, none of these writes
   // explains a missing version.
   const guarded = new Set(
-    writes.flatMap(({ record: { call, outcome } }) =>
+    writesOf(subject).flatMap(({ record: { call, outcome } }) =>
       call.request.kind === "data" && call.request.context !== undefined && outcome !== "ok"
         ? [call.request.key]
         : [],
     ),
   );
-  const unanswered = traced.filter(
+  const unanswered = tracedWrites(subject).filter(
     ({ dot, operation }) => !known.has(dot) && !(guarded as ReadonlySet<string | null>).has(operation.key),
   );
   return [...requested, ...unanswered];
@@ -96,7 +103,7 @@ class Holdings {
 }
 
 /** Every version that a coordinator wrote, with everything of its key that it had stored or got from others before. */
-function tracedWrites({ inTime }: Subject): WrittenVersion[] {
+const tracedWrites = memoise(({ inTime }: Subject): WrittenVersion[] => {
   const writes: WrittenVersion[] = [];
   const holdings = new Holdings();
   for (const event of inTime) {
@@ -104,14 +111,14 @@ function tracedWrites({ inTime }: Subject): WrittenVersion[] {
     if (type !== "local") continue;
     if (name === "start" && detail?.["keys"] === 0) holdings.lost(node);
     if (name === "handover") addHanded(holdings, event);
-    const dot = name === "stored" ? parseDot(text(detail?.["dot"])) : null;
+    const dot = name === "stored" ? text(detail?.["dot"]) : null;
     if (dot === null || key === undefined) continue;
-    if (isNameOf(dot.node, (each) => each === node))
-      writes.push(written(event, `${dot.node}:${dot.counter}`, holdings.of(node, key)));
-    holdings.gained(event, key, { [dot.node]: dot.counter });
+    const { node: writer, counter } = parseDot(dot);
+    if (isNameOf(writer, (each) => each === node)) writes.push(written(event, dot, holdings.of(node, key)));
+    holdings.gained(event, key, { [writer]: counter });
   }
   return writes;
-}
+});
 
 /** One event for many keys. The node gets them in the state that the sender had when this node last heard from it. */
 function addHanded(holdings: Holdings, event: RecordedEvent): void {
@@ -120,12 +127,6 @@ function addHanded(holdings: Holdings, event: RecordedEvent): void {
   for (const key of texts(event.detail?.["keys"])) {
     holdings.gained(event, key, holdings.of(from, key, event.clock?.[from]));
   }
-}
-
-function parseDot(dot: string | null): { readonly node: string; readonly counter: number } | null {
-  const colon = dot?.lastIndexOf(":") ?? -1;
-  if (dot === null || colon < 1) return null;
-  return { node: dot.slice(0, colon), counter: Number(dot.slice(colon + 1)) };
 }
 
 /**
