@@ -3,6 +3,7 @@
  * is not an event of a node.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
+import type { Mutable } from "../mutable.ts";
 import type { Emitted, Envelope, NodeKind } from "./types.ts";
 
 /**
@@ -18,16 +19,10 @@ export function lostEvent(
   rule: string | null = null,
 ): Emitted {
   const { op, key, request } = kind.describe(body);
-  return {
-    at,
-    type: "lost",
-    op,
-    name: body.kind,
-    clock: null,
-    message: id,
-    ...(peer === null ? {} : { peer }),
-    ...(key === undefined ? {} : { key }),
-    ...(request === undefined ? {} : { request }),
-    detail: rule === null ? { reason } : { reason, rule },
-  };
+  const event: Mutable<Emitted> = { at, type: "lost", op, name: body.kind, clock: null, message: id };
+  if (peer !== null) event.peer = peer;
+  if (key !== undefined) event.key = key;
+  if (request !== undefined) event.request = request;
+  event.detail = rule === null ? { reason } : { reason, rule };
+  return event;
 }

@@ -1,4 +1,5 @@
 /** How the clients of a run interpret the answers of their node. It is the same in the simulator and over HTTP. */
+import type { Mutable } from "../mutable.ts";
 import type { Json } from "../trace/event.ts";
 import type { CallAnswer, CallSuccess, ClientCall } from "./run.types.ts";
 
@@ -21,14 +22,13 @@ export const callAnswered = (result: unknown): CallAnswer => ({
   result: result as Json,
 });
 
-interface DataAnswered extends Omit<CallSuccess, "ok" | "session" | "repeated"> {
-  readonly session?: CallSuccess["session"] | undefined;
-  readonly repeated?: boolean | undefined;
+/** Adds to `answer` what only some answers have. */
+export function dataAnswered(
+  answer: Mutable<CallSuccess>,
+  session: CallSuccess["session"],
+  isRepeated: boolean | undefined,
+): CallAnswer {
+  if (session !== undefined) answer.session = session;
+  if (isRepeated === true) answer.repeated = true;
+  return answer;
 }
-
-export const dataAnswered = ({ session, repeated, ...others }: DataAnswered): CallAnswer => ({
-  ok: true,
-  ...others,
-  ...(session !== undefined && { session }),
-  ...(repeated === true && { repeated }),
-});

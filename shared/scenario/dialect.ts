@@ -6,6 +6,7 @@
  */
 import type { History } from "../checks/types.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
+import type { Mutable } from "../mutable.ts";
 import type { Problem } from "../text/settings/problem.ts";
 import type { Causality } from "../trace/causality.ts";
 import type { Detail, RecordedEvent, TraceEvent } from "../trace/event.ts";
@@ -60,7 +61,7 @@ export interface KindWatch {
 
 export interface KindActs {
   /** Adds the action's options to its request, when the client's turn has come. */
-  withOptions(request: DataRequest, action: DataAction, client: string): Made | string;
+  withOptions(request: Mutable<DataRequest>, action: DataAction, client: string): Made | string;
   /** Like {@link Acts.perform}. */
   perform(action: KindAction, done: Done, client: string | undefined): void;
 }

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../ids.ts";
 import { rowsTable } from "../node/define-node.ts";
 import type { Emitted, KeyRequest, KeyResult, NodeKind } from "../node/types.ts";
-import { callAnswered, dataAnswered } from "../scenario/client-answers.ts";
+import { callAnswered } from "../scenario/client-answers.ts";
 import type { ClientCall } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import type { Detail } from "../trace/event.ts";
@@ -48,7 +48,7 @@ export const plainAdapter = (kind: NodeKind): KindAdapter => ({
       const asked: KeyRequest = { kind: "data", op, key, ...(value !== undefined && { value }) };
       return {
         request: asked,
-        answer: ({ values }: KeyResult, id) => dataAnswered({ values, request: id }),
+        answer: ({ values }: KeyResult, id) => ({ ok: true, values, request: id }),
       };
     }
     if (request.kind !== "call")

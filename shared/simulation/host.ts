@@ -29,7 +29,7 @@ import type {
   Tagged,
 } from "../node/types.ts";
 import type { SimulatedDisk } from "./disk.ts";
-import { Timed, usOf, type VirtualTime } from "./virtual-time.ts";
+import { usOf, type VirtualTime } from "./virtual-time.ts";
 
 export interface HostOwner {
   readonly time: VirtualTime;
@@ -49,8 +49,8 @@ export interface Caller<Answer> {
   broken(): void;
 }
 
-const nothingOf = (events: readonly Emitted[]): NodeOutput => ({
-  mutations: none,
+const outputOf = (events: readonly Emitted[], mutations: NodeOutput["mutations"] = none): NodeOutput => ({
+  mutations,
   isClaimed: false,
   messages: none,
   replies: none,
@@ -58,18 +58,16 @@ const nothingOf = (events: readonly Emitted[]): NodeOutput => ({
   operations: none,
 });
 
-class Tick extends Timed {
-  readonly #host: SimulatedHost;
+const withoutMutations = ({ isClaimed, messages, replies, events, operations }: NodeOutput): NodeOutput => ({
+  mutations: none,
+  isClaimed,
+  messages,
+  replies,
+  events,
+  operations,
+});
 
-  constructor(host: SimulatedHost) {
-    super();
-    this.#host = host;
-  }
-
-  override fire(): void {
-    this.#host.timerFired(this);
-  }
-}
+const tick: NodeInput = { kind: "tick" };
 
 export class SimulatedHost {
   readonly node: NodeId;
@@ -94,7 +92,10 @@ export class SimulatedHost {
   #isFlushOver = false;
   #isPaused = false;
   #hasEnded = false;
-  #timer: Tick | null = null;
+  /** The time for which the timer is set; null when it is not set. */
+  #timerUs: number | null = null;
+  /** Counts how often the timer was set, so that a replaced one does nothing. */
+  #timers = 0;
   #requests = 0;
 
   constructor(kind: NodeKind, context: NodeContext, found: Disk, disk: SimulatedDisk, owner: HostOwner) {
@@ -124,7 +125,7 @@ export class SimulatedHost {
 
   input(input: NodeInput): void {
     if (this.#hasEnded) return;
-    if (this.#isBlocked) {
+    if (this.#isBlocked()) {
       this.#inbox.push(input);
       return;
     }
@@ -134,11 +135,11 @@ export class SimulatedHost {
   /** Adds an event that the core does not know to the lane, with the time at which the process can write it. */
   emit(event: Emitted): void {
     if (this.#hasEnded) return;
-    if (this.#isBlocked) {
+    if (this.#isBlocked()) {
       this.#inbox.push({ kind: "emit", event });
       return;
     }
-    this.#commit([nothingOf([event])]);
+    this.#commit([outputOf([event])]);
   }
 
   /** `Answer` is the outcome that the node's kind gives to this request. */
@@ -174,21 +175,18 @@ export class SimulatedHost {
     const inFlight = this.#inFlight;
     this.#inFlight = null;
     this.#inbox = [];
-    this.#timer = null;
     for (const caller of this.#replies.values()) caller.broken();
     this.#replies.clear();
     return inFlight;
   }
 
-  /** Only for this host's own timer. */
-  timerFired(timer: Tick): void {
-    if (timer !== this.#timer) return;
-    this.#timer = null;
-    if (this.#isBlocked) return;
-    this.#commit(this.#tickIfDue());
+  #timerFired(timer: number): void {
+    if (timer !== this.#timers || this.#hasEnded) return;
+    this.#timerUs = null;
+    if (!this.#isBlocked()) this.#commit(this.#tickIfDue());
   }
 
-  get #isBlocked(): boolean {
+  #isBlocked(): boolean {
     return this.#isPaused || this.#inFlight !== null;
   }
 
@@ -198,7 +196,7 @@ export class SimulatedHost {
 
   #tickIfDue(): NodeOutput[] {
     const { deadline } = this.core;
-    return deadline !== null && deadline <= this.#time.now ? [this.#step({ kind: "tick" })] : [];
+    return deadline !== null && deadline <= this.#time.now ? [this.#step(tick)] : [];
   }
 
   /** Ends the turn with these outputs: makes them durable and then sends them. */
@@ -220,10 +218,10 @@ export class SimulatedHost {
     }
     if (this.repliesEarly) this.#overtake(outputs, clock);
     if (outputs.some(({ isClaimed }) => isClaimed)) return this.#flush(outputs, clock);
-    const leaving = outputs.map((output) => ({ ...output, mutations: none }));
+    const leaving = outputs.map(withoutMutations);
     this.#disk.commit(leaving, clock, false);
     this.#flush(
-      outputs.map((output) => ({ ...nothingOf(none), mutations: output.mutations })),
+      outputs.map((output) => outputOf(none, output.mutations)),
       clock,
     );
     this.#release(leaving);
@@ -273,7 +271,7 @@ export class SimulatedHost {
     const turn = this.#tickIfDue();
     for (const waiting of inbox) {
       const isStep = waiting.kind !== "emit";
-      turn.push(isStep ? this.#step(waiting) : nothingOf([{ ...waiting.event, at: this.#time.now }]));
+      turn.push(isStep ? this.#step(waiting) : outputOf([{ ...waiting.event, at: this.#time.now }]));
     }
     this.#commit(turn);
   }
@@ -290,9 +288,13 @@ export class SimulatedHost {
   #arm(): void {
     const { deadline } = this.core;
     if (deadline === null) return;
-    const at = Math.max(this.#time.us, usOf(deadline));
-    if (this.#timer !== null && this.#timer.at <= at) return;
-    this.#timer = new Tick(this);
-    this.#time.schedule(this.#timer, at);
+    const us = Math.max(this.#time.us, usOf(deadline));
+    if (this.#timerUs === null || us < this.#timerUs) this.#setTimer(us);
+  }
+
+  #setTimer(us: number): void {
+    const timer = (this.#timers += 1);
+    this.#timerUs = us;
+    this.#time.at(us, () => this.#timerFired(timer));
   }
 }

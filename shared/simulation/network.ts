@@ -17,7 +17,7 @@ import { lostEvent } from "../node/lost-event.ts";
 import { disagreement } from "../node/agreement.ts";
 import type { SimulatedHost } from "./host.ts";
 import type { Streams } from "./streams.ts";
-import { Timed, type VirtualTime } from "./virtual-time.ts";
+import type { VirtualTime } from "./virtual-time.ts";
 
 interface Sent {
   readonly host: SimulatedHost;
@@ -37,25 +37,6 @@ export interface NetworkOptions {
 const restingUs = 1_000;
 /** Time-out of a handshake with a paused process. */
 const handshakeUs = 2_000_000;
-
-class Arrival extends Timed implements Sent {
-  readonly host: SimulatedHost;
-  readonly message: OutgoingMessage;
-  readonly link: SimulatedLink;
-  readonly sentUs: number;
-
-  constructor(link: SimulatedLink, { host, message }: Sent, sentUs: number) {
-    super();
-    this.link = link;
-    this.host = host;
-    this.message = message;
-    this.sentUs = sentUs;
-  }
-
-  override fire(): void {
-    this.link.network.arrive(this);
-  }
-}
 
 /** A link on virtual time, with the state of its connection. */
 class SimulatedLink extends Link<Sent> {
@@ -89,7 +70,8 @@ class SimulatedLink extends Link<Sent> {
   }
 
   protected override carry(sent: Sent, arrivalUs: number): void {
-    this.#time.schedule(new Arrival(this, sent, this.#time.us), arrivalUs);
+    const sentUs = this.#time.us;
+    this.#time.at(arrivalUs, () => this.network.arrive(this, sent, sentUs));
   }
 
   protected override cut(): void {
@@ -119,36 +101,32 @@ export class SimulatedNetwork {
   }
 
   send(host: SimulatedHost, message: OutgoingMessage): void {
-    const to = this.#nodes.get(message.to.address);
-    if (to === host.node) {
-      this.#time.after(0, () => host.input({ kind: "message", envelope: message.envelope }));
-      return;
-    }
-    if (to === undefined) {
-      this.recordLoss({ host, message }, message.to.node, "unreachable");
-      const { envelope, to: nobody } = message;
-      this.#time.after(0, () => host.input({ kind: "unreachable", to: nobody, undelivered: [envelope.id] }));
-      return;
-    }
+    const link = this.#linkOf(host.node, message.to.address);
+    if (link === undefined) return this.#sendWithoutLink(host, message);
     const sent = { host, message };
     const { body } = message.envelope;
     const decision = this.#rules.isEmpty
       ? pass
-      : this.#rules.decide({ from: host.node, to, kind: body.kind, key: host.kind.describe(body).key }, sent);
-    this.#link(host.node, to, message.to.address).send(sent, decision);
+      : this.#rules.decide(
+          { from: host.node, to: link.to, kind: body.kind, key: host.kind.describe(body).key },
+          sent,
+        );
+    link.send(sent, decision);
   }
 
   /** Replaces the rules in force. Messages that ended rules have held go on now. */
   setRules(rules: readonly ActiveRule[]): void {
-    for (const sent of this.#rules.replace(rules)) {
-      const { to } = sent.message;
-      const node = this.#nodes.get(to.address);
-      if (node !== undefined) this.#link(sent.host.node, node, to.address).enter(sent);
-    }
+    for (const sent of this.#rules.replace(rules))
+      this.#linkOf(sent.host.node, sent.message.to.address)?.enter(sent);
   }
 
-  link(from: NodeId, to: NodeId): Link<Sent> {
-    return this.#link(from, to, simulatedAddress(to));
+  link(from: NodeId, to: NodeId): SimulatedLink {
+    const address = simulatedAddress(to);
+    let links = this.#links.get(from);
+    if (links === undefined) this.#links.set(from, (links = new Map()));
+    let link = links.get(address);
+    if (link === undefined) links.set(address, (link = new SimulatedLink(this, from, to, this.#options)));
+    return link;
   }
 
   /** The node is gone for good. If another one comes under its name, its links have the initial settings again. */
@@ -198,9 +176,8 @@ export class SimulatedNetwork {
   }
 
   /** A message has arrived at the other end of its link. */
-  arrive(arrival: Arrival): void {
-    const { link } = arrival;
-    if (link.cutAtUs >= arrival.sentUs) {
+  arrive(link: SimulatedLink, arrival: Sent, sentUs: number): void {
+    if (link.cutAtUs >= sentUs) {
       link.drop(arrival, "blocked");
       return;
     }
@@ -224,6 +201,15 @@ export class SimulatedNetwork {
     rule: string | null = null,
   ): void {
     host.emit(lostEvent(host.kind, message.envelope, to, reason, this.#time.now, rule));
+  }
+
+  /** The message is for the sender itself, or for an address that no node has. */
+  #sendWithoutLink(host: SimulatedHost, message: OutgoingMessage): void {
+    const { envelope, to } = message;
+    if (this.#nodes.has(to.address))
+      return this.#time.after(0, () => host.input({ kind: "message", envelope }));
+    this.recordLoss({ host, message }, to.node, "unreachable");
+    this.#time.after(0, () => host.input({ kind: "unreachable", to, undelivered: [envelope.id] }));
   }
 
   #hand(link: SimulatedLink, sent: Sent, target: SimulatedHost): void {
@@ -259,12 +245,12 @@ export class SimulatedNetwork {
     }
   }
 
-  #link(from: NodeId, to: NodeId, address: string): SimulatedLink {
-    let links = this.#links.get(from);
-    if (links === undefined) this.#links.set(from, (links = new Map()));
-    let link = links.get(address);
-    if (link === undefined) links.set(address, (link = new SimulatedLink(this, from, to, this.#options)));
-    return link;
+  /** Undefined for the node's own address, and for one that no node has. */
+  #linkOf(from: NodeId, address: string): SimulatedLink | undefined {
+    const known = this.#links.get(from)?.get(address);
+    if (known !== undefined) return known;
+    const to = this.#nodes.get(address);
+    return to === undefined || to === from ? undefined : this.link(from, to);
   }
 
   *#linksTo(node: NodeId): Generator<SimulatedLink> {

@@ -161,7 +161,7 @@ export class Simulation {
   #pass(): void {
     while (this.#hasNews) {
       const events = this.#fresh;
-      const isNeeded = this.#run !== null && (this.#isNeeded || this.#run.heedsAll(this.#now));
+      const isNeeded = this.#run !== null && (this.#isNeeded || this.#run.heedsAll(this.#now()));
       this.#hasNews = this.#isNeeded = false;
       if (isNeeded || events.length > 0) this.#fresh = [];
       if (isNeeded) this.#feed({ kind: "events", events });
@@ -170,19 +170,18 @@ export class Simulation {
 
   /** Passes one input at a time. Inputs that result from it wait until it has been processed. */
   #feed(input: RunInput): void {
-    this.#inputs.push(input);
-    if (this.#isFeeding) return;
+    if (this.#isFeeding) return void this.#inputs.push(input);
     this.#isFeeding = true;
-    for (let next = this.#inputs.shift(); next !== undefined; next = this.#inputs.shift()) {
+    for (let next: RunInput | undefined = input; next !== undefined; next = this.#inputs.shift()) {
       if (this.#run!.isOver) continue;
-      for (const output of this.#run!.step(next, this.#now)) this.#carryOut(output);
+      for (const output of this.#run!.step(next, this.#now())) this.#carryOut(output);
     }
     this.#isFeeding = false;
     this.#arm();
   }
 
   /** Milliseconds since the cluster was ready. */
-  get #now(): number {
+  #now(): number {
     return (this.#world.time.us - this.#readyUs) / 1_000;
   }
 
@@ -219,7 +218,7 @@ export class Simulation {
     const at = Math.max(time.us, this.#readyUs + Math.ceil(deadline * 1_000));
     if (at >= this.#tickAtUs) return;
     this.#tickAtUs = at;
-    time.after(at - time.us, () => {
+    time.at(at, () => {
       if (this.#tickAtUs !== at) return;
       this.#tickAtUs = Infinity;
       this.#feed({ kind: "tick" });
@@ -233,8 +232,9 @@ export class Simulation {
     const run = this.#run;
     for (let index = 0; index < events.length; index++) {
       const event = events[index]!;
+      const { type } = event;
       this.#count += 1;
-      const isMessage = event.type === "send" || event.type === "receive";
+      const isMessage = type === "send" || type === "receive";
       const isKept = isMessage ? this.#keepsMessages : keepEvents !== false;
       const isHeeded = !isMessage && (run === null ? this.#watch.heeds(event) : run.heeds(event, node));
       const isPassed = run !== null && (isHeeded || this.#hasEventSteps);

@@ -1,8 +1,11 @@
 /**
- * Virtual time. All scheduled events are in a heap, and the time jumps from one to the next.
+ * Virtual time. The time jumps from one scheduled event to the next.
  *
  * Time is counted in whole microseconds from a fixed epoch, so it is exact on every machine. Events at the same
  * microsecond happen in the order in which they were scheduled.
+ *
+ * Most waiting events are time-outs, which are scheduled in the order of their times. They wait in a queue, and only the
+ * others in a heap, so that the heap stays small.
  */
 import type { TimeMs } from "../ids.ts";
 
@@ -10,24 +13,13 @@ import type { TimeMs } from "../ids.ts";
 export const epochMs: TimeMs = 946_684_800_000;
 const epochUs = epochMs * 1_000;
 
-/** A scheduled event. `at` and `order` belong to VirtualTime. */
-export abstract class Timed {
-  at = 0;
-  order = 0;
-  abstract fire(): void;
-}
-
-class Action extends Timed {
-  readonly #action: () => void;
-
-  constructor(action: () => void) {
-    super();
-    this.#action = action;
-  }
-
-  override fire(): void {
-    this.#action();
-  }
+/** A scheduled event. */
+interface Timed {
+  readonly at: number;
+  readonly order: number;
+  readonly action: () => void;
+  /** The event behind it in the queue. */
+  next: Timed | null;
 }
 
 const isBefore = (a: Timed, b: Timed) => a.at < b.at || (a.at === b.at && a.order < b.order);
@@ -38,31 +30,35 @@ export class VirtualTime {
   /** The same time as nodes see it: milliseconds since 1970, with fractions. */
   now: TimeMs = epochMs;
   readonly #heap: Timed[] = [];
+  #head: Timed | null = null;
+  #tail: Timed | null = null;
   #order = 0;
 
   /** The time of the next event; Infinity when there is none. */
   get nextUs(): number {
-    return this.#heap[0]?.at ?? Infinity;
+    return this.#first()?.at ?? Infinity;
   }
 
   /** If `us` is in the past, the event is scheduled for now. */
-  schedule(timed: Timed, us: number): void {
-    timed.at = us < this.us ? this.us : us;
-    timed.order = this.#order += 1;
-    this.#push(timed);
+  at(us: number, action: () => void): void {
+    const timed: Timed = { at: Math.max(us, this.us), order: (this.#order += 1), action, next: null };
+    if (this.#head === null) this.#head = this.#tail = timed;
+    else if (timed.at >= this.#tail!.at) this.#tail = this.#tail!.next = timed;
+    else this.#push(timed);
   }
 
   after(us: number, action: () => void): void {
-    this.schedule(new Action(action), this.us + us);
+    this.at(this.us + us, action);
   }
 
   /** Jumps to the next event and runs it. Returns false when there is none up to and including `limitUs`. */
   next(limitUs: number): boolean {
-    const first = this.#heap[0];
-    if (first === undefined || first.at > limitUs) return false;
-    this.#pop();
+    const first = this.#first();
+    if (first === null || first.at > limitUs) return false;
+    if (first === this.#head) this.#head = first.next;
+    else this.#pop();
     if (first.at !== this.us) this.#goTo(first.at);
-    first.fire();
+    first.action();
     return true;
   }
 
@@ -70,6 +66,12 @@ export class VirtualTime {
   rest(us: number): void {
     if (us > this.nextUs) throw new RangeError(`something is due at ${this.nextUs} µs, before ${us} µs`);
     if (us > this.us) this.#goTo(us);
+  }
+
+  /** The queue is never empty before the heap, because its tail is the latest of all events. */
+  #first(): Timed | null {
+    const heap = this.#heap;
+    return heap.length > 0 && isBefore(heap[0]!, this.#head!) ? heap[0]! : this.#head;
   }
 
   #goTo(us: number): void {

@@ -11,7 +11,7 @@ import { inFlightMax } from "../../../shared/lab/load.ts";
 import { allFaults } from "../../../shared/lab/needs.ts";
 import type { DataRequest, LabCluster, LabKind, LabNode } from "../../../shared/lab/types.ts";
 import type { Tagged } from "../../../shared/node/types.ts";
-import { callAnswered, dataAnswered, failed } from "../../../shared/scenario/client-answers.ts";
+import { callAnswered, failed } from "../../../shared/scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { readTraceAfter } from "../../storage/trace-blobs.ts";
@@ -152,7 +152,7 @@ export class WorkerBackend implements NodeBackend {
     if (answer === undefined) return null;
     if (kind === "call") return "result" in answer ? callAnswered(answer.result) : null;
     const values = valuesSchema.safeParse(body).data;
-    return values === undefined ? null : dataAnswered({ values, request: asRequestId(answer.request_id) });
+    return values === undefined ? null : { ok: true, values, request: asRequestId(answer.request_id) };
   }
 
   protected async send(id: string, request: HttpRequest): Promise<HttpResult> {

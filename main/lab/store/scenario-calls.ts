@@ -65,14 +65,9 @@ function readData(body: unknown, op: string): CallAnswer | null {
   const parsed = answerSchema.safeParse(body);
   if (!parsed.success) return null;
   const { values, dots, dot, context, session, repeated, request_id } = parsed.data;
-  return dataAnswered({
-    values,
-    dots: op === "get" || dot === undefined ? dots : [dot],
-    context,
-    session,
-    repeated,
-    request: asRequestId(request_id),
-  });
+  const named = op === "get" || dot === undefined ? dots : [dot];
+  const request = asRequestId(request_id);
+  return dataAnswered({ ok: true, values, dots: named, context, request }, session, repeated);
 }
 
 const statuses: Readonly<Record<string, MemberStatus>> = {

@@ -1,4 +1,5 @@
 /** Draws random values from one random source. */
+import { memoise } from "../../memoise.ts";
 import { createRandom } from "../../random.ts";
 
 export interface Draw {
@@ -16,6 +17,10 @@ export interface Draw {
   /** A name, with a probability according to its weight. At least one weight must be above zero. */
   weighted<Name extends string>(weights: Readonly<Record<Name, number>>): Name;
 }
+
+const weightsAboveZero = memoise((weights: Readonly<Record<string, number>>) =>
+  Object.entries(weights).filter(([, weight]) => weight > 0),
+);
 
 export function drawFrom(seed: number): Draw {
   const random = createRandom(seed);
@@ -45,7 +50,7 @@ export function drawFrom(seed: number): Draw {
       return mixed;
     },
     weighted: (weights) => {
-      const names = Object.entries<number>(weights).filter(([, weight]) => weight > 0);
+      const names = weightsAboveZero(weights);
       let rest = random() * names.reduce((sum, [, weight]) => sum + weight, 0);
       for (const [name, weight] of names) {
         rest -= weight;

@@ -2,6 +2,7 @@
  * Carries out actions: requests of clients go to their client, all others to the world. It waits for the end of each.
  */
 import type { Key, NodeId } from "../../ids.ts";
+import type { Mutable } from "../../mutable.ts";
 import { describeAction } from "../describe.ts";
 import type { KindActs } from "../dialect.ts";
 import { formatDuration } from "../phrases.ts";
@@ -123,8 +124,8 @@ export class Acts {
 
   #data(action: DataAction, by: string | undefined, done: Done): void {
     const { node, key, client = by ?? `client-${node}`, as } = action.value;
-    const value = action.name === "put" && { value: action.value.value };
-    const request: DataRequest = { kind: "data", op: action.name, key: key as Key, ...value };
+    const request: Mutable<DataRequest> = { kind: "data", op: action.name, key: key as Key };
+    if (action.name === "put") request.value = action.value.value;
     this.ask(
       { node, client, as },
       done,

@@ -6,7 +6,9 @@
  * newer session.
  */
 import { emptyClock } from "../../clock/vector-clock.ts";
+import { withoutAbsent } from "../../fields.ts";
 import type { NodeId } from "../../ids.ts";
+import type { Mutable } from "../../mutable.ts";
 import type { Act } from "../../store/broadcast/types.ts";
 import type { KindActs } from "../dialect.ts";
 import type { CallAnswer, DataRequest } from "../run.types.ts";
@@ -67,28 +69,25 @@ export class StoreActs implements KindActs {
     }
   }
 
-  withOptions(plain: DataRequest, { value }: DataAction, client: string): Made | string {
+  withOptions(request: Mutable<DataRequest>, { value }: DataAction, client: string): Made | string {
     const { consistency, token, if: condition }: Options = value;
     // Nodes refuse these options for strong keys. Without them, the same steps can be played under every consistency.
     const { context, n, r, w, sloppy }: Options = isStrong(value, this.#cluster) ? {} : value;
     const found = this.#fromEarlierAnswers(condition, context);
     if (typeof found === "string") return found;
-    const { basis, ...earlier } = found;
-    const session = consistency === "causal" ? this.#sessionOf(client, plain.key, token) : undefined;
-    const request = {
-      ...plain,
-      ...earlier,
-      quorum: { ...(n && { n }), ...(r && { r }), ...(w && { w }) },
-      ...(sloppy !== undefined && { sloppy }),
-      ...(consistency !== undefined && { consistency }),
-      ...(token !== undefined && { token }),
-      ...(session !== undefined && { session }),
-    };
+    const session = consistency === "causal" ? this.#sessionOf(client, request.key, token) : undefined;
+    if (found.expected !== undefined) request.expected = found.expected;
+    if (found.context !== undefined) request.context = found.context;
+    request.quorum = (n ?? r ?? w) ? withoutAbsent({ n, r, w }) : {};
+    if (sloppy !== undefined) request.sloppy = sloppy;
+    if (consistency !== undefined) request.consistency = consistency;
+    if (token !== undefined) request.token = token;
+    if (session !== undefined) request.session = session;
     const answered = (answer: CallAnswer) => {
       const isNewest = session === this.#sessions.get(client);
       if (answer.ok && answer.session !== undefined && isNewest) this.#sessions.set(client, answer.session);
     };
-    return { request, basis, answered };
+    return { request, basis: found.basis, answered };
   }
 
   /** The condition or the context of a request. Returns a clause when the answer that it names is missing. */

@@ -4,7 +4,7 @@ import { withoutAbsent } from "../../fields.ts";
 import type { RequestId } from "../../ids.ts";
 import { dataAnswered } from "../../scenario/client-answers.ts";
 import { actAnswered, strongAnswered } from "../../scenario/store/requests.ts";
-import type { CallAnswer, ClientCall } from "../../scenario/run.types.ts";
+import type { CallAnswer, ClientCall, DataRequest } from "../../scenario/run.types.ts";
 import { quorumOf } from "../../scenario/store/quorum.ts";
 import { transactionOf } from "../../scenario/store/transactions.ts";
 import { membershipWith } from "../../store/membership/settings.ts";
@@ -75,18 +75,11 @@ function seesAllAlive(host: SimulatedHost, nodes: number): boolean {
 
 function translate(request: ClientCall["request"]): Translated<StoreRequest> {
   switch (request.kind) {
-    case "data": {
-      const { session, ...asked } = request;
-      const isCausal = asked.consistency === "causal";
+    case "data":
       return {
-        request: {
-          quorum: {},
-          ...asked,
-          ...(isCausal && { session: typeof session === "object" ? session : {} }),
-        },
-        answer: (result: OperationResult, id) => dataAnswer(result, asked.token, id),
+        request: dataRequest(request),
+        answer: (result: OperationResult, id) => dataAnswer(result, request.token, id),
       };
-    }
     case "act":
       return { request, answer: (result: { id?: string }, id) => actAnswered(result.id, id) };
     case "steer":
@@ -101,15 +94,18 @@ function translate(request: ClientCall["request"]): Translated<StoreRequest> {
   }
 }
 
+function dataRequest(request: DataRequest): StoreRequest {
+  const isCausal = request.consistency === "causal";
+  if (!isCausal && request.session === undefined && request.quorum !== undefined)
+    return request as StoreRequest;
+  const { session, ...asked } = request;
+  return { quorum: {}, ...asked, ...(isCausal && { session: typeof session === "object" ? session : {} }) };
+}
+
 function dataAnswer(result: OperationResult, token: string | undefined, request: RequestId): CallAnswer {
   const { op, state, session, repeated } = result;
   const dots = op === "get" ? state.versions.map(({ dot }) => dot) : [writtenDot(result, token)];
-  return dataAnswered({
-    values: [...valuesShown(result)],
-    dots: dots.map(formatDot),
-    context: state.context,
-    session,
-    repeated,
-    request,
-  });
+  const values = [...valuesShown(result)];
+  const { context } = state;
+  return dataAnswered({ ok: true, values, dots: dots.map(formatDot), context, request }, session, repeated);
 }

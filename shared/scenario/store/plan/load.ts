@@ -2,11 +2,11 @@
  * The store's operations in a load, with their quorums, contexts and retries. Values fit the strategy of their key: for
  * a counter or a set, a write adds something and ignores the present value.
  */
-import { withoutAbsent } from "../../../fields.ts";
-import type { Key } from "../../../ids.ts";
+import type { Key, NodeId } from "../../../ids.ts";
+import type { Mutable } from "../../../mutable.ts";
 import { Strategies } from "../../../store/replication/strategies/behaviours.ts";
 import type { ConflictStrategy } from "../../../store/replication/settings.ts";
-import type { Quorum } from "../../../store/replication/types.ts";
+import type { Consistency, Quorum } from "../../../store/replication/types.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, DataAction, Scenario } from "../../schema.ts";
 import { isStrong } from "../strong.ts";
@@ -14,6 +14,12 @@ import type { Draw } from "../../plan/draw.ts";
 import type { LoadWriter } from "../../plan/load.ts";
 
 type Load = NonNullable<Scenario["load"]>;
+type Where = Partial<Mutable<Quorum>> & {
+  node: NodeId;
+  key: string;
+  sloppy?: boolean;
+  consistency?: Consistency;
+};
 
 /** Average time after which a write with a token is repeated, and the largest number of repetitions. */
 const retryMeanMs = 2_000;
@@ -28,7 +34,7 @@ export function storeLoad(scenario: Scenario, draw: Draw): LoadWriter {
   return ({ name, node, key, index, at, anyNode, nextValue, perform }) => {
     if (name === "mint") return perform({ name, value: { node } });
     const strategy = strategies.of(key as Key);
-    const where = { node, key, ...askedFor((name === "put" || name === "cas") && addsTo(strategy)) };
+    const where = askedFor(node, key, (name === "put" || name === "cas") && addsTo(strategy));
     if (name === "get") return perform({ name, value: where });
     const label = name !== "delete" || isNamed(load) ? nextValue() : "";
     if (name === "append") {
@@ -44,15 +50,14 @@ export function storeLoad(scenario: Scenario, draw: Draw): LoadWriter {
       draws(draw, load.retries) && mayBeNamed(index) && (isOnce || isHarmlessTwice(name, strategy));
     const isBlind = isRetried && !isOnce && strategy === "siblings";
     const context = isBased ? label : isBlind ? "blind" : undefined;
-    const extra = {
-      ...(context && { context }),
-      ...(isRetried && { token: label }),
-      ...(isCompared && { if: { read: label } }),
-    };
+    const value: Mutable<Action<"delete">["value"]> = where;
+    if (context) value.context = context;
+    if (isRetried) value.token = label;
+    if (isCompared) value.if = { read: label };
     const action: DataAction =
       name === "delete"
-        ? { name, value: { ...where, ...extra } }
-        : { name: "put", value: { ...where, ...extra, ...valueFor(strategy, label, draw) } };
+        ? { name, value }
+        : { name: "put", value: Object.assign(value, valueFor(strategy, label, draw)) };
     perform(action);
     if (!isRetried) return;
     let again = at;
@@ -86,26 +91,23 @@ const mayBeNamed = (index: number): boolean => index % 2 === 0;
 const isNamed = ({ contexts, retries }: Load) => contexts > 0 || retries > 0;
 
 /**
- * Options of a request. `isAddition`: the write adds to a value. It must not have a session, because with a session it
+ * The node, key and options of a request. `isAddition`: the write adds to a value. It must not have a session, because with a session it
  * would mean another value.
  */
 function asks({ n, r, w, sloppy, consistency }: Load, { cluster }: Scenario, draw: Draw) {
   const copies = n ?? quorumOf(cluster).n;
-  const anyQuorum = (wanted: number | "any" | undefined) =>
-    wanted === "any" ? draw.between(1, copies) : wanted;
-  return (isAddition: boolean) =>
-    withoutAbsent({
-      n,
-      r: anyQuorum(r),
-      w: anyQuorum(w),
-      sloppy: sloppy === "any" ? draw.below(2) === 0 : sloppy,
-      consistency:
-        consistency !== "any"
-          ? consistency
-          : draw.below(2) === 0 || isAddition
-            ? undefined
-            : ("causal" as const),
-    });
+  const anyQuorum = (wanted: number | "any") => (wanted === "any" ? draw.between(1, copies) : wanted);
+  return (node: NodeId, key: string, isAddition: boolean): Where => {
+    const where: Where = { node, key };
+    if (n !== undefined) where.n = n;
+    if (r !== undefined) where.r = anyQuorum(r);
+    if (w !== undefined) where.w = anyQuorum(w);
+    if (sloppy !== undefined) where.sloppy = sloppy === "any" ? draw.below(2) === 0 : sloppy;
+    if (consistency === "any") {
+      if (draw.below(2) !== 0 && !isAddition) where.consistency = "causal";
+    } else if (consistency !== undefined) where.consistency = consistency;
+    return where;
+  };
 }
 
 /** True when a blind write adds to the existing value. */
