@@ -124,17 +124,22 @@ export class Outbox<Body extends Tagged> {
     else this.#emit({ at, type: "local", op, name, clock, key, request, detail });
   }
 
-  received({ id, from, clock, body }: Envelope, about: About, detail: () => Detail | undefined): void {
+  /** `describe` returns the detail of the "receive" event. It is called only if the event is seen. */
+  received<Received extends Tagged>(
+    { id, from, clock, body }: Envelope<Received>,
+    about: About,
+    describe: (body: Received) => Detail | undefined,
+  ): void {
     this.stamps.meet(clock);
     if (this.#skipsMessages) this.#skipMessage();
-    else this.#message("receive", body.kind, about, id, from, detail);
+    else this.#message("receive", body, about, id, from, describe);
   }
 
   send(to: Destination, body: Body, about: About): MessageId {
     this.#sent += 1;
     const id = asMessageId(this.#messagePrefix + this.#sent);
     if (this.#skipsMessages) this.#skipMessage();
-    else this.#message("send", body.kind, about, id, to.node, () => this.#sentDetail(body));
+    else this.#message("send", body, about, id, to.node, this.#sentDetail);
     const envelope: Mutable<Envelope<Body>> = {
       id,
       from: this.#node,
@@ -165,14 +170,15 @@ export class Outbox<Body extends Tagged> {
   /**
    * Each kind of event has its own object literal without unused fields, because most of a run's memory is its events.
    */
-  #message(
+  #message<Described extends Tagged>(
     type: "send" | "receive",
-    name: string,
+    body: Described,
     { op, key, request }: About,
     message: MessageId,
     peer: NodeId | null,
-    describe: () => Detail | undefined,
+    describe: (body: Described) => Detail | undefined,
   ): void {
+    const name = body.kind;
     if (!this.#isSeen(name, op)) return this.stamps.pass();
     const at = this.#now;
     const clock = this.stamps.tick();
@@ -182,7 +188,7 @@ export class Outbox<Body extends Tagged> {
         : peer !== null
           ? { at, type, op, name, clock, message, peer }
           : { at, type, op, name, clock, message };
-    const detail = describe();
+    const detail = describe(body);
     if (detail !== undefined) event.detail = detail;
     this.#emit(event);
   }

@@ -82,12 +82,13 @@ export class MemberTable {
     if (known?.status !== member.status) this.#recount(known, member);
   }
 
-  /** Notes that a message of the node has arrived. Unknown nodes are ignored, here and below. */
-  heard(node: NodeId, now: TimeMs): void {
+  /** Notes that a message of the node has arrived. Returns false when the node is unknown. */
+  heard(node: NodeId, now: TimeMs): boolean {
     const known = this.#members.get(node);
-    if (known === undefined) return;
+    if (known === undefined) return false;
     known.lastSeen = now;
     known.heartbeat += 1;
+    return true;
   }
 
   /** Notes that this node itself is active. */

@@ -75,6 +75,8 @@ export class Membership {
   readonly #pushPull: PushPull;
   /** The next round of gossip is not before this time, and only takes place when there are rumours. */
   #gossipAt: TimeMs = 0;
+  /** Calculated at the end of each input, because the owner reads it after every step of the node. */
+  #deadline: TimeMs = Infinity;
 
   /** Throws RangeError when the stored incarnation is not one this node can have written. */
   constructor(options: MembershipOptions) {
@@ -127,7 +129,7 @@ export class Membership {
     this.#prober.tick(now, fx);
     this.#pushPull.tick(now, fx);
     this.#refute(now, this.#beliefs.namesake.takeDue(now), fx);
-    if (now >= this.#gossipDeadline) this.#gossip(now, fx);
+    if (now >= this.#gossipDeadline()) this.#gossip(now, fx);
     this.#table.forgetLeft(now, this.#config.forgetLeftAfter);
     this.#settle(now);
   }
@@ -141,7 +143,7 @@ export class Membership {
     this.#wake(now);
     if (from.node === this.#options.node) {
       if (message.kind === "JOIN") this.#pushPull.answeredBySelf();
-      return;
+      return this.#updateDeadline();
     }
     this.#refute(now, this.#beliefs.namesake.foundNobody(from.address), fx);
     const wasKnown = this.#table.get(from.node) !== undefined;
@@ -214,9 +216,9 @@ export class Membership {
     return true;
   }
 
-  /** A message of any kind arrived from `node`. */
-  heard(now: TimeMs, node: NodeId): void {
-    this.#table.heard(node, now);
+  /** A message of any kind arrived from `node`. Returns false when that is not a known member. */
+  heard(now: TimeMs, node: NodeId): boolean {
+    return this.#table.heard(node, now);
   }
 
   /** All known members, this node included, sorted by node id. */
@@ -234,14 +236,7 @@ export class Membership {
 
   /** Time at which the next `tick` is due. */
   get deadline(): TimeMs {
-    return Math.min(
-      this.#beliefs.suspicions.deadline,
-      this.#prober.deadline,
-      this.#pushPull.deadline,
-      this.#beliefs.namesake.deadline,
-      this.#gossipDeadline,
-      this.#table.firstLeftAt + this.#config.forgetLeftAfter,
-    );
+    return this.#deadline;
   }
 
   get incarnation(): number {
@@ -262,13 +257,14 @@ export class Membership {
     return this.#table.self.status === "left";
   }
 
-  get #gossipDeadline(): TimeMs {
+  #gossipDeadline(): TimeMs {
     return this.#beliefs.rumours.isEmpty ? Infinity : this.#gossipAt;
   }
 
   /** Changes the settings. Probes and suspicions under way still use the old ones. */
   retime(config: MembershipConfig): void {
     Object.assign(this.#config, config);
+    this.#updateDeadline();
   }
 
   #enter(now: TimeMs, fx: MembershipEffects): void {
@@ -298,9 +294,21 @@ export class Membership {
     if (claim !== null) this.#beliefs.refute(now, claim, fx);
   }
 
-  /** Rumours that arose after a pause in the gossip go out at once. */
+  /** Called last at each input. Rumours that arose after a pause in the gossip go out at once. */
   #settle(now: TimeMs): void {
     this.#gossipAt = Math.max(this.#gossipAt, now);
+    this.#updateDeadline();
+  }
+
+  #updateDeadline(): void {
+    this.#deadline = Math.min(
+      this.#beliefs.suspicions.deadline,
+      this.#prober.deadline,
+      this.#pushPull.deadline,
+      this.#beliefs.namesake.deadline,
+      this.#gossipDeadline(),
+      this.#table.firstLeftAt + this.#config.forgetLeftAfter,
+    );
   }
 
   #respond(

@@ -21,6 +21,10 @@ export const aboutMembership: About = { op: "membership" };
 /** The subject of a message: a key and a client's request, or the cluster itself. */
 export function aboutMessage(body: MessageBody): About {
   switch (body.kind) {
+    case "PING":
+    case "ACK":
+    case "GOSSIP":
+      return aboutMembership;
     case "FORWARD":
       return { op: body.request.op, key: body.request.key, request: body.request.id };
     case "FORWARD_REPLY":

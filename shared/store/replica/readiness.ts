@@ -78,11 +78,11 @@ export class Readiness {
     const isKept =
       before !== null &&
       (before === groups || before.every((group) => groups.includes(group))) &&
-      this.#isServing;
+      this.#isServing();
     this.#readyIn = isKept || this.#findObstacles().next().done === true ? groups : null;
   }
 
-  get #isServing(): boolean {
+  #isServing(): boolean {
     return !this.#isLeaving && this.#parts.records.get(this.#config.node)?.phase === "serving";
   }
 
@@ -92,7 +92,7 @@ export class Readiness {
 
   *#findObstacles(): Generator<Obstacle> {
     if (this.#isLeaving) return yield { reason: "This node is leaving the cluster.", detail: "" };
-    if (!this.#isServing) yield { reason: "This node does not have its keys yet.", detail: "" };
+    if (!this.#isServing()) yield { reason: "This node does not have its keys yet.", detail: "" };
     if (this.#config.gossip) yield* this.#reachObstacles();
     yield* this.#voteObstacles();
   }

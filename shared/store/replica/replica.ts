@@ -49,7 +49,7 @@ import { Calls } from "./calls.ts";
 import { Leave } from "./leave.ts";
 import { StoreOutbox } from "./outbox.ts";
 import { Parts } from "./parts.ts";
-import { isAboutRecords, type Obstacle, Readiness } from "./readiness.ts";
+import { type Obstacle, Readiness } from "./readiness.ts";
 import { StrongRequests } from "./strong-requests.ts";
 import type {
   DataRequest,
@@ -433,37 +433,39 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     const { now } = this.#out;
     const { from, body, cut = 0 } = envelope;
     if (cut > this.#cutter.epoch) this.#cutter.cut(cut, from, now);
+    const { membership, memory, missed, rebalancer, handover } = this.#parts;
     const fx = this.#replicationEffects;
+    // Bodies have many shapes, so reading a field of one is slow.
+    const { kind } = body;
     const about = aboutMessage(body);
-    this.#parts.membership.heard(now, from);
-    if (this.#parts.topology.destination(from) === undefined) this.#meetStranger(from, envelope.address);
-    if (body.kind === "TELL") {
+    if (!membership.heard(now, from)) this.#meetStranger(from, envelope.address);
+    if (kind === "TELL") {
       const stamp = this.#application.receiveTell(this.#applicationEffects, body);
-      this.#out.received(envelope, about, () => ({ text: body.text, ...stamp }));
-      return;
+      const detail = { text: body.text, ...stamp };
+      return this.#out.received(envelope, about, () => detail);
     }
-    this.#out.received(envelope, about, () => receivedDetail(body));
-    if (!hasRoomFor(this.#parts.memory, this.#strong.modules, body)) return;
+    this.#out.received(envelope as Envelope<typeof body>, about, receivedDetail);
+    if (!hasRoomFor(memory, this.#strong.modules, body)) return;
     this.#envelope = envelope;
-    const part = this.#parts.for(body.kind);
-    if (body.kind === "READ" && !this.#parts.rebalancer.mayAnswer(body.epoch)) {
+    const part = this.#parts.for(kind);
+    if (kind === "READ" && !rebalancer.mayAnswer(body.epoch)) {
       this.#rare.reached("a read not answered for want of data");
-    } else if (this.#parts.missed.bringsOldKeys(from, body.kind)) {
+    } else if (part && missed.bringsOldKeys(from, kind)) {
       this.#rare.reached("old keys of a node that had left");
     } else if (part) {
       part.receive(fx, from, body as ReplicationMessage, about);
-      if (isAboutRecords(body)) this.#readiness.recordsReceived(from, body);
-      if (part === this.#parts.handover) this.#parts.rebalancer.tick(fx);
-      if (body.kind === "TOPOLOGY_ACK") this.#leave?.acknowledged(from, body);
-    } else if (body.kind === "BROADCAST" || body.kind === "ORDER") {
+      if (kind === "TOPOLOGY" || kind === "TOPOLOGY_ACK") this.#readiness.recordsReceived(from, body);
+      if (part === handover) rebalancer.tick(fx);
+      if (kind === "TOPOLOGY_ACK") this.#leave?.acknowledged(from, body);
+    } else if (kind === "BROADCAST" || kind === "ORDER") {
       this.#application.receive(this.#applicationEffects, body);
     } else if (isStrongMessage(body)) {
       this.#strong.store.receive(from, body);
     } else if (this.#config.gossip && !isPartMessage(body)) {
       const sender = { node: from, address: envelope.address };
-      this.#parts.membership.receive(now, sender, body as MembershipMessage, this.#membershipEffects);
+      membership.receive(now, sender, body as MembershipMessage, this.#membershipEffects);
       const { node, seeds } = this.#config;
-      if (from === node && body.kind === "JOIN" && seeds.length === 1) this.#parts.rebalancer.metItself(fx);
+      if (from === node && kind === "JOIN" && seeds.length === 1) rebalancer.metItself(fx);
     }
     this.#envelope = null;
   }

@@ -76,7 +76,7 @@ export class AntiEntropy implements ReplicationPart {
   /** Comparisons that wait for their turn. */
   readonly #wanted: Wanted[] = [];
   /** Messages that wait for the trees. */
-  #inbox: { readonly from: NodeId; readonly message: AntiEntropyMessage }[] = [];
+  readonly #inbox: { readonly from: NodeId; readonly message: AntiEntropyMessage }[] = [];
   #exchanges = 0;
   /** The node with which this one compared last. */
   #lastPeer: NodeId | null = null;
@@ -90,11 +90,11 @@ export class AntiEntropy implements ReplicationPart {
   }
 
   get deadline(): TimeMs {
-    if (this.#isBehind || (this.#wanted.length > 0 && !this.#exchange)) return 0;
+    if (this.#isBehind() || (this.#wanted.length > 0 && !this.#exchange)) return 0;
     return Math.min(
       this.#exchange?.deadline ?? Infinity,
       this.#strays.deadline,
-      this.#isPeriodic ? this.#nextAt : Infinity,
+      this.#isPeriodic() ? this.#nextAt : Infinity,
     );
   }
 
@@ -132,7 +132,7 @@ export class AntiEntropy implements ReplicationPart {
 
   tick(fx: ReplicationEffects): void {
     this.#followRing(fx);
-    if (this.#isPeriodic) {
+    if (this.#isPeriodic()) {
       const isEarly = this.#exchange === null && fx.rare.buggify("a comparison out of turn");
       if (this.#nextAt <= fx.now || isEarly) this.#turn(fx);
     }
@@ -140,7 +140,7 @@ export class AntiEntropy implements ReplicationPart {
     this.#strays.tick(fx);
   }
 
-  get #isPeriodic(): boolean {
+  #isPeriodic(): boolean {
     const { config, view } = this.#options;
     return config.antiEntropyInterval > 0 && view.ring.nodes.length > 1;
   }
@@ -153,7 +153,7 @@ export class AntiEntropy implements ReplicationPart {
   }
 
   /** True when the trees are needed but not up to date, or when too many changes wait. */
-  get #isBehind(): boolean {
+  #isBehind(): boolean {
     const { forest } = this.#ranges;
     if (forest.isUpToDate) return false;
     const isAwaited = this.#inbox.length > 0 || (this.#wanted.length > 0 && !this.#exchange);
@@ -196,9 +196,12 @@ export class AntiEntropy implements ReplicationPart {
     const { forest } = this.#ranges;
     if (this.#exchange?.isOver) this.#exchange = null;
     const isDue = (this.#exchange?.deadline ?? Infinity) <= fx.now;
-    if (this.#isBehind || (isDue && !forest.isUpToDate)) forest.takeIn();
+    if (this.#isBehind() || (isDue && !forest.isUpToDate)) forest.takeIn();
     if (!forest.isUpToDate) return;
-    for (const { from, message } of this.#inbox.splice(0)) this.#handle(fx, from, message);
+    while (this.#inbox.length > 0) {
+      const { from, message } = this.#inbox.shift()!;
+      this.#handle(fx, from, message);
+    }
     this.#exchange?.tick(fx);
     if (this.#exchange?.isOver) this.#exchange = null;
     while (!this.#exchange && this.#wanted.length > 0) this.#begin(fx, this.#wanted.shift()!);

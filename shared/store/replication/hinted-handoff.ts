@@ -192,7 +192,7 @@ export class HintedHandoff implements ReplicationPart {
 
   #dueAt(target: NodeId, { hints, batch, sendAt }: Queue): TimeMs {
     if (this.#hasLeft(target)) return 0;
-    const [oldest] = hints.values();
+    const oldest = hints.values().next().value;
     const expires = oldest?.expires ?? 0;
     if (batch) return Math.min(batch.retryAt, expires);
     return this.#recipient(target) === null ? expires : Math.min(sendAt, expires);

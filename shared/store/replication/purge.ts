@@ -118,7 +118,7 @@ export class TombstonePurge implements ReplicationPart {
     if (this.#candidates.isSearching) return 0;
     if (this.#batch !== null) return this.#batch.deadline;
     if (this.#round !== null) return this.#nextAt;
-    return Math.max(this.#nextAt, this.#candidates.next + this.#margin);
+    return Math.max(this.#nextAt, this.#candidates.next + this.#margin());
   }
 
   /** Must be called when the view's ring has changed, because a node that left may have clock entries. */
@@ -166,11 +166,11 @@ export class TombstonePurge implements ReplicationPart {
     }
     if (this.#batch !== null || fx.now < this.#nextAt) return;
     if (this.#round !== null) this.#scan(fx);
-    else if (this.#candidates.next + this.#margin <= fx.now) this.#beginRound(fx);
+    else if (this.#candidates.next + this.#margin() <= fx.now) this.#beginRound(fx);
   }
 
   /** The time by which this node asks later than it would agree, because the other members got the state a little later. */
-  get #margin(): TimeMs {
+  #margin(): TimeMs {
     return this.#options.config.requestTimeout;
   }
 
@@ -180,7 +180,7 @@ export class TombstonePurge implements ReplicationPart {
       this.#endRound(fx);
       return;
     }
-    this.#round = this.#candidates.dueBy(fx.now - this.#margin);
+    this.#round = this.#candidates.dueBy(fx.now - this.#margin());
     this.#scan(fx);
   }
 
@@ -217,7 +217,7 @@ export class TombstonePurge implements ReplicationPart {
   #isMine(now: TimeMs, key: Key): boolean {
     const { view, node } = this.#options;
     if (view.placement(key, 1).owners[0] === node) return true;
-    return this.#candidates.due(key)! + this.#lifetime + 2 * this.#margin <= now;
+    return this.#candidates.due(key)! + this.#lifetime + 2 * this.#margin() <= now;
   }
 
   #ask(fx: ReplicationEffects, purgeKind: PurgeKind, items: readonly KeyDigest[]): void {

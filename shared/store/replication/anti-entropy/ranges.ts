@@ -30,7 +30,7 @@ export class KeyRanges {
   constructor(options: PartOptions, strayed: (key: Key) => void) {
     const { store } = options;
     this.#options = options;
-    this.#walk = this.#presentWalk;
+    this.#walk = this.#presentWalk();
     this.#nodes = this.#walk.toSorted();
     this.forest = new MerkleForest({ keys: store.all, place: (key) => this.#place(key), strayed });
     store.watch((key) => this.forest.changed(key));
@@ -43,13 +43,13 @@ export class KeyRanges {
 
   /** False when the ring has changed and `followRing` was not called yet. */
   get isOnRing(): boolean {
-    return this.#presentWalk === this.#walk;
+    return this.#presentWalk() === this.#walk;
   }
 
   /** Returns true when the ring has changed since the last call. Then every key must be placed again. */
   followRing(): boolean {
     if (this.isOnRing) return false;
-    this.#walk = this.#presentWalk;
+    this.#walk = this.#presentWalk();
     const nodes = this.#walk.toSorted();
     if (nodes.join() === this.#nodes.join()) return false;
     this.#nodes = nodes;
@@ -91,7 +91,7 @@ export class KeyRanges {
     return hashOfHashes(ranges.flatMap((range) => [range, this.root(range)]));
   }
 
-  get #presentWalk(): readonly NodeId[] {
+  #presentWalk(): readonly NodeId[] {
     const { view } = this.#options;
     return view.placement(someKey, view.ring.nodes.length).owners;
   }

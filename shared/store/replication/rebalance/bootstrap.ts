@@ -55,12 +55,12 @@ export class Bootstrap {
 
   /** True while this node has a place but no data, and only a silent seed could bring it. */
   get isWithoutCluster(): boolean {
-    return this.#own?.phase === "rebuilding" && this.#knowsNoData && this.#awaitsSeeds;
+    return this.#own()?.phase === "rebuilding" && this.#knowsNoData && this.#awaitsSeeds;
   }
 
   get waitsFor(): readonly string[] {
     const { node, seeds, isClusterExisting } = this.#options;
-    if (!this.#isLate || !this.#missesSeeds) return [];
+    if (!this.#isLate || !this.#missesSeeds()) return [];
     const silence = `${node} has no answer from ${itsSeeds(seeds.silent)}.`;
     const meanwhile = this.#hasBegunEarly
       ? "It serves eventual keys as a new cluster, so its reads miss what an existing cluster holds."
@@ -94,15 +94,15 @@ export class Bootstrap {
     if (counted.length > 0) this.#hasBegunEarly = false;
     const isFound = wasWithoutCluster
       ? counted.some(hasData)
-      : counted.length > 0 && this.#own?.phase === "serving";
+      : counted.length > 0 && this.#own()?.phase === "serving";
     if (isFound && store.all.size === 0) transition(fx, "joining", "found a cluster with data");
   }
 
   tick(now: TimeMs): void {
     const { seeds } = this.#options;
     this.#isLate = now >= this.#lateAt;
-    this.#hasBegunEarly &&= this.#own?.phase === "serving" && seeds.silent.length > 0;
-    if (this.#isLate && this.#missesSeeds) seeds.ask(now);
+    this.#hasBegunEarly &&= this.#own()?.phase === "serving" && seeds.silent.length > 0;
+    if (this.#isLate && this.#missesSeeds()) seeds.ask(now);
     if (now < this.deadline) return;
     this.#isAlone = true;
     this.deadline = Infinity;
@@ -115,7 +115,7 @@ export class Bootstrap {
     this.#serveWritesOnly(fx);
   }
 
-  get #own(): TopologyRecord | undefined {
+  #own(): TopologyRecord | undefined {
     return this.#options.records.get(this.#options.node);
   }
 
@@ -128,8 +128,8 @@ export class Bootstrap {
   }
 
   /** True when a silent seed matters: it may have the data that this node lacks. */
-  get #missesSeeds(): boolean {
-    const phase = this.#own?.phase;
+  #missesSeeds(): boolean {
+    const phase = this.#own()?.phase;
     const isEmpty = (phase === "joining" || phase === "rebuilding") && this.#knowsNoData;
     return (isEmpty || this.#hasBegunEarly) && this.#options.seeds.silent.length > 0;
   }
@@ -141,7 +141,7 @@ export class Bootstrap {
   #bootstrapCluster(fx: ReplicationEffects): void {
     const { records, audience, quarantine, seeds, isClusterExisting, writer, broadcast, transition } =
       this.#options;
-    const own = this.#own;
+    const own = this.#own();
     if (own?.phase !== "joining") return;
     const others = audience().map((each) => records.get(each));
     const isKnown = others.every(
@@ -168,7 +168,8 @@ export class Bootstrap {
 
   /** Lets an empty node take writes, but no reads, when the search for its cluster has ended without a result. */
   #serveWritesOnly(fx: ReplicationEffects): void {
-    if (this.#own?.phase !== "joining" || !this.#isAlone || !this.#knowsNoData || !this.#awaitsSeeds) return;
+    if (this.#own()?.phase !== "joining" || !this.#isAlone || !this.#knowsNoData || !this.#awaitsSeeds)
+      return;
     // The cluster may know writes under this node's name.
     this.#options.writer.startNewActorEpoch(fx);
     this.#options.transition(fx, "rebuilding", "cluster not found");
@@ -180,7 +181,7 @@ export class Bootstrap {
    */
   #yieldToDataHolder(fx: ReplicationEffects): void {
     const { records, transition } = this.#options;
-    const own = this.#own;
+    const own = this.#own();
     if (own?.phase !== "rebuilding" || hasData(own)) return;
     const isLost = !records.all.some(canRefill);
     if (isLost && records.all.some(({ holds }) => holds !== undefined))

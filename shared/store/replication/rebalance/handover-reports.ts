@@ -55,6 +55,7 @@ export class HandoverReports {
   /** Sends all messages that are due. */
   tick(fx: ReplicationEffects): void {
     const { records, handover, placements, view, node, config, missed } = this.#options;
+    if (this.#reports.size === 0 && records.unfinished.length === 0) return;
     for (const about of this.#reports.keys()) {
       const record = records.get(about);
       if (!record || !isCollecting(record) || record.by === node) this.#reports.delete(about);

@@ -358,7 +358,7 @@ export class Rebalancer implements ReplicationPart {
     const before = this.#own!;
     const ownDisks = recordIn(received, before.node)?.disks;
     const { isWithoutCluster } = this;
-    const wasKnown = new Set(records.all.map(({ node }) => node));
+    const known = records.all;
     const news = (Array.isArray(received) ? received : []).filter((record) => records.learn(record));
     if (news.length > 0) this.#changed(fx);
     if (this.#own !== before) return this.#lostData.onNewerRecord(fx);
@@ -366,6 +366,7 @@ export class Rebalancer implements ReplicationPart {
     if (missed.isOutdated && isComing && !this.#isLeaving) return this.#lostData.rejoin(fx);
     this.#lostData.onDisks(fx, ownDisks);
     if (news.length === 0) return;
+    const wasKnown = new Set(known.map(({ node }) => node));
     const counted = news.filter((record) => isCounted(record) && !wasKnown.has(record.node));
     if (this.#own !== before) this.#lostData.onNewerRecord(fx);
     else this.#bootstrap.met(fx, counted, isWithoutCluster);
@@ -386,11 +387,11 @@ export class Rebalancer implements ReplicationPart {
       const status = view.status(about);
       // A joining or exiting node that died blocks writes, because they also need a quorum that includes it. No read
       // depends on it, and if it comes back, it joins again.
-      const isLost = !isCounted(record) && status === "dead";
+      const isLost = status === "dead" && !isCounted(record);
       const isGone = phase !== "left" && about !== node && (status === "left" || isLost || isEvicted(record));
-      const isCaredFor = by !== about && isReachable(view, node, by);
+      const isCaredFor = isGone && by !== about && isReachable(view, node, by);
       if (!isGone || isCaredFor) {
-        this.#orphans.delete(about);
+        if (this.#orphans.size > 0) this.#orphans.delete(about);
         continue;
       }
       const since = this.#orphans.get(about);

@@ -16,6 +16,9 @@ export class Seeds {
   readonly #nodes: Map<string, NodeId | null>;
   readonly #records: Records;
   readonly #ping: (address: string) => void;
+  #silent: readonly string[] = [];
+  /** The revision of the records for which `#silent` was calculated. */
+  #revision = -1;
   #askAt: TimeMs = 0;
 
   constructor(addresses: readonly string[], records: Records, ping: (address: string) => void) {
@@ -25,14 +28,17 @@ export class Seeds {
   }
 
   get silent(): readonly string[] {
-    const { all } = this.#records;
+    const { all, revision } = this.#records;
+    if (revision === this.#revision) return this.#silent;
+    this.#revision = revision;
     const isKnown = (seed: string): boolean =>
       all.some(({ node, address }) => address === seed || node === this.#nodes.get(seed));
-    return [...this.#nodes.keys()].filter((seed) => !isKnown(seed));
+    return (this.#silent = [...this.#nodes.keys()].filter((seed) => !isKnown(seed)));
   }
 
   answered(address: string, node: NodeId): void {
     if (this.#nodes.has(address)) this.#nodes.set(address, node);
+    this.#revision = -1;
   }
 
   /** Tries the silent seeds. Membership does that only rarely once it has found any node. */
