@@ -101,7 +101,7 @@ export class MemberTable {
     this.#own.heartbeat += 1;
   }
 
-  /** Consecutive failed probes. */
+  /** Consecutive failed probes. An unknown node is ignored. */
   noteFailures(node: NodeId, failures: number): void {
     const known = this.#members.get(node);
     if (known !== undefined) known.failures = failures;

@@ -42,6 +42,11 @@ interface Inner {
 
 type Node = Leaf | Inner;
 
+/** Room for a leaf: a zero byte, which tells it from an inner node, and its entries. */
+const bufferFor = (keys: number) => new DataView(new ArrayBuffer(1 + keys * entryBytes));
+/** All leaves of the usual size are encoded here, because a new buffer costs more than its hash. */
+const leafBuffer = bufferFor(leafMax);
+
 const leafOf = (entries: Entry[]): Leaf => ({ entries, hash: null });
 const isLeaf = (node: Node): node is Leaf => "entries" in node;
 const countOf = (node: Node) => (isLeaf(node) ? node.entries.length : node.count);
@@ -222,12 +227,11 @@ export class MerkleTree {
     const { length } = leaf.entries;
     if (length === 0) return emptyHash;
     leaf.entries.sort((a, b) => this.#entries.compare(a, b));
-    const bytes = new Uint8Array(1 + length * entryBytes);
-    const view = new DataView(bytes.buffer);
+    const view = length <= leafMax ? leafBuffer : bufferFor(length);
     let offset = 1;
     for (const entry of leaf.entries) offset = this.#entries.write(entry, view, offset);
     this.#hashed += 1;
-    return shortHash(bytes);
+    return shortHash(new Uint8Array(view.buffer, 0, offset));
   }
 
   #hashInner({ children }: Inner): string {

@@ -28,7 +28,6 @@ import type { Parts } from "./parts.ts";
 import { createRandom } from "../../random.ts";
 import type { About, Destination } from "../../node/types.ts";
 import { internal } from "../../node/outbox.ts";
-import { isAboutRecords } from "./readiness.ts";
 import type { Topology } from "./topology.ts";
 import type { ReplicaConfig } from "./types.ts";
 
@@ -100,7 +99,8 @@ export class OutboxEffects implements ReplicationEffects {
   }
 
   send(to: NodeId, message: ReplicationMessage, about: About): MessageId {
-    const isMarked = this.#strong.charter !== null && isAboutRecords(message);
+    const isMarked =
+      this.#strong.charter !== null && (message.kind === "TOPOLOGY" || message.kind === "TOPOLOGY_ACK");
     return this.#out.send(this.#destination(to), isMarked ? { ...message, hasGroups: true } : message, about);
   }
 

@@ -55,7 +55,6 @@ export class Parts {
   readonly purge: TombstonePurge;
   readonly formerMembers: FormerMembers;
   readonly antiEntropy: AntiEntropy;
-  readonly #replicationParts: readonly ReplicationPart[];
   readonly #byKind = new Map<string, ReplicationPart>();
 
   /** Throws a RangeError when the configuration is not valid. */
@@ -144,16 +143,15 @@ export class Parts {
     // Its own random sequence, so that comparisons do not change the random numbers of membership.
     const random = createRandom(config.seed + 1);
     this.antiEntropy = new AntiEntropy({ ...common, life, random, now });
-    this.#replicationParts = [
+    const receivers = [
       this.coordinator,
       this.hints,
       this.handover,
       this.rebalancer,
       this.purge,
-      this.formerMembers,
       this.antiEntropy,
     ];
-    for (const part of this.#replicationParts) for (const kind of part.kinds) this.#byKind.set(kind, part);
+    for (const part of receivers) for (const kind of part.kinds) this.#byKind.set(kind, part);
   }
 
   /** The part of replication that handles messages of this kind. */
@@ -162,8 +160,8 @@ export class Parts {
   }
 
   /**
-   * When the next part of replication is due; Infinity when none is. The parts are named one by one, because in a loop
-   * over a list, JavaScript engines would look up each property again in every step.
+   * When the next part of replication is due; Infinity when none is. Here and in `tick` the parts are named one by
+   * one, because in a loop over a list, JavaScript engines would look up each property again in every step.
    */
   get deadline(): TimeMs {
     return Math.min(
@@ -178,7 +176,13 @@ export class Parts {
   }
 
   tick(fx: ReplicationEffects): void {
-    for (const part of this.#replicationParts) part.tick(fx);
+    this.coordinator.tick(fx);
+    this.hints.tick(fx);
+    this.handover.tick(fx);
+    this.rebalancer.tick(fx);
+    this.purge.tick(fx);
+    this.formerMembers.tick(fx);
+    this.antiEntropy.tick(fx);
   }
 }
 

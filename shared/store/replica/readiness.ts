@@ -17,7 +17,7 @@ import type { StrongStore } from "../strong/store.ts";
 import { describeUnreadyMember } from "../strong/votes.ts";
 import { listed } from "../../text/listed.ts";
 import type { Parts } from "./parts.ts";
-import type { MessageBody, ReplicaConfig } from "./types.ts";
+import type { ReplicaConfig } from "./types.ts";
 
 /** One reason why a node is not ready. */
 export interface Obstacle {
@@ -28,9 +28,6 @@ export interface Obstacle {
 }
 
 type Records = Extract<ReplicationMessage, { kind: "TOPOLOGY" | "TOPOLOGY_ACK" }>;
-
-export const isAboutRecords = (body: MessageBody): body is Records =>
-  body.kind === "TOPOLOGY" || body.kind === "TOPOLOGY_ACK";
 
 export class Readiness {
   readonly #config: ReplicaConfig;
@@ -75,11 +72,9 @@ export class Readiness {
   update(): void {
     const { groups } = this.#strong;
     const before = this.#readyIn;
-    const isKept =
-      before !== null &&
-      (before === groups || before.every((group) => groups.includes(group))) &&
-      this.#isServing();
-    this.#readyIn = isKept || this.#findObstacles().next().done === true ? groups : null;
+    const isKept = before !== null && (before === groups || before.every((group) => groups.includes(group)));
+    const isReady = this.#isServing() && (isKept || this.#findObstacles().next().done === true);
+    this.#readyIn = isReady ? groups : null;
   }
 
   #isServing(): boolean {

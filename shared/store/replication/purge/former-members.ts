@@ -8,7 +8,7 @@
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
-import type { ClusterView, PartOptions, ReplicationEffects, ReplicationPart } from "../types.ts";
+import type { ClusterView, PartOptions, ReplicationEffects } from "../types.ts";
 
 /** How often entries are checked in a lifetime, because other nodes may bring old entries again. */
 const checksPerLifetime = 4;
@@ -25,8 +25,7 @@ export interface FormerMembersOptions extends Omit<PartOptions, "store"> {
   readonly now: TimeMs;
 }
 
-export class FormerMembers implements ReplicationPart {
-  readonly kinds = [] as const;
+export class FormerMembers {
   readonly #node: NodeId;
   readonly #view: ClusterView;
   readonly #stamps: StampEntries;
@@ -46,10 +45,6 @@ export class FormerMembers implements ReplicationPart {
   /** Infinity for a single node, because no other node could bring it an entry. */
   get deadline(): TimeMs {
     return this.#checkAt;
-  }
-
-  receive(): void {
-    throw new Error("nobody writes to this part");
   }
 
   /** Must be called when the view's ring has changed. */
