@@ -9,6 +9,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
+import type { KindSettings } from "../../shared/lab/kinds.ts";
+import { checkScenario } from "../../shared/lab/needs.ts";
 import { judge, judgeEndedEarly } from "../../shared/scenario/expectations/judge.ts";
 import { ScenarioRun } from "../../shared/scenario/run.ts";
 import type {
@@ -20,6 +22,8 @@ import type {
 } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
+import type { NodeBackend } from "../lab/backend.ts";
+import { backendFor, kindSettingsOf } from "../lab/backends.ts";
 import { type Audience, RealWorld } from "./real-world.ts";
 
 export interface RealRunOptions {
@@ -28,6 +32,8 @@ export interface RealRunOptions {
   readonly seed: number;
   /** The node program. */
   readonly workerEntry: string;
+  /** Replaces the backends that run Lightcone's own nodes. */
+  readonly backendFor?: (settings: KindSettings) => NodeBackend;
   readonly version: string;
   /** Ends the run. Its verdict is then "unknown", unless an expectation was already violated for good. */
   readonly signal?: AbortSignal;
@@ -61,13 +67,17 @@ export function assertRoomFor({ cluster }: Scenario, bytes = totalmem()): void {
   );
 }
 
+/** Rejects with LabError, before anything starts, when the machine or the backend cannot play the scenario. */
 export async function runScenario(options: RealRunOptions): Promise<RealRunResult> {
   const { scenario, seed, signal } = options;
   assertRoomFor(scenario);
+  const settings = kindSettingsOf(scenario.cluster);
+  const backend = options.backendFor?.(settings) ?? backendFor(settings, options.workerEntry);
+  checkScenario(backend, scenario, seed);
   const scratch = mkdtempSync(join(tmpdir(), "lightcone-run-"));
   try {
     const startedAt = performance.now();
-    const world = new RealWorld({ ...options, scratch });
+    const world = new RealWorld({ ...options, backend, scratch });
     const run = new ScenarioRun(scenario, seed, world.watch);
     let broken: string | null;
     let final: readonly NodeView[] = [];

@@ -23,7 +23,7 @@ import type { ClusterSettings } from "../lab/processes/supervisor.ts";
 import { RealDisks } from "./real-disks.ts";
 import { carryOut } from "./real-faults.ts";
 import { failed, harmless } from "../../shared/scenario/client-answers.ts";
-import { backendFor, kindSettingsOf } from "../lab/backends.ts";
+import type { NodeBackend } from "../lab/backend.ts";
 
 /** Watches a run while it is being recorded. */
 export interface Audience {
@@ -34,7 +34,7 @@ export interface Audience {
 
 export interface RealWorldOptions {
   readonly scenario: Scenario;
-  readonly workerEntry: string;
+  readonly backend: NodeBackend;
   readonly version: string;
   /** A temporary folder; its owner deletes it. */
   readonly scratch: string;
@@ -62,7 +62,7 @@ export class RealWorld {
   #onWatchReady: (() => void) | null = null;
   #onBrokenEarly: (() => void) | null = null;
 
-  constructor({ scenario, workerEntry, version, scratch, audience }: RealWorldOptions) {
+  constructor({ scenario, backend, version, scratch, audience }: RealWorldOptions) {
     this.#scenario = scenario;
     this.#audience = audience;
     this.watch = watchOf(scenario.cluster);
@@ -70,7 +70,7 @@ export class RealWorld {
     this.#sessions = new Sessions(this.#dataDir.sessions, version);
     this.#cluster = new Cluster({
       settings: settingsOf(scenario, scratch),
-      backend: backendFor(kindSettingsOf(scenario.cluster), workerEntry),
+      backend,
       dataDir: this.#dataDir,
       sessions: this.#sessions,
       opsPerSecond: 0,

@@ -1,22 +1,40 @@
-/** Refuses a command that needs a feature which the cluster's kind lacks, or a fault which its backend cannot cause. */
+/** Refuses a command or a scenario that needs a feature which the kind lacks, or a fault which the backend cannot cause. */
 import type { CommandName } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
 import { featureNeededBy } from "../contract/needs.ts";
 import { type Feature, featureNames } from "../node/features.ts";
+import { allActionsOf } from "../scenario/parse/names.ts";
+import { expand } from "../scenario/plan.ts";
+import type { ActionName, Scenario } from "../scenario/schema.ts";
 import type { DataRequest, LabBackend } from "./types.ts";
 
-/** The faults that a backend may offer, each with its commands. */
-const faultCommands = {
-  kill: ["node.kill", "node.restart"],
-  pause: ["node.pause", "node.resume"],
-  stop: ["node.stop", "node.remove"],
-  wipe: ["node.wipe"],
-  disk: ["disk.fault", "disk.damage", "disk.copy", "disk.putBack"],
-  link: ["link.set", "links.set", "partition.make", "pace.set"],
-} satisfies Record<string, CommandName[]>;
+/** The faults that a backend may offer, each with the commands and the actions of scenarios that cause it. */
+const faultUses = {
+  kill: ["node.kill", "node.restart", "raft.killLeader", "kill", "restart", "kill-leader"],
+  pause: ["node.pause", "node.resume", "pause", "resume", "pause-leader"],
+  stop: ["node.stop", "node.remove", "stop", "remove"],
+  wipe: ["node.wipe", "wipe"],
+  disk: ["disk.fault", "disk.damage", "disk.copy", "disk.putBack", "disk", "old-disk"],
+  link: [
+    "link.set",
+    "links.set",
+    "partition.make",
+    "pace.set",
+    "raft.isolateLeader",
+    "link",
+    "partition",
+    "isolate",
+    "isolate-leader",
+    "cut",
+    "flap",
+    "clog",
+    "rule",
+  ],
+  clock: ["clock"],
+} satisfies Record<string, (CommandName | ActionName)[]>;
 
-export type Fault = keyof typeof faultCommands;
-export const allFaults = Object.keys(faultCommands) as readonly Fault[];
+export type Fault = keyof typeof faultUses;
+export const allFaults = Object.keys(faultUses) as readonly Fault[];
 
 const optionFeatures = {
   context: "dots",
@@ -34,9 +52,14 @@ const optionFeatures = {
 /** Throws LabError. */
 export function checkCommand(backend: LabBackend, command: CommandName): void {
   checkFeature(backend, featureNeededBy(command), command);
-  const fault = allFaults.find((each) => faultCommands[each].some((name) => name === command));
-  if (fault !== undefined && !backend.faults.includes(fault))
-    throw new LabError("refused", `${command} is not possible: this cluster allows no ${fault} faults.`);
+  checkFault(backend, command, command);
+}
+
+/** Throws LabError. A storm counts with the actions that it has for this seed. Parsing has checked the features. */
+export function checkScenario(backend: LabBackend, scenario: Scenario, seed: number): void {
+  if (Object.keys(scenario.network ?? {}).length > 0) checkFault(backend, "link", 'The setting "network"');
+  for (const { action } of allActionsOf(expand(scenario, seed)))
+    checkFault(backend, action.name, `The action "${action.name}"`);
 }
 
 /** Throws LabError. A kind without dots answers with an empty context, which clients may send back. */
@@ -54,4 +77,10 @@ function checkFeature({ kind: { state } }: LabBackend, feature: Feature | undefi
     "refused",
     `${subject} is not possible: a ${state.kind} has no ${featureNames[feature]}.`,
   );
+}
+
+function checkFault({ faults }: LabBackend, use: CommandName | ActionName, subject: string): void {
+  const fault = allFaults.find((each) => faultUses[each].some((name) => name === use));
+  if (fault !== undefined && !faults.includes(fault))
+    throw new LabError("refused", `${subject} is not possible: this cluster allows no ${fault} faults.`);
 }

@@ -79,7 +79,7 @@ export interface LabKind {
 /** Reaches the nodes of one cluster, as their clients would. Requests reject with LabError. */
 export interface LabBackend {
   readonly kind: LabKind;
-  /** The faults that it can cause. Commands that need another one are refused. */
+  /** The faults that it can cause. Commands and scenarios that need another one are refused. */
   readonly faults: readonly Fault[];
   /** For a kind with the feature "keys". */
   data(node: string, request: DataRequest): Promise<DataAnswer>;
