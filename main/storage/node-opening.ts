@@ -21,12 +21,17 @@ import {
   explain,
   growLog,
   makeDataDirectory,
+  nodeFormatVersion,
+  type OpenedDatabase,
   openNodeDatabase,
+  openNodeDatabaseForReading,
+  type Owner,
   removeDatabase,
 } from "./node-database.ts";
 import { type Memory, type MemoryOptions, openingMemory } from "./node-memory.ts";
 import { NodeMeta } from "./node-meta.ts";
 import { NodeSql } from "./node-sql.ts";
+import { NodeStoreError } from "./node-store-error.ts";
 import { NodeTrace, type TraceLimits } from "./node-trace.ts";
 import { ReachedFile } from "./reached-file.ts";
 import type { RecoveryProgress } from "./recovery/recovered.ts";
@@ -90,7 +95,7 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
   const reached = new ReachedFile(options.dataDir);
   // Somebody moved the database away so that the node begins anew.
   if (!options.disk.exists(databasePath(options.dataDir))) reached.forget();
-  const { database, format, isNew } = openNodeDatabase(options);
+  const { database, format, isNew } = openOrReplaceUnused(options);
   let sql: NodeSql | undefined;
   try {
     checkNoted(options.dataDir, database);
@@ -127,10 +132,30 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
   }
 }
 
-/** Data in a new database counts only from the commit that names the kinds of store (./kind-change). */
+/** A start that was killed before its refusal has left a database that names the wrong owner, and holds no data. */
+function openOrReplaceUnused(owner: Owner): OpenedDatabase {
+  try {
+    return openNodeDatabase(owner);
+  } catch (error) {
+    if (!(error instanceof NodeStoreError && error.kind.startsWith("other_"))) throw error;
+    const found = openNodeDatabaseForReading(owner.dataDir)!;
+    const isUnused = holdsNoData(found);
+    found.close();
+    if (!isUnused) throw error;
+    removeDatabase(found.name);
+    return openNodeDatabase(owner);
+  }
+}
+
+/**
+ * Data counts only from the commit that names the kinds of store (./kind-change). Older formats have no such commit,
+ * and a database that has seen a life can lack it only through damage.
+ */
 function holdsNoData(database: Database.Database): boolean {
   try {
-    return readKinds(new NodeMeta(database)) === null;
+    const meta = new NodeMeta(database);
+    const isCurrent = database.pragma("user_version", { simple: true }) === nodeFormatVersion;
+    return isCurrent && readKinds(meta) === null && meta.get("life") === undefined;
   } catch {
     return false;
   }

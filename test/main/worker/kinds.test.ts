@@ -2,6 +2,13 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import {
+  databasePath,
+  openNodeDatabase,
+  openNodeDatabaseForReading,
+  removeDatabase,
+} from "../../../main/storage/node-database.ts";
+import { NodeMeta } from "../../../main/storage/node-meta.ts";
 import { setupOf } from "../../../main/worker/kinds.ts";
 import { OptionsError } from "../../../main/worker/options.ts";
 import { eventually, freePort, TestCluster } from "./cluster.ts";
@@ -60,6 +67,24 @@ it.each([
     new RegExp(`^The data directory .* of kind ${name}, .* --kind=${name}\\.\n$`),
   );
   expect(Buffer.concat(data()).equals(Buffer.concat(before))).toBe(true);
+  expect((await (await cluster.restart(first, own)).get("x")).body["value"]).toBe("kept");
+});
+
+it.each([
+  ["kind", { kind: "store" }],
+  ["name", { node: asNodeId("B") }],
+])("a start with the wrong %s that was killed before its refusal keeps no owner out", async (_, wrong) => {
+  const own = { ...register, flags: ["--log=file"] };
+  const first = await cluster.start("A", own);
+  await first.put("x", "kept");
+  await first.signal("SIGKILL");
+  const { dataDir } = first;
+  const old = openNodeDatabaseForReading(dataDir)!;
+  const owner = { dataDir, node: asNodeId("A"), cluster: new NodeMeta(old).get("cluster")!, ...register };
+  old.close();
+  removeDatabase(databasePath(dataDir));
+  // A start has done this much when it begins to read the log.
+  openNodeDatabase({ ...owner, ...wrong }).database.close();
   expect((await (await cluster.restart(first, own)).get("x")).body["value"]).toBe("kept");
 });
 
