@@ -55,6 +55,12 @@ describe.each(pages)("%s", (page) => {
   });
 });
 
+const isDiagram = (token: Token): boolean => token.type === "code" && token.lang === "mermaid";
+
+it("no page has a Mermaid diagram, which the Help would show as its source", () => {
+  expect(pages.filter((page) => tokens.get(page)!.some(isDiagram))).toEqual([]);
+});
+
 it("the index has every page", () => {
   const listed = ["docs/README.md", ...targetsIn("docs/README.md", "link")];
   expect(filesLike("docs/**/*.md").filter((page) => !listed.includes(page))).toEqual([]);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { newestEvent } from "../../../renderer/lessons/guide.ts";
 import { lessons, sidesAround } from "../../../renderer/lessons/lessons.ts";
+import { textOfFile } from "../../docs/guides/guide.ts";
 import { eventOf } from "../fake-lab.ts";
 
 describe("the sides of the lesson's cut", () => {
@@ -21,7 +22,11 @@ describe("the sides of the lesson's cut", () => {
 });
 
 describe("the three cards", () => {
-  it("are the three of the first start, each with steps of its own for every run", () => {
+  it("begin with the one that the README promises, because a first start offers only that", () => {
+    expect(textOfFile("README.md")).toContain(`offers one thing to try: *${lessons[0]!.title}*`);
+  });
+
+  it("are in this order, each with steps of its own for every run", () => {
     expect(lessons.map((lesson) => lesson.title)).toEqual([
       "Write a value and follow it",
       "Cut the network and write on both sides",

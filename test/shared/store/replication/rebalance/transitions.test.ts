@@ -7,15 +7,15 @@ import {
   transitions,
 } from "../../../../../shared/store/replication/rebalance/transitions.ts";
 
-it("the diagram in the manual shows each change of phase in the table, and no other", () => {
+it("the manual lists each change of phase in the table, and no other", () => {
   const page = readFileSync(join(import.meta.dirname, "../../../../../docs/ring-phases.md"), "utf8");
-  const drawn = [...page.matchAll(/^ +(\w+) [-=]+>\|(.+)\| (\w+)$/gm)].flatMap(([, from, reasons, to]) =>
-    reasons!.split(", ").map((reason) => `${from} to ${to}: ${reason}`),
+  const listed = [...page.matchAll(/^\| `(\w+)` \| `(\w+)` \| \**([^*|]+)\** \|$/gm)].flatMap(
+    ([, from, to, reasons]) => reasons!.split(", ").map((reason) => `${from} to ${to}: ${reason}`),
   );
   const allowed = Object.entries(transitions).flatMap(([reason, edges]) =>
     Object.entries(edges).flatMap(([from, to]) => (from === to ? [] : `${from} to ${to}: ${reason}`)),
   );
-  expect(drawn.sort()).toEqual(allowed.sort());
+  expect(listed.sort()).toEqual(allowed.sort());
 });
 
 it("a transition needs the phase and the reason that the table names", () => {
