@@ -402,13 +402,14 @@ describe("imports", () => {
     expect(listed(wrong)).toEqual([]);
   });
 
-  it("the node process and its storage reach the store's parts in one place", () => {
+  it("the code for Node.js reaches the store's parts only in the places that choose them", () => {
+    const places = ["worker/kinds.ts", "lab/backends.ts", "cli/program.ts", "studio/speeds.ts"];
     const wrong = imports.filter(
       ({ file, target }) =>
-        ["main/worker", "main/storage"].some((area) => isIn(file, area)) &&
+        isIn(file, "main") &&
         target.includes("/store/") &&
         !file.includes("/store/") &&
-        file !== "main/worker/kinds.ts",
+        !places.some((place) => file === `main/${place}`),
     );
     expect(listed(wrong)).toEqual([]);
   });

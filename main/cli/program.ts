@@ -27,7 +27,7 @@ import { validateCommand } from "./validate.ts";
 import { whyCommand } from "./why.ts";
 import { compareCommand } from "./compare.ts";
 import { sqlCommand } from "./sql.ts";
-import { speedCommand } from "./speed.ts";
+import { speedCommand } from "./store/speed.ts";
 
 export function lightconeProgram(): Command {
   const program = new Command("lightcone")

@@ -2,7 +2,7 @@
 import { LabError } from "../../shared/contract/errors.ts";
 import type { SpeedPlan, SpeedState } from "../../shared/contract/speed.ts";
 import type { StudioTools } from "../lab/studio.ts";
-import { measureSpeed } from "../speed/measure.ts";
+import { measureSpeed } from "../speed/store/measure.ts";
 
 export class Speeds {
   state: SpeedState | null = null;

@@ -7,10 +7,10 @@ import {
   type SpeedRow,
   speedSetting,
   throughputClients,
-} from "../../shared/contract/speed.ts";
-import { measureSpeed } from "../speed/measure.ts";
-import { print, printJson, StatusLine, tell } from "../terminal/print.ts";
-import { abortOnInterrupt } from "../worker/interrupts.ts";
+} from "../../../shared/contract/speed.ts";
+import { measureSpeed } from "../../speed/store/measure.ts";
+import { print, printJson, StatusLine, tell } from "../../terminal/print.ts";
+import { abortOnInterrupt } from "../../worker/interrupts.ts";
 
 const headings = ["nodes", "consistency", "median ms", "99 % ms", "writes/s", "failed"];
 

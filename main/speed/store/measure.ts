@@ -1,17 +1,17 @@
 /** Measures writes on clusters of several sizes, one cluster after the other. */
 import { setTimeout as wait } from "node:timers/promises";
-import { LabError } from "../../shared/contract/errors.ts";
+import { LabError } from "../../../shared/contract/errors.ts";
 import {
   measuredConsistencies,
   type SpeedPlan,
   type SpeedRow,
   type SpeedState,
   throughputClients,
-} from "../../shared/contract/speed.ts";
-import { messageOf } from "../../shared/text/phrases.ts";
-import { sendData } from "../lab/store/data.ts";
-import { loopback } from "../lab/processes/ports.ts";
-import { httpRequest, type LoadResult, runLoad } from "./http-load.ts";
+} from "../../../shared/contract/speed.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { sendData } from "../../lab/store/data.ts";
+import { loopback } from "../../lab/processes/ports.ts";
+import { httpRequest, type LoadResult, runLoad } from "../http-load.ts";
 import { withPlainCluster } from "./plain-cluster.ts";
 
 const value = "x".repeat(100);

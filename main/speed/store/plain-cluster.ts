@@ -5,13 +5,13 @@
 import { spawn } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
-import { assertInstalled, nodeProgram } from "../files/installation.ts";
-import { scratchDir } from "../files/scratch.ts";
-import { Guard } from "../lab/processes/guard.ts";
-import { reservePorts, loopback } from "../lab/processes/ports.ts";
-import { newSecret } from "../lab/processes/supervisor.ts";
-import { withoutNotices } from "../terminal/notices.ts";
+import { LabError } from "../../../shared/contract/errors.ts";
+import { assertInstalled, nodeProgram } from "../../files/installation.ts";
+import { scratchDir } from "../../files/scratch.ts";
+import { Guard } from "../../lab/processes/guard.ts";
+import { reservePorts, loopback } from "../../lab/processes/ports.ts";
+import { newSecret } from "../../lab/processes/supervisor.ts";
+import { withoutNotices } from "../../terminal/notices.ts";
 
 const copiesIn = (nodes: number): number => Math.min(3, nodes);
 
