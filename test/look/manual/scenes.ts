@@ -65,6 +65,18 @@ const partition: Scene = {
   },
 };
 
+/** The page that the desktop window shows at a first start. A browser cannot show that window's frame and menus. */
+const desktop: Scene = {
+  pictures: ["desktop"],
+  flags: [],
+  size: [1280, 720],
+  async play({ page, take }) {
+    await sees(page, "A real cluster of 5 nodes");
+    await button(page, "Write a value and follow it").click({ trial: true });
+    await take("desktop");
+  },
+};
+
 const merkle: Scene = {
   pictures: ["merkle", "cluster-snapshots", "export"],
   flags: ["--nodes=3"],
@@ -241,6 +253,7 @@ const files: Scene = {
 
 export const scenes: readonly Scene[] = [
   partition,
+  desktop,
   merkle,
   raft,
   register,
