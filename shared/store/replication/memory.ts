@@ -6,7 +6,7 @@
  * other nodes are dropped only later: to their senders they are lost messages, which hints and anti-entropy make up
  * for. Deleting what the node holds works at every level, and makes room.
  */
-import type { KeyState } from "../../clock/dotted.ts";
+import { isSeen, type KeyState } from "../../clock/dotted.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { KeyStore } from "./key-store.ts";
 import { refusal } from "./quorum.ts";
@@ -58,9 +58,7 @@ export class Memory {
   takes(key: Key, { versions }: KeyState): boolean {
     if (this.takesCopies) return true;
     const { context } = this.#store.get(key);
-    const hasNewValue = versions.some(
-      ({ dot, value }) => value !== null && dot.counter > (context[dot.node] ?? 0),
-    );
+    const hasNewValue = versions.some(({ dot, value }) => value !== null && !isSeen(dot, context));
     return !hasNewValue && this.#hasRoomFor(key);
   }
 

@@ -10,6 +10,7 @@ import { absentKey, type KeyState } from "../../clock/dotted.ts";
 import { none } from "../../lists.ts";
 import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { About } from "../../node/types.ts";
+import type { Message } from "./messages.ts";
 import type { ClientRequest, Placement, Quorum, ReplicationEffects } from "./types.ts";
 
 interface Fallback {
@@ -91,6 +92,13 @@ export const openPending = (
   repeated: false,
   resumeWrite: start.resumeWrite,
 });
+
+/** The message that gives `state` to another node. `origin` has coordinated the write. */
+export function copyMessage(pending: Pending, state: KeyState, origin: NodeId): Message<"REPLICATE"> {
+  const { id, op, key } = pending.request;
+  const { owners: replicas, epoch } = pending.placement;
+  return { kind: "REPLICATE", request: id, op, key, state, origin, replicas, n: pending.quorum.n, epoch };
+}
 
 /** A fallback counts instead of an owner until the owner itself has answered. */
 const countsFor = ({ isSeparateCopy, owner }: Fallback, { placement, successful }: Pending) =>

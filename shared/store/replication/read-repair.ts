@@ -10,7 +10,7 @@
 import type { KeyState } from "../../clock/dotted.ts";
 import type { NodeId } from "../../ids.ts";
 import type { CoordinatorOptions } from "./coordinator.ts";
-import type { Pending } from "./pending.ts";
+import { copyMessage, type Pending } from "./pending.ts";
 import type { ReplicationEffects } from "./types.ts";
 
 /** The answer of a node to a read. */
@@ -28,25 +28,17 @@ export interface Answer {
 export function repairAnswer(
   fx: ReplicationEffects,
   { node, store, memory }: Pick<CoordinatorOptions, "node" | "store" | "memory">,
-  { request: { id, key }, about, placement, quorum: { n }, resumeWrite }: Pending,
+  read: Pending,
   answer: Answer,
   state: KeyState,
 ): void {
+  const { key } = read.request;
   if (store.merge(key, answer.state, state) === answer.state) return;
+  const { about, placement, resumeWrite } = read;
   const { owners: replicas, epoch } = placement;
   const origin = state.versions.at(-1)?.dot.node ?? node;
   if (answer.node !== node) {
-    const repair = {
-      kind: "REPLICATE",
-      request: id,
-      op: "get",
-      key,
-      state,
-      origin,
-      replicas,
-      n,
-      epoch,
-    } as const;
+    const repair = copyMessage(read, state, origin);
     const { insteadOf } = answer;
     fx.send(answer.node, insteadOf === undefined ? repair : { ...repair, hintFor: insteadOf }, about);
     fx.rare.reached("read repair sent");

@@ -23,6 +23,7 @@ import type { Message, ReplicationMessage } from "./messages.ts";
 import { answer, refused, success, timedOut, tooFewReached } from "./outcomes.ts";
 import {
   answerCount,
+  copyMessage,
   hasQuorum,
   isQuorumImpossible,
   type OperationStart,
@@ -165,7 +166,7 @@ export class WritePath {
   }
 
   #broadcast(fx: ReplicationEffects, write: Pending): void {
-    const message = this.#copy(write);
+    const message = copyMessage(write, write.state, this.#options.node);
     for (const to of write.placement.owners) this.#sendCopy(fx, write, to, message);
     for (const to of write.placement.pending) this.#sendCopy(fx, write, to, message);
   }
@@ -181,22 +182,6 @@ export class WritePath {
       return;
     fx.send(to, message, about);
     if (fx.rare.buggify("a copy or a read sent twice")) fx.send(to, message, about);
-  }
-
-  #copy({ request, state, placement, quorum: { n } }: Pending) {
-    const { id, op, key } = request;
-    const { owners: replicas, epoch } = placement;
-    return {
-      kind: "REPLICATE",
-      request: id,
-      op,
-      key,
-      state,
-      origin: this.#options.node,
-      replicas,
-      n,
-      epoch,
-    } as const;
   }
 
   #acknowledgedBy(fx: ReplicationEffects, write: Pending, node: NodeId): void {
@@ -221,7 +206,7 @@ export class WritePath {
       return;
     }
     write.fallbacks = [...write.fallbacks, { owner, node: fallback, isSeparateCopy: true, status: "asked" }];
-    fx.send(fallback, { ...this.#copy(write), hintFor: owner }, write.about);
+    fx.send(fallback, { ...copyMessage(write, write.state, node), hintFor: owner }, write.about);
   }
 
   #keepHint(fx: ReplicationEffects, write: Pending, owner: NodeId, isSeparateCopy: boolean): void {
