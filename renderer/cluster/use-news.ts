@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
-import { type News, newsOf } from "../../shared/trace/store/news.ts";
+import { type News, newsOf } from "../../shared/trace/news.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";

@@ -6,7 +6,7 @@ import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { ConflictAlerts } from "../data/conflicts.tsx";
+import { ConflictAlerts } from "./conflicts.tsx";
 import { KeyList } from "../data/key-list.tsx";
 import { openRequest } from "../data/requests.ts";
 import { KeyPanel } from "./key-panel.tsx";

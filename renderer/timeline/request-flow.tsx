@@ -13,7 +13,7 @@ import {
   describeLeg,
   stepFate,
   describeStrongFlow,
-} from "./describe-request.ts";
+} from "./store/request-way.ts";
 import styles from "./request-flow.module.css";
 import { strongFlowOf } from "../../shared/trace/store/raft/flow.ts";
 

@@ -1,12 +1,12 @@
 /** Describes how a request went. */
-import { listed } from "../../shared/text/listed.ts";
-import type { Flow, FlowStep } from "../../shared/trace/requests.ts";
-import type { Leg, RequestFlow } from "../../shared/trace/store/flow.ts";
-import { duration } from "../base/format.ts";
-import { text } from "../../shared/trace/detail.ts";
-import type { History } from "../../shared/trace/history.ts";
-import type { StrongFlow } from "../../shared/trace/store/raft/flow.ts";
-import { formatIndex } from "../../shared/trace/store/raft/state.ts";
+import { listed } from "../../../shared/text/listed.ts";
+import type { Flow, FlowStep } from "../../../shared/trace/requests.ts";
+import type { Leg, RequestFlow } from "../../../shared/trace/store/flow.ts";
+import { duration } from "../../base/format.ts";
+import { text } from "../../../shared/trace/detail.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import type { StrongFlow } from "../../../shared/trace/store/raft/flow.ts";
+import { formatIndex } from "../../../shared/trace/store/raft/state.ts";
 
 /** One sentence with the result of the request and the nodes whose answers decided it. */
 export function describeFlow(flow: RequestFlow): string {

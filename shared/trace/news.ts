@@ -6,12 +6,12 @@
  * decides in the same way (Das et al. 2002, section 4.2). A node that believes an older claim has not heard the news
  * yet.
  */
-import type { NodeId, TimeMs } from "../../ids.ts";
-import { number, text, texts } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import type { History } from "../history.ts";
-import type { MemberStatus } from "../names.ts";
-import { eventsOfMember } from "../subjects.ts";
+import type { NodeId, TimeMs } from "../ids.ts";
+import { number, text, texts } from "./detail.ts";
+import type { RecordedEvent } from "./event.ts";
+import type { History } from "./history.ts";
+import type { MemberStatus } from "./names.ts";
+import { eventsOfMember } from "./subjects.ts";
 
 export interface News {
   readonly about: NodeId;

@@ -9,8 +9,8 @@ import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./conflicts.module.css";
 import { openKey, openWhy } from "../base/chosen-key.ts";
-import { useData } from "./operations.ts";
-import { showRead } from "./show-read.ts";
+import { useData } from "../data/operations.ts";
+import { showRead } from "../data/show-read.ts";
 
 /** Keys with concurrent versions at the time of the cursor, and versions that last-write-wins dropped. */
 export function ConflictAlerts() {

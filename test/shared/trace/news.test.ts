@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { asNodeId } from "../../../../shared/ids.ts";
-import { newsOf } from "../../../../shared/trace/store/news.ts";
-import { recorded, TraceBuilder } from "../events.ts";
+import { asNodeId } from "../../../shared/ids.ts";
+import { newsOf } from "../../../shared/trace/news.ts";
+import { recorded, TraceBuilder } from "./events.ts";
 
 const x = asNodeId("X");
 
