@@ -314,37 +314,22 @@ const storeImporters = [
   "renderer/shell/new-cluster/store",
 ];
 
+const storeViews = ["key", "merkle", "raft", "ring", "snapshots"].map((name) => `renderer/${name}`);
+
 /**
  * The only places in the session model, the story and the window that may import what a `store` folder knows about the
- * store's events. All other code asks `shared/trace/kinds`, and gets an answer for every kind of node.
+ * store's events. All other code asks `shared/trace/kinds` or the extensions that `renderer/shell/kinds.ts` registers,
+ * and gets an answer for every kind of node.
  */
 const storeEventReaders = [
   "shared/trace/kinds",
   "shared/pictures/story/story.ts",
-  // The store's views.
-  "renderer/key",
-  "renderer/merkle",
-  "renderer/raft",
-  "renderer/ring",
-  "renderer/snapshots",
-  // Parts of general views that show beliefs, conflicts, cuts or Raft where a session has them.
-  "renderer/actions/node-menu.ts",
-  "renderer/cluster/members.tsx",
-  "renderer/cluster/use-news.ts",
-  "renderer/controls/cluster-menu.tsx",
-  "renderer/key/conflicts.tsx",
-  "renderer/data/operations.ts",
-  "renderer/inspector/node-inspector.tsx",
-  "renderer/shell/new-cluster/new-cluster.tsx",
-  "renderer/shell/shell.tsx",
-  "renderer/timeline/store/request-way.ts",
-  "renderer/timeline/paint/paint-labels.ts",
-  "renderer/timeline/paint/paint-roles.ts",
-  "renderer/timeline/request-flow.tsx",
-  "renderer/timeline/scene.ts",
+  "renderer/shell/kinds.ts",
+  ...storeViews,
 ];
 
 const isIn = (path: string, place: string) => path === place || path.startsWith(`${place}/`);
+const isView = (path: string) => storeViews.some((view) => isIn(path, view));
 
 const folderOf = (file: string): string | undefined =>
   Object.keys(allowed)
@@ -400,6 +385,11 @@ describe("imports", () => {
         !storeEventReaders.some((place) => isIn(file, place)),
     );
     expect(listed(wrong)).toEqual([]);
+  });
+
+  it("the window reaches the store's views in one place", () => {
+    const reaching = imports.filter(({ file, target }) => isView(target) && !isView(file));
+    expect([...new Set(reaching.map(({ file }) => file))]).toEqual(["renderer/shell/kinds.ts"]);
   });
 
   it("the code for Node.js reaches the store's parts only in the places that choose them", () => {

@@ -1,8 +1,8 @@
+import { extensions } from "../base/extensions.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { actionEntries } from "./act.ts";
 import { diskEntries } from "./disk-menu.ts";
-import { raftMenus } from "./store/raft-actions.ts";
 
 /**
  * The context menu of a node, on the map and on the timeline. The entries `more` come after the actions on its links.
@@ -15,7 +15,7 @@ export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEnt
     { heading: `${node}, ${status}` },
     ...actionEntries(target, ["run", "network"]),
     ...more,
-    ...raftMenus(node),
+    ...extensions.flatMap((each) => each.nodeMenu?.(node) ?? []),
     { label: "Disk", needs: ["storage"], entries: diskEntries(node, status) },
     "separator",
     ...actionEntries(target, ["end"]),

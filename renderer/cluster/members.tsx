@@ -9,9 +9,8 @@ import {
 } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Belief, SessionModel } from "../../shared/trace/model.ts";
 import { isDown } from "../../shared/trace/processes.ts";
-import type { Belief } from "../../shared/trace/store/fold.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { isSimulated, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";

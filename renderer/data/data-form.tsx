@@ -15,7 +15,8 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
-import { changedCount, contextFor, contextOf, isStrong, useData } from "./operations.ts";
+import { isStrong } from "../../shared/trace/kinds/readers.ts";
+import { changedCount, contextFor, contextOf, useData } from "./operations.ts";
 import { MoreFields } from "./more-fields.tsx";
 import { type FormName, formOf, sendRequest } from "./requests.ts";
 import { StrongFields } from "./strong-fields.tsx";
@@ -26,7 +27,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const model = modelAt(labStore.getState().history, null);
   const { node: chosen, key, value, mode, asked, quorum, operations } = useData();
   const nodes = shownNodes(model);
-  const strong = isStrong(asked, model, key);
+  const strong = isStrong(model, key, asked.consistency);
   const [hasRing, hasDots] = [useFeature("ring"), useFeature("dots")];
   const replication = withReplicas(model.replication, quorum.n);
   const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);

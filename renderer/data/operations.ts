@@ -4,11 +4,11 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { isStrongIn } from "../../shared/trace/store/owners.ts";
+import { isStrong } from "../../shared/trace/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";
-import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
+import { modelAt } from "../../shared/trace/model.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {
@@ -88,9 +88,6 @@ export function expectedVersion(
   return condition === "absent" ? 0 : (seen?.version ?? 0);
 }
 
-export const isStrong = ({ consistency }: Asked, { replication }: SessionModel, key: string): boolean =>
-  replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong");
-
 type Context = NonNullable<CommandParams<"data.put">["context"]>;
 
 /** The sealed context if there is one, because other clusters refuse it. */
@@ -133,7 +130,7 @@ function askedFor(
 function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
   const { quorum, asked, condition, operations } = useData.getState();
   if (!isSupported({ needs: ["ring"] })) return {};
-  if (!isStrong(asked, modelAt(labStore.getState().history, null), key))
+  if (!isStrong(modelAt(labStore.getState().history, null), key, asked.consistency))
     return { ...quorumFor(quorum), ...askedFor(asked, op, operations) };
   if (hasContext) return { consistency: "eventual" as const };
   const version = op === "get" ? undefined : expectedVersion(condition, operations, key);

@@ -2,9 +2,8 @@
 import { ChevronDown } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
 import { concerns } from "../../shared/trace/fault-labels.ts";
-import type { ModelNode, SessionModel } from "../../shared/trace/model.ts";
+import type { Belief, ModelNode, SessionModel } from "../../shared/trace/model.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
-import type { Belief } from "../../shared/trace/store/fold.ts";
 import { actionOf, perform } from "../actions/act.ts";
 import { showStorage } from "../actions/disk-commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";

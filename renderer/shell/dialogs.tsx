@@ -3,13 +3,13 @@ import { closeOverlay, labStore, type Overlay, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { InputField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
-import { SnapshotsDialog } from "../snapshots/snapshots-dialog.tsx";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
 import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
 import { Transfers } from "../transfer/transfers.tsx";
 import styles from "./dialogs.module.css";
 import { KeysSheet } from "./keys-sheet.tsx";
+import { kindDialogs } from "./kinds.ts";
 import { NewCluster } from "./new-cluster/new-cluster.tsx";
 import { Palette } from "./search/palette.tsx";
 import { Tidy } from "./tidy.tsx";
@@ -59,8 +59,8 @@ const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
   restart: RestartDialog,
   disk: DiskDialog,
   tidy: Tidy,
-  snapshots: SnapshotsDialog,
   speed: SpeedDialog,
+  ...kindDialogs,
 };
 
 /** The dialog that is open, if any. */

@@ -1,6 +1,7 @@
 import { useEffect } from "react";
 import { watchAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
+import { extensions } from "../base/extensions.ts";
 import { useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";
 import { Toaster } from "../base/ui/toaster.tsx";
@@ -13,10 +14,10 @@ import { clusterCommands } from "../controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../actions/fault-commands.ts";
 import { sessionCommands } from "../session/session-commands.ts";
 import { transferCommands } from "../transfer/commands.ts";
-import { snapshotCommands } from "../snapshots/commands.ts";
 import { viewCommands } from "./view-commands.ts";
 import { CopyLink } from "./copy-link.tsx";
 import { Dialogs } from "./dialogs.tsx";
+import { registerKinds } from "./kinds.ts";
 import { Places } from "./places.tsx";
 import styles from "./shell.module.css";
 import { lessonCommands } from "../lessons/commands.ts";
@@ -25,7 +26,6 @@ import { TopBar } from "./top-bar.tsx";
 import { causeCommands } from "../causes/asking.ts";
 import { useComparing } from "../compare/comparing.ts";
 import { ComparisonView } from "../compare/comparison-view.tsx";
-import { raftCommands, raftCommandsOf } from "../actions/store/raft-actions.ts";
 import { slideCommands } from "../slides/commands.ts";
 import { Player } from "../slides/player.tsx";
 import { watchPresenting } from "../slides/present.ts";
@@ -33,17 +33,18 @@ import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { watchRecordings } from "../slides/recording.ts";
 import { useSlides } from "../slides/store.ts";
 
+registerKinds();
 registerCommands([
   ...causeCommands,
   ...clusterCommands,
   ...faultCommands,
-  ...raftCommands,
+  ...extensions.flatMap((each) => each.faults ?? []),
   ...lessonCommands,
   ...scenarioCommands,
   ...slideCommands,
   ...sessionCommands,
   ...transferCommands,
-  ...snapshotCommands,
+  ...extensions.flatMap((each) => each.commands ?? []),
   ...viewCommands,
 ]);
 
@@ -53,7 +54,11 @@ function useNodeCommands(): void {
   useEffect(() => {
     const names = nodes.split(" ").filter(Boolean);
     return registerCommands(
-      names.flatMap((node) => [...faultsOfNode(node), ...raftCommandsOf(node), ...storageOfNode(node)]),
+      names.flatMap((node) => [
+        ...faultsOfNode(node),
+        ...extensions.flatMap((each) => each.faultsOfNode?.(node) ?? []),
+        ...storageOfNode(node),
+      ]),
     );
   }, [nodes]);
 }

@@ -6,14 +6,10 @@ import { LinkMatrix } from "../cluster/link-matrix.tsx";
 import { Members } from "../cluster/members.tsx";
 import { Statistics } from "../cluster/statistics.tsx";
 import { EventLog } from "../data/event-log.tsx";
-import { KeyPanel } from "../key/key-panel.tsx";
-import { KeysView } from "../key/keys-view.tsx";
-import { MerklePair, MerklePanel } from "../merkle/merkle-panel.tsx";
-import { RaftPanel } from "../raft/raft-panel.tsx";
-import { RingView } from "../ring/ring-view.tsx";
 import { SqlPanel } from "../sql/sql-panel.tsx";
 import { StoragePanel } from "../storage/storage-panel.tsx";
 import type { Contents } from "./contents.ts";
+import { kindViews } from "./kinds.ts";
 
 /** Without `isLarge`, it shares the room below the timeline with two others, and has no controls. */
 type Content = ComponentType<{ readonly isLarge?: boolean }>;
@@ -100,44 +96,7 @@ export const views: readonly View[] = [
       },
     ],
   },
-  {
-    id: "ring",
-    title: "Ring",
-    named: "the ring",
-    keywords: "consistent hashing owners",
-    needs: ["ring"],
-    usual: { when: "usesRing", rank: 4 },
-    Content: RingView,
-  },
-  {
-    id: "merkle",
-    title: "Merkle diff",
-    named: "the Merkle diff",
-    keywords: "tree repair anti-entropy",
-    needs: ["ring"],
-    usual: { when: "usesRing", rank: 3 },
-    Subtitle: MerklePair,
-    Content: MerklePanel,
-  },
-  {
-    id: "raft",
-    title: "Raft logs",
-    named: "the Raft logs",
-    keywords: "leader election strong consensus",
-    needs: ["raft"],
-    usual: { when: "usesRaft", rank: 2 },
-    Content: RaftPanel,
-  },
-  {
-    id: "keys",
-    title: "Keys",
-    named: "the keys and their conflicts",
-    keywords: "data values replicas siblings versions",
-    needs: ["keys"],
-    usual: { when: "lacksRing", rank: 5 },
-    Content: KeysView,
-    Presented: KeyPanel,
-  },
+  ...kindViews,
   {
     id: "storage",
     title: "Storage",

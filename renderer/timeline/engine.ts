@@ -95,7 +95,6 @@ const emptyScene: Scene = {
   hasLabels: true,
   arrows: [],
   flags: [],
-  cuts: new Map(),
   isDense: false,
   cone: null,
 };

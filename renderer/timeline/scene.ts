@@ -2,7 +2,6 @@
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
-import { type Cuts, cutsIn } from "../../shared/trace/store/cuts.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type Operation, type RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, programOrder } from "../../shared/trace/history.ts";
@@ -60,7 +59,6 @@ export interface Scene {
   readonly hasLabels: boolean;
   readonly arrows: readonly Arrow[];
   readonly flags: readonly Flag[];
-  readonly cuts: Cuts;
   /** True when there are too many messages to draw them all. */
   readonly isDense: boolean;
   readonly cone: ReadonlyMap<NodeId, ConeBounds> | null;
@@ -149,17 +147,7 @@ export function sceneOf(input: SceneInput): Scene {
   else if (matches.size <= markedMax) gatherMarked(context);
   gatherSelected(context);
   const hasLabels = marks.length <= labelsMax / Math.min(2, thinning);
-  return {
-    marks,
-    columns,
-    columnPx: columnWidth,
-    hasLabels,
-    arrows,
-    flags: flagsOf(input),
-    cuts: cutsIn(input.history),
-    isDense,
-    cone,
-  };
+  return { marks, columns, columnPx: columnWidth, hasLabels, arrows, flags: flagsOf(input), isDense, cone };
 }
 
 function markOf(input: SceneInput, row: Row, track: Track, cluster: Cluster, cone: Scene["cone"]): Mark {

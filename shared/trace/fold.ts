@@ -1,5 +1,5 @@
 /**
- * The effect of one event on the state that sessions of every kind have: processes, links, requests and keys.
+ * The effect of one event on the state that sessions of every kind have: processes, beliefs, links, requests and keys.
  *
  * Details come from files and other processes, so each field is read with a fallback: a malformed event changes
  * nothing, instead of breaking the view of everything after it.
@@ -9,9 +9,10 @@ import type { DataOperation } from "../node/types.ts";
 import { type Cluster, clusterOf } from "./cluster.ts";
 import { number, numbers, text, texts } from "./detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "./event.ts";
-import type { CommonModel, ModelKey, ModelNode } from "./model.ts";
+import type { Belief, CommonModel, ModelKey, ModelNode } from "./model.ts";
+import type { MemberStatus } from "./names.ts";
 import { foldNetwork, type NetworkState } from "./network.ts";
-import { type ProcessTurn, turnOf } from "./processes.ts";
+import { isDown, turnOf } from "./processes.ts";
 
 /** The period over which "per second" is computed. */
 export const rateWindowMs = 5_000;
@@ -19,6 +20,7 @@ export const rateWindowMs = 5_000;
 export interface CommonState extends NetworkState {
   cluster: Cluster | null;
   nodes: Map<NodeId, ModelNode>;
+  beliefs: Map<NodeId, ReadonlyMap<NodeId, Belief>>;
   effect: CommonModel["effect"];
   load: CommonModel["load"];
   keys: Map<Key, ModelKey>;
@@ -33,6 +35,7 @@ export function emptyCommonState(): CommonState {
   return {
     cluster: null,
     nodes: new Map(),
+    beliefs: new Map(),
     partition: null,
     links: new Map(),
     effect: { blocked: {}, lost: {}, delayed: {} },
@@ -44,18 +47,19 @@ export function emptyCommonState(): CommonState {
   };
 }
 
-/** Returns what the event does to a process. */
-export function foldCommon(state: CommonState, event: RecordedEvent): ProcessTurn | null {
+export function foldCommon(state: CommonState, event: RecordedEvent): void {
   const { op, detail = {} } = event;
   const turn = turnOf(event, (node) => state.nodes.get(node)?.status);
   if (turn !== null) {
     const { node, status } = turn;
     const hasProcess = status === "running" || status === "paused";
     change(state, node, { status, ...(!hasProcess && { pid: null }), ...factsOf(event, detail) });
+    // The beliefs of a process end with it, and the next process begins with none.
+    if (isDown(status) || event.node !== labLane) state.beliefs.delete(node);
   }
   if (event.node === labLane) foldLab(state, event, detail);
   else if (op === "put" || op === "get" || op === "delete") foldData(state, event, op, detail);
-  return turn;
+  else if (op === "membership" && event.name === "member") foldMember(state, event, detail);
 }
 
 /** Further facts about a node in the event that starts or ends its process. */
@@ -92,6 +96,15 @@ function foldLab(state: CommonState, event: RecordedEvent, detail: Detail): void
     default:
       foldNetwork(state, event);
   }
+}
+
+function foldMember(state: CommonState, event: RecordedEvent, detail: Detail): void {
+  const about = text(detail["about"]) as NodeId | null;
+  const status = text(detail["status"]) as MemberStatus | null;
+  if (about === null || status === null) return;
+  const before = state.beliefs.get(event.node);
+  const belief = { status, incarnation: number(detail["incarnation"]) ?? 0, since: event.at };
+  state.beliefs.set(event.node, new Map(before).set(about, belief));
 }
 
 function foldData(state: CommonState, event: RecordedEvent, op: DataOperation, detail: Detail): void {

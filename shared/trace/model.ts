@@ -21,6 +21,7 @@ import { Following, type History, insertSorted, joined, lowerBound, timeOrder } 
 import { rateWindowMs } from "./fold.ts";
 import { copyOf, unpack } from "./keyframes.ts";
 import { emptyState, fold, modelOf, type SessionModel, type State } from "./kinds/state.ts";
+import type { MemberStatus } from "./names.ts";
 import type { DownStatus } from "./processes.ts";
 
 export type { SessionModel };
@@ -39,6 +40,13 @@ export interface ModelNode {
   readonly clockLost: boolean;
   /** Why its leave failed and what to do, as the node reported it. Null from its next start on. */
   readonly failure: string | null;
+}
+
+/** What one node believes about another. Kinds with the feature `membership` report it in events `member`. */
+export interface Belief {
+  readonly status: MemberStatus;
+  readonly incarnation: number;
+  readonly since: TimeMs;
 }
 
 export interface ModelPartition {
@@ -72,6 +80,8 @@ export interface CommonModel {
   readonly cluster: Cluster | null;
   /** In natural order. */
   readonly nodes: ReadonlyMap<NodeId, ModelNode>;
+  /** By observer, then by the node that the belief is about. */
+  readonly beliefs: ReadonlyMap<NodeId, ReadonlyMap<NodeId, Belief>>;
   readonly partition: ModelPartition | null;
   /** Links with a fault, by "a>b". */
   readonly links: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
@@ -213,13 +223,14 @@ function seal(state: State, at: TimeMs, lanes: readonly NodeId[]): SessionModel 
     const value = state.nodes.get(node);
     if (value !== undefined) nodes.set(node, value);
   }
-  const { cluster, partition, links, effect, load, keys, served } = state;
+  const { cluster, beliefs, partition, links, effect, load, keys, served } = state;
   const rate = (op: DataOperation): OperationCounts => {
     const recent = state.replies.filter((reply) => reply.op === op && reply.at > at - rateWindowMs).length;
     return { ...state.counts[op], perSecond: (recent * 1000) / rateWindowMs };
   };
   const operations = { put: rate("put"), get: rate("get"), delete: rate("delete") };
-  return modelOf(state, { at, cluster, nodes, partition, links, effect, load, keys, served, operations });
+  const common = { at, cluster, nodes, beliefs, partition, links, effect, load, keys, served, operations };
+  return modelOf(state, common);
 }
 
 const foldingOf = memoise((history: History) => new Folding(history));

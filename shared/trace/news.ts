@@ -7,7 +7,7 @@
  * yet.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import { number, text, texts } from "./detail.ts";
+import { number, text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
 import type { MemberStatus } from "./names.ts";
@@ -52,19 +52,4 @@ export function newsOf(history: History, about: NodeId, at: TimeMs | null): News
   for (const event of changes)
     if (compare(claimOf(event), newest) === 0 && !heard.has(event.node)) heard.set(event.node, event.at);
   return { about, status: newest.status, heard: [...heard].map(([node, since]) => ({ node, at: since })) };
-}
-
-/** Whether a message of the membership protocol says that this node has this status. */
-export const carries = ({ detail }: RecordedEvent, about: string, status: string): boolean =>
-  [...texts(detail?.["rumours"]), ...texts(detail?.["members"])].some((claim) =>
-    claim.startsWith(`${about} ${status} `),
-  );
-
-/** The node whose message led to this "member" event; null when the node found it out itself. */
-export function tellerOf(history: History, event: RecordedEvent): NodeId | null {
-  const lane = history.lane(event.node);
-  const before = lane.slice(0, lane.indexOf(event)).findLast(({ type }) => type !== "local");
-  if (before?.type !== "receive") return null;
-  const about = text(event.detail?.["about"]) ?? "";
-  return carries(before, about, claimOf(event).status) ? (before.peer ?? null) : null;
 }

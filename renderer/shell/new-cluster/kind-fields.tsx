@@ -1,7 +1,19 @@
 /** The settings of a kind of node, as it describes them itself: a switch for a boolean, and a field for any other. */
+import type { ReactNode } from "react";
+import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { KindInfo } from "../../../shared/contract/state.ts";
 import { InputField } from "../../base/ui/field.tsx";
 import { Toggle } from "../../base/ui/toggle.tsx";
+
+/** A kind's part of the dialog New cluster. */
+export interface KindForm {
+  readonly params: Omit<CommandParams<"cluster.new">, "nodes">;
+  readonly problem?: string | null;
+  /** It stands between `besideNodes` and the other `fields`. */
+  readonly hint: string | undefined;
+  readonly besideNodes?: ReactNode;
+  readonly fields: ReactNode;
+}
 
 type Values = Readonly<Record<string, unknown>>;
 

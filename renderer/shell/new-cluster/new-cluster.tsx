@@ -9,9 +9,9 @@ import { type StorageForm, StorageFields } from "../../storage/storage-fields.ts
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
 import styles from "../dialogs.module.css";
+import { useKindForms } from "../kinds.ts";
 import { countProblem } from "./count.ts";
-import { KindFields } from "./kind-fields.tsx";
-import { useStoreForm } from "./store/store-form.tsx";
+import { KindFields, type KindForm } from "./kind-fields.tsx";
 
 /** The storage settings of the present nodes, as a start for the form. */
 function storageOf(lab: LabState | null): StorageForm {
@@ -50,20 +50,23 @@ export function NewCluster() {
   const [chosen, setChosen] = useState(lab?.cluster.kind ?? defaultCluster.kind);
   const [settings, setSettings] = useState(lab?.cluster.settings ?? {});
   const kind = kinds.find(({ name }) => name === chosen);
-  const isStore = chosen === defaultCluster.kind;
   const hasStorage = !isSite && (kind ?? defaultCluster).features.includes("storage");
   const [storage, setStorage] = useState<StorageForm>(() => storageOf(lab));
   const [busy, setBusy] = useState(false);
   const [before] = useState(lab?.cluster.name);
   const [isFirst] = useState(() => lacksCluster(labStore.getState()));
   const count = Number(nodes);
-  const store = useStoreForm(lab?.cluster.kind === undefined ? lab : null, count);
-  const problem = countProblem(count) ?? (isStore ? store.problem : null);
+  const form: KindForm = useKindForms(lab, count)[chosen] ?? {
+    params: { kind: chosen, settings },
+    hint: kind?.about,
+    fields: kind && <KindFields kind={kind} values={settings} onChange={setSettings} />,
+  };
+  const problem = countProblem(count) ?? form.problem ?? null;
   const submit = async () => {
     setBusy(true);
     const answer = await labStore.getState().run("cluster.new", {
       nodes: count,
-      ...(isStore ? store.params : { kind: chosen, settings }),
+      ...form.params,
       ...(hasStorage && storageParams(storage)),
     });
     if (answer === undefined) return setBusy(false);
@@ -101,12 +104,12 @@ export function NewCluster() {
       </SelectField>
       <div className={styles["row"]}>
         <InputField label="Nodes" data-focus inputMode="numeric" value={nodes} onValue={setNodes} />
-        {isStore && store.quorumFields}
+        {form.besideNodes}
       </div>
       <output className={problem === null ? styles["hint"] : styles["problem"]}>
-        {problem ?? (isStore ? store.hint : kind?.about)}
+        {problem ?? form.hint}
       </output>
-      {isStore ? store.fields : kind && <KindFields kind={kind} values={settings} onChange={setSettings} />}
+      {form.fields}
       {hasStorage && <StorageFields form={storage} onChange={setStorage} />}
     </FormDialog>
   );

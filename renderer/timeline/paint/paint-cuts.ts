@@ -1,5 +1,7 @@
-/** Paints the cut of each cluster snapshot: a line that crosses every lane where that node cut. */
+/** Paints cuts, such as those of cluster snapshots: a line that crosses every lane where that node cut. */
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
+import type { Cut } from "../../../shared/trace/lane-reader.ts";
 import type { Picture } from "./paint.ts";
 import { pxAt } from "../navigation/view.ts";
 
@@ -11,8 +13,7 @@ interface Crossing {
 }
 
 export function paintCuts(picture: Picture): void {
-  const { ctx, layout, scene, tokens } = picture;
-  if (scene.cuts.size === 0) return;
+  const { ctx, history, layout, tokens } = picture;
   const reach = layout.lane * 0.3;
   ctx.save();
   ctx.strokeStyle = ctx.fillStyle = tokens.accent;
@@ -22,7 +23,7 @@ export function paintCuts(picture: Picture): void {
   ctx.textAlign = "left";
   ctx.textBaseline = "top";
   let free = layout.gutter;
-  for (const [epoch, cut] of [...scene.cuts].sort(([a], [b]) => a - b)) {
+  for (const cut of ownLanes.cuts(history)) {
     const crossings = crossingsOf(picture, cut);
     ctx.beginPath();
     for (const [index, { x, y, isJoined }] of crossings.entries()) {
@@ -33,32 +34,31 @@ export function paintCuts(picture: Picture): void {
     ctx.stroke();
     const named = crossings.find(({ x }) => x >= free && x < layout.width);
     if (named === undefined) continue;
-    const text = `snapshot ${epoch}`;
-    const { width } = ctx.measureText(text);
+    const { width } = ctx.measureText(cut.text);
     const left = Math.min(named.x + tokens.size * 0.4, layout.width - width);
-    ctx.fillText(text, left, Math.max(layout.top, named.y - reach - tokens.size * 0.6));
+    ctx.fillText(cut.text, left, Math.max(layout.top, named.y - reach - tokens.size * 0.6));
     free = left + width;
   }
   ctx.restore();
 }
 
-function crossingsOf(picture: Picture, cut: ReadonlyMap<string, RecordedEvent>): Crossing[] {
+function crossingsOf(picture: Picture, cut: Cut): Crossing[] {
   const { layout, now } = picture;
   const events = layout.rows
-    .map(({ node }) => cut.get(node))
+    .map(({ node }) => cut.events.get(node))
     .map((event) => (event && event.at <= now ? event : null));
   return events.flatMap((event, index) =>
     event === null
       ? []
-      : { x: placeOf(picture, event), y: layout.rows[index]!.y, isJoined: Boolean(events[index - 1]) },
+      : { x: placeOf(picture, cut, event), y: layout.rows[index]!.y, isJoined: Boolean(events[index - 1]) },
   );
 }
 
 /** A cut that a message caused passes just left of its mark, so that the message is seen to arrive after the cut. */
-function placeOf({ layout, radius, scene, tracks, view }: Picture, event: RecordedEvent): number {
+function placeOf({ layout, radius, scene, tracks, view }: Picture, cut: Cut, event: RecordedEvent): number {
   const x = pxAt({ layout, view }, tracks.xOf(event));
   if (x < layout.gutter || x > layout.width) return x;
   const mark = scene.marks.find(({ track, start }) => track.events[start] === event);
   if (mark === undefined) return x;
-  return event.detail?.["from"] === null ? mark.x1 : mark.x1 - radius * 1.6;
+  return cut.precedesMessage(event) ? mark.x1 - radius * 1.6 : mark.x1;
 }

@@ -6,6 +6,7 @@ import type { NodeId } from "../../../shared/ids.ts";
 import { numbers, text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported.ts";
+import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
 import { valuesFound } from "../../../shared/trace/sentences.ts";
 import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
@@ -14,9 +15,7 @@ import { notchText, pxOfTime } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
 import type { Row } from "../lanes/layout.ts";
 import type { Mark } from "../scene.ts";
-import { raftLabel } from "../../../shared/trace/store/raft/sentences.ts";
 import { ribbonsIn } from "./paint-roles.ts";
-import { startsWithLog } from "../../../shared/trace/store/raft/role-spans.ts";
 import { describeFailure, writtenText } from "../../../shared/trace/written.ts";
 
 export interface ClockPart {
@@ -66,8 +65,8 @@ export function shortName(event: RecordedEvent): string {
   }
   const error = name === "reply" ? text(detail?.["error"]) : null;
   if (error !== null) return `reply ✕ ${error.replaceAll("_", " ")}`;
-  const ofRaft = raftLabel(event);
-  if (ofRaft !== null) return ofRaft;
+  const own = ownLanes.label(event);
+  if (own !== null) return own;
   const found = valuesFound(event);
   if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
   const said = text(detail?.["text"]) ?? (name === "minted" ? text(detail?.["id"]) : null);
@@ -162,7 +161,7 @@ function claimOf(mark: Mark): number {
   return notableIn(mark) === undefined ? 0 : 1;
 }
 
-/** Text about the node itself: what it had kept at a restart, its role in Raft, or a lasting fault. */
+/** Text about the node itself: what it had kept at a restart, its role, or a lasting fault. */
 interface Notch {
   readonly text: string;
   readonly left: number;
@@ -175,7 +174,7 @@ function notchesIn(picture: Picture, row: Row): readonly Notch[] {
     .filter((band) => band.kind === "restart")
     .filter((band) => band.node === row.node)
     .map((band) => ({
-      text: notchText(band, startsWithLog(history, row.node, band.from)),
+      text: notchText(band, ownLanes.kept(history, row.node, band.from)),
       left: pxOfTime(picture, row.node, band.from) + tokens.size * 0.77,
       tone: band.clock === "restored" ? "ok" : "warning",
     }));

@@ -253,10 +253,12 @@ const clockLabels = {
   new: "without a clock",
 } as const;
 
-/** The state that a node kept over a restart: "clock lost, 12 keys kept". */
-export function notchText({ clock, keys }: Pick<RestartBand, "clock" | "keys">, hasRaftLog = false): string {
-  const none = hasRaftLog ? "Raft log as on disk" : "no data";
-  const data = keys === 0 ? none : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
+/** The state that a node kept over a restart: "clock lost, 12 keys kept". `other` is named when it kept no keys. */
+export function notchText(
+  { clock, keys }: Pick<RestartBand, "clock" | "keys">,
+  other: string | null,
+): string {
+  const data = keys === 0 ? (other ?? "no data") : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
   return `${clockLabels[clock]}, ${data}`;
 }
 

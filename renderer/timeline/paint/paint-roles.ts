@@ -1,5 +1,5 @@
-/** Paints who leads Raft in which term, and who asks for votes, as a ribbon along the lane. */
-import { roleSpans } from "../../../shared/trace/store/raft/role-spans.ts";
+/** Paints the roles of a node, such as leader or candidate, as ribbons along its lane. */
+import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
 import type { Row } from "../lanes/layout.ts";
 import { pxOfTime } from "./paint-lanes.ts";
 import type { Picture } from "./paint.ts";
@@ -14,18 +14,16 @@ interface Ribbon {
 /** The ribbons of a lane that are in view. Those of a leader come first, so that their words get room. */
 export function ribbonsIn(picture: Picture, { node }: Row): Ribbon[] {
   const { history, layout, now } = picture;
-  const { hasGroups, spans } = roleSpans(history, node);
-  const ribbons = spans.flatMap(({ group, role, term, from, to }) => {
+  const ribbons = ownLanes.roles(history, node).flatMap(({ text, isLeader, from, to }) => {
     if (from > now) return [];
     const left = Math.max(layout.gutter - 4, pxOfTime(picture, node, from));
     const right = Math.min(layout.width + 4, pxOfTime(picture, node, Math.min(now, to ?? now)));
-    const text = role === "leader" ? `leader${hasGroups ? ` of group ${group}` : ""}, term ${term}` : role;
-    return right > left ? { left, right, isLeader: role === "leader", text } : [];
+    return right > left ? { left, right, isLeader, text } : [];
   });
   return ribbons.sort((a, b) => Number(b.isLeader) - Number(a.isLeader));
 }
 
-/** A leader's ribbon is filled, and a candidate's is dashed. Their words are placed with the other labels. */
+/** A leader's ribbon is filled, and any other is dashed. Their words are placed with the other labels. */
 export function paintRoles(picture: Picture): void {
   const { ctx, layout, radius, tokens } = picture;
   ctx.fillStyle = ctx.strokeStyle = tokens.consensus;

@@ -1,15 +1,49 @@
-/** Describes how a request went. */
+/** The way of a request to the store: the replicas that were asked, or its steps through Raft. */
+import type { RequestId } from "../../../shared/ids.ts";
 import { listed } from "../../../shared/text/listed.ts";
-import type { Flow, FlowStep } from "../../../shared/trace/requests.ts";
-import type { Leg, RequestFlow } from "../../../shared/trace/store/flow.ts";
-import { duration } from "../../base/format.ts";
-import { text } from "../../../shared/trace/detail.ts";
+import { clusterIn, isStore } from "../../../shared/trace/cluster.ts";
 import type { History } from "../../../shared/trace/history.ts";
-import type { StrongFlow } from "../../../shared/trace/store/raft/flow.ts";
+import { flowOf, type Leg, type RequestFlow } from "../../../shared/trace/store/flow.ts";
+import { type StrongFlow, strongFlowOf } from "../../../shared/trace/store/raft/flow.ts";
 import { formatIndex } from "../../../shared/trace/store/raft/state.ts";
+import { duration } from "../../base/format.ts";
+import { describeOutcome, type Fate, type Way, type WayLine, wayOfSteps } from "../../base/request-way.ts";
+
+export function storeWayOf(history: History, request: RequestId): Way | null | undefined {
+  if (!isStore(clusterIn(history))) return undefined;
+  const flow = flowOf(history, request);
+  if (flow !== null) return wayOfLegs(history, flow);
+  const strong = strongFlowOf(history, request);
+  return strong && wayOfSteps(history, strong, "The way through Raft", describeStrongFlow(strong));
+}
+
+function wayOfLegs(history: History, flow: RequestFlow): Way {
+  const { began, reply, legs, own, coordinator, hints } = flow;
+  const point = (label: string, id: number, fate: Fate["fate"], said = ""): WayLine => {
+    const { at } = history.event(id) ?? began;
+    return { label, fate, said, from: at, to: at, events: [id] };
+  };
+  const lines = [
+    { ...point(`client to ${flow.node}`, began.id, "counted"), to: reply?.at ?? null },
+    ...legs.filter(({ kind }) => kind === "forward").map(lineOf),
+    ...(own ? [point(`own copy of ${coordinator}`, own.event, own.counted ? "counted" : "late", "✓")] : []),
+    ...legs.filter(({ kind }) => kind !== "forward").map(lineOf),
+    ...hints.map(({ holder, target, event }) => point(`${holder} keeps a hint for ${target}`, event, "late")),
+  ];
+  const end = Math.max((reply ?? began).at, ...legs.map(endOf));
+  return { label: "Who was asked", summary: describeFlow(flow), lines, end };
+}
+
+const endOf = (leg: Leg): number => leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt;
+
+function lineOf(leg: Leg): WayLine {
+  const { answered, lost, refused, arrived, sent, stored } = leg;
+  const events = [answered, lost, refused, arrived, sent, stored].filter((id) => id !== null);
+  return { label: describeLeg(leg), ...fateOf(leg), from: leg.sentAt, to: endOf(leg), events };
+}
 
 /** One sentence with the result of the request and the nodes whose answers decided it. */
-export function describeFlow(flow: RequestFlow): string {
+function describeFlow(flow: RequestFlow): string {
   const { reply, began } = flow;
   if (reply === null) return "It has not been answered yet.";
   const after = duration(reply.at - began.at);
@@ -31,7 +65,7 @@ function answeredBy({ legs, own, coordinator }: RequestFlow): string[] {
   return [...new Set([...(own?.counted === true ? [coordinator] : []), ...others])];
 }
 
-export function describeLeg({ kind, from, to, hintFor }: Leg): string {
+function describeLeg({ kind, from, to, hintFor }: Leg): string {
   switch (kind) {
     case "forward":
       return `${from} forwards to ${to}`;
@@ -46,39 +80,18 @@ export function describeLeg({ kind, from, to, hintFor }: Leg): string {
   }
 }
 
-export type Fate = "counted" | "late" | "lost" | "refused" | "waiting";
-
-export function fateOf(leg: Leg): Fate {
-  if (leg.answered !== null) return leg.inTime || leg.kind === "forward" ? "counted" : "late";
-  if (leg.lost !== null) return "lost";
-  return leg.refused === null ? "waiting" : "refused";
-}
-
-export function describeFate(leg: Leg): string {
-  const fate = fateOf(leg);
-  switch (fate) {
-    case "counted":
-    case "late": {
-      const took = duration(leg.answeredAt! - leg.sentAt);
-      if (fate === "counted") return `✓ ${took}`;
-      return leg.kind === "repair" ? `✓ ${took}, afterwards` : `✓ ${took}, after the reply`;
-    }
-    case "lost":
-      return `✕ lost${leg.lostReason === null ? "" : `: ${leg.lostReason}`}`;
-    case "refused":
-      return "↺ the ring had moved";
-    case "waiting":
-      return leg.arrived === null ? "… not arrived" : "… no answer came";
+function fateOf({ kind, answeredAt, sentAt, inTime, lost, lostReason, refused, arrived }: Leg): Fate {
+  if (answeredAt !== null) {
+    const said = `✓ ${duration(answeredAt - sentAt)}`;
+    if (inTime || kind === "forward") return { fate: "counted", said };
+    return { fate: "late", said: `${said}, ${kind === "repair" ? "afterwards" : "after the reply"}` };
   }
+  if (lost !== null) return { fate: "lost", said: lostReason === null ? "✕ lost" : `✕ lost: ${lostReason}` };
+  if (refused !== null) return { fate: "refused", said: "↺ the ring had moved" };
+  return { fate: "waiting", said: arrived === null ? "… not arrived" : "… no answer came" };
 }
 
-export function describeOutcome({ began, reply }: Flow): string {
-  if (reply === undefined) return "It has not been answered yet.";
-  const [after, error] = [duration(reply.at - began.at), text(reply.detail?.["error"])];
-  return error === null ? `Done after ${after}.` : `Failed after ${after}: ${error.replaceAll("_", " ")}.`;
-}
-
-export function describeStrongFlow(flow: StrongFlow): string {
+function describeStrongFlow(flow: StrongFlow): string {
   const { began, reply, decided, index, steps } = flow;
   const commit =
     decided === undefined || index === null
@@ -87,14 +100,4 @@ export function describeStrongFlow(flow: StrongFlow): string {
   if (began.op !== "get" || reply?.detail?.["ok"] !== true) return describeOutcome(flow) + commit;
   const isConfirmed = steps.some(({ last }) => last?.name === "HEARTBEAT_ACK");
   return `Done after ${duration(reply.at - began.at)}, ${isConfirmed ? "when a majority had confirmed the leader" : "without a round of heartbeats"}.`;
-}
-
-export function stepFate(history: History, { first, last, isLate }: FlowStep): { fate: Fate; said: string } {
-  if (last !== undefined) {
-    const said = last === first ? "✓" : `✓ ${duration(last.at - first.at)}`;
-    return isLate === true ? { fate: "late", said: `${said}, not needed` } : { fate: "counted", said };
-  }
-  const lost = first.message === undefined ? undefined : history.lost(first.message);
-  if (lost === undefined) return { fate: "waiting", said: "… no answer came" };
-  return { fate: "lost", said: `✕ lost: ${text(lost.detail?.["reason"]) ?? "no reason given"}` };
 }

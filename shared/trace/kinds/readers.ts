@@ -32,6 +32,10 @@ export const strongCopiesAt = (
   at: TimeMs | null,
 ): KeyCopies | null => strongCopies(model.raft, key, strongVersions(history, key, at));
 
+/** Whether a request for the key goes through a consensus protocol. With an empty `consistency`, the cluster decides. */
+export const isStrong = ({ replication }: SessionModel, key: string, consistency: string): boolean =>
+  replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong");
+
 /** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
 export const describeLead = (model: SessionModel, node: NodeId): string | null =>
   describeLedGroups(groupsOf(model), node);

@@ -20,8 +20,8 @@ export const nestedMaps: readonly string[] = ["beliefs", "siblings"] satisfies (
 export const emptyState = (): State => ({ ...emptyCommonState(), ...emptyStoreState() });
 
 export function fold(state: State, event: RecordedEvent): void {
-  const turn = foldCommon(state, event);
-  if (state.cluster === null || isStore(state.cluster)) foldStore(state, event, turn);
+  foldCommon(state, event);
+  if (state.cluster === null || isStore(state.cluster)) foldStore(state, event);
 }
 
 export type SessionModel = CommonModel & StoreModel;

@@ -2,8 +2,10 @@
  * What nodes believe about each other, and which moves of the ring they carry out, according to their own events. A new
  * process begins without beliefs.
  */
-import { text } from "../detail.ts";
-import type { TraceEvent } from "../event.ts";
+import type { NodeId } from "../../ids.ts";
+import { text, texts } from "../detail.ts";
+import type { RecordedEvent, TraceEvent } from "../event.ts";
+import type { History } from "../history.ts";
 
 export interface Belief {
   /** Status by node; the node itself is not among them. */
@@ -51,4 +53,19 @@ export class Beliefs {
     } else if (said === "done" || said === "given up") held.moves.delete(about);
     else if (said !== null) held.moves.set(about, said);
   }
+}
+
+/** Whether a message of the membership protocol says that this node has this status. */
+export const carries = ({ detail }: RecordedEvent, about: string, status: string): boolean =>
+  [...texts(detail?.["rumours"]), ...texts(detail?.["members"])].some((claim) =>
+    claim.startsWith(`${about} ${status} `),
+  );
+
+/** The node whose message led to this "member" event; null when the node found it out itself. */
+export function tellerOf(history: History, event: RecordedEvent): NodeId | null {
+  const lane = history.lane(event.node);
+  const before = lane.slice(0, lane.indexOf(event)).findLast(({ type }) => type !== "local");
+  if (before?.type !== "receive") return null;
+  const about = text(event.detail?.["about"]) ?? "";
+  return carries(before, about, text(event.detail?.["status"]) ?? "alive") ? (before.peer ?? null) : null;
 }

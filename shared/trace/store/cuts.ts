@@ -17,7 +17,7 @@ export const epochOfCut = ({ name, detail }: RecordedEvent): number | null =>
   name === "snapshot-cut" ? number(detail?.["epoch"]) : null;
 
 /** By epoch, then by node: the node's first cut. Only a node that lost its disk makes a second one. */
-export type Cuts = ReadonlyMap<number, ReadonlyMap<string, RecordedEvent>>;
+type Cuts = ReadonlyMap<number, ReadonlyMap<string, RecordedEvent>>;
 
 const indexOf = memoise((history: History) => {
   const cuts = new Map<number, Map<string, RecordedEvent>>();

@@ -56,7 +56,7 @@ export interface RequestFlow {
   readonly began: RecordedEvent;
   readonly legs: readonly Leg[];
   /** The coordinator's own part, which needs no message. Null when it is not an owner, or has stored nothing. */
-  readonly own: { readonly event: number; readonly at: TimeMs; readonly counted: boolean } | null;
+  readonly own: { readonly event: number; readonly counted: boolean } | null;
   readonly hints: readonly { readonly holder: NodeId; readonly target: NodeId; readonly event: number }[];
   /** When the coordinator knew the outcome; null until then. */
   readonly decided: RecordedEvent | null;
@@ -234,7 +234,7 @@ function ownPart(
     op === "get"
       ? events.find(({ name, node }) => name === "READ" && node === coordinator)
       : events.find(({ name, node }) => name === "stored" && node === coordinator);
-  return event === undefined ? null : { event: event.id, at: event.at, counted: isBefore(event) };
+  return event === undefined ? null : { event: event.id, counted: isBefore(event) };
 }
 
 function replyOf(

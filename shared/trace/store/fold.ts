@@ -1,11 +1,9 @@
-/** The store's part of a session's state: its settings, beliefs, Raft groups, siblings, discarded writes and moves. */
+/** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes and moves. */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { startsCluster } from "../cluster.ts";
 import { isRecord, number, text, texts } from "../detail.ts";
-import { type Detail, type Json, labLane, type RecordedEvent } from "../event.ts";
+import { type Detail, type Json, type RecordedEvent } from "../event.ts";
 import type { ModelNode } from "../model.ts";
-import type { MemberStatus } from "../names.ts";
-import { isDown, type ProcessTurn } from "../processes.ts";
 import type { Loss } from "../versions.ts";
 import { lossOf } from "./copies.ts";
 import { foldRaft, noRaft, type RaftState } from "./raft/state.ts";
@@ -20,12 +18,6 @@ export interface Replication {
   readonly conflicts: Readonly<Record<string, string>>;
   /** "strong" or "eventual" by key prefix, for requests that do not say. */
   readonly consistency: Readonly<Record<string, string>>;
-}
-
-export interface Belief {
-  readonly status: MemberStatus;
-  readonly incarnation: number;
-  readonly since: TimeMs;
 }
 
 /** What one node reports about a move of the ring for a node that joins or leaves. */
@@ -47,8 +39,6 @@ export interface StoreState extends SiblingsState {
   /** Null unless the session has a cluster of the store. */
   replication: Replication | null;
   raft: RaftState;
-  /** By observer, then by the node that the belief is about. */
-  readonly beliefs: Map<NodeId, ReadonlyMap<NodeId, Belief>>;
   /** Versions that last-write-wins threw away, each once, by key and dot. */
   readonly losses: Map<string, Loss>;
   /** The newest report of each node on each move, finished ones included, by both names. */
@@ -63,26 +53,21 @@ export interface StoreModel extends Readonly<Omit<StoreState, "siblings">> {
 export const emptyStoreState = (): StoreState => ({
   replication: null,
   raft: noRaft,
-  beliefs: new Map(),
   siblings: new Map(),
   losses: new Map(),
   moves: new Map(),
 });
 
 export function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>): StoreModel {
-  const { replication, raft, beliefs, losses, moves } = state;
-  return { replication, raft, beliefs, losses, moves, conflicts: conflictsOf(state, nodes) };
+  const { replication, raft, losses, moves } = state;
+  return { replication, raft, losses, moves, conflicts: conflictsOf(state, nodes) };
 }
 
-/** `turn`: what the event does to a process. */
-export function foldStore(state: StoreState, event: RecordedEvent, turn: ProcessTurn | null): void {
-  const { node, name, op, key, detail = {} } = event;
-  // The beliefs of a process end with it, and the next process begins with none.
-  if (turn !== null && (isDown(turn.status) || node !== labLane)) state.beliefs.delete(turn.node);
+export function foldStore(state: StoreState, event: RecordedEvent): void {
+  const { name, op, key, detail = {} } = event;
   foldSiblings(state, event);
   state.raft = foldRaft(state.raft, event);
   if (startsCluster(event)) state.replication = replicationOf(detail);
-  else if (name === "member" && op === "membership") foldMember(state, event, detail);
   else if (name === "move" && op === "internal") foldMove(state, event, detail);
   else if (name === "discarded" && key !== undefined) {
     const dot = text(detail["dot"]) ?? "";
@@ -106,15 +91,6 @@ function byPrefix(replication: Json | undefined, field: string): Record<string, 
   return Object.fromEntries(
     named.flatMap(([prefix, name]) => (text(name) === null ? [] : [[prefix, text(name)!]])),
   );
-}
-
-function foldMember(state: StoreState, event: RecordedEvent, detail: Detail): void {
-  const about = text(detail["about"]) as NodeId | null;
-  const status = text(detail["status"]) as MemberStatus | null;
-  if (about === null || status === null) return;
-  const before = state.beliefs.get(event.node);
-  const belief = { status, incarnation: number(detail["incarnation"]) ?? 0, since: event.at };
-  state.beliefs.set(event.node, new Map(before).set(about, belief));
 }
 
 function foldMove(state: StoreState, event: RecordedEvent, detail: Detail): void {

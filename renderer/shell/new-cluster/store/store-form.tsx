@@ -1,9 +1,9 @@
 /** The store's part of the dialog New cluster: quorum, consistency, failure detection and replication. */
-import { type ReactNode, useState } from "react";
-import type { CommandParams } from "../../../../shared/contract/contract.ts";
+import { useState } from "react";
 import { type LabState, presets } from "../../../../shared/contract/state.ts";
 import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
 import { InputField, SelectField } from "../../../base/ui/field.tsx";
+import type { KindForm } from "../kind-fields.tsx";
 import { quorumHint, quorumProblem } from "./quorum.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
 import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
@@ -16,17 +16,8 @@ const presetLabels: Record<Preset, string> = {
   classroom: "classroom: slow enough to watch",
 };
 
-interface StoreForm {
-  readonly params: Omit<CommandParams<"cluster.new">, "nodes">;
-  readonly problem: string | null;
-  /** What follows from the quorum. It stands between `quorumFields` and the other `fields`. */
-  readonly hint: string;
-  readonly quorumFields: ReactNode;
-  readonly fields: ReactNode;
-}
-
 /** `lab` has the settings to begin with. */
-export function useStoreForm(lab: LabState | null, nodes: number): StoreForm {
+export function useStoreForm(lab: LabState | null, nodes: number): KindForm {
   const [preset, setPreset] = useState<Preset>(lab?.cluster.preset ?? "lab");
   const [quorum, setQuorum] = useState({
     n: String(lab?.cluster.n ?? 3),
@@ -42,7 +33,7 @@ export function useStoreForm(lab: LabState | null, nodes: number): StoreForm {
       replication.consistency === "strong"
         ? "Strong requests need a majority of up to 5 voters. N, R and W apply only to eventual requests."
         : quorumHint(nodes, numbers),
-    quorumFields: (["n", "r", "w"] as const).map((name) => (
+    besideNodes: (["n", "r", "w"] as const).map((name) => (
       <InputField
         key={name}
         label={{ n: "N, copies", r: "R, to read", w: "W, to write" }[name]}

@@ -8,7 +8,7 @@
  */
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { tellerOf } from "../../../trace/news.ts";
+import { tellerOf } from "../../../trace/store/beliefs.ts";
 import { timeOrder } from "../../../trace/history.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";

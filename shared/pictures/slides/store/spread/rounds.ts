@@ -5,7 +5,7 @@ import { isBelief, statusOf } from "../../../../scenario/store/expectations/view
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
-import { carries, tellerOf } from "../../../../trace/news.ts";
+import { carries, tellerOf } from "../../../../trace/store/beliefs.ts";
 import type { Shot } from "../../shot.ts";
 
 /** The news arrives at a node. */

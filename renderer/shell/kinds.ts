@@ -1,0 +1,74 @@
+/** The one place where kinds of node join the window, with their views, dialogs, forms, commands and menus. */
+import type { LabState } from "../../shared/contract/state.ts";
+import { raftCommands, raftCommandsOf, raftMenu, raftMenus } from "../actions/store/raft-actions.ts";
+import { extensions } from "../base/extensions.ts";
+import { KeyPanel } from "../key/key-panel.tsx";
+import { KeysView } from "../key/keys-view.tsx";
+import { MerklePair, MerklePanel } from "../merkle/merkle-panel.tsx";
+import { RaftPanel } from "../raft/raft-panel.tsx";
+import { RingView } from "../ring/ring-view.tsx";
+import { snapshotCommands } from "../snapshots/commands.ts";
+import { SnapshotsDialog } from "../snapshots/snapshots-dialog.tsx";
+import { storeWayOf } from "../timeline/store/request-way.ts";
+import type { KindForm } from "./new-cluster/kind-fields.tsx";
+import { useStoreForm } from "./new-cluster/store/store-form.tsx";
+import type { View } from "./views.ts";
+
+export function registerKinds(): void {
+  extensions.push({
+    commands: snapshotCommands,
+    faults: raftCommands,
+    faultsOfNode: raftCommandsOf,
+    clusterMenu: raftMenu,
+    nodeMenu: raftMenus,
+    requestWay: storeWayOf,
+  });
+}
+
+export const kindDialogs = { snapshots: SnapshotsDialog };
+
+/** By kind, the forms that replace the general fields of the dialog New cluster. */
+export const useKindForms = (lab: LabState | null, nodes: number): Partial<Record<string, KindForm>> => ({
+  store: useStoreForm(lab?.cluster.kind === undefined ? lab : null, nodes),
+});
+
+export const kindViews: readonly View[] = [
+  {
+    id: "ring",
+    title: "Ring",
+    named: "the ring",
+    keywords: "consistent hashing owners",
+    needs: ["ring"],
+    usual: { when: "usesRing", rank: 4 },
+    Content: RingView,
+  },
+  {
+    id: "merkle",
+    title: "Merkle diff",
+    named: "the Merkle diff",
+    keywords: "tree repair anti-entropy",
+    needs: ["ring"],
+    usual: { when: "usesRing", rank: 3 },
+    Subtitle: MerklePair,
+    Content: MerklePanel,
+  },
+  {
+    id: "raft",
+    title: "Raft logs",
+    named: "the Raft logs",
+    keywords: "leader election strong consensus",
+    needs: ["raft"],
+    usual: { when: "usesRaft", rank: 2 },
+    Content: RaftPanel,
+  },
+  {
+    id: "keys",
+    title: "Keys",
+    named: "the keys and their conflicts",
+    keywords: "data values replicas siblings versions",
+    needs: ["keys"],
+    usual: { when: "lacksRing", rank: 5 },
+    Content: KeysView,
+    Presented: KeyPanel,
+  },
+];

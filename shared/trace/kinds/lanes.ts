@@ -1,0 +1,12 @@
+/** The readers of all kinds of node, as one. */
+import type { LaneReader } from "../lane-reader.ts";
+import { storeLanes } from "../store/lanes.ts";
+
+const readers: readonly LaneReader[] = [storeLanes];
+
+export const ownLanes: Required<LaneReader> = {
+  label: (event) => readers.flatMap((reader) => reader.label?.(event) ?? [])[0] ?? null,
+  roles: (history, node) => readers.flatMap((reader) => reader.roles?.(history, node) ?? []),
+  cuts: (history) => readers.flatMap((reader) => reader.cuts?.(history) ?? []),
+  kept: (...start) => readers.flatMap((reader) => reader.kept?.(...start) ?? [])[0] ?? null,
+};
