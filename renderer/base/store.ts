@@ -333,3 +333,5 @@ export function useLab(selector: (state: LabStore) => unknown = (state) => state
 }
 
 export const closeOverlay = (): void => labStore.getState().openOverlay(null);
+export const { select } = labStore.getState();
+export const selectEvent = (id: number): void => select({ kind: "event", id });

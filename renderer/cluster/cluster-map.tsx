@@ -5,7 +5,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import { act } from "../actions/act.ts";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
 import { shownNodes, useNames } from "../base/nodes.ts";
-import { useLab } from "../base/store.ts";
+import { select, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
@@ -59,7 +59,6 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const stage = useRef<HTMLDivElement>(null);
   const selection = useLateSelection();
   const isLive = useLab((state) => state.mode.kind === "live");
-  const select = useLab((state) => state.select);
   const [entries, setEntries] = useState<readonly MenuEntry[]>([]);
   const [dialog, setDialog] = useState<{ readonly from: string; readonly to: string } | null>(null);
   const copies = useCopies(model, useShownKeys());

@@ -1,6 +1,6 @@
 /** The keys of the cluster picture: arrows select the next node, and Enter opens the menu of a node. */
 import type { KeyboardEvent } from "react";
-import { labStore } from "../base/store.ts";
+import { select } from "../base/store.ts";
 
 const steps: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
@@ -15,7 +15,7 @@ export function onMapKey(
   const step = steps[event.key];
   if (step !== undefined) {
     const node = nodes[(nodes.indexOf(current) + step + nodes.length) % nodes.length]!;
-    labStore.getState().select({ kind: "node", node });
+    select({ kind: "node", node });
     const element = elementOf(node);
     if (element instanceof HTMLButtonElement) element.focus();
   } else if (isLive && isMenuKey(event)) openMenuOn(elementOf(current));

@@ -12,7 +12,7 @@ import type { MemberStatus } from "../../shared/trace/names.ts";
 import type { Belief, SessionModel } from "../../shared/trace/model.ts";
 import { isDown } from "../../shared/trace/processes.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { isSimulated, useLab } from "../base/store.ts";
+import { isSimulated, select, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
@@ -114,7 +114,6 @@ const describeObserver = (observer: ShownNode) =>
   isWatching(observer) ? "thinks:" : observer.status === "paused" ? "paused: last belief" : observer.status;
 
 function NodeName({ node }: { readonly node: string }) {
-  const select = useLab((state) => state.select);
   const isSelected = useLab((state) => state.selection?.kind === "node" && state.selection.node === node);
   return (
     <button

@@ -13,7 +13,7 @@ import {
 import { useShallow } from "zustand/react/shallow";
 import { lettersWide } from "../../shared/text/abbreviate.ts";
 import { useOperations } from "../base/features.ts";
-import { conesOf, labStore, useLab, showsMembership } from "../base/store.ts";
+import { conesOf, labStore, selectEvent, showsMembership, useLab } from "../base/store.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -272,7 +272,7 @@ function List(props: {
     const next = filter.at(Math.min(Math.max(0, filter.rowOf(id) + step), count - 1));
     if (next === undefined) return;
     onStopFollowing();
-    labStore.getState().select({ kind: "event", id: next.id });
+    selectEvent(next.id);
   }
 
   const drawn = Array.from({ length: rows.end - rows.first }, (_, row) => filter.at(rows.first + row)).filter(

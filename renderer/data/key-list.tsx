@@ -1,7 +1,7 @@
 import { useMemo, useState } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { naturalOrder } from "../../shared/trace/history.ts";
-import { useLab } from "../base/store.ts";
+import { select, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Input } from "../base/ui/field.tsx";
 import { agoText } from "../base/format.ts";
@@ -15,7 +15,6 @@ const rowsMax = 200;
 export function KeyList(props: { readonly model: SessionModel; readonly isLive: boolean }) {
   const { model, isLive } = props;
   const [filter, setFilter] = useState("");
-  const select = useLab((state) => state.select);
   const selected = useLab((state) => (state.selection?.kind === "key" ? state.selection.key : null));
   const count = model.keys.size;
   const names = useMemo(

@@ -3,7 +3,7 @@ import type { DataOperation } from "../../shared/node/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { followKey } from "../base/followed-key.ts";
 import { strokeOwner } from "../base/keys.ts";
-import { labStore } from "../base/store.ts";
+import { labStore, select } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { type Operation, summary } from "./answers.ts";
 import { ask, useData } from "./operations.ts";
@@ -25,7 +25,7 @@ export const closeRequest = (): void => useData.setState({ open: null });
 export async function sendRequest(...request: Parameters<typeof ask>): Promise<void> {
   const [, , key] = request;
   closeRequest();
-  labStore.getState().select(null);
+  select(null);
   followKey(key);
   const operation = await ask(...request);
   if (operation !== null) report(operation);

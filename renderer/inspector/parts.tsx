@@ -2,7 +2,7 @@
 import type { Fault } from "../../shared/trace/faults.ts";
 import { FaultChips } from "../actions/fault-chip.tsx";
 import { useNodeColours } from "../base/colours.ts";
-import { labStore } from "../base/store.ts";
+import { select } from "../base/store.ts";
 import { Section } from "../base/ui/event-parts.tsx";
 import styles from "./parts.module.css";
 
@@ -14,11 +14,7 @@ export function NodeDot({ node }: { readonly node: string }) {
 /** A node's colour and name. A click selects it. */
 export function NodeName({ node }: { readonly node: string }) {
   return (
-    <button
-      type="button"
-      className={styles["node"]}
-      onClick={() => labStore.getState().select({ kind: "node", node })}
-    >
+    <button type="button" className={styles["node"]} onClick={() => select({ kind: "node", node })}>
       <NodeDot node={node} />
       {node}
     </button>

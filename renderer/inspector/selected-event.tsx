@@ -4,7 +4,7 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { requestOf } from "../../shared/trace/requests.ts";
 import { openKey } from "../base/chosen-key.ts";
-import { conesOf, useLab } from "../base/store.ts";
+import { conesOf, select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { EventQuestions } from "../causes/event-questions.tsx";
 import { EventDetails, EventHeader } from "../timeline/event-inspector.tsx";
@@ -45,11 +45,9 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const history = useLab((state) => state.history);
   const causality = useLab((state) => state.causality);
   const cones = useLab(conesOf);
-  const select = useLab((state) => state.select);
   const story = useShownStory((shown) => shown.story);
   const shown = shownEvent(history, story, event);
   const request = isWritten(event) ? undefined : requestOf(event);
-  const onSelectEvent = (id: number) => select({ kind: "event", id });
   return (
     <article className={styles["inspector"]} aria-label="Selected event">
       <EventHeader
@@ -71,12 +69,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
       )}
       {request !== undefined && (
         <Fold title="The way of its request">
-          <RequestFlowSection
-            history={history}
-            request={request}
-            selected={event.id}
-            onSelectEvent={onSelectEvent}
-          />
+          <RequestFlowSection history={history} request={request} selected={event.id} />
         </Fold>
       )}
       <Fold title="Details">
@@ -85,7 +78,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
           history={history}
           causality={causality}
           cones={cones}
-          onSelectEvent={onSelectEvent}
+          onSelectEvent={selectEvent}
           onSelectKey={openKey}
           onSelectNode={(node) => select({ kind: "node", node })}
         />

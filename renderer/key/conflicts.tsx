@@ -2,7 +2,7 @@ import { GitFork } from "lucide-react";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { ModelConflict } from "../../shared/trace/store/siblings.ts";
 import type { Loss } from "../../shared/trace/versions.ts";
-import { useLab } from "../base/store.ts";
+import { selectEvent, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { agoText } from "../base/format.ts";
 import { shownNodes } from "../base/nodes.ts";
@@ -37,7 +37,6 @@ function Alert(props: {
   readonly isLive: boolean;
 }) {
   const { keyName, conflict, model, isLive } = props;
-  const select = useLab((state) => state.select);
   const running = shownNodes(model).filter((node) => node.status === "running");
   return (
     <li className={styles["alert"]}>
@@ -52,7 +51,7 @@ function Alert(props: {
         </span>
       </div>
       <Button onClick={() => openWhy(keyName)}>Why</Button>
-      <Button onClick={() => select({ kind: "event", id: conflict.event })}>Show on the timeline</Button>
+      <Button onClick={() => selectEvent(conflict.event)}>Show on the timeline</Button>
       {isLive && running.length > 0 && (
         <Button variant="primary" onClick={() => resolve(keyName)}>
           Resolve
@@ -66,7 +65,6 @@ const lossesMax = 200;
 
 /** Acknowledged writes that last-write-wins dropped, so that no read will find them. */
 function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly now: number }) {
-  const select = useLab((state) => state.select);
   if (losses.length === 0) return null;
   const newest = losses.slice(-lossesMax).toReversed();
   return (
@@ -78,11 +76,7 @@ function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly no
             <button type="button" className={styles["key"]} onClick={() => openKey(key)}>
               {key}
             </button>
-            <button
-              type="button"
-              className={styles["loss"]}
-              onClick={() => select({ kind: "event", id: event })}
-            >
+            <button type="button" className={styles["loss"]} onClick={() => selectEvent(event)}>
               {value === null ? dot : `“${value}” (${dot})`} lost to {by} {agoText(now - at)} ago
             </button>
           </li>

@@ -3,7 +3,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Copy, KeyCopies, Write } from "../../shared/trace/versions.ts";
 import { useFeature } from "../base/features.ts";
-import { useLab } from "../base/store.ts";
+import { select, selectEvent } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { agoText } from "../base/format.ts";
 import { Sign } from "../base/ui/sign.tsx";
@@ -42,7 +42,6 @@ function Row(props: {
 }) {
   const { model, copy, copies, owners } = props;
   const { node, versions } = copy;
-  const select = useLab((state) => state.select);
   const status = model.nodes.get(node)?.status ?? "starting";
   const hasRing = useFeature("ring");
   const owner = owners.indexOf(node);
@@ -62,11 +61,7 @@ function Row(props: {
         <ul className={styles["versions"]}>
           {versions.map(({ dot, at, event }) => (
             <li key={dot}>
-              <VersionChip
-                dot={dot}
-                write={copies.writes.get(dot)}
-                onClick={() => select({ kind: "event", id: event })}
-              />
+              <VersionChip dot={dot} write={copies.writes.get(dot)} onClick={() => selectEvent(event)} />
               <span className={styles["when"]}>{agoText(model.at - at)} ago</span>
             </li>
           ))}

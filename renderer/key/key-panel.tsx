@@ -7,7 +7,7 @@ import { isStrongIn } from "../../shared/trace/store/owners.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
 import { useFeature } from "../base/features.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
-import { useLab } from "../base/store.ts";
+import { selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { agoText } from "../base/format.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -143,7 +143,6 @@ function strategyOf(conflicts: Readonly<Record<string, string>>, key: string): s
 const siblingsOf = ({ newest, writes }: KeyCopies) => newest.filter((dot) => writes.has(dot));
 
 function Hints({ model, copies }: { readonly model: SessionModel; readonly copies: KeyCopies }) {
-  const select = useLab((state) => state.select);
   if (copies.hints.length === 0) return null;
   return (
     <section aria-label="Hints on their way">
@@ -151,11 +150,7 @@ function Hints({ model, copies }: { readonly model: SessionModel; readonly copie
       <ul className={styles["list"]}>
         {copies.hints.map(({ holder, target, dots, since, event }) => (
           <li key={`${holder} ${target}`}>
-            <button
-              type="button"
-              className={styles["link"]}
-              onClick={() => select({ kind: "event", id: event })}
-            >
+            <button type="button" className={styles["link"]} onClick={() => selectEvent(event)}>
               {holder} keeps {dots.join(" and ")} for {target}
             </button>{" "}
             <span className={styles["when"]}>for {agoText(model.at - since)}</span>
@@ -167,7 +162,6 @@ function Hints({ model, copies }: { readonly model: SessionModel; readonly copie
 }
 
 function Losses({ copies }: { readonly copies: KeyCopies }) {
-  const select = useLab((state) => state.select);
   const { losses, writes } = copies;
   if (losses.length === 0) return null;
   return (
@@ -180,11 +174,7 @@ function Losses({ copies }: { readonly copies: KeyCopies }) {
           const lost = value ?? writes.get(dot)?.value ?? null;
           return (
             <li key={dot}>
-              <button
-                type="button"
-                className={styles["link"]}
-                onClick={() => select({ kind: "event", id: event })}
-              >
+              <button type="button" className={styles["link"]} onClick={() => selectEvent(event)}>
                 {lost === null ? dot : `“${lost}” (${dot})`} lost to {by}
               </button>
             </li>

@@ -2,7 +2,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import { groupOfKey, groupsOf } from "../../shared/trace/store/raft/groups.ts";
 import { formatIndex } from "../../shared/trace/store/raft/state.ts";
 import { type StrongVersion, versionAt } from "../../shared/trace/store/raft/versions.ts";
-import { labStore } from "../base/store.ts";
+import { selectEvent } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { TableHead } from "../base/ui/table-head.tsx";
 import styles from "./key.module.css";
@@ -84,7 +84,7 @@ function Version({ index, value, event }: StrongVersion) {
     <button
       type="button"
       className={cx(styles["version"], value === null && styles["tombstone"])}
-      onClick={() => labStore.getState().select({ kind: "event", id: event.id })}
+      onClick={() => selectEvent(event.id)}
     >
       <span className={styles["value"]}>{value === "" ? "(empty)" : (value ?? "deleted")}</span>
       <code title={`Version ${index}`}>raft:{formatIndex(index)}</code>

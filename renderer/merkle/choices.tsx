@@ -5,7 +5,7 @@ import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import { type MerkleExchange, exchangesAt } from "../../shared/trace/store/exchange.ts";
 import { openKey } from "../base/chosen-key.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { labStore, select, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { Select } from "../base/ui/field.tsx";
@@ -74,7 +74,6 @@ function PairForm({ focus, choice, onChoose }: Props) {
 }
 
 function Keys({ focus: { diff, lead, exchange, mended } }: Pick<Props, "focus">) {
-  const select = useLab((state) => state.select);
   if (lead === null) return null;
   const keys = diff.differing.slice(0, keysMax).map(({ key }) => key);
   const more = diff.differing.length - keys.length;

@@ -1,7 +1,7 @@
 /** The progress of joins and leaves. */
 import { CircleCheck, CircleX, Hourglass } from "lucide-react";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { useLab } from "../base/store.ts";
+import { selectEvent } from "../base/store.ts";
 import { agoText, plural } from "../base/format.ts";
 import { isOver } from "./change.ts";
 import styles from "./ring.module.css";
@@ -14,7 +14,6 @@ const verbs: Readonly<Record<string, string>> = { join: "joins", leave: "leaves"
 
 /** The progress of keys that move because a node joins or leaves, and the nodes that each move waits for. */
 export function MovesPanel({ model }: { readonly model: SessionModel }) {
-  const select = useLab((state) => state.select);
   // A node that joined an empty cluster moved no keys, so it is left out.
   const moves = [...model.moves.values()].filter(
     (move) => !isOver(move) || (move.keys > 0 && model.at - move.at < shownForMs),
@@ -33,7 +32,7 @@ export function MovesPanel({ model }: { readonly model: SessionModel }) {
             <ul>
               {own.map((move) => (
                 <li key={move.node}>
-                  <button type="button" onClick={() => select({ kind: "event", id: move.event })}>
+                  <button type="button" onClick={() => selectEvent(move.event)}>
                     <Sign phase={move.phase} /> {move.node !== node && `${move.node}: `}
                     {move.phase}
                     {move.keys > 0 && `, ${plural(move.keys, "key")}${isOver(move) ? "" : " so far"}`}

@@ -1,6 +1,6 @@
 /** A bar for each node's share of the ring, beside a line at the fair share. */
 import { naturalOrder } from "../../shared/trace/history.ts";
-import { useLab } from "../base/store.ts";
+import { select } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { useRingColours } from "./ring-drawing.tsx";
 import styles from "./ring.module.css";
@@ -13,7 +13,6 @@ export function NodeShares(props: {
 }) {
   const { subject, onPoint } = props;
   const { ring, shares, down, active } = subject;
-  const select = useLab((state) => state.select);
   const colours = useRingColours();
   const fair = 1 / ring.nodes.length;
   // The scale hardly depends on the places, so that the bars even out visibly as the slider moves.

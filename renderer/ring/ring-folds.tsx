@@ -6,7 +6,7 @@ import { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Replication } from "../../shared/trace/store/fold.ts";
 import { shownNodes } from "../base/nodes.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { labStore, select, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
@@ -78,7 +78,6 @@ const offeredKeysMax = 200;
 
 function KeyField({ followed, seen, typed, onType, onPreview }: FoldsProps) {
   const list = useId();
-  const select = useLab((state) => state.select);
   const keep = (key: string | null) => {
     if (key !== null && key !== "") select({ kind: "key", key });
     onType(null);

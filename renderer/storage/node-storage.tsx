@@ -3,7 +3,7 @@ import { useCallback, useState } from "react";
 import type { NodeState } from "../../shared/contract/state.ts";
 import type { FileDamage, NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { confirm } from "../base/ask.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { labStore, select, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Select } from "../base/ui/field.tsx";
@@ -131,7 +131,6 @@ function Bar(props: {
   readonly view: NodeStorage | null;
 }) {
   const { node, nodes, view } = props;
-  const select = useLab((state) => state.select);
   return (
     <div className={styles["bar"]}>
       <Select

@@ -3,7 +3,7 @@ import { asNodeId } from "../../shared/ids.ts";
 import { text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { useLab } from "../base/store.ts";
+import { select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Select } from "../base/ui/field.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
@@ -23,7 +23,6 @@ export function RecordedStorage() {
   const model = useSteadyModel(250);
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
-  const select = useLab((state) => state.select);
   const nodes = shownNodes(model).map(({ node }) => node);
   const node = useChosenNode(nodes);
   if (node === null)
@@ -51,7 +50,7 @@ export function RecordedStorage() {
       <ul className={styles["reports"]} aria-label={`What was recorded of the disk of ${node}`}>
         {events.map((event) => (
           <li key={event.id}>
-            <button type="button" onClick={() => select({ kind: "event", id: event.id })}>
+            <button type="button" onClick={() => selectEvent(event.id)}>
               <span className={styles["hint"]}>{elapsed(event.at - history.first, 1)}</span>{" "}
               {sentenceOf(event, history)}
             </button>

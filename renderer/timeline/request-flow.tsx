@@ -3,6 +3,7 @@ import type { History } from "../../shared/trace/history.ts";
 import { messageFlowOf } from "../../shared/trace/requests.ts";
 import { extensions } from "../base/extensions.ts";
 import { describeOutcome, type Way, wayOfSteps } from "../base/request-way.ts";
+import { selectEvent } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Section } from "../base/ui/event-parts.tsx";
 import styles from "./request-flow.module.css";
@@ -19,7 +20,6 @@ export function RequestFlowSection(props: {
   readonly history: History;
   readonly request: RequestId;
   readonly selected: number;
-  readonly onSelectEvent: (id: number) => void;
 }) {
   const way = wayOf(props.history, props.request);
   if (way === null) return null;
@@ -40,7 +40,7 @@ export function RequestFlowSection(props: {
                 styles[fate],
                 events.includes(props.selected) && styles["selected"],
               )}
-              onClick={() => props.onSelectEvent(events[0]!)}
+              onClick={() => selectEvent(events[0]!)}
             >
               <span className={styles["text"]}>{label}</span>
               <span className={styles["said"]}>{said}</span>

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useFollowedTrace } from "../base/session/imported.ts";
-import { type LabStore, labStore, selectedId, useLab } from "../base/store.ts";
+import { type LabStore, labStore, select, selectedId, useLab } from "../base/store.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
 import { entriesFor } from "./context-menu.ts";
@@ -116,7 +116,7 @@ export function Timeline() {
   useEffect(() => registerCommands(annotations.notes.map(commandOfNote)), [annotations.notes]);
 
   const onContextMenu = (target: TimelineTarget) => {
-    if (target.kind !== "time") labStore.getState().select(target);
+    if (target.kind !== "time") select(target);
     setEntries(entriesFor(target));
   };
   const Level = isStory ? StoryDiagram : EventDiagram;

@@ -5,7 +5,7 @@ import { latest, moved, type View } from "../../../shared/pictures/story/picture
 import type { Mark } from "../../../shared/pictures/story/types.ts";
 import { noteGesture } from "../../base/gesture-rest.ts";
 import { isImported } from "../../base/session/imported.ts";
-import { isGoingOn, labStore } from "../../base/store.ts";
+import { isGoingOn, labStore, selectEvent } from "../../base/store.ts";
 import type { TimelineHandle } from "../types.ts";
 import { type Scene, spanOf } from "./scene.ts";
 
@@ -43,7 +43,7 @@ function go(stage: Stage, next: (scene: Scene, mark: Mark) => Mark | undefined):
   const nodes = picture.rows.flatMap((row) => row.nodes);
   const goal =
     mark === undefined ? markNear(story, nodes, sight.left + room.width / 2 / sight.unit) : next(scene, mark);
-  if (goal !== undefined) labStore.getState().select({ kind: "event", id: goal.lead.id });
+  if (goal !== undefined) selectEvent(goal.lead.id);
 }
 
 const step = (stage: Stage, direction: Direction): void =>
