@@ -5,6 +5,7 @@ import { lettersWide } from "../../../shared/text/abbreviate.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
 import { areApart } from "../../../shared/trace/sides.ts";
 import { type Group, groupOf } from "./lanes.ts";
+import type { Size as BoxSize } from "../../base/ui/use-size.ts";
 
 export type PartitionBand = Extract<Band, { kind: "partition" }>;
 
@@ -56,11 +57,7 @@ export function partitionIn(bands: readonly Band[], from: TimeMs, to: TimeMs): P
   return bands.findLast(isInside) ?? null;
 }
 
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-  /** Base font size in px. Everything is measured in it. */
-  readonly em: number;
+export interface Size extends BoxSize {
   readonly scroll: number;
   /** Free height under the last lane. */
   readonly foot?: number;

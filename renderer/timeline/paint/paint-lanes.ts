@@ -254,10 +254,7 @@ const clockLabels = {
 } as const;
 
 /** The state that a node kept over a restart: "clock lost, 12 keys kept". `other` is named when it kept no keys. */
-export function notchText(
-  { clock, keys }: Pick<RestartBand, "clock" | "keys">,
-  other: string | null,
-): string {
+export function notchText({ clock, keys }: RestartBand, other: string | null): string {
   const data = keys === 0 ? (other ?? "no data") : `${keys} ${keys === 1 ? "key" : "keys"} kept`;
   return `${clockLabels[clock]}, ${data}`;
 }
