@@ -1,6 +1,6 @@
 import { use, useEffect, useMemo, useReducer } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
-import { ShownStore, useLab } from "./store.ts";
+import { type LabStore, ShownStore, useLab } from "./store.ts";
 
 /**
  * The model at the cursor. While events stream in, it changes at most every `everyMs`, because a table would otherwise
@@ -33,4 +33,14 @@ export function useSteadyModel(everyMs = 100): SessionModel {
     state.mode.kind === "live" && state.cursor === null ? 1_000 * state.silentSeconds : 0,
   );
   return useMemo(() => (silentMs === 0 ? model : { ...model, at: model.at + silentMs }), [model, silentMs]);
+}
+
+/** What `read` finds at the cursor. It reads again when one of `given` changes; the model does with each event. */
+export function useAtCursor<Found>(
+  read: (moment: Pick<LabStore, "history" | "cursor">) => Found,
+  given: readonly [SessionModel, ...unknown[]],
+): Found {
+  const [history, cursor] = [useLab((state) => state.history), useLab((state) => state.cursor)];
+  // oxlint-disable-next-line react/exhaustive-deps
+  return useMemo(() => read({ history, cursor }), [history, cursor, ...given]);
 }

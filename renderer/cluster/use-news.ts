@@ -1,10 +1,9 @@
-import { useMemo } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import { type News, newsOf } from "../../shared/trace/news.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";
-import { useLab } from "../base/store.ts";
+import { useAtCursor } from "../base/use-steady-model.ts";
 
 export interface Spread extends News {
   /** Number of nodes that could have heard the news: those that run, without the node that the news is about. */
@@ -14,16 +13,9 @@ export interface Spread extends News {
 /** How far the news has spread that a lesson is about. Null when no lesson is about news. */
 export function useNews(model: SessionModel): Spread | null {
   const about = usePointed(({ show }) => show?.about ?? null);
-  const history = useLab((state) => state.history);
-  const cursor = useLab((state) => state.cursor);
-  return useMemo(() => {
-    const news = about === null ? null : newsOf(history, about, cursor);
-    if (news === null) return null;
-    const listeners = shownNodes(model).filter(({ node, status }) => status === "running" && node !== about);
-    return { ...news, of: listeners.length };
-    // The model is a new one whenever an event arrived or the moment changed.
-    // oxlint-disable-next-line react/exhaustive-deps
-  }, [model, history, cursor, about]);
+  const news = useAtCursor(({ history, cursor }) => about && newsOf(history, about, cursor), [model, about]);
+  const listeners = shownNodes(model).filter(({ node, status }) => status === "running" && node !== about);
+  return news && { ...news, of: listeners.length };
 }
 
 const text: Readonly<Record<MemberStatus, string>> = {

@@ -1,5 +1,5 @@
 import { KeyRound } from "lucide-react";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { asKey } from "../../shared/ids.ts";
 import { copiesAt } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
@@ -12,7 +12,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { agoText } from "../base/format.ts";
 import { Button } from "../base/ui/button.tsx";
 import { useKeyPast } from "../base/use-key-past.ts";
-import { useSteadyModel } from "../base/use-steady-model.ts";
+import { useAtCursor, useSteadyModel } from "../base/use-steady-model.ts";
 import { useChosenKey } from "../base/chosen-key.ts";
 import { openRequest } from "../data/requests.ts";
 import { WhyConflict } from "./conflict-proof.tsx";
@@ -93,11 +93,9 @@ function Replicas({ model, keyName }: { readonly model: SessionModel; readonly k
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
   const owners = useOwners(model, keyName);
-  const copies = useMemo(
+  const copies = useAtCursor(
     () => copiesAt(history, asKey(keyName), cursor, owners),
-    // The model is a new one whenever an event arrived or the moment changed.
-    // oxlint-disable-next-line react/exhaustive-deps
-    [model, history, keyName, cursor, owners],
+    [model, keyName, owners],
   );
   const strategy = strategyOf(model.replication?.conflicts ?? {}, keyName);
   // Only siblings are a conflict, because every other strategy combines all versions into one value.

@@ -4,7 +4,7 @@ import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
 
 /** A span of time in which a node has a role. A leader's is drawn filled, and any other dashed. */
-export interface Role {
+interface Role {
   readonly text: string;
   readonly isLeader: boolean;
   readonly from: TimeMs;

@@ -10,6 +10,7 @@ import type { NodeId, TimeMs } from "../ids.ts";
 import { number, text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
+import type { Belief } from "./model.ts";
 import type { MemberStatus } from "./names.ts";
 import { eventsOfMember } from "./subjects.ts";
 
@@ -22,10 +23,7 @@ export interface News {
 
 const severity: Readonly<Record<MemberStatus, number>> = { alive: 0, suspect: 1, dead: 2, left: 3 };
 
-interface Claim {
-  readonly status: MemberStatus;
-  readonly incarnation: number;
-}
+type Claim = Omit<Belief, "since">;
 
 function claimOf({ detail }: RecordedEvent): Claim {
   return {
