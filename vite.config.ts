@@ -8,16 +8,12 @@ import { sitePlugins } from "./main/site/plugins.ts";
 /** Paths are absolute: a build gives the same files wherever it is started. */
 const at = (...parts: string[]) => join(import.meta.dirname, ...parts);
 
-/**
- * better-sqlite3 finds the binary of its platform by its own place on the disk. Its two binaries for musl stay out:
- * they take 4.9 MB, and on Linux Lightcone asks for glibc (docs/install.md).
- */
+/** better-sqlite3 finds the binary of its platform by its own place on the disk. */
 const sqlite: Plugin = {
   name: "sqlite",
   generateBundle() {
     const cwd = at("node_modules", "better-sqlite3");
-    const files = ["package.json", "LICENSE", "lib/**/*.js", "prebuilds/{linux,darwin,win32}-*.node"];
-    for (const file of globSync(files, { cwd })) {
+    for (const file of globSync(["package.json", "LICENSE", "lib/**/*.js", "prebuilds/*.node"], { cwd })) {
       const fileName = join("better-sqlite3", file).replaceAll("\\", "/");
       this.emitFile({ type: "asset", fileName, source: readFileSync(join(cwd, file)) });
     }

@@ -15,7 +15,7 @@ function whyNotLoaded(complaint: string): string {
   if (/built for macOS|newer than running OS/.test(complaint))
     return "This system is too old for Lightcone, which needs macOS 13 or later.";
   const [reason] = complaint.split("\n");
-  return `Lightcone cannot load its SQLite library (${reason}). Install Lightcone again, in a folder from which programs may run. It supports Linux with glibc (not Alpine), macOS and Windows on x64 and arm64.`;
+  return `Lightcone cannot load its SQLite library (${reason}). Install Lightcone again, in a folder from which programs may run. It supports Linux, macOS and Windows on x64 and arm64.`;
 }
 
 let isLoaded = false;

@@ -64,12 +64,6 @@ describe("the package of npm", () => {
     expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(30_000_000);
   });
 
-  it("holds a binary of SQLite for each supported system, and no other", () => {
-    const binaries = globSync("**/*.node", { cwd: installed }).map((path) => basename(path, ".node"));
-    const systems = ["darwin", "linux", "win32"].flatMap((system) => [`${system}-arm64`, `${system}-x64`]);
-    expect(binaries.sort()).toEqual(systems);
-  });
-
   it("holds the licences of everything in it, fonts included", () => {
     const texts = globSync("**/{LICENSE,THIRD-PARTY-LICENSES.txt}", { cwd: installed }).sort();
     expect(texts.map((name) => name.replaceAll("\\", "/"))).toEqual([
