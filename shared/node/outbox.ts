@@ -10,7 +10,7 @@ import type { VectorClock } from "../clock/vector-clock.ts";
 import { asMessageId, type MessageId, type NodeId, type RequestId, type TimeMs } from "../ids.ts";
 import { none } from "../lists.ts";
 import type { Mutable } from "../mutable.ts";
-import type { Detail } from "../trace/event.ts";
+import { type Detail, isOfClient } from "../trace/event.ts";
 import { Stamps } from "./stamps.ts";
 import type { Mutation } from "./tables/types.ts";
 import type {
@@ -31,7 +31,7 @@ import { WallClock } from "./wall-clock.ts";
 /** The subject of events that belong to no request. */
 export const internal: About = { op: "internal" };
 
-/** Stands for a send or a receive that is only counted. */
+/** Stands for the event of a message that is only counted. */
 const skippedMessage: Emitted = { at: 0, type: "send", op: "internal", name: "", clock: null };
 
 /** Returns the list with one more item. An empty list is replaced by a new one. */
@@ -114,6 +114,7 @@ export class Outbox<Body extends Tagged> {
 
   /** Emits a local event. A function as its detail is called only if the event is seen. */
   local(name: string, about: About, given: Detail | (() => Detail)): void {
+    if (this.#skipsMessages && isOfClient(name)) return this.#skipMessage();
     const { op, key, request } = about;
     if (!this.#isSeen(name, op)) return this.stamps.pass();
     const at = this.#now;

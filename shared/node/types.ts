@@ -171,8 +171,8 @@ export interface NodeContext<Settings = unknown> {
   /** Whether anybody will read such an event. When absent, always true. An unread event only counts in the clock. */
   readonly isSeen?: IsSeen;
   /**
-   * True when sends and receives are only counted. In the output, one blank event then stands for each of them. Nobody
-   * reads the causal hashes of such a run either.
+   * True when the events of messages are only counted: sends, receives, and the "request" and "reply" of a client. In
+   * the output, one blank event then stands for each of them. Nobody reads the causal hashes of such a run either.
    */
   readonly skipsMessages?: boolean;
   /** True in a lab: the first event of a request says how the client asked, so that a session can become a scenario. */

@@ -1,8 +1,7 @@
 /** Converts the calls of a run to a history for the checkers. */
-import type { NodeId, RequestId } from "../ids.ts";
 import type { Mutable } from "../mutable.ts";
-import type { RecordedEvent } from "../trace/event.ts";
-import type { EventRef, History, Operation } from "../checks/types.ts";
+import { isOfClient, type RecordedEvent } from "../trace/event.ts";
+import type { History, Operation } from "../checks/types.ts";
 import type { CallRecord, RunRecord } from "./run.types.ts";
 
 const nsPerMs = 1e6;
@@ -22,21 +21,20 @@ export function meaningOfData({ call: { request }, outcome, answer }: CallRecord
 }
 
 /**
- * The calls that have a meaning, in the order of their invocation. If `events` contains the request and its reply, the
- * operation refers to them.
+ * The calls that have a meaning, in the order of their invocation. If `events` contains the request and its reply on
+ * the node that the client spoke to, the operation refers to them.
  */
 export function historyOf(
   { calls, events }: Pick<RunRecord, "calls" | "events">,
   meaningOf: (record: CallRecord) => Meaning | null = meaningOfData,
 ): History {
-  const traced = eventsByRequest(calls, events);
+  const traced = eventsByRequest(events);
   const operations: Operation[] = [];
   for (const record of calls.toSorted((a, b) => a.invoked - b.invoked)) {
     const meaning = meaningOf(record);
     if (meaning === null) continue;
     const { call, invoked, returned, invokedAt, returnedAt, answer } = record;
-    const own =
-      answer?.ok === true && answer.request !== undefined ? traced.get(answer.request)!.refs : undefined;
+    const own = answer?.ok === true && answer.request !== undefined ? traced.get(answer.request) : undefined;
     const { f, key, input, output, outcome, rare } = meaning;
     const operation: Mutable<Operation> = {
       id: operations.length,
@@ -53,28 +51,18 @@ export function historyOf(
       returnedNs: returnedAt === null ? null : Math.round(returnedAt * nsPerMs),
       node: call.node,
     };
-    if (own !== undefined && own.length > 0) operation.events = own;
+    const refs = own
+      ?.filter(({ node }) => node === call.node)
+      .map(({ node, life, seq }) => ({ node, life, seq }));
+    if (refs !== undefined && refs.length > 0) operation.events = refs;
     operations.push(rare === undefined ? operation : Object.assign(operation, rare));
   }
   return operations;
 }
 
-/** For each request, its "request" and "reply" events on the node that the client spoke to. */
-function eventsByRequest(
-  calls: readonly CallRecord[],
-  events: readonly RecordedEvent[],
-): ReadonlyMap<RequestId, { readonly refs: readonly EventRef[] }> {
-  const asked = new Map<RequestId, { readonly node: NodeId; readonly refs: EventRef[] }>();
-  for (const { call, answer } of calls) {
-    if (answer?.ok === true && answer.request !== undefined)
-      asked.set(answer.request, { node: call.node, refs: [] });
-  }
-  for (const event of events) {
-    const { name } = event;
-    if (name !== "request" && name !== "reply") continue;
-    const { request, type, node, life, seq } = event;
-    const known = request === undefined || type !== "local" ? undefined : asked.get(request);
-    if (known?.node === node) known.refs.push({ node, life, seq });
-  }
-  return asked;
-}
+/** The events "request" and "reply" of all nodes, by request. */
+const eventsByRequest = (events: readonly RecordedEvent[]) =>
+  Map.groupBy(
+    events.filter((event) => isOfClient(event.name) && event.type === "local"),
+    ({ request }) => request,
+  );

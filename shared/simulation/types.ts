@@ -18,7 +18,8 @@ export interface SimulationOptions {
   readonly onEvents?: (events: readonly RecordedEvent[]) => void;
   /**
    * False to leave events out of the record, for long runs whose expectations do not need them. "judged" leaves out
-   * sends and receives, which are most of a run's memory, unless an expectation reads them. The verdict is the same.
+   * the events of messages, which are most of a run's memory, unless an expectation reads them. The verdict is the same,
+   * but its proofs may lack the requests and replies of clients.
    */
   readonly keepEvents?: boolean | "judged";
   /**

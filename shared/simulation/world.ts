@@ -46,7 +46,7 @@ export interface WorldOptions {
   readonly rare: RarePaths;
   /** True when the reply to a durable write does not wait for the flush of its turn. When absent, false, as in a lab. */
   readonly repliesEarly?: boolean;
-  /** True when nobody reads sends and receives; see `NodeContext`. */
+  /** True when nobody reads the events of messages; see `NodeContext`. */
   readonly skipsMessages?: boolean;
   /** The next events of a lane. The first has the number `seq`. */
   recorded(node: NodeId, life: number, seq: number, events: readonly Emitted[]): void;

@@ -51,6 +51,9 @@ export interface TraceEvent {
   readonly detail?: Detail;
 }
 
+/** Whether a local event of this name stands for a message from or to a client. */
+export const isOfClient = (name: string): boolean => name === "request" || name === "reply";
+
 /** An event as the recorder has numbered it: `id` grows in the order of arrival and is the paging cursor. */
 export interface RecordedEvent extends TraceEvent {
   readonly id: number;

@@ -7,6 +7,7 @@
  */
 import type { Limits } from "../../checks/types.ts";
 import { sentence } from "../../text/settings/problem.ts";
+import { isOfClient } from "../../trace/event.ts";
 import { dialectOf, kindJudges } from "../kinds.ts";
 import { featureProblems } from "../parse/features.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";
@@ -37,11 +38,12 @@ function entryOf(
   return { ...(judges[name] as unknown as JudgeEntry<never>), name, value };
 }
 
-/** False when the expectation has the same result without the events of sends and receives, and without causal hashes. */
-export const readsMessages = (expectation: Expectation): boolean =>
-  "event" in expectation
-    ? expectation.event.type !== "local" || expectation.event.detail?.["hash"] !== undefined
-    : entryOf(expectation).reads === "messages";
+/** False when the expectation has the same verdict without the events of messages, those of clients included. */
+export function readsMessages(expectation: Expectation): boolean {
+  if (!("event" in expectation)) return entryOf(expectation).reads === "messages";
+  const { type, name } = expectation.event;
+  return type !== "local" || name === undefined || isOfClient(name);
+}
 
 /**
  * Judges every expectation. `limits` bounds searches and comparisons, and results beyond them are unknown. The verdict

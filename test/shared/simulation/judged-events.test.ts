@@ -42,11 +42,12 @@ expect: [${expectation}]`;
   };
 };
 
-test("causal hashes are left out with the messages, unless an expectation names one", () => {
+test("replies and their causal hashes are left out with the messages, unless an expectation may mean one", () => {
   const anyReply = "{ event: { type: local, name: reply } }";
   const hash = onePut(anyReply, true).hash as string;
   expect(hash).toMatch(/^[0-9a-f]{64}$/);
-  expect(onePut(anyReply, "judged")).toEqual({ hash: "", verdict: "holds" });
-  const thisReply = `{ event: { type: local, name: reply, detail: { hash: "${hash}" } } }`;
-  expect(onePut(thisReply, "judged")).toEqual({ hash, verdict: "holds" });
+  expect(onePut("{ event: { type: local, name: stored } }", "judged")).toEqual({ verdict: "holds" });
+  expect(onePut(anyReply, "judged")).toEqual({ hash, verdict: "holds" });
+  const withHash = `{ event: { type: local, detail: { hash: "${hash}" } } }`;
+  expect(onePut(withHash, "judged")).toEqual({ hash, verdict: "holds" });
 });
