@@ -159,11 +159,8 @@ export class SimulatedNetwork {
       this.#time.after(link.drawLatencyUs(), () => {
         if (sender.hasEnded || link.connectedTo !== host.life || link.settings.blocked) return;
         link.connectedTo = null;
-        sender.input({
-          kind: "unreachable",
-          to: { node: link.to, address: addressOf(host) },
-          undelivered: [],
-        });
+        const to = { node: link.to, address: simulatedAddress(link.to) };
+        sender.input({ kind: "unreachable", to, undelivered: [] });
       });
     }
   }
@@ -264,4 +261,3 @@ export class SimulatedNetwork {
 
 /** The address of a node in a simulated cluster. */
 export const simulatedAddress = (node: NodeId) => `${node}:7000`;
-const addressOf = ({ node }: SimulatedHost) => simulatedAddress(node);

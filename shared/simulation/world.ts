@@ -20,7 +20,6 @@ import type { KindAdapter } from "./adapter.ts";
 import { Clients } from "./clients.ts";
 import type { DiskImage } from "./disk.ts";
 import { Faults } from "./faults.ts";
-import type { SimulatedHost } from "./host.ts";
 import { Machines } from "./machines.ts";
 import { simulatedAddress, SimulatedNetwork } from "./network.ts";
 import type { Streams } from "./streams.ts";
@@ -90,7 +89,10 @@ export class World {
       tracesOptions: options.lab !== undefined,
       owner: {
         lab: (name, detail) => this.lab(name, detail),
-        emitted: (host, events) => this.#emitted(host, events),
+        emitted: (host, events) => {
+          options.recorded(host.node, host.life, host.seq + 1, events);
+          host.seq += events.length;
+        },
         send: (host, message) => this.network.send(host, message),
         addressed: (node, address) => this.network.addNode(node, address),
         processStarted: (host) => {
@@ -211,10 +213,5 @@ export class World {
     this.#labSeq += 1;
     const event: Emitted = { at: this.time.now, type: "local", op: "lab", name, clock: null, detail };
     this.#options.recorded(labLane, epochMs, this.#labSeq, [event]);
-  }
-
-  #emitted(host: SimulatedHost, events: readonly Emitted[]): void {
-    this.#options.recorded(host.node, host.life, host.seq + 1, events);
-    host.seq += events.length;
   }
 }
