@@ -25,6 +25,8 @@ export interface KeyOperations {
   readonly kind: KeyKind;
   /** In the order of invocation. */
   readonly all: readonly ClientOperation[];
+  /** True when {@link isAlwaysExplained} is known to be true, so that the key needs no further check. */
+  readonly isExplained?: boolean;
 }
 
 const judges: { readonly [Kind in KeyKind]: (history: KeyHistory) => Unexplained | "unsaid" | null } = {
@@ -34,14 +36,16 @@ const judges: { readonly [Kind in KeyKind]: (history: KeyHistory) => Unexplained
   set: unexplainedElement,
 };
 
-/** The first read of one key that cannot be explained. `meets`: see {@link KeyHistory}. */
-export function unexplainedIn(
-  { kind, all }: KeyOperations,
-  meets: (read: Operation, write: Operation) => boolean,
-): Unexplained | null {
-  const found = judges[kind](new KeyHistory(all, meets));
+const judgeStrictly = ({ kind, all }: KeyOperations) => judges[kind](new KeyHistory(all, () => true));
+
+/** The first read of one key that cannot be explained, if each must know of all writes acknowledged before it. */
+export function unexplainedIn(key: KeyOperations): Unexplained | null {
+  const found = judgeStrictly(key);
   return found === "unsaid" ? null : found;
 }
+
+/** True when no check of this key can fail, whichever quorums meet and whichever reads are left out. */
+export const isAlwaysExplained = (key: KeyOperations): boolean => judgeStrictly(key) === null;
 
 /** `meets`: see {@link KeyHistory}. */
 export function checkExplainedReads(
@@ -51,10 +55,10 @@ export function checkExplainedReads(
   let operations = 0;
   let reads = 0;
   let unsaid = 0;
-  for (const { kind, all } of keys) {
+  for (const { kind, all, isExplained } of keys) {
     operations += all.length;
     const history = new KeyHistory(all, meets);
-    const found = judges[kind](history);
+    const found = isExplained ? null : judges[kind](history);
     if (found === "unsaid") unsaid += 1;
     else if (found !== null)
       return verdictsOf(checker, operations).invalid(found.summary, found.proof, found.why);

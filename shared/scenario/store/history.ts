@@ -17,24 +17,16 @@ export const storeHistoryOf = (record: Pick<RunRecord, "calls" | "events">): His
   historyOf(record, meaningOf);
 
 function meaningOf(record: CallRecord): Meaning | null {
-  const {
-    call: { request },
-    outcome,
-    answer,
-  } = record;
+  const { call, outcome, answer } = record;
+  const { request } = call;
   if (request.kind === "data" || request.kind === "transaction") {
     const meaning = request.kind === "data" ? ofData(request, record) : ofTransaction(request, record);
     if (request.token !== undefined) meaning.rare = { ...meaning.rare, token: request.token };
     return meaning;
   }
   if (request.kind !== "act" || request.act.kind !== "mint") return null;
-  return {
-    f: "mint",
-    key: null,
-    input: null,
-    output: answer?.ok === true ? (answer.minted ?? null) : null,
-    outcome,
-  };
+  const output = answer?.ok === true ? (answer.minted ?? null) : null;
+  return { f: "mint", key: null, input: null, output, outcome };
 }
 
 function ofData({ op, value, expected }: DataRequest, record: CallRecord): Meaning {

@@ -1,7 +1,11 @@
 /** What clients read, against a store that has one copy and makes no mistake. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkExplainedReads, type KeyKind } from "../../../shared/checks/explained-reads/check.ts";
+import {
+  checkExplainedReads,
+  isAlwaysExplained,
+  type KeyKind,
+} from "../../../shared/checks/explained-reads/check.ts";
 import type { ClientOperation } from "../../../shared/checks/explained-reads/key-history.ts";
 import type { Operation, Outcome } from "../../../shared/checks/types.ts";
 
@@ -130,6 +134,26 @@ describe.each(kinds)("reads of a key that is kept as %s", (kind) => {
     fc.assert(
       fc.property(planOf(outcome, 3), (plans) => {
         expect(check(play(kind, plans)).counterExample?.why ?? []).toEqual([]);
+      }),
+      { numRuns: 500 },
+    );
+  });
+
+  it("that are always explained pass the check with any quorums, and with any reads left out", () => {
+    const outcome = fc.constantFrom<Outcome>("ok", "ok", "ok", "unknown", "fail");
+    const bits = fc.array(fc.boolean(), { minLength: 17, maxLength: 17 });
+    fc.assert(
+      fc.property(planOf(outcome, 3), fc.nat(), bits, bits, (plans, which, meeting, kept) => {
+        const told = play(kind, plans);
+        const reads = told.filter(({ operation }) => operation.f === "get");
+        // One read gets the answer of another, which may or may not be possible.
+        const all = told.map((one) =>
+          one === reads.at(-1) ? { ...one, shown: reads[which % reads.length]!.shown } : one,
+        );
+        fc.pre(isAlwaysExplained({ kind, all }));
+        const some = all.filter(({ operation }) => operation.f !== "get" || kept[operation.id]);
+        const meets = (read: Operation, write: Operation) => meeting[(3 * read.id + write.id) % 17]!;
+        expect(checkExplainedReads([{ kind, all: some }], meets).counterExample?.why).toBeUndefined();
       }),
       { numRuns: 500 },
     );

@@ -31,22 +31,22 @@ export interface Doubt {
 export type Readers = "final read" | "clients";
 
 /**
- * Losses come first. `isWanted`: the keys to look at. `isExplained`: the keys whose dots already show a missing write,
+ * Losses come first. `isWanted`: the keys to look at. `isShown`: the keys whose dots already show a missing write,
  * so that their values can add nothing.
  */
 export function doubtsOf(
   subject: Subject,
   readers: Readers,
   isWanted: (key: string) => boolean = () => true,
-  isExplained: (key: string) => boolean = () => false,
+  isShown: (key: string) => boolean = () => false,
 ): Doubt[] {
   const { scenario, record } = subject;
   const isStrong = (call: CallRecord) => isStrongCall(call, scenario.cluster);
-  const byValues = operationsIn(subject).keys.flatMap(({ key, kind, all, finalRead }) => {
-    if (!isWanted(key) || isExplained(key)) return [];
+  const byValues = operationsIn(subject).keys.flatMap(({ key, kind, all, finalRead, isExplained }) => {
+    if (isExplained || !isWanted(key) || isShown(key)) return [];
     const operations =
       readers === "clients" ? all : [...all.filter(({ operation }) => operation.f !== "get"), ...finalRead];
-    const unexplained = unexplainedIn({ kind, all: operations }, () => true);
+    const unexplained = unexplainedIn({ kind, all: operations });
     return unexplained === null ? [] : contradiction(unexplained);
   });
   return [

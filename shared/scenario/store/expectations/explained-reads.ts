@@ -8,6 +8,7 @@
 import { oneWritePerToken } from "../../../checks/attempts.ts";
 import {
   checkExplainedReads,
+  isAlwaysExplained,
   type KeyKind,
   type KeyOperations,
 } from "../../../checks/explained-reads/check.ts";
@@ -49,13 +50,15 @@ export const operationsIn = memoise((subject: Subject): RunOperations => {
   const operations = oneWritePerToken(calls.map(({ operation }) => operation));
   const byKey = Map.groupBy(operations, ({ key }) => key as Key);
   const keys = [...byKey].flatMap(([key, ofKey]) => {
-    const kind = strategies.of(key);
+    const kind = strategies.of(key) as KeyKind;
     if (!kinds.has(kind)) return [];
+    const [all, last] = [withBases(ofKey, callOf), finalRead(key, strategies, running)];
     return {
       key,
-      kind: kind as KeyKind,
-      all: withBases(ofKey, callOf),
-      finalRead: finalRead(key, strategies, running),
+      kind,
+      all,
+      finalRead: last,
+      isExplained: isAlwaysExplained({ kind, all: [...all, ...last] }),
     };
   });
   return { keys, callOf };
@@ -66,7 +69,7 @@ export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
   const lost = how === true ? [] : [...lostKeys(subject.inTime, quorumOf(subject.scenario.cluster).w)];
   const keys = every
     .filter(({ key }) => !lost.includes(key))
-    .map(({ kind, all, finalRead }): KeyOperations => ({ kind, all: [...all, ...finalRead] }));
+    .map((ofKey): KeyOperations => ({ ...ofKey, all: [...ofKey.all, ...ofKey.finalRead] }));
   if (keys.length === 0) return result(text, "unknown", "No client wrote a key that can be judged.");
   const judged = asResult(text, checkExplainedReads(keys, meetsIn(subject, callOf)), subject);
   if (lost.length === 0) return judged;

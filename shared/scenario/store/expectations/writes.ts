@@ -45,14 +45,15 @@ export function requestedVersions(subject: Subject): readonly WrittenVersion[] {
   /** The answer to a repeated write shows the present state of the key, not the state of the first attempt. */
   const overwroteFirst = (dot: string | undefined) =>
     tracedWrites(subject).find((write) => write.dot === dot)?.overwrote;
-  return writesOf(subject).map(({ operation, record: { call, answer } }): WrittenVersion => {
-    const context = call.request.kind === "data" ? call.request.context : undefined;
-    const answered = answer?.ok === true ? answer : null;
+  return writesOf(subject).map(({ operation, record }): WrittenVersion => {
+    const answered = record.answer?.ok === true ? record.answer : null;
     const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
-    return { operation, dot: answered?.dots?.[0] ?? null, overwrote: context ?? seen ?? null };
+    return { operation, dot: answered?.dots?.[0] ?? null, overwrote: contextOf(record) ?? seen ?? null };
   });
 }
 
+const contextOf = ({ call: { request } }: CallRecord) =>
+  request.kind === "data" ? request.context : undefined;
 const writesOf = (subject: Subject) => dataCallsOf(subject).filter(({ record }) => isWrite(record));
 
 /** The requested versions, and those that only the trace shows. These can only explain why others are gone. */
@@ -61,15 +62,12 @@ export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
   const known = new Set(requested.map(({ dot }) => dot));
   // It is not known which of the unanswered writes had their own context. So for their keys, none of these writes
   // explains a missing version.
-  const guarded = new Set(
-    writesOf(subject).flatMap(({ record: { call, outcome } }) =>
-      call.request.kind === "data" && call.request.context !== undefined && outcome !== "ok"
-        ? [call.request.key]
-        : [],
-    ),
-  );
+  const guarded = new Set<string | null>();
+  for (const { operation, record } of writesOf(subject)) {
+    if (contextOf(record) !== undefined && record.outcome !== "ok") guarded.add(operation.key);
+  }
   const unanswered = tracedWrites(subject).filter(
-    ({ dot, operation }) => !known.has(dot) && !(guarded as ReadonlySet<string | null>).has(operation.key),
+    ({ dot, operation }) => !known.has(dot) && !guarded.has(operation.key),
   );
   return [...requested, ...unanswered];
 }
