@@ -38,6 +38,8 @@ export interface Container {
   exec(command: readonly string[]): Promise<string>;
 }
 
+const ip = (...lines: string[]) => run("sh", ["-ec", lines.map((line) => `ip ${line}`).join("\n")]);
+
 let networks = 0;
 let containers = 0;
 
@@ -46,7 +48,6 @@ export async function addNetwork(): Promise<Network> {
   const number = networks++;
   const name = `n${process.pid}-${number}`;
   const address = `10.77.${1 + Math.floor(number / 250)}.${1 + (number % 250)}`;
-  const ip = (...lines: string[]) => run("sh", ["-ec", lines.map((line) => `ip ${line}`).join("\n")]);
   await ip(
     `netns add ${name}`,
     `link add ${name} master br0 up type veth peer eth0 netns ${name}`,
@@ -88,14 +89,13 @@ export function startContainer(spec: ContainerSpec): Container {
     memoryBytes === undefined ? [] : [`--memory=${memoryBytes}`],
   ].flat();
   const { exited } = startServer("podman", ["run", ...options, image, ...spec.args], spec.log);
-  let hasExited = false;
-  void exited.then(() => (hasExited = true));
   return {
     exited,
     async stop(graceSeconds) {
       const stop = () => run("podman", ["stop", "--ignore", `--time=${graceSeconds}`, name]).catch(() => "");
       // Podman cannot stop a container that it is still creating.
-      for (await stop(); !hasExited; await stop()) await Promise.race([exited, sleep(500)]);
+      do await stop();
+      while ((await Promise.race([exited, sleep(500, null)])) === null);
     },
     exec: (command) => run("podman", ["exec", name, ...command]),
   };

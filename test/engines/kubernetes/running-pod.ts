@@ -143,11 +143,13 @@ export class RunningPod {
       onDead: () => void container.stop(30),
     };
     void runProbes(this.#spec, network.address, listener, probing.signal);
-    void container.exited.then((code) => {
-      probing.abort();
-      this.isReady = false;
-      this.#exitCode = code;
-    });
+    void this.#watch(container, probing);
+  }
+
+  async #watch(container: Container, probing: AbortController): Promise<void> {
+    this.#exitCode = await container.exited;
+    this.isReady = false;
+    probing.abort();
   }
 
   async #report(): Promise<void> {
