@@ -11,7 +11,6 @@
  *
  * SIGKILL needs no preparation at all.
  */
-import { isNodeId } from "../../shared/ids.ts";
 import { SchemaError } from "../../shared/node/tables/schema.ts";
 import { LogError } from "../storage/log/transaction-log.ts";
 import { NodeStoreError } from "../storage/node-store-error.ts";
@@ -22,16 +21,15 @@ import { tellNotice } from "../terminal/notices.ts";
 import { print, tell } from "../terminal/print.ts";
 import type { NodeSetup } from "./adapter.ts";
 import type { LabToNode } from "./control.ts";
+import { attach, handleControl, reportLinks } from "./control-handler.ts";
 import { ControlLine } from "./control-line.ts";
 import { onInterrupts } from "./interrupts.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { startNode, type RunningNode } from "./node.ts";
 import { OptionsError } from "./options.ts";
 import { ListenError } from "./http/server.ts";
-import { TraceStream } from "./trace-stream.ts";
 
 const leavePollMs = 10;
-const linkCountsIntervalMs = 1_000;
 const startingIntervalMs = 1_000;
 
 /** Runs a node until it ends; resolves with the exit code. Takes over SIGINT and SIGTERM of the process. */
@@ -103,65 +101,6 @@ export function runNode(setup: NodeSetup): Promise<number> {
     };
     start().catch(fail);
   });
-}
-
-function attach({ host, life, peers, storage, core }: RunningNode, line: ControlLine): void {
-  const stream = new TraceStream(life, line, storage.store.eventsAfter);
-  host.onEvents((events) => stream.push(events));
-  line.send({ kind: "ready", life, pid: process.pid });
-  const timer = setInterval(() => {
-    if (core.phase === "ended") clearInterval(timer);
-    else line.send({ kind: "links", counts: peers.linkCounts() });
-  }, linkCountsIntervalMs);
-  timer.unref();
-}
-
-function reportLinks({ peers }: RunningNode, line: ControlLine | undefined): void {
-  line?.send({ kind: "links", counts: peers.linkCounts() });
-}
-
-function handleControl(
-  message: LabToNode,
-  running: RunningNode,
-  line: ControlLine | undefined,
-  end: (leave: boolean) => Promise<void>,
-): void {
-  switch (message.kind) {
-    case "links":
-      running.peers.setLinks(message.links);
-      reportLinks(running, line);
-      break;
-    case "rules":
-      running.peers.setRules(message.rules);
-      break;
-    case "travel":
-      running.peers.setTravel(message.travel);
-      break;
-    case "retime":
-      running.extension.retime?.(message);
-      break;
-    case "fence":
-      void running.host.flushed().then(() => line?.send(message));
-      break;
-    case "evict":
-      if (isNodeId(message.node)) running.host.input({ kind: "evict", node: message.node });
-      break;
-    case "disk":
-      running.storage.disk.arm(message.fault);
-      break;
-    case "wall":
-      running.host.input({ kind: "wall", offset: message.offset, driftPpm: message.driftPpm });
-      break;
-    case "freeze":
-      void running.host.pause().then(() => line?.send({ kind: "frozen" }));
-      break;
-    case "thaw":
-      running.host.thaw();
-      break;
-    case "stop":
-      void end(message.leave);
-      break;
-  }
 }
 
 /** Waits until the core has ended its leave, however long that takes, and flushes everything. */
