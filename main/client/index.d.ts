@@ -55,6 +55,7 @@ export type CommandName =
   | "annotations.change"
   | "annotations.get"
   | "cluster.delete"
+  | "cluster.join"
   | "cluster.list"
   | "cluster.new"
   | "cluster.resume"
@@ -161,6 +162,11 @@ export type CommandParams = {
   "annotations.get": { session: string };
   /** Deletes the data of a cluster that does not run. Its recordings stay. This cannot be undone. */
   "cluster.delete": { cluster: string };
+  /**
+   * Ends this cluster and its session, and watches nodes that something else has started. The lab finds the other
+   * members by itself. If no address answers as a node, this cluster goes on.
+   */
+  "cluster.join": { addresses: string[]; token?: string | undefined; ca?: string | undefined };
   /** Lists the clusters whose data is kept, newest first, including the running one. */
   "cluster.list": Record<string, never>;
   /** Ends this cluster and its session, and starts a new cluster. */
@@ -557,6 +563,7 @@ export interface CommandResults
   "lab.state": LabState;
   "kind.list": { kinds: KindInfo[] };
   "cluster.new": Record<string, never>;
+  "cluster.join": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
   "cluster.resume": Record<string, never>;
   "cluster.delete": Record<string, never>;
@@ -801,7 +808,7 @@ export type LabState = {
     address: string;
     pid: number | null;
     life: number | null;
-    status: "failed" | "killed" | "paused" | "running" | "starting" | "stopped" | "stopping";
+    status: "failed" | "killed" | "paused" | "running" | "starting" | "stopped" | "stopping" | "unreachable";
     clockStore: "file" | "memory" | "sqlite";
     storage: {
       log: "file" | "memory" | "sqlite";
@@ -811,6 +818,99 @@ export type LabState = {
     };
     dataDir: string;
     error: string | null;
+    clockOffsetMs?: number | undefined;
+    refusals?:
+      | Readonly<
+          Partial<
+            Record<
+              | "annotations.change"
+              | "annotations.get"
+              | "cluster.delete"
+              | "cluster.join"
+              | "cluster.list"
+              | "cluster.new"
+              | "cluster.resume"
+              | "data.delete"
+              | "data.get"
+              | "data.put"
+              | "disk.copy"
+              | "disk.damage"
+              | "disk.fault"
+              | "disk.putBack"
+              | "events.density"
+              | "events.find"
+              | "events.ofKey"
+              | "events.page"
+              | "events.piece"
+              | "hunt.cancel"
+              | "hunt.start"
+              | "kind.list"
+              | "lab.state"
+              | "link.set"
+              | "links.set"
+              | "load.set"
+              | "merkle.compare"
+              | "merkle.differ"
+              | "node.add"
+              | "node.call"
+              | "node.kill"
+              | "node.pause"
+              | "node.records"
+              | "node.remove"
+              | "node.restart"
+              | "node.resume"
+              | "node.stop"
+              | "node.storage"
+              | "node.wipe"
+              | "note"
+              | "pace.set"
+              | "partition.heal"
+              | "partition.make"
+              | "raft.campaign"
+              | "raft.isolateLeader"
+              | "raft.killLeader"
+              | "raft.leader"
+              | "raft.transfer"
+              | "raft.voters"
+              | "rule.end"
+              | "scenario.cancel"
+              | "scenario.list"
+              | "scenario.open"
+              | "scenario.record"
+              | "scenario.start"
+              | "session.delete"
+              | "session.export"
+              | "session.import"
+              | "session.list"
+              | "session.open"
+              | "session.save"
+              | "session.source"
+              | "snapshot.cancel"
+              | "snapshot.collect"
+              | "snapshot.delete"
+              | "snapshot.list"
+              | "snapshot.progress"
+              | "snapshot.restore"
+              | "snapshot.take"
+              | "snapshot.verify"
+              | "speed.cancel"
+              | "speed.start"
+              | "sql.cancel"
+              | "sql.query"
+              | "transfer.begin"
+              | "transfer.end"
+              | "transfer.export"
+              | "transfer.import"
+              | "transfer.open"
+              | "transfer.read"
+              | "transfer.wait"
+              | "transfer.write"
+              | "undo",
+              string
+            >
+          >
+        >
+      | undefined;
   }[];
   links: {
     from: string;
@@ -855,7 +955,103 @@ export type LabState = {
     isUnchecked?: boolean | undefined;
   };
   undo: string | null;
-} & { readonly studio: StudioState; readonly isSimulated?: true };
+} & {
+  readonly studio: StudioState;
+  readonly isSimulated?: true;
+  readonly joined?: {
+    readonly addresses: readonly string[];
+    readonly refusals: Readonly<
+      Partial<
+        Record<
+          | "annotations.change"
+          | "annotations.get"
+          | "cluster.delete"
+          | "cluster.join"
+          | "cluster.list"
+          | "cluster.new"
+          | "cluster.resume"
+          | "data.delete"
+          | "data.get"
+          | "data.put"
+          | "disk.copy"
+          | "disk.damage"
+          | "disk.fault"
+          | "disk.putBack"
+          | "events.density"
+          | "events.find"
+          | "events.ofKey"
+          | "events.page"
+          | "events.piece"
+          | "hunt.cancel"
+          | "hunt.start"
+          | "kind.list"
+          | "lab.state"
+          | "link.set"
+          | "links.set"
+          | "load.set"
+          | "merkle.compare"
+          | "merkle.differ"
+          | "node.add"
+          | "node.call"
+          | "node.kill"
+          | "node.pause"
+          | "node.records"
+          | "node.remove"
+          | "node.restart"
+          | "node.resume"
+          | "node.stop"
+          | "node.storage"
+          | "node.wipe"
+          | "note"
+          | "pace.set"
+          | "partition.heal"
+          | "partition.make"
+          | "raft.campaign"
+          | "raft.isolateLeader"
+          | "raft.killLeader"
+          | "raft.leader"
+          | "raft.transfer"
+          | "raft.voters"
+          | "rule.end"
+          | "scenario.cancel"
+          | "scenario.list"
+          | "scenario.open"
+          | "scenario.record"
+          | "scenario.start"
+          | "session.delete"
+          | "session.export"
+          | "session.import"
+          | "session.list"
+          | "session.open"
+          | "session.save"
+          | "session.source"
+          | "snapshot.cancel"
+          | "snapshot.collect"
+          | "snapshot.delete"
+          | "snapshot.list"
+          | "snapshot.progress"
+          | "snapshot.restore"
+          | "snapshot.take"
+          | "snapshot.verify"
+          | "speed.cancel"
+          | "speed.start"
+          | "sql.cancel"
+          | "sql.query"
+          | "transfer.begin"
+          | "transfer.end"
+          | "transfer.export"
+          | "transfer.import"
+          | "transfer.open"
+          | "transfer.read"
+          | "transfer.wait"
+          | "transfer.write"
+          | "undo",
+          string
+        >
+      >
+    >;
+  };
+};
 
 /** The part of the lab's state about scenarios and hunts. */
 export interface StudioState {

@@ -1,5 +1,6 @@
 /** The handlers of all commands of the contract. Those that a simulated cluster has too are in shared/lab. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
+import { LabError } from "../../shared/contract/errors.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import type { LabState } from "../../shared/contract/state.ts";
 import { asKey } from "../../shared/ids.ts";
@@ -34,6 +35,9 @@ export function createHandlers(context: CommandContext): Handlers {
   return {
     "lab.state": context.state,
     "cluster.new": context.newCluster,
+    "cluster.join": () => {
+      throw new LabError("refused", "This lab cannot join a cluster.");
+    },
     "cluster.list": () => ({ clusters: clusters.list() }),
     "cluster.resume": ({ cluster }) => context.resumeCluster(cluster),
     "cluster.delete": ({ cluster }) => clusters.delete(cluster),

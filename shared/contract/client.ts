@@ -49,6 +49,7 @@ interface PendingCall {
 /** They start or end processes, and the host tells of each while they last. */
 const lasting: readonly CommandName[] = [
   "cluster.new",
+  "cluster.join",
   "cluster.resume",
   "node.add",
   "node.remove",

@@ -112,6 +112,18 @@ export const commandSchemas = {
     /** How every node stores its data. For absent fields, the settings with which the lab was started are used. */
     storage: storageSettingsSchema.partial().optional(),
   }),
+  /**
+   * Ends this cluster and its session, and watches nodes that something else has started. The lab finds the other
+   * members by itself. If no address answers as a node, this cluster goes on.
+   */
+  "cluster.join": z.object({
+    /** Each is HOST:PORT, http://HOST:PORT or https://HOST:PORT. All belong to one cluster. */
+    addresses: z.array(z.string().min(1).max(300)).min(1).max(64),
+    /** For nodes with a tokens file. The lab keeps it only in memory. */
+    token: z.string().min(1).max(4_096).optional(),
+    /** The certificates of the authority that signed those of the nodes, as PEM text. */
+    ca: z.string().min(1).max(1_000_000).optional(),
+  }),
   /** Lists the clusters whose data is kept, newest first, including the running one. */
   "cluster.list": empty,
   /** Ends this cluster and its session, and starts an earlier cluster again with its data, in a new session. */
@@ -318,6 +330,7 @@ export interface CommandResults
   "lab.state": LabState;
   "kind.list": { kinds: KindInfo[] };
   "cluster.new": Record<string, never>;
+  "cluster.join": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
   "cluster.resume": Record<string, never>;
   "cluster.delete": Record<string, never>;

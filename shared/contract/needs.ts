@@ -1,6 +1,7 @@
-/** The feature that a command needs of the running cluster's kind of node. A lab refuses the command without it. */
+/** What a window can know about a command before it sends it: the feature that it needs, and why a lab would refuse it. */
 import type { Feature } from "../node/features.ts";
 import type { CommandName } from "./contract.ts";
+import type { LabState } from "./state.ts";
 
 type Group = CommandName extends infer Name ? (Name extends `${infer Head}.${string}` ? Head : never) : never;
 
@@ -20,3 +21,7 @@ const features: Partial<Record<CommandName | Group, Feature>> = {
 
 export const featureNeededBy = (command: CommandName): Feature | undefined =>
   features[command] ?? features[command.split(".")[0] as Group];
+
+/** Why a joined cluster refuses the command, for this node if one is given. Undefined when nothing is in the way. */
+export const refusalIn = (state: LabState, command: CommandName, node?: string): string | undefined =>
+  state.joined?.refusals[command] ?? state.nodes.find(({ id }) => id === node)?.refusals?.[command];

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { isNodeId } from "../ids.ts";
 import type { Feature } from "../node/features.ts";
+import type { CommandName } from "./contract.ts";
 import { storageSettingsSchema } from "./storage.ts";
 import type { StudioState } from "./studio.ts";
 
@@ -61,21 +62,32 @@ export const nodeStatuses = [
   "killed",
   /** The process ended by itself. `error` has the reason. */
   "failed",
+  /** Only in a joined cluster: the lab has no connection to the node, which may still run. `error` has the reason. */
+  "unreachable",
 ] as const;
 export type NodeStatus = (typeof nodeStatuses)[number];
+
+/** For each command that cannot work, the sentence with which the lab refuses it. */
+export type Refusals = Readonly<Partial<Record<CommandName, string>>>;
 
 const nodeStateSchema = z.object({
   id: nodeIdSchema,
   /** host:port for clients and other nodes. */
   address: z.string(),
+  /** Null while the node does not run, and in a joined cluster. */
   pid: z.number().nullable(),
   life: z.number().nullable(),
   status: z.enum(nodeStatuses),
   clockStore: z.enum(clockStoreKinds),
   /** How the node stores everything else. If it does not run: how it will store it after its next start. */
   storage: storageSettingsSchema,
+  /** "" in a joined cluster. */
   dataDir: z.string(),
   error: z.string().nullable(),
+  /** In a joined cluster: how far the clock of the node's host is ahead of the lab's. */
+  clockOffsetMs: z.number().optional(),
+  /** In a joined cluster: the commands that cannot work on this node, beside those that cannot work on any. */
+  refusals: z.custom<Refusals>().optional(),
 });
 export type NodeState = z.infer<typeof nodeStateSchema>;
 
@@ -186,6 +198,12 @@ export type LabState = z.infer<typeof labStateSchema> & {
   readonly studio: StudioState;
   /** Present when the nodes are not processes. They have no ports and no files, and `pid` only says whether they run. */
   readonly isSimulated?: true;
+  /** Present when the lab did not start the nodes, but has joined them. */
+  readonly joined?: {
+    /** As they were given to `cluster.join`. */
+    readonly addresses: readonly string[];
+    readonly refusals: Refusals;
+  };
 };
 
 /** The state of a lab in which no cluster has been started yet. In an installed lab, its session has the id "". */

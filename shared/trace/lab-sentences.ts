@@ -13,7 +13,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
   const node = text(detail?.["node"]) ?? "a node";
   switch (event.name) {
     case "cluster":
-      return `The lab started a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
+      return `The lab ${detail?.["joined"] === undefined ? "started" : "joined"} a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
     case "kill":
       return `The lab killed ${node}${isSimulated ? "" : " (SIGKILL)"}.`;
     case "pause":
@@ -33,6 +33,16 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The lab removed ${node}.`;
     case "node-started":
       return isSimulated ? `${node} runs.` : `The process of ${node} runs.`;
+    case "connected":
+      return `The lab hears ${node} from now on.`;
+    case "disconnected":
+      return `The lab lost its connection to ${node}, which may still run.`;
+    case "gap": {
+      const events = number(detail?.["events"]);
+      return `The recording lacks ${events === null ? "some events" : plural(events, "event")} of ${node}.`;
+    }
+    case "lease-ended":
+      return `The faults of ${node} ended by themselves, because it did not hear the lab.`;
     case "partition":
       return `The lab cut the network: ${sidesOf(event)}.`;
     case "heal":

@@ -236,17 +236,36 @@ export interface LabEventDetails {
     clockStore?: string;
     /** Present when the lab's nodes are simulated. */
     simulated?: true;
+    /** Present when the lab did not start the nodes: the addresses at which it has joined them. */
+    joined?: readonly string[];
     /** Settings of storage that were chosen. */
     storage?: Record<string, string>;
   };
   "node-added": { node: string; address: string };
   "node-removed": { node: string };
   "node-started": { node: string; pid: number; life: number; clockStore: string };
-  /** These are acts of the lab, recorded before they are carried out. */
+  /**
+   * In a joined cluster, in place of "node-started": the lab hears the node from now on, for the first time or again.
+   * Another `life` than before means that the node has restarted. Its host's clock is `offsetMs` ahead of the lab's.
+   */
+  connected: { node: string; address: string; life: number; offsetMs: number };
+  /** In a joined cluster: the lab does not hear the node from now on. It may still run. `reason` is a sentence. */
+  disconnected: { node: string; reason: string };
+  /**
+   * In a joined cluster: the lane lacks what the node did between the times `from` and `to`. It is recorded when the gap
+   * ends. `events` is the number of missing events; null when it is not known, as at the end of a life.
+   */
+  gap: { node: string; from: number; to: number; events: number | null };
+  /**
+   * In a joined cluster: the node has ended its faults by itself, because it did not hear the lab. The events "resume",
+   * "link" and "heal" that follow say which.
+   */
+  "lease-ended": { node: string };
+  /** These are acts of the lab, recorded before they are carried out. A node of a joined cluster has no `pid`. */
   kill: { node: string; pid: number };
   /** `expected` is false when somebody else stopped or continued the process and the lab noticed it. */
-  pause: { node: string; pid: number; expected?: boolean };
-  resume: { node: string; pid: number; expected?: boolean };
+  pause: { node: string; pid?: number; expected?: boolean };
+  resume: { node: string; pid?: number; expected?: boolean };
   stop: { node: string; pid: number };
   /** `storage`: the node's settings of storage from now on, if they change. */
   restart: { node: string; clock: "keep" | "lose"; storage?: Record<string, string> };
