@@ -49,6 +49,7 @@ export function nodeCommand(): Command {
     )
     .option("--cluster <name>", "name of the cluster; nodes of other clusters are refused", "lightcone")
     .option("--secret-file <path>", "file with the cluster's secret (else LIGHTCONE_SECRET)")
+    .option("--tokens-file <path>", "file with the access tokens of clients, one a line: NAME RIGHTS TOKEN")
     .option("--http-public", "answer HTTP requests from other machines too", false)
     .option("--no-trace", "keep and stream no events")
     .addOption(new Option("--control-fd <fd>", "file descriptor of the lab's line").hideHelp());

@@ -8,6 +8,8 @@ import { asNodeId } from "../../shared/ids.ts";
 import { lostEvent } from "../../shared/node/lost-event.ts";
 import type { IsSeen } from "../../shared/node/types.ts";
 import { now } from "../time.ts";
+import { AccessTokens } from "./access/access-tokens.ts";
+import { readTokensFile } from "./access/tokens-file.ts";
 import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "./adapter.ts";
 import { Host } from "./host.ts";
 import { Guard } from "./http/http.ts";
@@ -49,6 +51,8 @@ const livePath = "/ws";
 export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Promise<RunningNode> {
   const { options } = setup;
   const node = asNodeId(options.nodeId);
+  const tokens =
+    options.tokensFile === undefined ? null : new AccessTokens(readTokensFile(options.tokensFile));
   const adapter = await setup.open(callbacks);
   let storage: NodeStorage | undefined;
   let server: Server | undefined;
@@ -58,7 +62,11 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
     connections.guard(server);
     const bound = server.address() as { port: number };
     const address = options.advertise ?? formatAddress(options.host, bound.port);
-    const guard = new Guard(options.httpPublic, [options.host, parseAddress(address)?.host ?? options.host]);
+    const guard = new Guard(
+      options.httpPublic,
+      [options.host, parseAddress(address)?.host ?? options.host],
+      tokens,
+    );
     const feedPaths = [livePath, ...(adapter.feedPaths ?? [])];
     const replaying = new Replaying(server, node, guard, options.requestTimeout, feedPaths);
     storage = await openNodeStorage(options, node, adapter.layout, now, callbacks.notice, (done) =>

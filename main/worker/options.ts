@@ -148,6 +148,7 @@ export const nodeOptions = z
     diskFaults: z.array(parsedBy(diskFaultTyped)).default([]),
     cluster: text("--cluster", 100).default("lightcone"),
     secret: text("The secret", 1_024).default(defaultSecret),
+    tokensFile: text("--tokens-file", 4_096).optional(),
     trace: z.boolean().default(true),
     controlFd: wholeNumber("--control-fd", 3, 1_000).nullable().default(null),
     httpPublic: z.boolean().default(false),

@@ -19,13 +19,22 @@ export function genericApi(
 ): Pick<Api, "data" | "routes"> {
   const routes: Routes = {
     "/api/v1/request": {
-      POST: async (_query, request) => ask(host, await readRequest(kind, request), timeoutMs),
+      POST: ["write", async (_query, request) => ask(host, await readRequest(kind, request), timeoutMs)],
     },
     "/api/v1/view": {
-      GET: () => {
-        const { phase, clock } = core;
-        return { node_id: node, kind: kind.name, phase, vector_clock: { clocks: clock }, view: core.view() };
-      },
+      GET: [
+        "read",
+        () => {
+          const { phase, clock } = core;
+          return {
+            node_id: node,
+            kind: kind.name,
+            phase,
+            vector_clock: { clocks: clock },
+            view: core.view(),
+          };
+        },
+      ],
     },
   };
   const data: Api["data"] = async (target, request, response) => {

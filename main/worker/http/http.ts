@@ -4,12 +4,16 @@
  * The guard keeps pages of other web sites away from the node. A browser always says where a page came from (Origin). A
  * page that has pointed its own name to this machine is recognised by that name (Host). Programs such as curl send no
  * Origin and are not affected.
+ *
+ * With a tokens file, a request needs an access token with the right that its route names (../access).
  */
 import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import type { Duplex } from "node:stream";
 import { hostsNamedBy, isFrom, readAuthority } from "../../http/addressed.ts";
 import { allowing } from "../../http/methods.ts";
+import type { AccessTokens } from "../access/access-tokens.ts";
+import { Grant, type Right, rights } from "../access/rights.ts";
 import { isLoopback } from "../peers/address.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 
@@ -36,7 +40,9 @@ export const statusOf = {
   bad_input: 400,
   bad_quorum: 400,
   bad_context: 400,
+  unauthorized: 401,
   forbidden: 403,
+  missing_right: 403,
   not_found: 404,
   no_such_member: 404,
   method_not_allowed: 405,
@@ -159,9 +165,11 @@ export function sendError(response: Responder, error: unknown): void {
 export function refuseConnection(socket: Duplex, error: unknown): void {
   const code = error instanceof HttpError ? error.code : "internal";
   const body = JSON.stringify(errorBody(code, messageOf(error)));
+  const headers = error instanceof HttpError ? error.headers : [];
+  const lines = headers.map((text, at) => (at % 2 === 0 ? `${text}: ` : `${text}\r\n`)).join("");
   if (socket.writable) {
     socket.write(
-      `HTTP/1.1 ${statusOf[code]} Refused\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\nConnection: close\r\n\r\n${body}`,
+      `HTTP/1.1 ${statusOf[code]} Refused\r\n${lines}Content-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\nConnection: close\r\n\r\n${body}`,
     );
   }
   closeConnection(socket);
@@ -176,37 +184,62 @@ export function closeConnection(socket: Duplex): void {
   socket.once("close", () => clearTimeout(timer)).end();
 }
 
-/** Decides who may speak HTTP to the node. */
+/** On a node without tokens, whoever may speak to it may do everything. */
+const unlimited = new Grant("", rights);
+
+const bearer = /^Bearer +(\S+)$/i;
+
+/** Decides who may speak HTTP to the node, and what each client may do. */
 export class Guard {
   readonly #isPublic: boolean;
   readonly #hosts: Set<string>;
+  readonly #tokens: AccessTokens | null;
 
-  /** `hosts` are further names of the node, besides those of this machine. */
-  constructor(isPublic: boolean, hosts: readonly string[]) {
+  /**
+   * `hosts` are further names of the node, besides those of this machine. With `tokens`, a client's address and the name
+   * that it uses do not matter.
+   */
+  constructor(isPublic: boolean, hosts: readonly string[], tokens: AccessTokens | null = null) {
     this.#isPublic = isPublic;
     this.#hosts = new Set(hosts.map((host) => readAuthority(host)?.name ?? host));
+    this.#tokens = tokens;
   }
 
-  /** Throws HttpError "forbidden". */
-  check(request: RequestHead): void {
+  /** Returns all that the client may do. Throws HttpError "unauthorized", "missing_right" or "forbidden". */
+  check(request: RequestHead, right: Right): Grant {
+    const verdict = this.#judge(request, right);
+    if (verdict instanceof Grant) return verdict;
+    throw verdict;
+  }
+
+  /** Whether `check` would pass. */
+  allows(request: RequestHead, right: Right): boolean {
+    return this.#judge(request, right) instanceof Grant;
+  }
+
+  #judge(request: RequestHead, right: Right): Grant | HttpError {
+    const verdict = this.#tokens === null ? this.#byPlace(request) : byToken(this.#tokens, request, right);
     const { origin } = request.headers;
-    if (!this.#isPublic && !isLoopback(request.socket.remoteAddress ?? "")) {
-      throw new HttpError(
-        "forbidden",
-        "This node answers HTTP from its own machine only; start it with --http-public to open it.",
-      );
-    }
+    if (origin === undefined || verdict instanceof HttpError) return verdict;
     const hosts = hostsNamedBy(request);
-    const stranger = this.#isPublic ? undefined : hosts.find((host) => !this.#isKnown(host));
-    if (stranger !== undefined) {
-      throw new HttpError(
+    if (hosts.length > 0 && hosts.every((host) => isFrom(origin, host))) return verdict;
+    return new HttpError("forbidden", `A page from ${origin} may not use this node.`);
+  }
+
+  #byPlace(request: RequestHead): Grant | HttpError {
+    if (this.#isPublic) return unlimited;
+    if (!isLoopback(request.socket.remoteAddress ?? "")) {
+      return new HttpError(
         "forbidden",
-        `This node is not called ${stranger}; use its address. A proxy must send that address as the Host header (nginx: proxy_set_header Host localhost).`,
+        "This node answers HTTP from its own machine only; start it with --tokens-file or --http-public to open it.",
       );
     }
-    if (origin !== undefined && !(hosts.length > 0 && hosts.every((host) => isFrom(origin, host)))) {
-      throw new HttpError("forbidden", `A page from ${origin} may not use this node.`);
-    }
+    const stranger = hostsNamedBy(request).find((host) => !this.#isKnown(host));
+    if (stranger === undefined) return unlimited;
+    return new HttpError(
+      "forbidden",
+      `This node is not called ${stranger}; use its address. A proxy must send that address as the Host header (nginx: proxy_set_header Host localhost).`,
+    );
   }
 
   #isKnown(host: string): boolean {
@@ -217,3 +250,22 @@ export class Guard {
     return known;
   }
 }
+
+/** The challenges are those of RFC 6750, §3. */
+function byToken(tokens: AccessTokens, { headers }: RequestHead, right: Right): Grant | HttpError {
+  const token = bearer.exec(headers.authorization ?? "")?.[1];
+  if (token === undefined) {
+    const message = `This request needs an access token with the right "${right}"; send it in the header "Authorization: Bearer TOKEN".`;
+    return new HttpError("unauthorized", message, challenge(""));
+  }
+  const grant = tokens.grantOf(token);
+  if (grant === undefined) {
+    const message = `This node does not know the access token; use one from its tokens file that has the right "${right}".`;
+    return new HttpError("unauthorized", message, challenge(`, error="invalid_token"`));
+  }
+  if (grant.has(right)) return grant;
+  const message = `The access token "${grant.name}" lacks the right "${right}"; use a token that has it.`;
+  return new HttpError("missing_right", message, challenge(`, error="insufficient_scope", scope="${right}"`));
+}
+
+const challenge = (details: string) => ["WWW-Authenticate", `Bearer realm="lightcone"${details}`];

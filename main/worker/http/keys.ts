@@ -2,6 +2,7 @@
 import { asKey, type Key, valueBytesMax } from "../../../shared/ids.ts";
 import { keyProblem, type RequestProblem, valueProblem } from "../../../shared/node/key-problems.ts";
 import type { DataOperation } from "../../../shared/node/types.ts";
+import type { Right } from "../access/rights.ts";
 import { HttpError, notAllowed, type RequestHead } from "./http.ts";
 
 export const dataPath = "/api/v1/data/";
@@ -14,6 +15,9 @@ const operationOfMethod: Readonly<Record<string, DataOperation>> = {
   HEAD: "get",
   DELETE: "delete",
 };
+
+export const rightForKey = ({ method }: RequestHead): Right =>
+  method === "PUT" || method === "DELETE" ? "write" : "read";
 
 export const dataMethods = ["GET", "PUT", "DELETE"] as const;
 

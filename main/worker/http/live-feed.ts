@@ -12,6 +12,7 @@ import type { TraceEvent } from "../../../shared/trace/event.ts";
 const bufferedBytesMax = 1024 * 1024;
 
 export class LiveFeed {
+  readonly right = "read";
   /** For each reader, the number of events it has missed since it last kept up. */
   readonly #readers = new Map<WebSocket, number>();
   #server: WebSocketServer | undefined;

@@ -5,7 +5,7 @@
  * refuse them. But whoever the guard would refuse reads only sentences without names, addresses and paths.
  */
 import type { ServerResponse } from "node:http";
-import { type Guard, HttpError, type RequestHead, sendJson } from "./http.ts";
+import { type RequestHead, sendJson } from "./http.ts";
 
 export const probePaths: readonly string[] = ["/livez", "/readyz"];
 
@@ -46,13 +46,3 @@ export function answerProbe(
 }
 
 export const inFull = ({ reason, detail }: Obstacle): string => `${reason} ${detail}`.trimEnd();
-
-export function passes(guard: Guard, request: RequestHead): boolean {
-  try {
-    guard.check(request);
-    return true;
-  } catch (error) {
-    if (error instanceof HttpError) return false;
-    throw error;
-  }
-}

@@ -14,7 +14,7 @@ import { takeUpgrades } from "../../http/upgrades.ts";
 import type { RecoveryProgress } from "../../storage/recovery/recovered.ts";
 import { peerPath } from "../peers/handshake.ts";
 import { type Guard, HttpError, refuseConnection, sendError, sendJson, statusOf } from "./http.ts";
-import { answerProbe, isProbe, passes } from "./probes.ts";
+import { answerProbe, isProbe } from "./probes.ts";
 import { targetOf } from "./router.ts";
 import { takesUpgrade } from "./server.ts";
 
@@ -77,10 +77,16 @@ export class Replaying {
         const obstacles = [
           { reason: "This node is replaying its log.", detail: `It has read ${this.#done}.` },
         ];
-        answerProbe(path, { failure: null, obstacles, waitsFor: [] }, passes(this.#guard, request), response);
+        answerProbe(
+          path,
+          { failure: null, obstacles, waitsFor: [] },
+          this.#guard.allows(request, "read"),
+          response,
+        );
         return;
       }
-      this.#guard.check(request);
+      // Every token may read. The running node checks the right of a request that has waited.
+      this.#guard.check(request, "read");
       const isRead = request.method === "GET" || request.method === "HEAD";
       if (!isRead || !progressPaths.has(path)) {
         this.#wait(request, response);
@@ -108,7 +114,12 @@ export class Replaying {
 
   #refused(request: IncomingMessage, socket: Socket): void {
     socket.on("error", () => socket.destroy());
-    if (request.url === peerPath) socket.destroy();
-    else refuseConnection(socket, this.#error);
+    if (request.url === peerPath) return void socket.destroy();
+    try {
+      this.#guard.check(request, "read");
+      refuseConnection(socket, this.#error);
+    } catch (error) {
+      refuseConnection(socket, error);
+    }
   }
 }

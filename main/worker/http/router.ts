@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { originForm, tidyPath } from "../../http/addressed.ts";
 import { allowing } from "../../http/methods.ts";
+import type { Grant, Right } from "../access/rights.ts";
 import type { Host } from "../host.ts";
 import { uploads } from "../limits/uploads.ts";
 import {
@@ -14,8 +15,8 @@ import {
   sendJson,
   type Target,
 } from "./http.ts";
-import { dataMethods, dataPath } from "./keys.ts";
-import { answerProbe, isProbe, passes, type Probed, probePaths } from "./probes.ts";
+import { dataMethods, dataPath, rightForKey } from "./keys.ts";
+import { answerProbe, isProbe, type Probed, probePaths } from "./probes.ts";
 
 /** Its result is sent as JSON. It returns undefined when it has answered by itself. */
 type Handler = (
@@ -27,11 +28,16 @@ type Handler = (
 
 export type HandlerWith<Service> = (service: Service, ...given: Parameters<Handler>) => unknown;
 
-/** Handlers by path and method. A path with a `{placeholder}` matches all paths that begin like it. */
-export type Routes<Each = Handler> = Readonly<Record<string, Readonly<Record<string, Each>>>>;
+/** A handler, and the right that a client needs for it. */
+export type Route<Each = Handler> = readonly [right: Right, handler: Each];
+
+/** Routes by path and method. A path with a `{placeholder}` matches all paths that begin like it. */
+export type Routes<Each = Handler> = Readonly<Record<string, Readonly<Record<string, Route<Each>>>>>;
 
 interface Feed {
-  accept(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void>;
+  /** The connection is closed when its client loses this right. */
+  readonly right: Right;
+  accept(request: IncomingMessage, socket: Duplex, head: Buffer, grant: Grant): Promise<void>;
   close(): void;
 }
 
@@ -56,7 +62,7 @@ export async function handle(
     const target = targetOf(request, api.routes);
     const isForProbe = isProbe(request, target.path);
     if (!isForProbe) {
-      guard.check(request);
+      guard.check(request, rightOf(api, request, target.path));
       uploads.open(request, response);
     }
     const pause = api.host.awake();
@@ -64,7 +70,7 @@ export async function handle(
     if (isForProbe) {
       const { obstacles, waitsFor } = api.readiness;
       const { failure } = api.host;
-      answerProbe(target.path, { failure, obstacles, waitsFor }, passes(guard, request), response);
+      answerProbe(target.path, { failure, obstacles, waitsFor }, guard.allows(request, "read"), response);
     } else if (request.method === "OPTIONS") sendOptions(api, target.path, response);
     else if (api.data && target.path.startsWith(dataPath)) await api.data(target, request, response);
     else await handleRoute(api, target, request, response);
@@ -87,6 +93,16 @@ export function targetOf({ url = "" }: RequestHead, routes?: Routes): Target {
   return { path: hasKey ? prefix + key : tidyPath(path), query };
 }
 
+/** A request that no route takes learns only which paths and methods exist, and needs the least right. */
+export function rightOf({ data, routes, feeds }: Api, request: RequestHead, path: string): Right {
+  if (data && path.startsWith(dataPath)) return rightForKey(request);
+  if (Object.hasOwn(feeds, path)) return feeds[path]!.right;
+  return methodsAt(routes, path)?.[methodOf(request)]?.[0] ?? "read";
+}
+
+/** HEAD is answered like GET: Node leaves the body out. */
+const methodOf = ({ method }: RequestHead): string => (method === "HEAD" ? "GET" : method!);
+
 /** Lists the methods of a path, without any header that would allow a page of another site to use them. */
 function sendOptions(api: Api, path: string, response: ServerResponse): void {
   const methods = path === "*" ? ["GET", "PUT", "POST", "DELETE"] : methodNamesAt(api, path);
@@ -101,8 +117,7 @@ async function handleRoute(
   response: ServerResponse,
 ): Promise<void> {
   const names = methodNamesAt(api, path);
-  // HEAD is answered like GET: Node leaves the body out.
-  const method = request.method === "HEAD" ? "GET" : request.method!;
+  const method = methodOf(request);
   if (!names.includes(method)) throw notAllowed(`${path} takes ${names.join(", ")}.`, names);
   if (Object.hasOwn(api.feeds, path)) {
     throw new HttpError("upgrade_required", `${path} is a WebSocket: open ws://HOST:PORT${path}.`, [
@@ -112,7 +127,7 @@ async function handleRoute(
       "Upgrade, close",
     ]);
   }
-  const handler = methodsAt(api.routes, path)![method]!;
+  const [, handler] = methodsAt(api.routes, path)![method]!;
   const answer = await handler(new URLSearchParams(query), request, response, path);
   if (answer !== undefined) sendJson(response, 200, answer);
 }

@@ -11,7 +11,7 @@ import type { Peers } from "../peers/peers.ts";
 import { PipelinedResponse, pipelineOf } from "./pipeline.ts";
 import { checkHead } from "./request-head.ts";
 import { bodyBytesMax } from "./keys.ts";
-import { type Api, handle, targetOf } from "./router.ts";
+import { type Api, handle, rightOf, targetOf } from "./router.ts";
 
 /** Not imported: an import would evaluate every export, among them all of fetch and WebSocket (30 ms). */
 const { createServer } = process.getBuiltinModule("node:http");
@@ -80,6 +80,9 @@ function explain({ code, message }: NodeJS.ErrnoException, host: string, port: n
 }
 
 export function serve(server: Server, api: Api, guard: Guard, peers: Peers): void {
+  const wouldRead = (request: IncomingMessage) =>
+    announcedBytes(request) <= bodyBytesMax &&
+    guard.allows(request, rightOf(api, request, targetOf(request, api.routes).path));
   const take = (request: IncomingMessage, response: ServerResponse, asksFirst = false) =>
     pipelineOf(request.socket).inTurn(response, () => {
       try {
@@ -88,7 +91,7 @@ export function serve(server: Server, api: Api, guard: Guard, peers: Peers): voi
         return sendError(response, error);
       }
       // A client that asks before it sends a body is not told to send one that would be refused.
-      if (asksFirst && announcedBytes(request) <= bodyBytesMax) response.writeContinue();
+      if (asksFirst && wouldRead(request)) response.writeContinue();
       void handle(api, guard, request, response);
     });
   server.on("request", take);
@@ -107,9 +110,13 @@ export function serve(server: Server, api: Api, guard: Guard, peers: Peers): voi
       }
       try {
         checkHead(request);
-        guard.check(request);
         const feed = api.feeds[targetOf(request).path]!;
-        feed.accept(request, socket, head).catch((error: unknown) => refuseConnection(socket, error));
+        const grant = guard.check(request, feed.right);
+        socket.once(
+          "close",
+          grant.watch(() => grant.has(feed.right) || socket.destroy()),
+        );
+        feed.accept(request, socket, head, grant).catch((error: unknown) => refuseConnection(socket, error));
       } catch (error) {
         refuseConnection(socket, error);
       }

@@ -12,9 +12,9 @@ import { messageOf } from "../../../shared/text/phrases.ts";
 import { filesSetAside, snapshotViews } from "../../storage/storage-view.ts";
 
 export const storageRoutes = (parts: NodeParts, options: NodeOptions): Routes => ({
-  "/api/v1/storage": { GET: () => storageView(parts, options) },
-  "/api/v1/snapshot": { POST: () => takeSnapshot(parts) },
-  "/api/v1/health": { GET: () => health(parts) },
+  "/api/v1/storage": { GET: ["read", () => storageView(parts, options)] },
+  "/api/v1/snapshot": { POST: ["operate", () => takeSnapshot(parts)] },
+  "/api/v1/health": { GET: ["read", () => health(parts)] },
 });
 
 /** Throws HttpError "unavailable" once the disk has failed, because load balancers look at the status. */

@@ -120,27 +120,36 @@ const recover: Route = async ({ subject, host }, _query, request) => {
 };
 
 export const raftRoutes: Routes<Route> = {
-  "/api/v1/transaction": { POST: transaction },
-  "/api/v1/raft": { GET: ({ subject }) => raftStatus(subject) },
+  "/api/v1/transaction": { POST: ["write", transaction] },
+  "/api/v1/raft": { GET: ["read", ({ subject }) => raftStatus(subject)] },
   "/api/v1/raft/transfer": {
-    POST: steering(z.strictObject({ group, to: node }), `{"to": "node-2"}`, (body) => ({
-      kind: "transfer",
-      ...body,
-    })),
+    POST: [
+      "operate",
+      steering(z.strictObject({ group, to: node }), `{"to": "node-2"}`, (body) => ({
+        kind: "transfer",
+        ...body,
+      })),
+    ],
   },
   "/api/v1/raft/voters": {
-    POST: steering(
-      z.strictObject({ group, nodes: z.array(node).min(1).max(9).nullable() }),
-      `{"nodes": ["node-1", "node-2", "node-3"]}, or {"nodes": null} to let the cluster choose`,
-      (body) => ({ kind: "voters", ...body }),
-    ),
+    POST: [
+      "operate",
+      steering(
+        z.strictObject({ group, nodes: z.array(node).min(1).max(9).nullable() }),
+        `{"nodes": ["node-1", "node-2", "node-3"]}, or {"nodes": null} to let the cluster choose`,
+        (body) => ({ kind: "voters", ...body }),
+      ),
+    ],
   },
   "/api/v1/raft/campaign": {
-    POST: steering(z.strictObject({ group }), `{"group": 0}, or empty`, (body) => ({
-      kind: "campaign",
-      ...body,
-    })),
+    POST: [
+      "operate",
+      steering(z.strictObject({ group }), `{"group": 0}, or empty`, (body) => ({
+        kind: "campaign",
+        ...body,
+      })),
+    ],
   },
-  "/api/v1/raft/recover": { POST: recover },
-  "/api/v1/raft/take-over": { POST: takeOver },
+  "/api/v1/raft/recover": { POST: ["operate", recover] },
+  "/api/v1/raft/take-over": { POST: ["operate", takeOver] },
 };

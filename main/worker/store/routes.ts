@@ -39,61 +39,88 @@ const smallBodyBytesMax = 16 * 1024;
 
 const table: Routes<HandlerWith<Service>> = {
   [`${keyPath}{key}`]: {
-    GET: ({ subject }, _query, _request, _response, path) => keyState(subject, keyIn(path, keyPath)),
+    GET: [
+      "read",
+      ({ subject }, _query, _request, _response, path) => keyState(subject, keyIn(path, keyPath)),
+    ],
   },
   [`${callPath}{module}/{reducer}`]: {
-    POST: (service, query, request, response, path) =>
-      handleCall(service.host, path, isReplicated(path, service, query), request, response),
+    POST: [
+      "write",
+      (service, query, request, response, path) =>
+        handleCall(service.host, path, isReplicated(path, service, query), request, response),
+    ],
   },
   [`${tablesPath}{module}/{table}`]: {
-    GET: (service, query, _request, _response, path) => {
-      const limit = readLimit(query.get("limit"), rowsShownMax);
-      const page = { from: query.get("from"), to: query.get("to"), limit };
-      return tableRows(service.tables, path, page, isReplicated(path, service, query));
-    },
+    GET: [
+      "read",
+      (service, query, _request, _response, path) => {
+        const limit = readLimit(query.get("limit"), rowsShownMax);
+        const page = { from: query.get("from"), to: query.get("to"), limit };
+        return tableRows(service.tables, path, page, isReplicated(path, service, query));
+      },
+    ],
   },
   [`${queryPath}{module}/{query}`]: {
-    POST: async (service, query, request, _response, path) => {
-      const args = await readArguments(request);
-      if (!isReplicated(path, service, query)) return answerQuery(service.tables, path, args);
-      return answerStrongQuery(service.tables, service.host, path, args);
-    },
+    POST: [
+      "read",
+      async (service, query, request, _response, path) => {
+        const args = await readArguments(request);
+        if (!isReplicated(path, service, query)) return answerQuery(service.tables, path, args);
+        return answerStrongQuery(service.tables, service.host, path, args);
+      },
+    ],
   },
   "/api/v1/vector-clock": {
-    GET: ({ subject }, query) => vectorClock(subject, readLimit(query.get("limit"), eventsShownMax)),
+    GET: [
+      "read",
+      ({ subject }, query) => vectorClock(subject, readLimit(query.get("limit"), eventsShownMax)),
+    ],
   },
   "/api/v1/keys": {
-    GET: ({ subject }, query) =>
-      keys(subject, query.get("after"), readLimit(query.get("limit"), keysShownMax)),
+    GET: [
+      "read",
+      ({ subject }, query) => keys(subject, query.get("after"), readLimit(query.get("limit"), keysShownMax)),
+    ],
   },
-  "/api/v1/hints": { GET: ({ subject }) => hints(subject) },
-  "/api/v1/ring": { GET: ({ subject }, query) => ring(subject, query.get("key")) },
-  "/api/v1/status": { GET: ({ subject }) => status(subject) },
-  "/api/v1/act": { POST: ({ host }, _query, request, response) => handleAct(host, request, response) },
+  "/api/v1/hints": { GET: ["read", ({ subject }) => hints(subject)] },
+  "/api/v1/ring": { GET: ["read", ({ subject }, query) => ring(subject, query.get("key"))] },
+  "/api/v1/status": { GET: ["read", ({ subject }) => status(subject)] },
+  "/api/v1/act": {
+    POST: ["write", ({ host }, _query, request, response) => handleAct(host, request, response)],
+  },
   "/api/v1/merkle-tree": {
-    GET: ({ subject }, query) => merkleTree(subject, query.get("range"), query.get("prefix")),
+    GET: ["read", ({ subject }, query) => merkleTree(subject, query.get("range"), query.get("prefix"))],
   },
   "/api/v1/anti-entropy": {
-    POST: ({ subject, host }, query) => compareNow(subject, host, query.get("peer")),
+    POST: ["operate", ({ subject, host }, query) => compareNow(subject, host, query.get("peer"))],
   },
-  "/api/v1/topology": { GET: ({ subject }) => topology(subject) },
+  "/api/v1/topology": { GET: ["read", ({ subject }) => topology(subject)] },
   ...raftRoutes,
   ...snapshotRoutes,
-  "/gossip/status": { GET: ({ subject }) => gossipStatus(subject) },
-  "/gossip/members": { GET: ({ subject }) => gossipMembers(subject) },
-  "/gossip/rumors": { GET: ({ subject }) => gossipRumours(subject) },
-  "/gossip/join": { POST: join },
-  "/gossip/leave": { POST: leave },
+  "/gossip/status": { GET: ["read", ({ subject }) => gossipStatus(subject)] },
+  "/gossip/members": { GET: ["read", ({ subject }) => gossipMembers(subject)] },
+  "/gossip/rumors": { GET: ["read", ({ subject }) => gossipRumours(subject)] },
+  "/gossip/join": { POST: ["operate", join] },
+  "/gossip/leave": { POST: ["operate", leave] },
   "/metrics": {
-    GET: (service, _query, _request, response) =>
-      send(response, 200, "text/plain; version=0.0.4; charset=utf-8", service.metrics()),
+    GET: [
+      "read",
+      (service, _query, _request, response) =>
+        send(response, 200, "text/plain; version=0.0.4; charset=utf-8", service.metrics()),
+    ],
   },
 };
 
 /** The routes, each with the service as its first argument. */
 export function storeRoutes(service: Service): Routes {
   const bound = (methods: Routes<HandlerWith<Service>>[string]) =>
-    Object.fromEntries(Object.entries(methods).map(([method, each]) => [method, each.bind(null, service)]));
+    Object.fromEntries(
+      Object.entries(methods).map(([method, [right, each]]) => [
+        method,
+        [right, each.bind(null, service)] as const,
+      ]),
+    );
   return Object.fromEntries(Object.entries(table).map(([path, methods]) => [path, bound(methods)]));
 }
 

@@ -43,6 +43,7 @@ const sliceTransactions = 200;
 const progressEvery = 1_000;
 
 export class SubscriptionFeed {
+  readonly right = "read";
   readonly #log: SubscribedLog;
   readonly #modules: ReadonlyMap<string, Module>;
   readonly #readers = new Set<Reader>();

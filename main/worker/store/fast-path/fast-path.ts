@@ -12,6 +12,7 @@ import { decodeJson } from "../../http/body.ts";
 import { type DataRequest, parseDataRequest } from "../data-request.ts";
 import { runData } from "../data-routes.ts";
 import { type Guard, sendError } from "../../http/http.ts";
+import { rightForKey } from "../../http/keys.ts";
 import { targetOf } from "../../http/router.ts";
 import type { Service } from "../service.ts";
 import { Connection, type ConnectionOwner } from "./connection.ts";
@@ -31,9 +32,9 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
     take(socket, { method, url, headers }, body, responder) {
       if (service.awake() !== undefined) return false;
       const request = { method, url, headers, socket };
+      if (!guard.allows(request, rightForKey(request))) return false;
       let asked: DataRequest;
       try {
-        guard.check(request);
         const json = method === "GET" ? undefined : decodeJson(request, body, "");
         asked = parseDataRequest(targetOf(request), request, json, service.data);
       } catch {

@@ -120,9 +120,13 @@ const cancel = route(async ({ restore: running }) => {
 });
 
 export const snapshotRoutes: Routes<SnapshotRoute> = {
-  "/api/v1/cluster-snapshots": { GET: list, POST: take, DELETE: remove },
-  "/api/v1/cluster-snapshots/verify": { GET: verify },
-  "/api/v1/cluster-snapshots/manifest": { GET: getManifest, PUT: putManifest },
-  "/api/v1/cluster-snapshots/part": { GET: getPart, PUT: putPart },
-  "/api/v1/cluster-snapshots/restore": { GET: progress, POST: restore, DELETE: cancel },
+  "/api/v1/cluster-snapshots": { GET: ["read", list], POST: ["operate", take], DELETE: ["operate", remove] },
+  "/api/v1/cluster-snapshots/verify": { GET: ["read", verify] },
+  "/api/v1/cluster-snapshots/manifest": { GET: ["read", getManifest], PUT: ["operate", putManifest] },
+  "/api/v1/cluster-snapshots/part": { GET: ["read", getPart], PUT: ["operate", putPart] },
+  "/api/v1/cluster-snapshots/restore": {
+    GET: ["read", progress],
+    POST: ["operate", restore],
+    DELETE: ["operate", cancel],
+  },
 };

@@ -1,0 +1,68 @@
+/**
+ * The tokens file: one access token a line, as `NAME RIGHTS TOKEN`.
+ *
+ * An error names the line and quotes nothing of it. With columns in the wrong order, any word may be the token.
+ */
+import { OptionsError, readOptionText } from "../options.ts";
+import { type Right, rights } from "./rights.ts";
+
+export interface TokenLine {
+  readonly name: string;
+  readonly rights: readonly Right[];
+  readonly token: string;
+}
+
+/** 32 hexadecimal digits are 128 bits, which nobody guesses, so a node need not limit attempts. */
+const tokenChars = { min: 32, max: 512 } as const;
+/** What a bearer token may consist of (RFC 6750, §2.1). */
+const tokenPattern = /^[\w.~+/-]+=*$/;
+/** Names appear in logs. The output of `openssl rand -hex 32` is too long for one. */
+const namePattern = /^[A-Za-z0-9][\w.@-]{0,62}$/;
+
+const howToMake = "make one with: openssl rand -hex 32";
+
+/** Throws OptionsError. */
+export const readTokensFile = (path: string): TokenLine[] => parseTokens(readOptionText(path), path);
+
+/** Throws OptionsError. */
+export function parseTokens(text: string, path: string): TokenLine[] {
+  const found: TokenLine[] = [];
+  const lineOfName = new Map<string, number>();
+  const lineOfToken = new Map<string, number>();
+  for (const [at, written] of text.split("\n").entries()) {
+    const content = written.replace(/(^|\s)#.*/s, "").trim();
+    if (content === "") continue;
+    const mistake = (problem: string) => new OptionsError(`Line ${at + 1} of ${path} ${problem}.`);
+    const line = parseLine(content, mistake);
+    const { name, token } = line;
+    if (lineOfName.has(name))
+      throw mistake(`repeats the name of line ${lineOfName.get(name)}; give each token its own name`);
+    if (lineOfToken.has(token))
+      throw mistake(`repeats the token of line ${lineOfToken.get(token)}; ${howToMake}`);
+    lineOfName.set(name, at + 1);
+    lineOfToken.set(token, at + 1);
+    found.push(line);
+  }
+  if (found.length > 0) return found;
+  throw new OptionsError(`${path} has no token; add a line like: app read,write TOKEN`);
+}
+
+function parseLine(content: string, mistake: (problem: string) => OptionsError): TokenLine {
+  const words = content.replace(/\s?,\s*/g, ",").split(/\s+/);
+  if (words.length !== 3) throw mistake("must have three words, like: app read,write TOKEN");
+  const [name, listed, token] = words as [string, string, string];
+  if (!namePattern.test(name) || name === token)
+    throw mistake("must begin with a name of 1 to 63 letters, digits, dots, dashes, underscores or @");
+  const given = listed.split(",").map((word) => rights.find((right) => right === word.toLowerCase()));
+  if (!given.every((right) => right !== undefined))
+    throw mistake("has an unknown right; the rights are read, write and operate, separated by commas");
+  if (token.length < tokenChars.min)
+    throw mistake(`has a token of fewer than ${tokenChars.min} characters; ${howToMake}`);
+  if (token.length > tokenChars.max)
+    throw mistake(`has a token of more than ${tokenChars.max} characters; ${howToMake}`);
+  if (!tokenPattern.test(token))
+    throw mistake(
+      `has a token with a character other than letters, digits and -._~+/ (or = at its end); ${howToMake}`,
+    );
+  return { name, rights: given, token };
+}
