@@ -50,6 +50,9 @@ export function nodeCommand(): Command {
     .option("--cluster <name>", "name of the cluster; nodes of other clusters are refused", "lightcone")
     .option("--secret-file <path>", "file with the cluster's secret (else LIGHTCONE_SECRET)")
     .option("--tokens-file <path>", "file with the access tokens of clients, one a line: NAME RIGHTS TOKEN")
+    .option("--tls-cert <file>", "certificate in PEM; the port then speaks only TLS, to clients and peers")
+    .option("--tls-key <file>", "private key of that certificate, in PEM")
+    .option("--tls-ca <file>", "CAs that sign the certificates of nodes (default: the public CAs)")
     .option("--http-public", "answer HTTP requests from other machines too", false)
     .option("--no-trace", "keep and stream no events")
     .addOption(new Option("--control-fd <fd>", "file descriptor of the lab's line").hideHelp());

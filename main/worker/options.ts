@@ -149,6 +149,9 @@ export const nodeOptions = z
     cluster: text("--cluster", 100).default("lightcone"),
     secret: text("The secret", 1_024).default(defaultSecret),
     tokensFile: text("--tokens-file", 4_096).optional(),
+    tlsCert: text("--tls-cert", 4_096).optional(),
+    tlsKey: text("--tls-key", 4_096).optional(),
+    tlsCa: text("--tls-ca", 4_096).optional(),
     trace: z.boolean().default(true),
     controlFd: wholeNumber("--control-fd", 3, 1_000).nullable().default(null),
     httpPublic: z.boolean().default(false),
@@ -156,6 +159,9 @@ export const nodeOptions = z
   .superRefine((options, context) => {
     const refuse = (message: string) => context.addIssue({ code: "custom", message });
     const { host, advertise, secret } = options;
+    const { tlsCert, tlsKey, tlsCa } = options;
+    if ((tlsCert ?? tlsKey ?? tlsCa) !== undefined && (tlsCert === undefined || tlsKey === undefined))
+      refuse("TLS needs the node's certificate and its key: give both --tls-cert and --tls-key.");
     if (isLoopback(host)) return;
     if (secret === defaultSecret) {
       refuse(
