@@ -38,7 +38,7 @@ export type LinkSettings = z.infer<typeof linkSettingsSchema>;
 export const restingLink: LinkSettings = { blocked: false, latency: null, loss: 0, duplicate: 0, reorder: 0 };
 
 /** Numbers of messages on one ordered link since the sender's process started. */
-const linkCountsSchema = z.object({
+export const linkCountsSchema = z.object({
   sent: z.number(),
   blocked: z.number(),
   lost: z.number(),

@@ -21,7 +21,7 @@ const ruleMatch = {
   to: nodeId.optional(),
   key: key.optional(),
 };
-const ruleSchema = z.strictObject({
+export const ruleSchema = z.strictObject({
   do: z.enum(["drop", "delay", "duplicate", "hold"]),
   ...ruleMatch,
   nth: z.number().int().min(1).optional().describe("The first matching message that it acts on, from 1."),
