@@ -4,6 +4,7 @@
  */
 import type { Agent, ClientRequest, IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
+import type { WebSocket } from "ws";
 import { parseJson } from "../../shared/text/json.ts";
 import { readAuthority } from "./addressed.ts";
 import { certificateFault, isPlainAnswer, type TlsFailure, tlsRules } from "./certificates.ts";
@@ -101,16 +102,35 @@ export class NodeClient {
     return new Promise((resolve, reject) => void this.#send(request, resolve, reject));
   }
 
-  /** Resolves with a paused connection that speaks `protocol`. Handle its errors at once. Rejects with CallError. */
-  upgrade(protocol: string, request: Pick<NodeRequest, "path" | "headers" | "timeoutMs">): Promise<Socket> {
-    const headers = { ...request.headers, Connection: "Upgrade", Upgrade: protocol };
-    return new Promise((resolve, reject) => {
-      const answered = (answer: NodeAnswer) => reject(this.#refusal("refused", answer));
-      this.#send({ ...request, headers, agent: false }, answered, reject).on("upgrade", (_, socket, head) => {
-        socket.pause().setNoDelay(true).unshift(head);
-        resolve(socket);
-      });
+  /** Resolves with a paused WebSocket, and the connection below it. Handle its errors at once. Rejects with CallError. */
+  async webSocket(path: string, messageBytesMax: number): Promise<{ socket: WebSocket; transport: Socket }> {
+    const { WebSocket } = await import("ws");
+    const { token, ca } = this.#credentials;
+    const socket = new WebSocket(`${this.url}${path}`, {
+      headers: token === undefined ? {} : { Authorization: `Bearer ${token}` },
+      maxPayload: messageBytesMax,
+      perMessageDeflate: false,
+      ...(this.isTls && { ...tlsRules, ca, rejectUnauthorized: true }),
     });
+    const opened = Promise.withResolvers<Socket>();
+    const fail = (error: CallError) => {
+      opened.reject(error);
+      socket.terminate();
+    };
+    const message = `The node at ${this.url} did not answer within ${answerMs / 1_000} s.`;
+    const timer = setTimeout(() => fail(new CallError("timed_out", message)), answerMs);
+    socket.on("error", (error) => opened.reject(this.#unreached(error)));
+    socket.on("unexpected-response", (_, response) => {
+      response.on("error", () => fail(this.#broken("GET")));
+      readAnswer(response, (answer) => fail(this.#denial(answer) ?? this.#refusal("refused", answer)));
+    });
+    socket.on("upgrade", (response) =>
+      socket.on("open", () => {
+        socket.pause();
+        opened.resolve(response.socket);
+      }),
+    );
+    return { socket, transport: await opened.promise.finally(() => clearTimeout(timer)) };
   }
 
   #send(

@@ -5,11 +5,13 @@
  * seq after the one given to `listen` comes once and in order, as an event or in a gap; `onClose` is called at most
  * once, and nothing comes after it. The faults of a connection end with it, so a new one begins without any.
  */
+import type { Socket } from "node:net";
 import { isDeepStrictEqual } from "node:util";
 import type { WebSocket } from "ws";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { type KindSettings, kindSettingsSchema, labKindOf } from "../../../shared/lab/kinds.ts";
 import { kinds } from "../../../shared/kinds.ts";
+import { CallError, type NodeClient } from "../../http/node-client.ts";
 import { now } from "../../time.ts";
 import type { LabToNode } from "../../worker/control.ts";
 import {
@@ -20,9 +22,14 @@ import {
   readFromNode,
   type Standing,
 } from "../../worker/labs/protocol.ts";
-import { beatMs, nodeSilentBeatsMax } from "../../worker/labs/terms.ts";
+import {
+  beatMs,
+  labPath,
+  labProtocol,
+  nodeMessageBytesMax,
+  nodeSilentBeatsMax,
+} from "../../worker/labs/terms.ts";
 import { type ClockOffset, OffsetEstimate } from "./clock-offset.ts";
-import { type Credentials, type OpenSocket, openSocket } from "./socket.ts";
 
 export type JoinedMessage = Exclude<FromNode, { readonly kind: "hello" | "pong" | "goodbye" }>;
 
@@ -68,26 +75,32 @@ export class NodeConnection {
    * Resolves when the node has said hello and its clock offset is known. The node traces nothing until `listen`. Rejects
    * with LabError: "unreachable" when a later attempt may succeed, and otherwise "refused".
    */
-  static async open(address: string, credentials: Credentials): Promise<NodeConnection> {
-    const connection = new NodeConnection(address, await openSocket(address, credentials));
+  static async open(client: NodeClient): Promise<NodeConnection> {
+    const address = client.url;
+    const { socket, transport } = await client
+      .webSocket(`${labPath}?protocol=${labProtocol}`, nodeMessageBytesMax)
+      .catch((error: unknown) => Promise.reject(explained(error, address)));
+    const connection = new NodeConnection(address, socket, transport);
     const message = `The node at ${address} did not say hello within ${greetingMsMax / 1_000} s.`;
     const timer = setTimeout(() => connection.#end({ reason: "silent", message }), greetingMsMax);
     await connection.#greeting.promise.finally(() => clearTimeout(timer));
     return connection;
   }
 
-  private constructor(address: string, { socket, bytesRead }: OpenSocket) {
+  private constructor(address: string, socket: WebSocket, transport: Socket) {
     this.#address = address;
     this.#socket = socket;
     socket.on("message", (data: Buffer) => this.#received(data.toString()));
     socket.on("error", (error: NodeJS.ErrnoException) => {
       if (error.code?.startsWith("WS_ERR_")) this.#endInvalid(`a wrong frame (${error.message})`);
     });
-    socket.on("close", () => this.#end({ reason: "broken", message: `The connection to ${this.#name} broke.` }));
+    socket.on("close", () =>
+      this.#end({ reason: "broken", message: `The connection to ${this.#name} broke.` }),
+    );
     let [read, silentBeats] = [0, 0];
     this.#beat = setInterval(() => {
       // A large message may take longer than that on a slow network, so bytes count.
-      [read, silentBeats] = [bytesRead(), bytesRead() === read ? silentBeats + 1 : 0];
+      [read, silentBeats] = [transport.bytesRead, transport.bytesRead === read ? silentBeats + 1 : 0];
       if (silentBeats < nodeSilentBeatsMax) return this.#ping();
       const seconds = (nodeSilentBeatsMax * beatMs) / 1_000;
       this.#end({ reason: "silent", message: `Nothing has come from ${this.#name} for ${seconds} s.` });
@@ -196,7 +209,8 @@ export class NodeConnection {
 
   #ponged(sentAt: number, nodeAt: number): void {
     const receivedAt = now();
-    if (sentAt < 0 || sentAt > receivedAt) throw new ProtocolError("the answer to a ping that was never sent");
+    if (sentAt < 0 || sentAt > receivedAt)
+      throw new ProtocolError("the answer to a ping that was never sent");
     this.#offset.add(sentAt, nodeAt, receivedAt);
     if (this.#offset.count < firstPings) this.#ping();
     else this.#greeting.resolve();
@@ -227,7 +241,21 @@ export class NodeConnection {
     this.#closing = closing;
     clearInterval(this.#beat);
     this.#socket.terminate();
-    this.#greeting.reject(new LabError(closing.reason === "invalid" ? "refused" : "unreachable", closing.message));
+    this.#greeting.reject(
+      new LabError(closing.reason === "invalid" ? "refused" : "unreachable", closing.message),
+    );
     this.#listener?.onClose(closing);
   }
+}
+
+/** 502 to 504 come from a node that is replaying its log or is busy, or from a proxy whose node is down. */
+function explained(error: unknown, address: string): unknown {
+  if (!(error instanceof CallError)) return error;
+  const { kind, status, message } = error;
+  if (status === 404 && message.includes("/api/v1/")) {
+    const tooOld = `The node at ${address} is of a release that a lab cannot join: upgrade it to the lab's version.`;
+    return new LabError("refused", tooOld);
+  }
+  const isPassing = ["unreachable", "broken", "timed_out"].includes(kind) || (status ?? 0) >= 502;
+  return new LabError(isPassing ? "unreachable" : "refused", message);
 }

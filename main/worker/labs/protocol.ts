@@ -12,10 +12,9 @@ import { z } from "zod";
 import { linkCountsSchema, linkSettingsSchema, nodeIdSchema, paces } from "../../../shared/contract/state.ts";
 import { type LiveDiskFault, liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
 import { ruleSchema } from "../../../shared/scenario/schema/actions.ts";
-import { eventTypes, operations, type TraceEvent } from "../../../shared/trace/event.ts";
+import { eventTypes, labLane, operations, type TraceEvent } from "../../../shared/trace/event.ts";
 import { isRecord } from "../../../shared/trace/detail.ts";
 import { isNodeId } from "../../../shared/ids.ts";
-import { labLane } from "../../../shared/trace/event.ts";
 import { slowDiskMsMax } from "./terms.ts";
 
 const whole = z.int().min(0);
