@@ -66,6 +66,7 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
       options.httpPublic,
       [options.host, parseAddress(address)?.host ?? options.host],
       tokens,
+      callbacks.notice,
     );
     const feedPaths = [livePath, ...(adapter.feedPaths ?? [])];
     const replaying = new Replaying(server, node, guard, options.requestTimeout, feedPaths);

@@ -13,6 +13,7 @@ import type { Duplex } from "node:stream";
 import { hostsNamedBy, isFrom, readAuthority } from "../../http/addressed.ts";
 import { allowing } from "../../http/methods.ts";
 import type { AccessTokens } from "../access/access-tokens.ts";
+import { type Refusal, refusal, Refusals } from "../access/refusals.ts";
 import { Grant, type Right, rights } from "../access/rights.ts";
 import { isLoopback } from "../peers/address.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
@@ -191,6 +192,7 @@ const bearer = /^Bearer +(\S+)$/i;
 
 /** Decides who may speak HTTP to the node, and what each client may do. */
 export class Guard {
+  readonly refusals: Refusals;
   readonly #isPublic: boolean;
   readonly #hosts: Set<string>;
   readonly #tokens: AccessTokens | null;
@@ -199,47 +201,44 @@ export class Guard {
    * `hosts` are further names of the node, besides those of this machine. With `tokens`, a client's address and the name
    * that it uses do not matter.
    */
-  constructor(isPublic: boolean, hosts: readonly string[], tokens: AccessTokens | null = null) {
+  constructor(
+    isPublic: boolean,
+    hosts: readonly string[],
+    tokens: AccessTokens | null = null,
+    notice: (line: string) => void = () => undefined,
+  ) {
+    this.refusals = new Refusals(notice);
     this.#isPublic = isPublic;
     this.#hosts = new Set(hosts.map((host) => readAuthority(host)?.name ?? host));
     this.#tokens = tokens;
   }
 
-  /** Returns all that the client may do. Throws HttpError "unauthorized", "missing_right" or "forbidden". */
+  /** Returns all that the client may do. Throws HttpError, and counts the refusal. */
   check(request: RequestHead, right: Right): Grant {
     const verdict = this.#judge(request, right);
     if (verdict instanceof Grant) return verdict;
-    throw verdict;
+    this.refusals.add(verdict, request.socket.remoteAddress ?? "an unknown address");
+    throw new HttpError(verdict.code, verdict.message, verdict.headers);
   }
 
-  /** Whether `check` would pass. */
+  /** Whether `check` would pass. It counts nothing. */
   allows(request: RequestHead, right: Right): boolean {
     return this.#judge(request, right) instanceof Grant;
   }
 
-  #judge(request: RequestHead, right: Right): Grant | HttpError {
+  #judge(request: RequestHead, right: Right): Grant | Refusal {
     const verdict = this.#tokens === null ? this.#byPlace(request) : byToken(this.#tokens, request, right);
     const { origin } = request.headers;
-    if (origin === undefined || verdict instanceof HttpError) return verdict;
+    if (origin === undefined || !(verdict instanceof Grant)) return verdict;
     const hosts = hostsNamedBy(request);
-    if (hosts.length > 0 && hosts.every((host) => isFrom(origin, host))) return verdict;
-    return new HttpError("forbidden", `A page from ${origin} may not use this node.`);
+    return hosts.length > 0 && hosts.every((host) => isFrom(origin, host)) ? verdict : refusal.origin(origin);
   }
 
-  #byPlace(request: RequestHead): Grant | HttpError {
+  #byPlace(request: RequestHead): Grant | Refusal {
     if (this.#isPublic) return unlimited;
-    if (!isLoopback(request.socket.remoteAddress ?? "")) {
-      return new HttpError(
-        "forbidden",
-        "This node answers HTTP from its own machine only; start it with --tokens-file or --http-public to open it.",
-      );
-    }
+    if (!isLoopback(request.socket.remoteAddress ?? "")) return refusal.address();
     const stranger = hostsNamedBy(request).find((host) => !this.#isKnown(host));
-    if (stranger === undefined) return unlimited;
-    return new HttpError(
-      "forbidden",
-      `This node is not called ${stranger}; use its address. A proxy must send that address as the Host header (nginx: proxy_set_header Host localhost).`,
-    );
+    return stranger === undefined ? unlimited : refusal.host(stranger);
   }
 
   #isKnown(host: string): boolean {
@@ -251,21 +250,10 @@ export class Guard {
   }
 }
 
-/** The challenges are those of RFC 6750, §3. */
-function byToken(tokens: AccessTokens, { headers }: RequestHead, right: Right): Grant | HttpError {
+function byToken(tokens: AccessTokens, { headers }: RequestHead, right: Right): Grant | Refusal {
   const token = bearer.exec(headers.authorization ?? "")?.[1];
-  if (token === undefined) {
-    const message = `This request needs an access token with the right "${right}"; send it in the header "Authorization: Bearer TOKEN".`;
-    return new HttpError("unauthorized", message, challenge(""));
-  }
+  if (token === undefined) return refusal.noToken(right);
   const grant = tokens.grantOf(token);
-  if (grant === undefined) {
-    const message = `This node does not know the access token; use one from its tokens file that has the right "${right}".`;
-    return new HttpError("unauthorized", message, challenge(`, error="invalid_token"`));
-  }
-  if (grant.has(right)) return grant;
-  const message = `The access token "${grant.name}" lacks the right "${right}"; use a token that has it.`;
-  return new HttpError("missing_right", message, challenge(`, error="insufficient_scope", scope="${right}"`));
+  if (grant === undefined) return refusal.unknownToken(right);
+  return grant.has(right) ? grant : refusal.missingRight(grant.name, right);
 }
-
-const challenge = (details: string) => ["WWW-Authenticate", `Bearer realm="lightcone"${details}`];

@@ -8,6 +8,7 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import type { WebSocket, WebSocketServer } from "ws";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { Grant, Right } from "../access/rights.ts";
 
 const bufferedBytesMax = 1024 * 1024;
 
@@ -22,13 +23,14 @@ export class LiveFeed {
   }
 
   /** The WebSocket library is loaded by the first reader: most nodes never have one. */
-  async accept(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
+  async accept(request: IncomingMessage, socket: Duplex, head: Buffer, grant: Grant): Promise<void> {
     if (this.#server === undefined) {
       const library = await import("ws");
       this.#server ??= new library.WebSocketServer({ noServer: true, maxPayload: 1024 });
     }
     this.#server.handleUpgrade(request, socket, head, (reader) => {
       this.#readers.set(reader, 0);
+      closeWithRight(reader, grant, this.right);
       reader.on("error", () => reader.terminate());
       reader.on("close", () => this.#readers.delete(reader));
     });
@@ -53,4 +55,13 @@ export class LiveFeed {
   close(): void {
     for (const reader of this.#readers.keys()) reader.terminate();
   }
+}
+
+/** Tells a reader why its WebSocket ends. ./server cuts the connection in any case. */
+export function closeWithRight(reader: WebSocket, grant: Grant, right: Right): void {
+  const policyViolation = 1008;
+  const stop = grant.watch(() => {
+    if (!grant.has(right)) reader.close(policyViolation, "the access token was removed");
+  });
+  reader.once("close", stop);
 }

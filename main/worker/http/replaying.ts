@@ -14,6 +14,7 @@ import { takeUpgrades } from "../../http/upgrades.ts";
 import type { RecoveryProgress } from "../../storage/recovery/recovered.ts";
 import { peerPath } from "../peers/handshake.ts";
 import { type Guard, HttpError, refuseConnection, sendError, sendJson, statusOf } from "./http.ts";
+import { dataPath, rightForKey } from "./keys.ts";
 import { answerProbe, isProbe } from "./probes.ts";
 import { targetOf } from "./router.ts";
 import { takesUpgrade } from "./server.ts";
@@ -85,8 +86,8 @@ export class Replaying {
         );
         return;
       }
-      // Every token may read. The running node checks the right of a request that has waited.
-      this.#guard.check(request, "read");
+      // The other routes are not known yet: the running node checks the right of a request that has waited.
+      this.#guard.check(request, path.startsWith(dataPath) ? rightForKey(request) : "read");
       const isRead = request.method === "GET" || request.method === "HEAD";
       if (!isRead || !progressPaths.has(path)) {
         this.#wait(request, response);

@@ -3,6 +3,7 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { answerHalfClosed } from "../../http/half-closed.ts";
 import { takeUpgrades, type Upgrades } from "../../http/upgrades.ts";
+import type { Grant, Right } from "../access/rights.ts";
 import { formatAddress } from "../peers/address.ts";
 import { announcedBytes } from "./body.ts";
 import { peerPath, peerUpgrade } from "../peers/handshake.ts";
@@ -112,16 +113,21 @@ export function serve(server: Server, api: Api, guard: Guard, peers: Peers): voi
         checkHead(request);
         const feed = api.feeds[targetOf(request).path]!;
         const grant = guard.check(request, feed.right);
-        socket.once(
-          "close",
-          grant.watch(() => grant.has(feed.right) || socket.destroy()),
-        );
+        cutWithRight(socket, grant, feed.right);
         feed.accept(request, socket, head, grant).catch((error: unknown) => refuseConnection(socket, error));
       } catch (error) {
         refuseConnection(socket, error);
       }
     },
   });
+}
+
+/** The feed has one turn to tell its client why. */
+function cutWithRight(socket: Socket, grant: Grant, right: Right): void {
+  const stop = grant.watch(() => {
+    if (!grant.has(right)) setImmediate(() => socket.destroy());
+  });
+  socket.once("close", stop);
 }
 
 /** Accepts peer connections, and WebSockets at the paths that have one. */

@@ -22,6 +22,8 @@ import { subscribe, Subscription, resubscribeAdvice } from "../../../shared/stor
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import { parseJson } from "../../../shared/text/json.ts";
 import { LogError } from "../../storage/log/transaction-log.ts";
+import type { Grant } from "../access/rights.ts";
+import { closeWithRight } from "../http/live-feed.ts";
 import { asked } from "./subscription-query.ts";
 
 export interface SubscribedLog {
@@ -59,7 +61,7 @@ export class SubscriptionFeed {
   }
 
   /** The WebSocket library is loaded by the first reader. Throws HttpError for what is wrong with the query. */
-  async accept(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
+  async accept(request: IncomingMessage, socket: Duplex, head: Buffer, grant: Grant): Promise<void> {
     const first = asked(new URL(request.url!, "http://node").searchParams);
     if (this.#server === undefined) {
       const library = await import("ws");
@@ -68,6 +70,7 @@ export class SubscriptionFeed {
     this.#server.handleUpgrade(request, socket, head, (line) => {
       const reader = new Reader(line, this.#log, this.#modules);
       this.#readers.add(reader);
+      closeWithRight(line, grant, this.right);
       line.on("close", () => this.#readers.delete(reader));
       if (first !== null) reader.handle(first);
     });

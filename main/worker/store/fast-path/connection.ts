@@ -14,6 +14,8 @@ export interface ConnectionOwner {
   readonly idleMs: number;
   /** A request that has begun must arrive whole within this time. */
   readonly arrivalMs: number;
+  /** Whether the node may keep the body of this request until all of it has arrived. */
+  admits(socket: Socket, request: PlainRequest): boolean;
   /** Returns false, with nothing done, when the request is not for the fast path. Otherwise it must be answered. */
   take(socket: Socket, request: PlainRequest, body: Buffer, responder: Responder): boolean;
   /** The socket is paused, and holds the bytes that were not answered. */
@@ -77,6 +79,8 @@ export class Connection implements Responder {
     if (request === null) return this.#handOver(bytes);
     const { bodyAt, end } = request;
     if (end > bytes.length) {
+      if (this.#arrival === undefined && !this.#owner.admits(this.#socket, request))
+        return this.#handOver(bytes);
       this.#begun = bytes;
       this.#arrival ??= setTimeout(this.#tooLate, this.#owner.arrivalMs).unref();
       return;

@@ -29,6 +29,10 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
   const owner: ConnectionOwner = {
     idleMs: server.keepAliveTimeout,
     arrivalMs: server.requestTimeout,
+    admits(socket, { method, url, headers }) {
+      const request = { method, url, headers, socket };
+      return guard.allows(request, rightForKey(request));
+    },
     take(socket, { method, url, headers }, body, responder) {
       if (service.awake() !== undefined) return false;
       const request = { method, url, headers, socket };

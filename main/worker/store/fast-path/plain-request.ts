@@ -4,6 +4,7 @@
  * This is not a parser of HTTP. It accepts a small part of what Node's parser accepts, and reads that part in the same
  * way. It refuses nothing: whatever is unusual, doubtful or wrong is "other", and Node's parser decides about it.
  */
+import { timingSafeEqual } from "node:crypto";
 import { dataPath } from "../../http/keys.ts";
 import { isCondition } from "../../http/request-head.ts";
 
@@ -34,6 +35,8 @@ export class PlainRequests {
   /** The header lines of the previous request: a client mostly sends the same ones again. */
   #lines = "";
   #headers: PlainHeaders | null = null;
+  /** Those lines as bytes, if they hold an access token. Behind a proxy, the next request may be another client's. */
+  #withToken: Buffer | null = null;
 
   /** Returns the request at the beginning of the bytes; null when it is not plain, or when its head is not complete. */
   read(bytes: Buffer): PlainRequest | null {
@@ -41,14 +44,26 @@ export class PlainRequests {
     const line = requestLine.exec(text);
     const headEnd = text.indexOf("\r\n\r\n");
     if (line === null || headEnd === -1) return null;
-    const lines = text.slice(line[0].length, headEnd);
-    if (lines !== this.#lines) this.#headers = headersIn(lines, bytes, line[0].length);
+    const from = line[0].length;
+    const lines = text.slice(from, headEnd);
+    if (!this.#isRepeated(lines, bytes, from)) {
+      this.#headers = headersIn(lines, bytes, from);
+      this.#withToken = this.#headers?.["authorization"] === undefined ? null : Buffer.from(lines, "latin1");
+    }
     this.#lines = lines;
     const headers = this.#headers;
     if (headers === null) return null;
     const bodyAt = headEnd + 4;
     const end = bodyAt + Number(headers["content-length"] ?? 0);
     return { method: line[1]!, url: line[2]!, headers, bodyAt, end };
+  }
+
+  #isRepeated(lines: string, bytes: Buffer, from: number): boolean {
+    const before = this.#withToken;
+    if (before === null) return lines === this.#lines;
+    return (
+      lines.length === before.length && timingSafeEqual(before, bytes.subarray(from, from + lines.length))
+    );
   }
 }
 
