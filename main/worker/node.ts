@@ -9,7 +9,7 @@ import { lostEvent } from "../../shared/node/lost-event.ts";
 import type { IsSeen } from "../../shared/node/types.ts";
 import { now } from "../time.ts";
 import { AccessTokens } from "./access/access-tokens.ts";
-import { readTokensFile } from "./access/tokens-file.ts";
+import { accessWarnings } from "./access/warnings.ts";
 import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "./adapter.ts";
 import { Host } from "./host.ts";
 import { Guard } from "./http/http.ts";
@@ -51,8 +51,7 @@ const livePath = "/ws";
 export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Promise<RunningNode> {
   const { options } = setup;
   const node = asNodeId(options.nodeId);
-  const tokens =
-    options.tokensFile === undefined ? null : new AccessTokens(readTokensFile(options.tokensFile));
+  const guard = guardOf(options, callbacks.notice);
   const adapter = await setup.open(callbacks);
   let storage: NodeStorage | undefined;
   let server: Server | undefined;
@@ -62,12 +61,7 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
     connections.guard(server);
     const bound = server.address() as { port: number };
     const address = options.advertise ?? formatAddress(options.host, bound.port);
-    const guard = new Guard(
-      options.httpPublic,
-      [options.host, parseAddress(address)?.host ?? options.host],
-      tokens,
-      callbacks.notice,
-    );
+    for (const warning of accessWarnings(options)) callbacks.notice(warning);
     const feedPaths = [livePath, ...(adapter.feedPaths ?? [])];
     const replaying = new Replaying(server, node, guard, options.requestTimeout, feedPaths);
     storage = await openNodeStorage(options, node, adapter.layout, now, callbacks.notice, (done) =>
@@ -82,12 +76,19 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
     replaying.end();
     return running;
   } catch (error) {
+    guard.close();
     server?.close();
     server?.closeAllConnections();
     adapter.close?.();
     await storage?.close();
     throw error;
   }
+}
+
+/** Throws OptionsError. */
+function guardOf({ httpPublic, host, advertise, tokensFile }: NodeOptions, notice: NodeCallbacks["notice"]): Guard {
+  const tokens = tokensFile === undefined ? null : new AccessTokens(tokensFile, notice);
+  return new Guard(httpPublic, [host, parseAddress(advertise ?? "")?.host ?? host], tokens, notice);
 }
 
 function assemble(start: Start): RunningNode {
@@ -136,6 +137,7 @@ function assemble(start: Start): RunningNode {
     extension.close?.();
     for (const feed of Object.values(feeds)) feed.close();
     peers.close();
+    guard.close();
     server.close();
     server.closeAllConnections();
     adapter.close?.();

@@ -36,7 +36,7 @@ export const appendListed = (text: string, before: string[]): string[] => [
 ];
 
 /** This secret is public, so it proves nothing: it is accepted for loopback addresses only. */
-const defaultSecret = "lightcone";
+export const defaultSecret = "lightcone";
 
 const said = (input: unknown) => (input === undefined ? "" : `, not ${shown(input)}`);
 
@@ -184,10 +184,10 @@ export function parseOptions<Options>(schema: z.ZodType<Options>, given: TypedFl
 
 const fileBytesMax = 2 ** 20;
 
-/** Reads a file that an option names. Throws OptionsError. */
-export function readOptionText(path: string): string {
+/** Reads a file that an option names; `name` stands for it in errors. Throws OptionsError. */
+export function readOptionText(path: string, name = path): string {
   try {
-    return readText(path, { bytesMax: fileBytesMax });
+    return readText(path, { bytesMax: fileBytesMax, name });
   } catch (error) {
     if (error instanceof TextError) throw new OptionsError(error.message);
     throw error;
@@ -197,9 +197,10 @@ export function readOptionText(path: string): string {
 /** The secret: from the file, or from the environment, or undefined. Throws OptionsError. */
 export function readSecret(file: string | undefined, environment: NodeJS.ProcessEnv): string | undefined {
   if (file === undefined) return secretOf(environment["LIGHTCONE_SECRET"] ?? "");
-  const secret = readOptionText(file).trim();
+  if (file === "") throw new OptionsError("--secret-file must name a file.");
+  const secret = readOptionText(file, `The secret file ${file}`).trim();
   if (secret !== "") return secret;
-  throw new OptionsError(`The secret file ${file} is empty.`);
+  throw new OptionsError(`The secret file ${file} is empty; fill it with: openssl rand -hex 32`);
 }
 
 /** Removes a line end, as a shell or an editor may add it. */

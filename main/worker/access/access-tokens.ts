@@ -1,12 +1,15 @@
 /**
- * The access tokens that a node accepts, and the grant of each.
+ * The access tokens that a node accepts, and the grant of each. They follow the tokens file while the node runs.
  *
  * Only their SHA-256 digests are kept. Digests have one length, so `timingSafeEqual` can compare them, and the time of
  * a search says nothing about any token.
  */
 import { hash, timingSafeEqual } from "node:crypto";
+import { messageOf, plural } from "../../../shared/text/phrases.ts";
+import { watchFiles } from "../../files/watch.ts";
+import { gauge, type Metric } from "../http/metrics.ts";
 import { Grant } from "./rights.ts";
-import type { TokenLine } from "./tokens-file.ts";
+import { readTokensFile, type TokenLine } from "./tokens-file.ts";
 
 interface Entry {
   readonly digest: Buffer;
@@ -16,11 +19,21 @@ interface Entry {
 const digestOf = (token: string): Buffer => hash("sha256", token, "buffer");
 
 export class AccessTokens {
+  /** Stops following the file. */
+  readonly close: () => void;
   /** By the first byte of the digest, so that a request costs the same with a thousand tokens as with one. */
   #entries = new Map<number, Entry[]>();
+  #isFileValid = true;
 
-  constructor(lines: readonly TokenLine[]) {
-    this.replace(lines);
+  /** Throws OptionsError. */
+  constructor(path: string, notice: (line: string) => void) {
+    this.close = watchFiles([path], () => notice(this.#readAgain(path)));
+    try {
+      this.#replace(readTokensFile(path));
+    } catch (error) {
+      this.close();
+      throw error;
+    }
   }
 
   grantOf(token: string): Grant | undefined {
@@ -28,8 +41,28 @@ export class AccessTokens {
     return this.#entries.get(digest[0]!)?.find((entry) => timingSafeEqual(entry.digest, digest))?.grant;
   }
 
-  /** A token that stays keeps its grant, with the new rights. The grant of any other loses all rights. */
-  replace(lines: readonly TokenLine[]): void {
+  metric(): Metric {
+    const help = "0 while the tokens file has a mistake, so that earlier tokens are still in force.";
+    return gauge("lightcone_tokens_file_valid", help, Number(this.#isFileValid));
+  }
+
+  /** Returns what the operator should know. */
+  #readAgain(path: string): string {
+    let lines: TokenLine[];
+    try {
+      lines = readTokensFile(path);
+    } catch (error) {
+      this.#isFileValid = false;
+      return `The previous access tokens stay in force. ${messageOf(error)}`;
+    }
+    this.#isFileValid = true;
+    const removed = this.#replace(lines).map(({ name }) => name);
+    const gone = removed.length === 0 ? "" : ` No longer valid: the earlier ${removed.length === 1 ? "token" : "tokens"} of ${removed.join(", ")}.`;
+    return `The tokens file ${path} was read again and has ${plural(lines.length, "token")}.${gone}`;
+  }
+
+  /** A token that stays keeps its grant, with the new rights. Returns the other grants, which have lost all rights. */
+  #replace(lines: readonly TokenLine[]): Grant[] {
     const removed = new Set([...this.#entries.values()].flat().map(({ grant }) => grant));
     const entries = lines.map(({ name, rights, token }): Entry => {
       const grant = this.grantOf(token) ?? new Grant(name, rights);
@@ -38,5 +71,6 @@ export class AccessTokens {
     });
     this.#entries = Map.groupBy(entries, ({ digest }) => digest[0]!);
     for (const grant of removed) grant.change(grant.name, []);
+    return [...removed];
   }
 }

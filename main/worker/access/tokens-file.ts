@@ -22,7 +22,7 @@ const namePattern = /^[A-Za-z0-9][\w.@-]{0,62}$/;
 const howToMake = "make one with: openssl rand -hex 32";
 
 /** Throws OptionsError. */
-export const readTokensFile = (path: string): TokenLine[] => parseTokens(readOptionText(path), path);
+export const readTokensFile = (path: string): TokenLine[] => parseTokens(readOptionText(path, `The tokens file ${path}`), path);
 
 /** Throws OptionsError. */
 export function parseTokens(text: string, path: string): TokenLine[] {
@@ -32,7 +32,7 @@ export function parseTokens(text: string, path: string): TokenLine[] {
   for (const [at, written] of text.split("\n").entries()) {
     const content = written.replace(/(^|\s)#.*/s, "").trim();
     if (content === "") continue;
-    const mistake = (problem: string) => new OptionsError(`Line ${at + 1} of ${path} ${problem}.`);
+    const mistake = (problem: string) => new OptionsError(`Line ${at + 1} of the tokens file ${path} ${problem}.`);
     const line = parseLine(content, mistake);
     const { name, token } = line;
     if (lineOfName.has(name))
@@ -44,7 +44,7 @@ export function parseTokens(text: string, path: string): TokenLine[] {
     found.push(line);
   }
   if (found.length > 0) return found;
-  throw new OptionsError(`${path} has no token; add a line like: app read,write TOKEN`);
+  throw new OptionsError(`The tokens file ${path} has no token; add a line like: app read,write TOKEN`);
 }
 
 function parseLine(content: string, mistake: (problem: string) => OptionsError): TokenLine {

@@ -15,6 +15,7 @@ import { allowing } from "../../http/methods.ts";
 import type { AccessTokens } from "../access/access-tokens.ts";
 import { type Refusal, refusal, Refusals } from "../access/refusals.ts";
 import { Grant, type Right, rights } from "../access/rights.ts";
+import type { Metric } from "./metrics.ts";
 import { isLoopback } from "../peers/address.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 
@@ -192,7 +193,7 @@ const bearer = /^Bearer +(\S+)$/i;
 
 /** Decides who may speak HTTP to the node, and what each client may do. */
 export class Guard {
-  readonly refusals: Refusals;
+  readonly #refusals: Refusals;
   readonly #isPublic: boolean;
   readonly #hosts: Set<string>;
   readonly #tokens: AccessTokens | null;
@@ -207,7 +208,7 @@ export class Guard {
     tokens: AccessTokens | null = null,
     notice: (line: string) => void = () => undefined,
   ) {
-    this.refusals = new Refusals(notice);
+    this.#refusals = new Refusals(notice);
     this.#isPublic = isPublic;
     this.#hosts = new Set(hosts.map((host) => readAuthority(host)?.name ?? host));
     this.#tokens = tokens;
@@ -217,13 +218,21 @@ export class Guard {
   check(request: RequestHead, right: Right): Grant {
     const verdict = this.#judge(request, right);
     if (verdict instanceof Grant) return verdict;
-    this.refusals.add(verdict, request.socket.remoteAddress ?? "an unknown address");
+    this.#refusals.add(verdict, request.socket.remoteAddress ?? "an unknown address");
     throw new HttpError(verdict.code, verdict.message, verdict.headers);
   }
 
   /** Whether `check` would pass. It counts nothing. */
   allows(request: RequestHead, right: Right): boolean {
     return this.#judge(request, right) instanceof Grant;
+  }
+
+  metrics(): Metric[] {
+    return [this.#refusals.metric(), ...(this.#tokens === null ? [] : [this.#tokens.metric()])];
+  }
+
+  close(): void {
+    this.#tokens?.close();
   }
 
   #judge(request: RequestHead, right: Right): Grant | Refusal {

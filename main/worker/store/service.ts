@@ -93,7 +93,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
         ...storageMetrics(storage),
         ...raftMetrics(replica.strong.groups),
         ...limitMetrics(own.dataLimit, connections),
-        parts.guard.refusals.metric(),
+        ...parts.guard.metrics(),
         ...nodeMetrics(subject, parts),
       ]),
   };

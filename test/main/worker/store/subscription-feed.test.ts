@@ -3,12 +3,14 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { afterEach, expect, it } from "vitest";
 import { LogError } from "../../../../main/storage/log/transaction-log.ts";
+import { Grant } from "../../../../main/worker/access/rights.ts";
 import { SubscriptionFeed } from "../../../../main/worker/store/subscription-feed.ts";
 import { builtInModules } from "../../../../shared/store/tables/modules.ts";
 import { checkModules } from "../../../../shared/node/tables/schema.ts";
 import { eventually } from "../cluster.ts";
 import { Subscriber } from "./subscriber.ts";
 
+const grant = new Grant("reader", ["read"]);
 let server: Server | undefined;
 afterEach(() => server?.close());
 
@@ -21,7 +23,7 @@ it.each([
     throw new LogError(kind, "Transaction 3 fails its checksum.");
   };
   const feed = new SubscriptionFeed({ id: "log-1", first: 1, last: 9, read }, checkModules(builtInModules));
-  server = createServer().on("upgrade", (request, socket, head) => void feed.accept(request, socket, head));
+  server = createServer().on("upgrade", (request, socket, head) => void feed.accept(request, socket, head, grant));
   await new Promise<void>((listening) => server!.listen(0, "127.0.0.1", listening));
   const { port } = server.address() as AddressInfo;
   const subscriber = await new Subscriber(`127.0.0.1:${port}`, "?module=bank&after=2").open();
@@ -40,7 +42,7 @@ it("who asks and does not listen is not heard until it does", async () => {
   let line: Socket | undefined;
   server = createServer().on("upgrade", (request, socket, head) => {
     line = socket as Socket;
-    void feed.accept(request, socket, head);
+    void feed.accept(request, socket, head, grant);
   });
   await new Promise<void>((listening) => server!.listen(0, "127.0.0.1", listening));
   const { port } = server.address() as AddressInfo;
