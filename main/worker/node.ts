@@ -86,7 +86,10 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
 }
 
 /** Throws OptionsError. */
-function guardOf({ httpPublic, host, advertise, tokensFile }: NodeOptions, notice: NodeCallbacks["notice"]): Guard {
+function guardOf(
+  { httpPublic, host, advertise, tokensFile }: NodeOptions,
+  notice: NodeCallbacks["notice"],
+): Guard {
   const tokens = tokensFile === undefined ? null : new AccessTokens(tokensFile, notice);
   return new Guard(httpPublic, [host, parseAddress(advertise ?? "")?.host ?? host], tokens, notice);
 }

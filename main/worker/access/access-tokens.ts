@@ -57,7 +57,10 @@ export class AccessTokens {
     }
     this.#isFileValid = true;
     const removed = this.#replace(lines).map(({ name }) => name);
-    const gone = removed.length === 0 ? "" : ` No longer valid: the earlier ${removed.length === 1 ? "token" : "tokens"} of ${removed.join(", ")}.`;
+    const gone =
+      removed.length === 0
+        ? ""
+        : ` No longer valid: the earlier ${removed.length === 1 ? "token" : "tokens"} of ${removed.join(", ")}.`;
     return `The tokens file ${path} was read again and has ${plural(lines.length, "token")}.${gone}`;
   }
 

@@ -22,7 +22,8 @@ const namePattern = /^[A-Za-z0-9][\w.@-]{0,62}$/;
 const howToMake = "make one with: openssl rand -hex 32";
 
 /** Throws OptionsError. */
-export const readTokensFile = (path: string): TokenLine[] => parseTokens(readOptionText(path, `The tokens file ${path}`), path);
+export const readTokensFile = (path: string): TokenLine[] =>
+  parseTokens(readOptionText(path, `The tokens file ${path}`), path);
 
 /** Throws OptionsError. */
 export function parseTokens(text: string, path: string): TokenLine[] {
@@ -32,7 +33,8 @@ export function parseTokens(text: string, path: string): TokenLine[] {
   for (const [at, written] of text.split("\n").entries()) {
     const content = written.replace(/(^|\s)#.*/s, "").trim();
     if (content === "") continue;
-    const mistake = (problem: string) => new OptionsError(`Line ${at + 1} of the tokens file ${path} ${problem}.`);
+    const mistake = (problem: string) =>
+      new OptionsError(`Line ${at + 1} of the tokens file ${path} ${problem}.`);
     const line = parseLine(content, mistake);
     const { name, token } = line;
     if (lineOfName.has(name))

@@ -1,8 +1,9 @@
 /** What a person may type for a node, and the sentences about it. */
-import { homedir } from "node:os";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
-import { OptionsError } from "../../../main/worker/options.ts";
+import { afterAll, describe, expect, it } from "vitest";
+import { OptionsError, readSecret } from "../../../main/worker/options.ts";
 import { membershipOf, parseStoreOptions } from "../../../main/worker/store/options.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
 import { membershipPresets } from "../../../shared/store/membership/presets.ts";
@@ -56,5 +57,33 @@ describe("a merge function's path", () => {
     expect(() => parseStoreOptions({ ...least, merges: ["union=~ann/union.js"] })).toThrow(
       /^--merge: ~ann\/union\.js is not understood: write the whole path/,
     );
+  });
+});
+
+describe("the secret file", () => {
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-secret-"));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  const environment = { LIGHTCONE_SECRET: "from the environment" };
+  const fileWith = (name: string, content: string | Buffer) => {
+    writeFileSync(join(folder, name), content);
+    return join(folder, name);
+  };
+
+  it("counts before the environment, without the marks of an editor", () => {
+    expect(readSecret(fileWith("edited", "\uFEFFfrom the file\r\n"), environment)).toBe("from the file");
+  });
+
+  it.each([
+    ["has no name", () => "", /^--secret-file must name a file/],
+    ["is missing", () => join(folder, "missing"), /^The secret file .* there is no such file/],
+    ["is a folder", () => folder, /^The secret file .* it is a folder/],
+    ["is empty", () => fileWith("empty", " \n"), /^The secret file .* is empty; fill it/],
+    [
+      "is not a text",
+      () => fileWith("bytes", Buffer.from([0x61, 0xff])),
+      /^The secret file .* is not a text/,
+    ],
+  ])("that %s is an error, whatever the environment has", (_, path, sentence) => {
+    expect(() => readSecret(path(), environment)).toThrow(sentence);
   });
 });

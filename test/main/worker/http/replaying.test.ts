@@ -1,12 +1,17 @@
 /** What a node answers before it has read its log. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { connect } from "node:net";
 import type { Server } from "node:http";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { peerPath, peerUpgrade } from "../../../../main/worker/peers/handshake.ts";
+import { AccessTokens } from "../../../../main/worker/access/access-tokens.ts";
 import { Guard } from "../../../../main/worker/http/http.ts";
 import { Replaying } from "../../../../main/worker/http/replaying.ts";
 import { listen } from "../../../../main/worker/http/server.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
+import { bearer, writeTokens } from "../access/tokens.ts";
 
 let server: Server;
 let replaying: Replaying;
@@ -95,6 +100,24 @@ it("answers nobody from elsewhere more than it would later", async () => {
     headers: { origin: "http://elsewhere.example" },
   });
   expect(response.status).toBe(403);
+});
+
+const asReader = async (path: string, method: string) =>
+  (await fetch(`http://127.0.0.1:${port}${path}`, { method, headers: bearer("reader") })).status;
+
+it("asks for a token, and for the right to write a key, before it lets anybody wait", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-replaying-"));
+  writeTokens(join(folder, "tokens"), { reader: "read" });
+  const guard = new Guard(false, [], new AccessTokens(join(folder, "tokens"), () => undefined));
+  guard.close();
+  rmSync(folder, { recursive: true });
+  replaying.end();
+  replaying = new Replaying(server, asNodeId("node-1"), guard, 100, ["/ws"]);
+  expect((await ask("/api/v1/health")).status).toBe(401);
+  expect((await ask("/readyz")).body).toMatchObject({ reasons: ["This node is replaying its log."] });
+  expect(await raw(upgrade("/ws", "websocket"))).toMatch(/^HTTP\/1\.1 401 /);
+  expect(await asReader("/api/v1/health", "GET")).toBe(503);
+  expect(await asReader("/api/v1/data/a", "PUT")).toBe(403);
 });
 
 it("hands on who waits, with the body, when the node is there", async () => {

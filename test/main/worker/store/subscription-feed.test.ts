@@ -23,7 +23,10 @@ it.each([
     throw new LogError(kind, "Transaction 3 fails its checksum.");
   };
   const feed = new SubscriptionFeed({ id: "log-1", first: 1, last: 9, read }, checkModules(builtInModules));
-  server = createServer().on("upgrade", (request, socket, head) => void feed.accept(request, socket, head, grant));
+  server = createServer().on(
+    "upgrade",
+    (request, socket, head) => void feed.accept(request, socket, head, grant),
+  );
   await new Promise<void>((listening) => server!.listen(0, "127.0.0.1", listening));
   const { port } = server.address() as AddressInfo;
   const subscriber = await new Subscriber(`127.0.0.1:${port}`, "?module=bank&after=2").open();

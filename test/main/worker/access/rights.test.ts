@@ -1,0 +1,242 @@
+/** Real nodes with a tokens file: what each right allows, and what happens when the file changes. */
+import { once } from "node:events";
+import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { WebSocket } from "ws";
+import { textOfFile } from "../../../docs/guides/guide.ts";
+import { eventually, TestCluster, type TestNode } from "../cluster.ts";
+import { sendRaw } from "../raw.ts";
+import { bearer, tokenOf, writeTokens } from "./tokens.ts";
+
+/** Each of these tokens is named after its one right. */
+const usual = { read: "read", write: "write", operate: "operate" };
+const env = { LIGHTCONE_SECRET: "a secret that is long enough" };
+
+const cluster = new TestCluster();
+const file = join(cluster.root, "tokens");
+const nodes = {} as Record<"store" | "register", TestNode>;
+let node: TestNode;
+
+/** Makes a new folder and swaps the link to it, as Kubernetes does. */
+function mount(name: string, rights: Record<string, string>): void {
+  mkdirSync(join(cluster.root, name));
+  writeTokens(join(cluster.root, name, "tokens"), rights);
+  symlinkSync(name, join(cluster.root, "..new"));
+  renameSync(join(cluster.root, "..new"), join(cluster.root, "..data"));
+}
+
+beforeAll(async () => {
+  mount("first", { ...usual, guest: "write", demoted: "write" });
+  symlinkSync(join("..data", "tokens"), file);
+  const flag = `--tokens-file=${file}`;
+  [nodes.store, nodes.register] = await Promise.all([
+    cluster.start("node-1", { flags: [flag, "--n=1", "--r=1", "--w=1", "--http-public"], env }),
+    cluster.start("A", { kind: "register", flags: [flag], env }),
+  ]);
+  node = nodes.store;
+  await node.untilReady();
+});
+afterAll(() => cluster.end());
+
+/** The manual's table: the right of each request that is not a GET. */
+const manual = new Map(
+  textOfFile("docs/http-api.md")
+    .split(/^## /m)
+    .find((section) => section.startsWith("Rights"))!
+    .matchAll(/^\| `(\w+)` \|(.*)$/gm)
+    .flatMap(([, right, row]) =>
+      row!.matchAll(/`([A-Z]+ \/.*?)`/g).map(([, route]) => [route!, right!] as const),
+    ),
+);
+
+/** Every method of every path, as the node itself lists them. */
+async function routesOf(asked: TestNode): Promise<string[]> {
+  const { body } = await asked.request("GET", "/nothing", undefined, bearer("read"));
+  const paths = /the paths are (.*)\.$/.exec((body["error"] as { message: string }).message)![1]!.split(", ");
+  const routes: string[] = [];
+  for (const path of paths.filter((each) => !["/livez", "/readyz"].includes(each))) {
+    const { headers } = await asked.request("OPTIONS", path, undefined, bearer("read"));
+    routes.push(
+      ...headers
+        .get("allow")!
+        .split(", ")
+        .map((method) => `${method} ${path}`),
+    );
+  }
+  return routes;
+}
+
+/** The status and challenge of a refusal, or "passed". The body is wrong, so that no node leaves. */
+async function attempt(asked: TestNode, route: string, headers: Record<string, string>): Promise<string> {
+  const [method, path] = route.replaceAll(/\{\w+\}/g, "x").split(" ") as [string, string];
+  const body = ["GET", "HEAD", "OPTIONS"].includes(method) ? null : "{";
+  const answer = await fetch(`http://${asked.address}${path}`, { method, headers, body });
+  await answer.arrayBuffer();
+  return [401, 403].includes(answer.status)
+    ? `${answer.status} ${answer.headers.get("www-authenticate")}`
+    : "passed";
+}
+
+describe("each route", () => {
+  it.each(["store", "register"] as const)("of the %s needs the right that the manual names", async (kind) => {
+    const realm = 'Bearer realm="lightcone"';
+    for (const route of await routesOf(nodes[kind])) {
+      const needed = /^(GET|HEAD|OPTIONS) /.test(route) ? "read" : manual.get(route);
+      const lacking = `403 ${realm}, error="insufficient_scope", scope="${needed}"`;
+      expect(await attempt(nodes[kind], route, {}), route).toBe(`401 ${realm}`);
+      expect(await attempt(nodes[kind], route, bearer("nobody")), route).toBe(
+        `401 ${realm}, error="invalid_token"`,
+      );
+      for (const right of Object.keys(usual)) {
+        const expected = needed === right || needed === "read" ? "passed" : lacking;
+        expect(await attempt(nodes[kind], route, bearer(right)), `${route} with ${right}`).toBe(expected);
+      }
+    }
+  });
+
+  it("in the manual's table exists", async () => {
+    const routes = [...(await routesOf(nodes.store)), ...(await routesOf(nodes.register))];
+    expect(manual.size).toBeGreaterThan(15);
+    expect(routes).toEqual(expect.arrayContaining([...manual.keys()]));
+  });
+
+  it.each(["//gossip//leave/", "/gossip/%6ceave", "http://node/gossip/leave", "//api/v1/call/counter/add"])(
+    "keeps its right when it is written as %s",
+    async (path) => {
+      expect(await sendRaw(node, head(`POST ${path}`, "read"))).toMatch(/^HTTP\/1\.1 403 /);
+    },
+  );
+});
+
+const head = (line: string, name: string | null, more = "") =>
+  `${line} HTTP/1.1\r\nHost: store.example\r\n${name === null ? "" : `Authorization: Bearer ${tokenOf(name)}\r\n`}${more}\r\n`;
+const put = (key: string, name: string | null) =>
+  `${head(`PUT /api/v1/data/${key}`, name, "Content-Length: 13\r\n")}{"value":"v"}`;
+const statusesIn = (answers: string) =>
+  [...answers.matchAll(/HTTP\/1\.1 (\d+)/g)].map(([, status]) => status);
+const metrics = async () =>
+  String((await node.request("GET", "/metrics", undefined, bearer("read"))).body["text"]);
+
+const errorWith = async (headers: Record<string, string>) =>
+  (await node.request("PUT", "/api/v1/data/a", { value: "v" }, headers)).body["error"];
+const refusedWithoutToken = async () =>
+  Number(/refused_total\{reason="no_token"\} (\d+)/.exec(await metrics())![1]);
+const statusOf = async (query: string, headers: Record<string, string>) =>
+  (await node.request("GET", `/api/v1/status${query}`, undefined, headers)).status;
+const open = async (path: string, name: string) => {
+  const feed = new WebSocket(`ws://${node.address}${path}`, { headers: bearer(name) });
+  await once(feed, "open");
+  return feed;
+};
+const says = (text: string) => eventually(`the notice "${text}"`, () => node.said.includes(text));
+
+describe("a refused request", () => {
+  it("gets one sentence with the right that is missing", async () => {
+    expect(await errorWith({})).toEqual({
+      code: "unauthorized",
+      message: expect.stringContaining('with the right "write"'),
+      definite: true,
+    });
+    expect(await errorWith(bearer("operate"))).toEqual({
+      code: "missing_right",
+      message: 'The access token "operate" lacks the right "write"; use a token that has it.',
+      definite: true,
+    });
+  });
+
+  it.each([
+    ["read", "403"],
+    ["wrote", "401"],
+    [null, "401"],
+  ])("with the token %s has no effect, also after another token on its connection", async (name, status) => {
+    const read = head("GET /api/v1/data/refused", "read");
+    const answers = await sendRaw(node, put("allowed", "write") + put("refused", name) + read);
+    expect(statusesIn(answers)).toEqual(["200", status, "404"]);
+  });
+
+  it.each([
+    "Content-Length: 5000\r\n",
+    "Content-Length: 5000000\r\n",
+    "Content-Length: 9\r\nExpect: 100-continue\r\n",
+  ])("with %j is answered before its body", async (more) => {
+    const socket = connect(node.port, "127.0.0.1");
+    socket.write(head("PUT /api/v1/data/a", "read", more));
+    expect(String(await once(socket, "data"))).toMatch(/^HTTP\/1\.1 403 /);
+    socket.destroy();
+  });
+
+  it("is counted once, and logged; a probe without a token is not refused", async () => {
+    const before = await refusedWithoutToken();
+    await sendRaw(node, put("a", null));
+    expect((await node.request("GET", "/readyz")).body).toEqual({ status: "ready" });
+    expect((await node.request("GET", "/readyz", undefined, bearer("read"))).body).toHaveProperty(
+      "waits_for",
+    );
+    expect(await refusedWithoutToken()).toBe(before + 1);
+    expect(
+      node.said.match(/^A request from 127.0.0.1 was refused: it has no access token\.$/gm),
+    ).toHaveLength(1);
+  });
+
+  it("may have a valid token in the wrong place, or come from a web page", async () => {
+    expect(await statusOf("", { Authorization: `bearer  ${tokenOf("read")}` })).toBe(200);
+    expect(await statusOf("", { Authorization: tokenOf("read") })).toBe(401);
+    expect(await statusOf("", { Authorization: `Bearer ${tokenOf("read").slice(0, -1)}` })).toBe(401);
+    expect(await statusOf(`?access_token=${tokenOf("read")}`, {})).toBe(401);
+    expect(await statusOf("", { ...bearer("read"), Origin: "http://elsewhere.example" })).toBe(403);
+  });
+
+  it.each(["/ws", "/api/v1/subscribe"])("for %s gets the challenge", async (path) => {
+    const answer = await sendRaw(
+      node,
+      head(`GET ${path}`, null, "Connection: Upgrade\r\nUpgrade: websocket\r\n"),
+    );
+    expect(answer).toMatch(
+      /^HTTP\/1\.1 401 .*\r\nWWW-Authenticate: Bearer realm="lightcone"\r\n.*"unauthorized"/s,
+    );
+  });
+});
+
+describe("a new tokens file", () => {
+  it("counts at once: for new tokens, open connections and open feeds", async () => {
+    const removed = [await open("/ws", "guest"), await open("/api/v1/subscribe?module=bank", "guest")];
+    const closed = Promise.all(removed.map(async (feed) => (await once(feed, "close")).join(" ")));
+    const kept = await open("/ws", "demoted");
+    const socket = connect(node.port, "127.0.0.1");
+    const putAsGuest = async () => {
+      socket.write(put("a", "guest"));
+      return statusesIn(String(await once(socket, "data")));
+    };
+    expect(await putAsGuest()).toEqual(["200"]);
+
+    mount("second", { ...usual, demoted: "read", newcomer: "write" });
+    await says("was read again and has 5 tokens. No longer valid: the earlier token of guest.");
+    expect(await closed).toEqual(Array(2).fill("1008 the access token was removed"));
+    expect(await putAsGuest()).toEqual(["401"]);
+    const event = once(kept, "message");
+    expect(statusesIn(await sendRaw(node, put("a", "newcomer") + put("a", "demoted")))).toEqual([
+      "200",
+      "403",
+    ]);
+    await event;
+    kept.terminate();
+    socket.destroy();
+  });
+
+  it("with a mistake, or none at all, keeps the previous tokens until it is mended", async () => {
+    writeFileSync(file, `other read ${tokenOf("other")}\nlate wrte ${tokenOf("late")}\n`);
+    await says(
+      `The previous access tokens stay in force. Line 2 of the tokens file ${file} has an unknown right`,
+    );
+    rmSync(file);
+    await says(`stay in force. The tokens file ${file} cannot be read: there is no such file.`);
+    expect(await metrics()).toContain("\nlightcone_tokens_file_valid 0\n");
+    expect(await attempt(node, "GET /metrics", bearer("other"))).toMatch(/^401/);
+
+    writeTokens(file, usual);
+    await says("was read again and has 3 tokens.");
+    expect(await metrics()).toContain("\nlightcone_tokens_file_valid 1\n");
+  });
+});
