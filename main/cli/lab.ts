@@ -43,7 +43,7 @@ import { startLoadSchema } from "../../shared/lab/load.ts";
 import { usualLoad } from "../../shared/lab/pacer.ts";
 import { studio } from "../studio/studio.ts";
 import { isClosedToBrowsers } from "../web/closed-ports.ts";
-import type { WebHost } from "../web/host.ts";
+import { type ListenAddress, listenAddresses, type WebHost } from "../web/host.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
 import { print, progressBar, StatusLine, tell, tellError } from "../terminal/print.ts";
 import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../web/running.ts";
@@ -61,6 +61,7 @@ interface LabOptions extends StorageSettings {
   consistency: string;
   dataDir: string;
   port?: number;
+  listen?: ListenAddress;
   open: boolean;
   host?: "desktop" | "browser";
   merge: Readonly<Record<string, string>>;
@@ -82,6 +83,9 @@ const worthyBytes = 1_000_000_000;
 
 const closedPort =
   "Browsers refuse to open pages on this port: to see the window, choose another with --port.";
+
+const listensEverywhere =
+  "The lab listens on all addresses, without encryption: publish its port only on 127.0.0.1, under the same number.";
 
 const loadRate = parsed(
   (text) => startLoadSchema.safeParse(text).data ?? null,
@@ -149,6 +153,12 @@ export function labCommand(version: string): Command {
       `port of the browser host (default: ${usualPort}, or a free one)`,
       wholeNumber(1, 65_535),
     )
+    .addOption(
+      new Option(
+        "--listen <address>",
+        "address of the browser host; 0.0.0.0 is for a container (default: 127.0.0.1)",
+      ).choices(listenAddresses),
+    )
     .option(
       "--merge <name=file>",
       'a merge function for key prefixes whose strategy is "custom:<name>"; repeat it for several',
@@ -188,8 +198,9 @@ export function labCommand(version: string): Command {
       const isGiven = (name: string) => command.getOptionValueSource(name) === "cli";
       const hasCluster = files.length === 0 || clusterFlags.some(isGiven);
       const flags = { ...options, preset: isGiven("preset") ? options.preset : undefined, files, hasCluster };
-      if (flags.host === "desktop" && flags.port !== undefined) {
-        command.error("error: --port is for the browser: leave it out, or choose --host browser", {
+      const forBrowser = ["port", "listen"].find(isGiven);
+      if (flags.host === "desktop" && forBrowser !== undefined) {
+        command.error(`error: --${forBrowser} is for the browser: leave it out, or choose --host browser`, {
           exitCode: 2,
         });
       }
@@ -254,8 +265,8 @@ async function sessionsOf(files: readonly string[], call: CallLab) {
   return sessions;
 }
 
-const wantsWindow = ({ host, port, open }: LabFlags): boolean =>
-  host === "desktop" || (host === undefined && port === undefined && open);
+const wantsWindow = ({ host, port, listen, open }: LabFlags): boolean =>
+  host === "desktop" || (host === undefined && port === undefined && listen === undefined && open);
 
 async function runLab(flags: LabFlags, version: string): Promise<void> {
   if (wantsWindow(flags)) {
@@ -365,12 +376,14 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     if (flags.hasCluster) await lab.begin();
     if (ending !== null) return;
     const rendererDir = join(import.meta.dirname, "..", "renderer");
-    server = await serveLab({ lab, host: "browser", dataDir: flags.dataDir, rendererDir, port: flags.port });
+    const { dataDir, port, listen } = flags;
+    server = await serveLab({ lab, host: "browser", dataDir, rendererDir, port, listen });
     const url = addressShowing(server.url, sessions);
     print(
       `${await describeCluster(lab)} Sessions are kept in ${join(flags.dataDir, "sessions")}. Ctrl+C ends the lab.`,
       ...(await describeDiskUse(lab)),
       ...(isClosedToBrowsers(flags.port) ? [closedPort] : []),
+      ...(listen === "0.0.0.0" ? [listensEverywhere] : []),
       url,
     );
     if (flags.open && hasDesktop()) await openInBrowser(url);

@@ -24,8 +24,14 @@ import { takeUpgrades } from "../http/upgrades.ts";
 import { bearerToken, isToken, objection, offeredToken, securityHeaders } from "./security.ts";
 import { serveSessionFile } from "./session-files.ts";
 
+/** The second is for a container, whose loopback the user's browser cannot reach. Both include 127.0.0.1. */
+export const listenAddresses = ["127.0.0.1", "0.0.0.0"] as const;
+export type ListenAddress = (typeof listenAddresses)[number];
+
 export interface WebHostOptions {
   readonly lab: LabService;
+  /** Loopback when absent. The checks of `security.ts` are the same on every address. */
+  readonly listen?: ListenAddress | undefined;
   /** 0 uses any free port. */
   readonly port: number;
   /** Folder with the built window. */
@@ -52,7 +58,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const token = options.token ?? randomBytes(32).toString("base64url");
   const server = createServer();
   answerHalfClosed(server);
-  const port = await listen(server, options.port);
+  const port = await listen(server, options.port, options.listen ?? "127.0.0.1");
   const headers = securityHeaders(port);
   // Files are looked up at each request: a build while the lab is running removes files, which must not end the lab.
   const files = sirv(rendererDir, { dev: true });
@@ -123,10 +129,10 @@ function serveWindow(lab: LabService, socket: WebSocket, unreadBytesMax: number,
   });
 }
 
-function listen(server: Server, port: number): Promise<number> {
+function listen(server: Server, port: number, address: ListenAddress): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once("error", (error: NodeJS.ErrnoException) => reject(listenError(error, port)));
-    server.listen(port, "127.0.0.1", () => resolve((server.address() as AddressInfo).port));
+    server.listen(port, address, () => resolve((server.address() as AddressInfo).port));
   });
 }
 

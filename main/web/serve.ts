@@ -1,7 +1,7 @@
 /** Serves a lab to browsers and programs, and announces its address in its data directory. Both hosts do this. */
 import { LabError } from "../../shared/contract/errors.ts";
 import type { LabService } from "../../shared/contract/server.ts";
-import { startWebHost, type WebHost } from "./host.ts";
+import { type ListenAddress, startWebHost, type WebHost } from "./host.ts";
 import { announce, type HostKind } from "./running.ts";
 
 /** The port that the browser host tries first. If it is taken, any free port is used. */
@@ -14,13 +14,14 @@ export interface ServeOptions {
   readonly rendererDir: string;
   /** 0 uses any free port; undefined tries the usual one first. */
   readonly port: number | undefined;
+  readonly listen?: ListenAddress | undefined;
 }
 
 /** Rejects with LabError. `close` withdraws the address too. */
-export async function serveLab({ lab, host, dataDir, rendererDir, port }: ServeOptions): Promise<WebHost> {
-  const server = await startWebHost({ lab, port: port ?? usualPort, rendererDir }).catch((error: unknown) => {
+export async function serveLab({ host, dataDir, port, ...served }: ServeOptions): Promise<WebHost> {
+  const server = await startWebHost({ ...served, port: port ?? usualPort }).catch((error: unknown) => {
     const isTaken = error instanceof LabError && error.code === "port_in_use";
-    if (port === undefined && isTaken) return startWebHost({ lab, port: 0, rendererDir });
+    if (port === undefined && isTaken) return startWebHost({ ...served, port: 0 });
     throw error;
   });
   try {

@@ -1,11 +1,11 @@
 /** The browser host with real sockets: the contract over a WebSocket, and everybody who must stay outside. */
 import { once } from "node:events";
-import { request as httpRequest } from "node:http";
+import { type IncomingMessage, request as httpRequest } from "node:http";
 import { rmSync, writeFileSync } from "node:fs";
 import { connect as connectTcp } from "node:net";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { eventually } from "../../eventually.ts";
 import { WebSocket } from "ws";
 import { connectToLab, scheduleInNode } from "../../../main/web/connect.ts";
@@ -209,6 +209,20 @@ describe("the browser host", () => {
     const socket = connectTcp(address.port, outside.address);
     const [error] = (await once(socket, "error")) as [NodeJS.ErrnoException];
     expect(error.code).toBe("ECONNREFUSED");
+  });
+
+  it.runIf(process.platform === "linux")("asks for the same name and token on all addresses", async () => {
+    const everywhere = await startWebHost({ lab, port: 0, rendererDir: files.path, listen: "0.0.0.0" });
+    onTestFinished(() => everywhere.close());
+    const { port } = addressOf(everywhere);
+    const statusOf = async (path: string, name: string) => {
+      const sent = httpRequest({ host: "127.0.0.2", port, path, headers: { Host: `${name}:${port}` } });
+      const [response] = (await once(sent.end(), "response")) as [IncomingMessage];
+      return response.resume().statusCode;
+    };
+    expect(await statusOf("/", "127.0.0.1")).toBe(200);
+    expect(await statusOf("/", "127.0.0.2")).toBe(403);
+    expect(await statusOf("/sessions/one", "127.0.0.1")).toBe(401);
   });
 
   it("says in a sentence that a port is in use", async () => {
