@@ -22,6 +22,7 @@ export interface ContainerSpec {
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly mounts?: readonly { readonly from: string; readonly to: string; readonly isReadOnly?: boolean }[];
+  readonly tmpfs?: readonly string[] | undefined;
   readonly user?: string | undefined;
   readonly workingDir?: string | undefined;
   readonly memoryBytes?: number | undefined;
@@ -30,6 +31,8 @@ export interface ContainerSpec {
 }
 
 export interface Container {
+  /** Podman's name for it. */
+  readonly name: string;
   /** Resolves with the exit code. */
   readonly exited: Promise<number>;
   /** SIGTERM, and SIGKILL after the grace period. */
@@ -71,10 +74,17 @@ export function writeHosts(lines: readonly string[]): void {
   writeFileSync(join(sandbox().dir, "hosts"), text, { flag: "r+" });
 }
 
+/** Runs the image's health check once. */
+export const isHealthy = (name: string): Promise<boolean> =>
+  run("podman", ["healthcheck", "run", name]).then(
+    () => true,
+    () => false,
+  );
+
 /** Always with a read-only root, no capabilities and no way to gain any. */
 export function startContainer(spec: ContainerSpec): Container {
   const { dir, image, cgroup } = sandbox();
-  const { network, entrypoint, env = {}, mounts = [], user, workingDir, memoryBytes } = spec;
+  const { network, entrypoint, env = {}, mounts = [], tmpfs = [], user, workingDir, memoryBytes } = spec;
   const name = `c${process.pid}-${containers++}`;
   const options = [
     ["--rm", "--pull=never", `--name=${name}`, `--cgroup-parent=${cgroup}`, "--log-driver=none"],
@@ -82,6 +92,7 @@ export function startContainer(spec: ContainerSpec): Container {
     [`--network=ns:/run/netns/${network.name}`, `--hostname=${spec.hostname}`, "--no-hosts", "--dns=none"],
     [`--volume=${join(dir, "hosts")}:/etc/hosts:ro`],
     mounts.map(({ from, to, isReadOnly }) => `--volume=${from}:${to}${isReadOnly ? ":ro" : ""}`),
+    tmpfs.map((folder) => `--tmpfs=${folder}`),
     Object.entries(env).map(([key, value]) => `--env=${key}=${value}`),
     entrypoint === undefined ? [] : [`--entrypoint=${JSON.stringify(entrypoint)}`],
     user === undefined ? [] : [`--user=${user}`],
@@ -90,6 +101,7 @@ export function startContainer(spec: ContainerSpec): Container {
   ].flat();
   const { exited } = startServer("podman", ["run", ...options, image, ...spec.args], spec.log);
   return {
+    name,
     exited,
     async stop(graceSeconds) {
       const stop = () => run("podman", ["stop", "--ignore", `--time=${graceSeconds}`, name]).catch(() => "");

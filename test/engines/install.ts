@@ -10,8 +10,10 @@ export const cacheDir = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".
 
 const debianPackages = [
   "buildah",
+  "curl",
   "debootstrap",
   "iproute2",
+  "jq",
   "munge",
   "openssl",
   "podman",

@@ -52,7 +52,8 @@ cgroup_manager = "cgroupfs"
 events_logger = "none"
 `,
   );
-  return { CONTAINERS_STORAGE_CONF: storage, CONTAINERS_CONF: containers };
+  // Podman would ask the machine's systemd to time the health checks.
+  return { CONTAINERS_STORAGE_CONF: storage, CONTAINERS_CONF: containers, DISABLE_HC_SYSTEMD: "true" };
 }
 
 /** Control groups belong to no namespace, so they are removed by hand, the deepest first. */

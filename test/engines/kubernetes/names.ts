@@ -3,8 +3,11 @@ import { writeHosts } from "../containers.ts";
 import type { Api } from "./api.ts";
 import type { EndpointSlice } from "./objects.ts";
 
-function linesOf({ metadata, endpoints }: EndpointSlice): string[] {
-  const service = metadata.labels!["kubernetes.io/service-name"]!;
+const serviceOf = ({ metadata }: EndpointSlice) => metadata.labels!["kubernetes.io/service-name"]!;
+
+function linesOf(slice: EndpointSlice): string[] {
+  const { metadata, endpoints } = slice;
+  const service = serviceOf(slice);
   const forms = [
     "",
     `.${metadata.namespace}`,
@@ -21,6 +24,7 @@ function linesOf({ metadata, endpoints }: EndpointSlice): string[] {
 export class Names {
   /** How long after a change the names show it, as if a cache held the old answer. */
   lagMs = 0;
+  #slices: readonly EndpointSlice[] = [];
   #newest = "";
   readonly #pending: { readonly dueMs: number; readonly lines: readonly string[] }[] = [];
 
@@ -29,9 +33,17 @@ export class Names {
     return this.#pending.length === 0;
   }
 
+  /** The addresses to which a service leads now. These do not lag, because no DNS is involved. */
+  endpointsOf(service: string): string[] {
+    return this.#slices
+      .filter((slice) => serviceOf(slice) === service)
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .flatMap(({ conditions, addresses }) => (conditions.ready ? addresses : []));
+  }
+
   async sync(api: Api): Promise<void> {
-    const slices = await api.list<EndpointSlice>("apis/discovery.k8s.io/v1/endpointslices");
-    const lines = slices.flatMap(linesOf).toSorted();
+    this.#slices = await api.list<EndpointSlice>("apis/discovery.k8s.io/v1/endpointslices");
+    const lines = this.#slices.flatMap(linesOf).toSorted();
     if (lines.join() !== this.#newest) this.#pending.push({ dueMs: performance.now() + this.lagMs, lines });
     this.#newest = lines.join();
     while (this.#pending[0] !== undefined && this.#pending[0].dueMs <= performance.now())

@@ -1,9 +1,11 @@
 /** One pod on the stand-in for the kubelet: its network, its one container, restarts in place, and its status. */
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   addNetwork,
   type Container,
   type ContainerSpec,
+  isHealthy,
   type Network,
   startContainer,
 } from "../containers.ts";
@@ -21,6 +23,8 @@ export interface Machine {
 
 const units: Readonly<Record<string, number>> = { Mi: 2 ** 20, Gi: 2 ** 30 };
 const bytesOf = (quantity: string) => Number.parseInt(quantity, 10) * units[quantity.slice(-2)]!;
+
+const readiness = (status: string) => ({ status: { conditions: [{ type: "Ready", status }] } });
 
 export class RunningPod {
   readonly pod: Pod;
@@ -56,14 +60,20 @@ export class RunningPod {
     return `api/v1/namespaces/${this.pod.metadata.namespace}/pods/${this.pod.metadata.name}`;
   }
 
-  /** Whether nothing runs any more, and nothing will. */
+  /** Whether its machine can report that nothing runs any more, and nothing will. */
   get isOver(): boolean {
+    if (this.#isSilent) return false;
     if (this.#container === undefined) return this.#isEnding;
     return this.#exitCode !== undefined && (this.#isEnding || this.pod.spec.restartPolicy === "Never");
   }
 
   exec(command: readonly string[]): Promise<string> {
     return this.#container!.exec(command);
+  }
+
+  /** What the image's own health check says, which Kubernetes ignores. */
+  isHealthy(): Promise<boolean> {
+    return isHealthy(this.#container!.name);
   }
 
   /** Starts or restarts the container, refreshes its volumes, and reports. Rejects with RaceError while a Secret is missing. */
@@ -79,21 +89,33 @@ export class RunningPod {
   end(graceSeconds: number): void {
     if (this.#isEnding) return;
     this.#isEnding = true;
-    void this.#container?.stop(graceSeconds);
+    const delaySeconds = Math.min(this.#spec.lifecycle?.preStop?.sleep.seconds ?? 0, graceSeconds);
+    void this.#stopAfter(delaySeconds, graceSeconds - delaySeconds);
   }
 
-  /** As when its machine loses power: peers get neither a FIN nor a reset. */
+  /**
+   * As when its machine loses power: peers get neither a FIN nor a reset. Machine and pod are then marked as not ready,
+   * as the controller for machines does when a kubelet is silent.
+   */
   async vanish(): Promise<void> {
     this.#isSilent = true;
     await this.#network?.unplug();
     await this.#container?.stop(0);
     this.#isEnding = true;
+    const { api } = this.#machine;
+    await api.call("PATCH", `api/v1/nodes/${this.pod.spec.nodeName}/status`, readiness("Unknown"));
+    await api.call("PATCH", `${this.path}/status`, readiness("False"));
   }
 
   async remove(): Promise<void> {
     this.#isEnding = true;
     await this.#container?.stop(0);
     await this.#network?.remove();
+  }
+
+  async #stopAfter(delaySeconds: number, graceSeconds: number): Promise<void> {
+    await Promise.race([sleep(delaySeconds * 1_000), this.#container?.exited]);
+    await this.#container?.stop(graceSeconds);
   }
 
   async #mounts(): Promise<NonNullable<ContainerSpec["mounts"]>> {
@@ -158,13 +180,14 @@ export class RunningPod {
     if (summary === this.#reported) return;
     const at = new Date().toISOString();
     const { name, image } = this.#spec;
+    const containerID = `podman://${this.#container!.name}`;
     const state = isOver ? { terminated: { exitCode: this.#exitCode, finishedAt: at } } : { running: {} };
     const status = {
       phase: isOver ? (this.#exitCode === 0 ? "Succeeded" : "Failed") : "Running",
       podIP: address,
       podIPs: [{ ip: address }],
       conditions: [{ type: "Ready", status: ready ? "True" : "False", lastTransitionTime: at }],
-      containerStatuses: [{ name, image, imageID: "", ready, restartCount, state }],
+      containerStatuses: [{ name, image, imageID: "", containerID, ready, restartCount, state }],
     };
     await this.#machine.api.call("PATCH", `${this.path}/status`, {
       metadata: { uid: this.pod.metadata.uid },
