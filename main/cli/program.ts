@@ -6,7 +6,7 @@ import { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { tell, tellError } from "../terminal/print.ts";
-import { nodeCommand } from "../worker/command.ts";
+import { chooseLogFormat, nodeCommand } from "../worker/command.ts";
 import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
 import { clusterSnapshotCommand } from "./store/cluster-snapshot.ts";
@@ -56,6 +56,7 @@ export function lightconeProgram(): Command {
     .addCommand(importCommand(packageJson.version))
     .addCommand(tidyCommand())
     .hook("preSubcommand", (program, command) => {
+      if (command.name() === "node") chooseLogFormat(program.args);
       refuseUnreadable(command, program.args);
       if (command.name() === "lab") refuseWhatNpmKept(command);
     })

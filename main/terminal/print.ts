@@ -8,9 +8,30 @@ import { messageOf } from "../../shared/text/phrases.ts";
 
 const written = (lines: readonly string[]) => lines.map((line) => `${lineOf(line)}\n`).join("");
 
+export type Level = "info" | "warn" | "error";
+
+/** What a line has in a log of JSON, besides its time and its message. */
+export interface LineFields {
+  readonly level?: Level;
+  readonly [name: string]: unknown;
+}
+
+/** The fields of every line; null while lines are text. */
+let commonFields: LineFields | null = null;
+
+/** From now on, `print` and `tell` write each message as one JSON object, with these fields. */
+export function printAsJson(fields: LineFields): void {
+  commonFields = fields;
+}
+
+export const isPrintingJson = (): boolean => commonFields !== null;
+
+const jsonLine = (level: Level, message: string, fields: LineFields = {}) =>
+  `${jsonOf({ time: new Date().toISOString(), level, ...commonFields, message, ...fields })}\n`;
+
 /** Prints results on standard output. */
 export function print(...lines: readonly string[]): void {
-  process.stdout.write(written(lines));
+  process.stdout.write(isPrintingJson() ? lines.map((line) => jsonLine("info", line)).join("") : written(lines));
 }
 
 /** Prints one JSON text and a line end on standard output. */
@@ -19,7 +40,8 @@ export function printJson(value: unknown, indent?: number): void {
 }
 
 /** Prints errors and progress on standard error. In a message of several lines, all but the first are indented. */
-export function tell(message: string): void {
+export function tell(message: string, fields?: LineFields): void {
+  if (isPrintingJson()) return void process.stderr.write(jsonLine("error", message, fields));
   const [first = "", ...others] = message.split("\n");
   process.stderr.write(written([first, ...others.map((line) => (line === "" ? "" : `  ${line.trim()}`))]));
 }

@@ -7,6 +7,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import type { PaceMessage } from "../../shared/lab/pacer.ts";
 import type { Destination, Envelope, IsSeen, NodeCore, NodeKind } from "../../shared/node/types.ts";
 import type { DataLayout } from "../storage/data-layout.ts";
+import type { Notice } from "../terminal/notices.ts";
 import type { Host, HostHooks } from "./host.ts";
 import type { Guard } from "./http/http.ts";
 import type { Api } from "./http/router.ts";
@@ -23,8 +24,7 @@ export interface NodeCallbacks {
   readonly failed: (error: Error) => void;
   /** How many messages of this node have matched each counting rule, by the rule's id. */
   readonly counted: (seen: Readonly<Record<number, number>>) => void;
-  /** Receives a sentence for people who watch this node. */
-  readonly notice: (text: string) => void;
+  readonly notice: Notice;
 }
 
 /** The result of checking a command line. */

@@ -1,9 +1,13 @@
 /** `lightcone node`: runs a node by itself. A person and the lab use the same flags. */
 import { Command, Option } from "commander";
 import { storageDefaults } from "../../shared/contract/storage.ts";
+import { tellNotice } from "../terminal/notices.ts";
 import { tell } from "../terminal/print.ts";
 import { addFlagsOfKinds, defaultKind, setupOf } from "./kinds.ts";
 import { append, OptionsError, readSecret, type TypedFlags } from "./options.ts";
+import { Variables } from "./variables.ts";
+
+export { chooseLogFormat } from "./log-format.ts";
 
 interface Flags extends TypedFlags {
   readonly kind: string;
@@ -54,13 +58,28 @@ export function nodeCommand(): Command {
     .option("--tls-key <file>", "private key of that certificate, in PEM")
     .option("--tls-ca <file>", "CAs that sign the certificates of nodes (default: the public CAs)")
     .option("--http-public", "answer HTTP requests from other machines too", false)
+    .option(
+      "--on-terminate <mode>",
+      "what SIGTERM and Ctrl+C do: leave (hand the keys over first) or stay (keep the place on the ring, for a restart)",
+      "leave",
+    )
+    .option(
+      "--shutdown-delay <duration>",
+      "how long it still serves while /readyz says 503, after SIGTERM and before a decommission (default: 5s with stay, else 0)",
+    )
+    .option("--log-format <format>", "how it prints: text, or json with one object a line", "text")
     .option("--no-trace", "keep and stream no events")
     .addOption(new Option("--control-fd <fd>", "file descriptor of the lab's line").hideHelp());
   addFlagsOfKinds(command);
+  const variables = new Variables(command, process.env);
   return command
+    .configureOutput({ outputError: (text) => tell(text.trimEnd()) })
     .addHelpText(
       "after",
       `
+Each flag can be set by the environment variable in its brackets; a typed flag wins. A switch takes true or false, and a
+flag that may be repeated takes one value a line.
+
 Without a secret, a well-known default is used: it protects nothing, and works on this machine only.
 A node that listens elsewhere needs its own.
 
@@ -79,18 +98,20 @@ Examples:
     --log=file --snapshots=file --disk-fault '{"kind": "fail", "operation": "sync", "nth": 100, "lasts": "always"}'
   lightcone node --kind=register --node-id=A --port=8091 --data-dir=./data/A --peer=B=localhost:8092,C=localhost:8093`,
     )
-    .action(async (flags: Flags) => {
-      const given = Object.entries(flags).filter(
-        ([name]) => command.getOptionValueSource(name) !== "default",
-      );
+    .action(async () => {
       // The node has ended, so nothing that still holds the event loop may keep the process alive.
-      process.exit(await run(flags, Object.fromEntries(given)));
+      process.exit(await run(command, variables));
     });
 }
 
-/** `given` holds the flags that were typed, without the defaults. */
-async function run(flags: Flags, given: TypedFlags): Promise<number> {
+async function run(command: Command, variables: Variables): Promise<number> {
   try {
+    for (const sentence of variables.unknown) tellNotice(sentence);
+    variables.apply();
+    const flags = command.opts<Flags>();
+    const given = Object.fromEntries(
+      Object.entries(flags).filter(([name]) => command.getOptionValueSource(name) !== "default"),
+    );
     const secret = readSecret(flags.secretFile, process.env);
     const setup = await setupOf(
       flags.kind.toLowerCase(),
@@ -98,10 +119,10 @@ async function run(flags: Flags, given: TypedFlags): Promise<number> {
       given,
     );
     const { runNode } = await import("./run.ts");
-    return await runNode(setup);
+    return await runNode(setup, (message) => variables.named(message));
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
-    tell(error.message);
+    tell(variables.named(error.message));
     return 2;
   }
 }

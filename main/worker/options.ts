@@ -73,14 +73,14 @@ export const oneOf = <Word extends string>(flag: string, words: readonly [Word, 
       }),
     );
 
-const requestTimeoutMs = { min: 1, max: 86_400_000 } as const;
-const requestTimeout = z.union([z.string(), z.number()]).transform((written, context) => {
+const durationMsMax = 86_400_000;
+const duration = (flag: string, minMs: number) => z.union([z.string(), z.number()]).transform((written, context) => {
   const ms = typeof written === "number" ? written : parseDuration(written);
-  if (ms !== null && Number.isInteger(ms) && ms >= requestTimeoutMs.min && ms <= requestTimeoutMs.max)
+  if (ms !== null && Number.isInteger(ms) && ms >= minMs && ms <= durationMsMax)
     return ms;
   context.addIssue({
     code: "custom",
-    message: `--request-timeout must be a duration like 500ms or 5s, from 1ms to 24h${said(written)}.`,
+    message: `${flag} must be a duration like 500ms or 5s, from ${minMs}ms to 24h${said(written)}.`,
   });
   return z.NEVER;
 });
@@ -138,7 +138,7 @@ export const nodeOptions = z
     advertise: address("--advertise", "10.0.0.5:8081").optional(),
     dataDir: z.string({ error: noDataDir }).min(1, { error: noDataDir }),
     /** How long a request may wait for other nodes, in milliseconds. */
-    requestTimeout: requestTimeout.default(2_000),
+    requestTimeout: duration("--request-timeout", 1).default(2_000),
     clockStore: oneOf("--clock-store", clockStoreKinds).default("sqlite"),
     log: oneOf("--log", logKinds).default(storageDefaults.log),
     snapshots: oneOf("--snapshots", snapshotKinds).default(storageDefaults.snapshots),
@@ -152,6 +152,11 @@ export const nodeOptions = z
     tlsCert: text("--tls-cert", 4_096).optional(),
     tlsKey: text("--tls-key", 4_096).optional(),
     tlsCa: text("--tls-ca", 4_096).optional(),
+    onTerminate: oneOf("--on-terminate", ["leave", "stay"]).default("leave"),
+    /** In milliseconds. The default depends on `onTerminate` (./stopping). */
+    shutdownDelay: duration("--shutdown-delay", 0).optional(),
+    /** Only checked here: ./log-format has applied it. */
+    logFormat: oneOf("--log-format", ["text", "json"]).default("text"),
     trace: z.boolean().default(true),
     controlFd: wholeNumber("--control-fd", 3, 1_000).nullable().default(null),
     httpPublic: z.boolean().default(false),

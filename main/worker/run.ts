@@ -24,6 +24,7 @@ import type { LabToNode } from "./control.ts";
 import { attach, handleControl, reportLinks } from "./control-handler.ts";
 import { ControlLine } from "./control-line.ts";
 import { onInterrupts } from "./interrupts.ts";
+import { describeCrash } from "./log-format.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { startNode, type RunningNode } from "./node.ts";
 import { OptionsError } from "./options.ts";
@@ -33,7 +34,7 @@ const leavePollMs = 10;
 const startingIntervalMs = 1_000;
 
 /** Runs a node until it ends; resolves with the exit code. Takes over SIGINT and SIGTERM of the process. */
-export function runNode(setup: NodeSetup): Promise<number> {
+export function runNode(setup: NodeSetup, named: (message: string) => string): Promise<number> {
   const { options } = setup;
   return new Promise((resolve) => {
     let running: RunningNode | undefined;
@@ -41,7 +42,7 @@ export function runNode(setup: NodeSetup): Promise<number> {
     let isEnding = false;
 
     const fail = async (error: unknown) => {
-      const message = sentenceOf(error);
+      const message = sentenceOf(error, named);
       tell(message);
       line?.send({ kind: "failed", message });
       await line?.end();
@@ -123,7 +124,7 @@ function reportLeave({ core: { failure }, extension }: RunningNode, line: Contro
   return 1;
 }
 
-function sentenceOf(error: unknown): string {
+function sentenceOf(error: unknown, named: (message: string) => string): string {
   const isExpected =
     error instanceof ListenError ||
     error instanceof OptionsError ||
@@ -134,6 +135,5 @@ function sentenceOf(error: unknown): string {
     error instanceof SnapshotError ||
     error instanceof SchemaError ||
     error instanceof VectorClockStoreError;
-  if (isExpected) return error.message;
-  return `The node failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
+  return isExpected ? named(error.message) : describeCrash(error);
 }

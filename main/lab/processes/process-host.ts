@@ -19,6 +19,7 @@ import type { Duplex } from "node:stream";
 import { setTimeout as wait } from "node:timers/promises";
 import { promisify } from "node:util";
 import { nodeProgram, problemOfInstallation } from "../../files/installation.ts";
+import { withoutOwnVariables } from "../../terminal/environment.ts";
 import { withoutNotices } from "../../terminal/notices.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import { encodeFrame, FrameDecoder, FrameError } from "../../worker/peers/frames.ts";
@@ -118,7 +119,7 @@ function spawnNode({ entry, args, env }: NodeCommand, platform: string): ChildPr
       detached: platform !== "win32",
       windowsHide: true,
       env: {
-        ...process.env,
+        ...withoutOwnVariables(process.env),
         ...env,
         ...(process.versions["electron"] !== undefined && { ELECTRON_RUN_AS_NODE: "1" }),
       },

@@ -11,6 +11,7 @@ import { scratchDir } from "../../files/scratch.ts";
 import { Guard } from "../../lab/processes/guard.ts";
 import { reservePorts, loopback } from "../../lab/processes/ports.ts";
 import { newSecret } from "../../lab/processes/supervisor.ts";
+import { withoutOwnVariables } from "../../terminal/environment.ts";
 import { withoutNotices } from "../../terminal/notices.ts";
 
 const copiesIn = (nodes: number): number => Math.min(3, nodes);
@@ -27,7 +28,7 @@ export async function withPlainCluster(
   const ports = reserved.map(({ port }) => port);
   const guard = new Guard(folder);
   const ended = new AbortController();
-  const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1", LIGHTCONE_SECRET: newSecret() };
+  const env = { ...withoutOwnVariables(process.env), ELECTRON_RUN_AS_NODE: "1", LIGHTCONE_SECRET: newSecret() };
   const quorum = Math.floor(copiesIn(count) / 2) + 1;
   const nodes = ports.map((port, index) => {
     const id = `node-${index + 1}`;

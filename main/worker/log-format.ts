@@ -1,0 +1,29 @@
+/**
+ * `--log-format`: makes every line of a node process one JSON object.
+ *
+ * The format is chosen before the flags are parsed, because a mistake in them must be printed in it too.
+ */
+import { parseArgs } from "node:util";
+import { matchName } from "../../shared/text/names.ts";
+import { printAsJson, tell } from "../terminal/print.ts";
+import { tellNotice } from "../terminal/notices.ts";
+import { valueOfVariable } from "./variables.ts";
+
+/** `args` are the words of the command line. A format that does not exist is refused later, with the other options. */
+export function chooseLogFormat(args: readonly string[]): void {
+  const options = { "log-format": { type: "string" }, "node-id": { type: "string" } } as const;
+  const { values } = parseArgs({ args: [...args], options, strict: false });
+  const valueOf = (name: keyof typeof options) => values[name] ?? valueOfVariable(`--${name}`, process.env);
+  if (matchName(String(valueOf("log-format")), ["json"]) === undefined) return;
+  const node = valueOf("node-id");
+  printAsJson({ node: typeof node === "string" ? node : null });
+  // Node would print these two by itself, as text.
+  process.removeAllListeners("warning").on("warning", ({ name, message }) => tellNotice(`${name}: ${message}`));
+  process.on("uncaughtException", (error: unknown) => {
+    tell(describeCrash(error));
+    process.exit(1);
+  });
+}
+
+export const describeCrash = (error: unknown): string =>
+  `The node failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
