@@ -9,6 +9,7 @@ import { tell, tellError } from "../terminal/print.ts";
 import { chooseLogFormat, nodeCommand } from "../worker/command.ts";
 import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
+import { clusterCommand } from "./store/cluster.ts";
 import { clusterSnapshotCommand } from "./store/cluster-snapshot.ts";
 import { exportCommand } from "./export.ts";
 import { huntCommand } from "./hunt.ts";
@@ -46,6 +47,7 @@ export function lightconeProgram(): Command {
     .addCommand(inspectCommand())
     .addCommand(snapshotCommand())
     .addCommand(restoreCommand())
+    .addCommand(clusterCommand())
     .addCommand(clusterSnapshotCommand())
     .addCommand(sessionsCommand())
     .addCommand(eventsCommand())
@@ -73,7 +75,7 @@ export function lightconeProgram(): Command {
   return program;
 }
 
-const worksWithoutSqlite = ["call", "check", "cluster-snapshot", "merge-check"];
+const worksWithoutSqlite = ["call", "check", "cluster", "cluster-snapshot", "merge-check"];
 
 /** Ends with code 2, because 1 would be a verdict about the user's files. */
 function refuseUnfitSystem(command: Command): void {

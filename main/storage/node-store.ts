@@ -63,6 +63,11 @@ export interface NodeStoreOptions extends OpeningOptions {
   readonly lockWaitMs?: number;
 }
 
+/** How far a decommission has come (main/worker/decommission.ts). */
+export type DecommissionMark =
+  | { readonly phase: "begun" | "done" }
+  | { readonly phase: "failed"; readonly reason: string };
+
 const lockWaitMsDefault = 30_000;
 
 export class NodeStore {
@@ -172,6 +177,19 @@ export class NodeStore {
   set address(address: string) {
     if (address !== this.address)
       this.#write(() => this.#sql.transact(false, () => this.#meta.put("address", address)));
+  }
+
+  /** Null for a member that nobody has asked to go. */
+  get decommission(): DecommissionMark | null {
+    const text = this.#meta.get("decommission") ?? "";
+    if (text === "") return null;
+    return text === "begun" || text === "done" ? { phase: text } : { phase: "failed", reason: text };
+  }
+
+  /** Durable on return. Throws like `commit`. */
+  set decommission(mark: DecommissionMark | null) {
+    const text = mark?.phase === "failed" ? mark.reason : (mark?.phase ?? "");
+    this.#write(() => this.#sql.transact(true, () => this.#meta.put("decommission", text)));
   }
 
   /**

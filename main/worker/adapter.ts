@@ -9,7 +9,9 @@ import type { Destination, Envelope, IsSeen, NodeCore, NodeKind } from "../../sh
 import type { DataLayout } from "../storage/data-layout.ts";
 import type { Notice } from "../terminal/notices.ts";
 import type { Host, HostHooks } from "./host.ts";
+import type { Drain } from "./http/drain.ts";
 import type { Guard } from "./http/http.ts";
+import type { Metric } from "./http/metrics.ts";
 import type { Api } from "./http/router.ts";
 import type { ConnectionLimit } from "./limits/connections.ts";
 import type { NodeStorage } from "./node-storage.ts";
@@ -20,6 +22,8 @@ import type { Peers, PeersOwner } from "./peers/peers.ts";
 export interface NodeCallbacks {
   /** A client asks the node to leave. */
   readonly leave: () => void;
+  /** A client has asked for a decommission, and that is noted in the store. */
+  readonly decommission: () => void;
   /** The node cannot go on. */
   readonly failed: (error: Error) => void;
   /** How many messages of this node have matched each counting rule, by the rule's id. */
@@ -63,12 +67,17 @@ export interface NodeParts {
   readonly server: Server;
   readonly guard: Guard;
   readonly connections: ConnectionLimit;
+  readonly drain: Drain;
 }
 
 /** What a kind adds to a running node. */
 export interface Extension extends HostHooks, Pick<PeersOwner, "silent" | "answered"> {
   /** Besides the routes and the feed that every kind has. */
   readonly api: Omit<Api, "host" | "feeds"> & Partial<Pick<Api, "feeds">>;
+  /** Besides the metrics that every kind has. */
+  metrics?(): readonly Metric[];
+  /** The process will stop without a leave, so the core takes no new work. The result tells when it has none left. */
+  drainCore?(): () => boolean;
   /** Called after the first step. */
   started?(): void;
   /** Called after the message was given to the core. So is `unreachable`. */
@@ -82,5 +91,7 @@ export interface Extension extends HostHooks, Pick<PeersOwner, "silent" | "answe
   adviceOnInterrupt?(): string | null;
   /** What the operator should know after a leave, besides `NodeCore.failure`. */
   noticesOfLeave?(): readonly string[];
+  /** After a leave: why the cluster cannot do without this node, as a clause; null when it can. */
+  whyStillNeeded?(): string | null;
   close?(): void;
 }

@@ -65,7 +65,7 @@ export function nodeCommand(): Command {
     )
     .option(
       "--shutdown-delay <duration>",
-      "how long it still serves while /readyz says 503, after SIGTERM and before a decommission (default: 5s with stay, else 0)",
+      "how long it still serves while /readyz says 503, before it stops or leaves (default: 5s with stay, else 0)",
     )
     .option("--log-format <format>", "how it prints: text, or json with one object a line", "text")
     .option("--no-trace", "keep and stream no events")

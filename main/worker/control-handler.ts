@@ -26,7 +26,7 @@ export function handleControl(
   message: LabToNode,
   running: RunningNode,
   line: ControlLine | undefined,
-  end: (leave: boolean) => Promise<void>,
+  end: (leave: boolean) => void,
 ): void {
   switch (message.kind) {
     case "links":
@@ -61,7 +61,7 @@ export function handleControl(
       running.host.thaw();
       break;
     case "stop":
-      void end(message.leave);
+      end(message.leave);
       break;
   }
 }

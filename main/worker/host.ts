@@ -38,6 +38,7 @@ import type {
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import type { VectorClockStore } from "../storage/clocks/vector-clock-store.ts";
 import type { NodeStore } from "../storage/node-store.ts";
+import { LatencyHistogram } from "./http/metrics.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 
 export type Answer<Result> = (outcome: Result, request: RequestId) => void;
@@ -119,6 +120,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   /** Set before the first input. */
   hooks: HostHooks = {};
   readonly counts = { clockSaves: 0, clockErrors: 0 };
+  readonly flushTimes = new LatencyHistogram();
   readonly #options: HostOptions;
   readonly #requestPrefix: string;
   readonly #waiting = new Map<RequestId, Answer<Outcome>>();
@@ -408,6 +410,9 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     const { transactions, operations, isClaimed } = turn;
     const events = this.#options.isTraceKept ? turn.events : [];
     const isIdle = transactions.length === 1 && transactions[0]!.mutations.length <= mutationsOfOneWrite;
+    const { counts } = this.#options.store;
+    const { flushes } = counts;
+    const startedAt = performance.now();
     let flushed: Promise<void> | undefined;
     try {
       flushed = this.#options.store.commitAsync(
@@ -419,6 +424,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
       return;
     }
     const goOn = () => {
+      if (counts.flushes > flushes) this.flushTimes.observe((performance.now() - startedAt) / 1_000);
       if (isClaimed) this.#release(turn);
       if (!this.#dirty) for (const resolve of this.#idle.splice(0)) resolve();
     };

@@ -11,7 +11,9 @@ import { now } from "../time.ts";
 import { AccessTokens } from "./access/access-tokens.ts";
 import { accessWarnings } from "./access/warnings.ts";
 import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "./adapter.ts";
+import { stayOut } from "./decommission.ts";
 import { Host } from "./host.ts";
+import { Drain } from "./http/drain.ts";
 import { Guard } from "./http/http.ts";
 import { LiveFeed } from "./http/live-feed.ts";
 import { Replaying } from "./http/replaying.ts";
@@ -24,6 +26,7 @@ import { formatAddress, parseAddress } from "./peers/address.ts";
 import type { Identity } from "./peers/handshake.ts";
 import { assertAlone, newInstance } from "./peers/namesake.ts";
 import { Peers, type PeersOwner } from "./peers/peers.ts";
+import { flushMetric, metricsRoute, readyMetric } from "./process-metrics.ts";
 import { wallCorrection } from "./wall-time.ts";
 
 export interface RunningNode extends NodeParts {
@@ -72,6 +75,11 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
     const identity = { node, address, cluster, instance, ...adapter.handshake };
     if (!adapter.isSolitary) await assertAlone(identity, options.secret, storage.store.address);
     storage.store.address = address;
+    if (storage.store.decommission?.phase === "done") {
+      const rejoined = stayOut({ node, store: storage.store, server, guard, notice: callbacks.notice });
+      replaying.end();
+      await rejoined;
+    }
     const running = assemble({ options, adapter, callbacks, identity, storage, server, guard, connections });
     replaying.end();
     return running;
@@ -129,10 +137,17 @@ function assemble(start: Start): RunningNode {
     wallCorrection,
     failed: callbacks.failed,
   });
-  const parts: NodeParts = { node, address, life, core, host, peers, storage, server, guard, connections };
+  const drain = new Drain(server);
+  const parts: NodeParts = { drain, node, address, life, core, host, peers, storage, server, guard, connections };
   const extension = adapter.extend(parts);
   const feeds = { [livePath]: live, ...extension.api.feeds };
-  const routes = { ...extension.api.routes, ...storageRoutes(parts, options) };
+  const readiness = drain.over(extension.api.readiness);
+  const metrics = metricsRoute(() => [
+    ...(extension.metrics?.() ?? []),
+    readyMetric(host.failure === null && readiness.obstacles.length === 0),
+    flushMetric(parts),
+  ]);
+  const routes = { ...extension.api.routes, ...metrics, ...storageRoutes(parts, options) };
   const fileCheck = setInterval(() => host.checkFiles(), fileCheckIntervalMs);
   const close = async () => {
     clearInterval(fileCheck);
@@ -149,7 +164,7 @@ function assemble(start: Start): RunningNode {
   const running: RunningNode = { ...parts, extension, close };
   host.hooks = extension;
   host.onEvents((events) => live.push(events));
-  serve(server, { ...extension.api, host, routes, feeds }, guard, peers);
+  serve(server, { ...extension.api, readiness, host, routes, feeds }, guard, peers);
   // Once more, because an extension may have replaced the server's listeners.
   connections.guard(server);
   host.input({ kind: "tick" });

@@ -4,12 +4,13 @@
  * The process ends in one of these ways:
  *
  * - It is asked to end (SIGINT, SIGTERM, a client or the lab): it leaves the cluster, flushes and exits with
- *   0, or with 1 when the core says that the leave has failed. At a second signal it ends at once, with 130.
+ *   0, or with 1 when the core says that the leave has failed. With `--on-terminate stay`, a signal ends it without
+ *   a leave (./stopping). At a second signal it ends at once, with 130.
  * - The connection to the lab closes: it ends at once, because nobody would be left to end it.
  * - It cannot go on: it prints one sentence on stderr and exits with 1.
  * - The options are wrong, or a file that they name: it exits with 2.
  *
- * SIGKILL needs no preparation at all.
+ * A decommission (./decommission) does not end it. SIGKILL needs no preparation at all.
  */
 import { SchemaError } from "../../shared/node/tables/schema.ts";
 import { LogError } from "../storage/log/transaction-log.ts";
@@ -27,92 +28,148 @@ import { onInterrupts } from "./interrupts.ts";
 import { describeCrash } from "./log-format.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { startNode, type RunningNode } from "./node.ts";
-import { OptionsError } from "./options.ts";
+import { type NodeOptions, OptionsError } from "./options.ts";
 import { ListenError } from "./http/server.ts";
+import { drainAndLeave, drainClients, leaveCluster, shutdownDelayOf, stopAndStay, until } from "./stopping.ts";
 
-const leavePollMs = 10;
 const startingIntervalMs = 1_000;
 
-/** Runs a node until it ends; resolves with the exit code. Takes over SIGINT and SIGTERM of the process. */
-export function runNode(setup: NodeSetup, named: (message: string) => string): Promise<number> {
-  const { options } = setup;
-  return new Promise((resolve) => {
-    let running: RunningNode | undefined;
-    let line: ControlLine | undefined;
-    let isEnding = false;
+/** `halt` only flushes, which the lab may ask for. */
+type Ending = NodeOptions["onTerminate"] | "halt";
 
-    const fail = async (error: unknown) => {
-      const message = sentenceOf(error, named);
-      tell(message);
-      line?.send({ kind: "failed", message });
-      await line?.end();
-      resolve(error instanceof OptionsError ? 2 : 1);
-    };
-    const end = async (leave: boolean) => {
-      if (isEnding) return;
-      isEnding = true;
-      if (running === undefined) process.exit(0);
-      try {
-        await finish(running, leave);
-        // A disk that failed meanwhile has been reported, with its own exit code.
-        if (running.host.failure !== null) return;
-        reportLinks(running, line);
-        const code = reportLeave(running, line);
-        await line?.end();
-        await running.close();
-        resolve(code);
-      } catch (error) {
-        await fail(error);
-      }
-    };
-    const start = async () => {
-      onInterrupts(
-        ["SIGINT", "SIGTERM"],
-        () => void end(true),
-        () => {
-          const advice = running?.extension.adviceOnInterrupt?.() ?? null;
-          if (advice !== null) tell(advice);
-          process.exit(130);
-        },
-      );
-      const early: LabToNode[] = [];
-      if (options.controlFd !== null) {
-        line = new ControlLine(options.controlFd, {
-          received: (message) => {
-            if (running === undefined) early.push(message);
-            else handleControl(message, running, line, end);
-          },
-          closed: () => process.exit(0),
-        });
-      }
-      const heartbeat = setInterval(() => line?.send({ kind: "starting" }), startingIntervalMs);
-      const started = startNode(setup, {
-        leave: () => void end(true),
-        failed: (error) => void fail(error),
-        counted: (seen) => line?.send({ kind: "seen", seen }),
-        notice: tellNotice,
+/**
+ * Runs a node until it ends; resolves with the exit code. Takes over SIGINT and SIGTERM of the process. `named` rewrites
+ * the sentence of a failure.
+ */
+export const runNode = (setup: NodeSetup, named: (message: string) => string): Promise<number> =>
+  new Promise((resolve) => new NodeProcess(setup, named, resolve).start());
+
+class NodeProcess {
+  readonly #setup: NodeSetup;
+  readonly #named: (message: string) => string;
+  readonly #exit: (code: number) => void;
+  /** Undefined while the node starts, and while it is decommissioned. */
+  #running: RunningNode | undefined;
+  #line: ControlLine | undefined;
+  /** What the lab has said before the node was up. */
+  readonly #early: LabToNode[] = [];
+  #isEnding = false;
+
+  constructor(setup: NodeSetup, named: (message: string) => string, exit: (code: number) => void) {
+    this.#setup = setup;
+    this.#named = named;
+    this.#exit = exit;
+  }
+
+  start(): void {
+    const { onTerminate } = this.#setup.options;
+    onInterrupts(
+      ["SIGINT", "SIGTERM"],
+      () => this.#ask(onTerminate),
+      () => {
+        const advice = this.#running?.extension.adviceOnInterrupt?.() ?? null;
+        if (advice !== null) tell(advice);
+        process.exit(130);
+      },
+    );
+    this.#open().catch(this.#fail);
+  }
+
+  async #open(): Promise<void> {
+    const { options } = this.#setup;
+    if (options.controlFd !== null) {
+      this.#line ??= new ControlLine(options.controlFd, {
+        received: (message) => this.#control(message),
+        closed: () => process.exit(0),
       });
-      running = await started.finally(() => clearInterval(heartbeat));
-      // The lab may cut links before a node is up. The cuts must apply before the node speaks to anybody.
-      for (const message of early) handleControl(message, running, line, end);
-      if (line !== undefined) attach(running, line);
-      print(
-        `${running.node} serves http://${running.address} (data in ${options.dataDir}, pid ${process.pid})`,
-      );
-    };
-    start().catch(fail);
-  });
+    }
+    const line = this.#line;
+    const heartbeat = setInterval(() => line?.send({ kind: "starting" }), startingIntervalMs);
+    const running = await startNode(this.#setup, {
+      leave: () => this.#ask("leave"),
+      decommission: () => void this.#decommission(this.#running!).catch(this.#fail),
+      failed: this.#fail,
+      counted: (seen) => line?.send({ kind: "seen", seen }),
+      notice: tellNotice,
+    }).finally(() => clearInterval(heartbeat));
+    this.#running = running;
+    // The lab may cut links before a node is up. The cuts must apply before the node speaks to anybody.
+    for (const message of this.#early.splice(0)) this.#control(message);
+    if (line !== undefined) attach(running, line);
+    print(`${running.node} serves http://${running.address} (data in ${options.dataDir}, pid ${process.pid})`);
+    if (running.storage.store.decommission?.phase === "begun") await this.#resumeDecommission(running);
+  }
+
+  #control(message: LabToNode): void {
+    if (this.#running === undefined) this.#early.push(message);
+    else handleControl(message, this.#running, this.#line, (leave) => this.#ask(leave ? "leave" : "halt"));
+  }
+
+  #ask(ending: Ending): void {
+    if (this.#isEnding) return;
+    this.#isEnding = true;
+    if (this.#running === undefined) process.exit(0);
+    this.#end(this.#running, ending).catch(this.#fail);
+  }
+
+  async #end(running: RunningNode, ending: Ending): Promise<void> {
+    const { host } = running;
+    host.thaw();
+    if (ending === "stay") await stopAndStay(running, this.#setup.options);
+    if (ending === "leave") await drainAndLeave(running, this.#setup.options);
+    await host.flushed();
+    // A disk that failed meanwhile has been reported, with its own exit code.
+    if (host.failure !== null) return;
+    noteEndOfDecommission(running);
+    reportLinks(running, this.#line);
+    const code = ending === "stay" ? 0 : reportLeave(running, this.#line);
+    await this.#line?.end();
+    await running.close();
+    this.#exit(code);
+  }
+
+  /** The node begins again in the same process: outside of the cluster, or as a member if the leave has failed. */
+  async #decommission(running: RunningNode): Promise<void> {
+    const { node, host } = running;
+    tellNotice(`${node} is being decommissioned.`, { level: "info", event: "decommissioning" });
+    await drainClients(running, decommissioning, shutdownDelayOf(this.#setup.options));
+    if (!this.#isEnding) await leaveCluster(running);
+    await host.flushed();
+    if (this.#isEnding || host.failure !== null) return;
+    noteEndOfDecommission(running);
+    this.#running = undefined;
+    await running.close();
+    await this.#open();
+  }
+
+  /** A leave fails while the others do not reach the node, which may last as long as its name is out of date. */
+  async #resumeDecommission(running: RunningNode): Promise<void> {
+    running.drain.begin(decommissioning);
+    await until(() => running.core.phase === "ready" || this.#isEnding);
+    if (!this.#isEnding) await this.#decommission(running);
+  }
+
+  readonly #fail = (error: unknown): void => {
+    const message = sentenceOf(error, this.#named);
+    tell(message);
+    this.#line?.send({ kind: "failed", message });
+    void Promise.resolve(this.#line?.end()).then(() => this.#exit(error instanceof OptionsError ? 2 : 1));
+  };
 }
 
-/** Waits until the core has ended its leave, however long that takes, and flushes everything. */
-async function finish({ host, core }: RunningNode, leave: boolean): Promise<void> {
-  host.thaw();
-  if (leave) {
-    host.input({ kind: "leave" });
-    while (core.phase !== "ended" && host.failure === null)
-      await new Promise((done) => setTimeout(done, leavePollMs));
+const decommissioning = "This node is being decommissioned.";
+
+/** Does nothing unless the leave of a decommission has ended. */
+function noteEndOfDecommission({ node, core, extension, storage: { store } }: RunningNode): void {
+  if (core.phase !== "ended" || store.decommission?.phase !== "begun") return;
+  const why = extension.whyStillNeeded?.() ?? null;
+  if (why === null) {
+    store.decommission = { phase: "done" };
+    return;
   }
-  await host.flushed();
+  const reason = `The decommission of ${node} has failed, because ${why}. It stays a member: check the others with "lightcone cluster status", then try again.`;
+  store.decommission = { phase: "failed", reason };
+  tellNotice(reason, { event: "decommission-failed" });
 }
 
 /** Tells the operator, and the lab, how the leave has ended. Returns the exit code. */

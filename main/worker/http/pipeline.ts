@@ -29,6 +29,10 @@ export class PipelinedResponse<
 }
 
 const pipelines = new WeakMap<Socket, Pipeline>();
+const openSockets = new Set<Socket>();
+
+/** The connections with a request whose answer has not left yet. */
+export const answeringSockets = (): Socket[] => [...openSockets].filter((socket) => pipelineOf(socket).isAnswering);
 
 export function pipelineOf(socket: Socket): Pipeline {
   let pipeline = pipelines.get(socket);
@@ -49,6 +53,13 @@ class Pipeline {
 
   constructor(socket: Socket) {
     this.#socket = socket;
+    if (socket.destroyed) return;
+    openSockets.add(socket);
+    socket.once("close", () => openSockets.delete(socket));
+  }
+
+  get isAnswering(): boolean {
+    return this.#open.length > 0;
   }
 
   add(response: ServerResponse): void {

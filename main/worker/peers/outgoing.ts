@@ -208,6 +208,8 @@ export class Outgoing {
       // From now on, the peer sends only confirmations.
       socket.on("data", () => this.#stopWaiting());
       done();
+      // A peer that hangs up still reads what was written. Later messages must count as never sent.
+      socket.once("end", () => this.#socket === socket && this.#end());
       this.#items = new ItemWriter();
       this.#forms = challenge.jsonForms;
       this.#peer = challenge;

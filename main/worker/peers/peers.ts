@@ -61,6 +61,7 @@ export class Peers {
   /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
   readonly #own = new Set<string>();
   readonly #reportedAt = new Map<string, number>();
+  #hasHungUp = false;
   #closed = false;
 
   constructor(owner: PeersOwner, chance: () => number) {
@@ -111,6 +112,7 @@ export class Peers {
 
   /** Takes over a connection that asked the HTTP server for an upgrade to a peer connection. */
   accept(socket: Duplex, head: Buffer, remote: string): void {
+    if (this.#hasHungUp) return void socket.destroy();
     this.#accepted.add(socket);
     socket.once("close", () => this.#accepted.delete(socket));
     acceptPeer(socket, head, remote, {
@@ -156,6 +158,20 @@ export class Peers {
 
   linkCounts(): Record<string, LinkCounts> {
     return this.#links.counts();
+  }
+
+  /**
+   * Ends this side of each connection on which peers send. They then know at once that the node is gone, and which of
+   * their messages never left. Those that have left still arrive, and can be answered.
+   */
+  hangUp(): void {
+    this.#hasHungUp = true;
+    for (const socket of this.#accepted) socket.end();
+  }
+
+  /** True while a peer may still send something. */
+  get isListening(): boolean {
+    return this.#accepted.size > 0;
   }
 
   /** Written messages still leave; nothing is reported any more. */

@@ -51,6 +51,11 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
       routes: storeRoutes(service),
       feeds: { [subscribePath]: subscriptions },
     },
+    metrics: () => service.metrics(),
+    drainCore() {
+      host.command({ kind: "drain" });
+      return () => replica.isDrained;
+    },
     started() {
       hasStarted = true;
       const { lines, recoveryMs } = storage;
@@ -109,8 +114,13 @@ function stepHooks(
   };
 }
 
-const leaveAdvice = (replica: Replica): Pick<Extension, "adviceOnInterrupt" | "noticesOfLeave"> => ({
+const leaveAdvice = (replica: Replica): Pick<Extension, "adviceOnInterrupt" | "noticesOfLeave" | "whyStillNeeded"> => ({
   adviceOnInterrupt: () => replica.leave?.advice ?? null,
+  whyStillNeeded() {
+    const { outcome, voteWarning } = replica.leave!.end!;
+    if (outcome === "left") return voteWarning === null ? null : "a Raft group has no quorum without its vote";
+    return "the other nodes have not taken over its keys";
+  },
   noticesOfLeave() {
     const { advice = null, voteWarning = null } = replica.leave?.end ?? {};
     return [voteWarning, replica.failure === null ? advice : null].filter((line) => line !== null);

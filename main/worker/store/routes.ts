@@ -5,6 +5,7 @@ import { parseAddress } from "../peers/address.ts";
 import { handleAct } from "./act-route.ts";
 import { readJson } from "../http/body.ts";
 import { callPath, handleCall, readArguments } from "./call-route.ts";
+import { decommissionRoutes } from "./decommission-routes.ts";
 import { hints, keyPath, keyState } from "./key-views.ts";
 import { compareNow, merkleTree } from "./merkle-routes.ts";
 import { raftRoutes } from "./raft-routes.ts";
@@ -27,7 +28,7 @@ import {
   topology,
   vectorClock,
 } from "./views.ts";
-import { HttpError, send } from "../http/http.ts";
+import { HttpError } from "../http/http.ts";
 import { keyIn } from "../http/keys.ts";
 import type { HandlerWith, Routes } from "../http/router.ts";
 import type { Service } from "./service.ts";
@@ -96,6 +97,7 @@ const table: Routes<HandlerWith<Service>> = {
     POST: ["operate", ({ subject, host }, query) => compareNow(subject, host, query.get("peer"))],
   },
   "/api/v1/topology": { GET: ["read", ({ subject }) => topology(subject)] },
+  ...decommissionRoutes,
   ...raftRoutes,
   ...snapshotRoutes,
   "/gossip/status": { GET: ["read", ({ subject }) => gossipStatus(subject)] },
@@ -103,13 +105,6 @@ const table: Routes<HandlerWith<Service>> = {
   "/gossip/rumors": { GET: ["read", ({ subject }) => gossipRumours(subject)] },
   "/gossip/join": { POST: ["operate", join] },
   "/gossip/leave": { POST: ["operate", leave] },
-  "/metrics": {
-    GET: [
-      "read",
-      (service, _query, _request, response) =>
-        send(response, 200, "text/plain; version=0.0.4; charset=utf-8", service.metrics()),
-    ],
-  },
 };
 
 /** The routes, each with the service as its first argument. */

@@ -13,7 +13,9 @@ import { storageMetrics } from "./storage-metrics.ts";
 import { Tokens } from "./tokens.ts";
 import type { Subject } from "./views.ts";
 import type { StoreCommand, StoreRequest } from "../../../shared/store/replica/types.ts";
-import { renderMetrics } from "../http/metrics.ts";
+import type { NodeStore } from "../../storage/node-store.ts";
+import type { Drain } from "../http/drain.ts";
+import type { Metric } from "../http/metrics.ts";
 import type { NodeCallbacks, NodeParts } from "../adapter.ts";
 import type { DataLimit } from "./data-limit.ts";
 import type { DataService } from "./data-routes.ts";
@@ -41,8 +43,11 @@ export interface Service {
   readonly replication: ReplicationMetrics;
   readonly host: StoreHost;
   readonly seeds: Seeds;
+  readonly store: NodeStore;
+  readonly drain: Drain;
   leave(): void;
-  metrics(): string;
+  decommission(): void;
+  metrics(): Metric[];
   /** Resolves at once unless the node is paused. */
   awake(): Promise<void> | undefined;
 }
@@ -84,10 +89,13 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
     replication,
     host,
     seeds,
+    store,
+    drain: parts.drain,
     leave: callbacks.leave,
+    decommission: callbacks.decommission,
     awake: () => host.awake(),
     metrics: () =>
-      renderMetrics([
+      [
         ...operations.metrics(),
         ...replication.metrics(),
         ...storageMetrics(storage),
@@ -95,7 +103,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
         ...limitMetrics(own.dataLimit, connections),
         ...parts.guard.metrics(),
         ...nodeMetrics(subject, parts),
-      ]),
+      ],
   };
 }
 

@@ -103,6 +103,11 @@ export class Leave {
     return `${node} has not left the cluster: ${what} were not handed over${why}. Keep its data folder. Start it again and repeat the leave, or take it out if its copies may be lost.`;
   }
 
+  get progress(): { unsent: number; keys: number; hints: number; waitingFor: readonly NodeId[] } {
+    const keys = this.#options.parts.store.all.size;
+    return { unsent: this.#keysToSend, keys, hints: this.#hints, waitingFor: this.#awaited };
+  }
+
   /** Begins the decommission, as soon as a reachable node can take over. Called in every step. */
   begin(): void {
     if (isStaying(this.#own)) this.#options.parts.rebalancer.leave(this.#options.fx);
@@ -191,7 +196,7 @@ export class Leave {
 
   #nextRound(): void {
     const { fx, parts } = this.#options;
-    const { records, handover, topology, missed, store } = parts;
+    const { records, handover, topology, missed } = parts;
     this.#roundAt = fx.now + roundTime;
     this.#rounds += 1;
     const hints = this.#hints;
@@ -199,10 +204,8 @@ export class Leave {
     const progress = [records.epoch, handover.sent, this.#fewestHints, ...this.#handedOver.values()].join();
     this.#stalledRounds = progress === this.#lastProgress ? this.#stalledRounds + 1 : 0;
     this.#lastProgress = progress;
-    if (this.#stalledRounds === 0 && !this.#isHandedOver) {
-      const detail = { unsent: this.#keysToSend, keys: store.all.size, hints, waitingFor: this.#awaited };
-      fx.local("leave-progress", internal, detail);
-    }
+    if (this.#stalledRounds === 0 && !this.#isHandedOver)
+      fx.local("leave-progress", internal, this.progress);
     for (const to of topology.reachable)
       fx.send(
         to,

@@ -201,8 +201,18 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   }
 
   /** Null until the node is asked to leave. */
-  get leave(): Pick<Leave, "end" | "advice"> | null {
+  get leave(): Pick<Leave, "end" | "advice" | "progress"> | null {
     return this.#leave;
+  }
+
+  /** True when no request is under way here, and no leadership could be handed over. */
+  get isDrained(): boolean {
+    return this.#parts.coordinator.isIdle && this.#strong.store.mayStop;
+  }
+
+  /** The number of keys that this life has sent to their new owners because the ring changed. */
+  get keysHandedOver(): number {
+    return this.#parts.handover.sent;
   }
 
   /** True when a leave is over, however it has ended. The host may stop then, and further inputs have no effect. */
@@ -412,6 +422,10 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         membership.retime(command.membership);
         antiEntropy.rarity = command.rarity;
         this.#strong.store.allowFor(command.roundTrip ?? 0);
+        break;
+      case "drain":
+        this.#parts.coordinator.stop();
+        this.#strong.store.leave();
         break;
       case "memory":
         memory.level = command.level;

@@ -105,6 +105,11 @@ export type StoreCommand =
       readonly rarity: number;
       readonly roundTrip?: TimeMs;
     }
+  /**
+   * The process will stop, and the node keeps its place. It takes no more requests, and hands over each leadership.
+   * `Replica.isDrained` says when that is done.
+   */
+  | { readonly kind: "drain" }
   /** The node's data has reached another level of its memory. */
   | { readonly kind: "memory"; readonly level: MemoryLevel }
   /** Joins through these addresses (POST /gossip/join). The seeds are tried automatically. */

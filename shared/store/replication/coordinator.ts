@@ -79,6 +79,7 @@ export class Coordinator implements ReplicationPart {
   readonly #early: EarlyRequests;
   readonly #forwarded = new RecentRequests();
   #leaving = false;
+  #isStopping = false;
 
   constructor(options: CoordinatorOptions) {
     this.#node = options.node;
@@ -116,6 +117,12 @@ export class Coordinator implements ReplicationPart {
    */
   leave(): void {
     this.#leaving = true;
+  }
+
+  /** Like `leave`, for a node that keeps its place: forwarded requests are refused too, so another owner gets them. */
+  stop(): void {
+    this.#leaving = true;
+    this.#isStopping = true;
   }
 
   /** Handles a request of a client of this node. */
@@ -322,7 +329,7 @@ export class Coordinator implements ReplicationPart {
     const { request, epoch } = message;
     const { id, op, key } = request;
     const checked = this.#check(fx, request);
-    if ("error" in checked || (this.#leaving && !this.#owns(key, checked.quorum.n))) {
+    if ("error" in checked || this.#isStopping || (this.#leaving && !this.#owns(key, checked.quorum.n))) {
       const error = "error" in checked ? errorToSend(checked.error) : this.#leavingError([]);
       if (this.#forwarded.meet(id)) relay(fx, from, request, about, { ok: false, error });
       return;
@@ -359,6 +366,7 @@ export class Coordinator implements ReplicationPart {
   }
 
   #leavingError(owners: readonly NodeId[]): OperationError {
-    return refusal("leaving", `${this.#node} is leaving the cluster; ask another node.`, owners);
+    const what = this.#isStopping ? "stopping" : "leaving the cluster";
+    return refusal("leaving", `${this.#node} is ${what}; ask another node.`, owners);
   }
 }

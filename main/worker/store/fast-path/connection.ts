@@ -55,6 +55,11 @@ export class Connection implements Responder {
     return !this.#socket.writable;
   }
 
+  /** True from the head of a request until its answer has left. */
+  get isAnswering(): boolean {
+    return this.#isBusy || this.#begun !== null;
+  }
+
   /** `headers` has names and values in turn. They are the node's own, and are not checked. */
   writeHead(status: number, headers: string[]): void {
     let head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n`;

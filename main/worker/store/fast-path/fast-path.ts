@@ -17,12 +17,13 @@ import { targetOf } from "../../http/router.ts";
 import type { Service } from "../service.ts";
 import { Connection, type ConnectionOwner } from "./connection.ts";
 
-type Served = Pick<Service, "data" | "awake">;
+type Served = Pick<Service, "data" | "awake" | "drain">;
 
 /** Takes the new connections of the server. The returned function closes those that are still on the fast path. */
 export function addFastPath(server: Server, service: Served, guard: Guard): () => void {
   const listeners = server.listeners("connection") as ((socket: Socket) => void)[];
-  const sockets = new Set<Socket>();
+  const sockets = new Map<Socket, Connection>();
+  service.drain.include(() => sockets.keys().filter((socket) => sockets.get(socket)!.isAnswering));
   /** A connection is announced again after each offer to upgrade that was ignored (../../../http/upgrades). */
   const handedOver = new WeakSet<Socket>();
   const serve = (socket: Socket) => listeners.forEach((listener) => listener.call(server, socket));
@@ -34,7 +35,7 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
       return guard.allows(request, rightForKey(request));
     },
     take(socket, { method, url, headers }, body, responder) {
-      if (service.awake() !== undefined) return false;
+      if (service.awake() !== undefined || service.drain.hasBegun) return false;
       const request = { method, url, headers, socket };
       if (!guard.allows(request, rightForKey(request))) return false;
       let asked: DataRequest;
@@ -63,11 +64,10 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
   };
   server.removeAllListeners("connection").on("connection", (socket: Socket) => {
     if (handedOver.has(socket)) return serve(socket);
-    sockets.add(socket);
     socket.once("close", () => sockets.delete(socket));
-    void new Connection(socket, owner);
+    sockets.set(socket, new Connection(socket, owner));
   });
   return () => {
-    for (const socket of sockets) socket.destroy();
+    for (const socket of sockets.keys()) socket.destroy();
   };
 }
