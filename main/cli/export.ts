@@ -118,7 +118,7 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
       }
     }
     work.clear();
-    notes.forEach(tell);
+    for (const note of notes) tell(note);
   });
 }
 

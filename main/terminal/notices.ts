@@ -5,7 +5,9 @@ import { isPrintingJson, type LineFields, tell } from "./print.ts";
 export type Notice = (message: string, fields?: LineFields) => void;
 
 export const tellNotice: Notice = (message, fields) =>
-  isPrintingJson() ? tell(message, { level: "warn", ...fields }) : tell(`${new Date().toISOString()} ${message}`);
+  isPrintingJson()
+    ? tell(message, { level: "warn", ...fields })
+    : tell(`${new Date().toISOString()} ${message}`);
 
 /** The output of a node without its notices, including their indented lines. */
 export const withoutNotices = (output: string): string =>

@@ -31,7 +31,9 @@ const jsonLine = (level: Level, message: string, fields: LineFields = {}) =>
 
 /** Prints results on standard output. */
 export function print(...lines: readonly string[]): void {
-  process.stdout.write(isPrintingJson() ? lines.map((line) => jsonLine("info", line)).join("") : written(lines));
+  process.stdout.write(
+    isPrintingJson() ? lines.map((line) => jsonLine("info", line)).join("") : written(lines),
+  );
 }
 
 /** Prints one JSON text and a line end on standard output. */

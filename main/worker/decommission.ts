@@ -74,7 +74,10 @@ export async function stayOut({ node, store, server, guard, notice }: Outsider):
     void handle(api, guard, request, response);
   server.on("request", answer);
   // Peers are cut off, as by a node that does not run.
-  const endUpgrades = takeUpgrades(server, { takes: takesUpgrade([]), accept: (_, socket) => socket.destroy() });
+  const endUpgrades = takeUpgrades(server, {
+    takes: takesUpgrade([]),
+    accept: (_, socket) => socket.destroy(),
+  });
   notice(`${node} is decommissioned, and stays out of the cluster. ${advice}`, { event: "decommissioned" });
   await rejoined;
   server.off("request", answer);

@@ -18,7 +18,9 @@ export function chooseLogFormat(args: readonly string[]): void {
   const node = valueOf("node-id");
   printAsJson({ node: typeof node === "string" ? node : null });
   // Node would print these two by itself, as text.
-  process.removeAllListeners("warning").on("warning", ({ name, message }) => tellNotice(`${name}: ${message}`));
+  process
+    .removeAllListeners("warning")
+    .on("warning", ({ name, message }) => tellNotice(`${name}: ${message}`));
   process.on("uncaughtException", (error: unknown) => {
     tell(describeCrash(error));
     process.exit(1);

@@ -138,7 +138,19 @@ function assemble(start: Start): RunningNode {
     failed: callbacks.failed,
   });
   const drain = new Drain(server);
-  const parts: NodeParts = { drain, node, address, life, core, host, peers, storage, server, guard, connections };
+  const parts: NodeParts = {
+    drain,
+    node,
+    address,
+    life,
+    core,
+    host,
+    peers,
+    storage,
+    server,
+    guard,
+    connections,
+  };
   const extension = adapter.extend(parts);
   const feeds = { [livePath]: live, ...extension.api.feeds };
   const readiness = drain.over(extension.api.readiness);
@@ -146,6 +158,7 @@ function assemble(start: Start): RunningNode {
     ...(extension.metrics?.() ?? []),
     readyMetric(host.failure === null && readiness.obstacles.length === 0),
     flushMetric(parts),
+    ...guard.metrics(),
   ]);
   const routes = { ...extension.api.routes, ...metrics, ...storageRoutes(parts, options) };
   const fileCheck = setInterval(() => host.checkFiles(), fileCheckIntervalMs);

@@ -74,16 +74,16 @@ export const oneOf = <Word extends string>(flag: string, words: readonly [Word, 
     );
 
 const durationMsMax = 86_400_000;
-const duration = (flag: string, minMs: number) => z.union([z.string(), z.number()]).transform((written, context) => {
-  const ms = typeof written === "number" ? written : parseDuration(written);
-  if (ms !== null && Number.isInteger(ms) && ms >= minMs && ms <= durationMsMax)
-    return ms;
-  context.addIssue({
-    code: "custom",
-    message: `${flag} must be a duration like 500ms or 5s, from ${minMs}ms to 24h${said(written)}.`,
+const duration = (flag: string, minMs: number) =>
+  z.union([z.string(), z.number()]).transform((written, context) => {
+    const ms = typeof written === "number" ? written : parseDuration(written);
+    if (ms !== null && Number.isInteger(ms) && ms >= minMs && ms <= durationMsMax) return ms;
+    context.addIssue({
+      code: "custom",
+      message: `${flag} must be a duration like 500ms or 5s, from ${minMs}ms to 24h${said(written)}.`,
+    });
+    return z.NEVER;
   });
-  return z.NEVER;
-});
 
 /**
  * Settings typed as JSON, by their names. Throws OptionsError with the flag, the setting, the value found, and the

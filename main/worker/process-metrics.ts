@@ -25,7 +25,11 @@ export function metricsRoute(metrics: () => readonly Metric[]): Routes {
   const text = () => renderMetrics([...metrics(), ...processMetrics()]);
   return {
     "/metrics": {
-      GET: ["read", (_query, _request, response) => send(response, 200, "text/plain; version=0.0.4; charset=utf-8", text())],
+      GET: [
+        "read",
+        (_query, _request, response) =>
+          send(response, 200, "text/plain; version=0.0.4; charset=utf-8", text()),
+      ],
     },
   };
 }

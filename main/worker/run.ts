@@ -30,7 +30,14 @@ import { NamesakeError } from "./peers/namesake.ts";
 import { startNode, type RunningNode } from "./node.ts";
 import { type NodeOptions, OptionsError } from "./options.ts";
 import { ListenError } from "./http/server.ts";
-import { drainAndLeave, drainClients, leaveCluster, shutdownDelayOf, stopAndStay, until } from "./stopping.ts";
+import {
+  drainAndLeave,
+  drainClients,
+  leaveCluster,
+  shutdownDelayOf,
+  stopAndStay,
+  until,
+} from "./stopping.ts";
 
 const startingIntervalMs = 1_000;
 
@@ -88,7 +95,7 @@ class NodeProcess {
     const running = await startNode(this.#setup, {
       leave: () => this.#ask("leave"),
       decommission: () => void this.#decommission(this.#running!).catch(this.#fail),
-      failed: this.#fail,
+      failed: (error) => void this.#fail(error),
       counted: (seen) => line?.send({ kind: "seen", seen }),
       notice: tellNotice,
     }).finally(() => clearInterval(heartbeat));
@@ -96,7 +103,9 @@ class NodeProcess {
     // The lab may cut links before a node is up. The cuts must apply before the node speaks to anybody.
     for (const message of this.#early.splice(0)) this.#control(message);
     if (line !== undefined) attach(running, line);
-    print(`${running.node} serves http://${running.address} (data in ${options.dataDir}, pid ${process.pid})`);
+    print(
+      `${running.node} serves http://${running.address} (data in ${options.dataDir}, pid ${process.pid})`,
+    );
     if (running.storage.store.decommission?.phase === "begun") await this.#resumeDecommission(running);
   }
 
@@ -149,11 +158,12 @@ class NodeProcess {
     if (!this.#isEnding) await this.#decommission(running);
   }
 
-  readonly #fail = (error: unknown): void => {
+  readonly #fail = async (error: unknown): Promise<void> => {
     const message = sentenceOf(error, this.#named);
     tell(message);
     this.#line?.send({ kind: "failed", message });
-    void Promise.resolve(this.#line?.end()).then(() => this.#exit(error instanceof OptionsError ? 2 : 1));
+    await this.#line?.end();
+    this.#exit(error instanceof OptionsError ? 2 : 1);
   };
 }
 

@@ -48,7 +48,10 @@ export async function drainAndLeave(running: RunningNode, options: NodeOptions):
 /** Finishes what the node does for clients and for other nodes, and tells these that it is gone. */
 export async function stopAndStay(running: RunningNode, options: NodeOptions): Promise<void> {
   const { node, extension, server, peers, drain } = running;
-  tellNotice(`${node} is stopping, and stays a member. Keep its data folder.`, { level: "info", event: "stopping" });
+  tellNotice(`${node} is stopping, and stays a member. Keep its data folder.`, {
+    level: "info",
+    event: "stopping",
+  });
   await drainClients(running, "This node is stopping.", shutdownDelayOf(options));
   const isDrained = extension.drainCore?.() ?? (() => true);
   await until(isDrained, Math.min(2 * options.requestTimeout, finishingMs));

@@ -21,7 +21,10 @@ const isServiceLink = (name: string, value: string): boolean =>
   /_SERVICE_(HOST|PORT)(_|$)|_PORT_\d+_(TCP|UDP|SCTP)(_|$)/.test(name) ||
   (name.endsWith("_PORT") && /^(tcp|udp|sctp):\/\//.test(value));
 
-const variableOf = (flag: string): string => variablePrefix + flag.slice(2).replaceAll("-", "_").toUpperCase();
+const variableOf = (flag: string): string =>
+  variablePrefix + flag.slice(2).replaceAll("-", "_").toUpperCase();
+
+const short = (name: string) => name.slice(variablePrefix.length);
 
 /** The value that the environment has for a flag such as `--port`; undefined when it has none. */
 export function valueOfVariable(flag: string, environment: NodeJS.ProcessEnv): string | undefined {
@@ -65,7 +68,9 @@ export class Variables {
       command.setOptionValueWithSource(option.attributeName(), value, "env");
       this.#taken.set(option.long!, written);
     }
-    const missing = this.#required.find((option) => command.getOptionValue(option.attributeName()) === undefined);
+    const missing = this.#required.find(
+      (option) => command.getOptionValue(option.attributeName()) === undefined,
+    );
     if (missing !== undefined) {
       throw new OptionsError(
         `The required option ${missing.flags} is missing: type it, or set ${variableOf(missing.long!)}.`,
@@ -76,7 +81,6 @@ export class Variables {
   /** One sentence for each variable with the product's prefix that nothing reads. Its value may be a secret. */
   get unknown(): string[] {
     const known = [...this.#options.map(({ long }) => variableOf(long!)), ...others];
-    const short = (name: string) => name.slice(variablePrefix.length);
     return Object.entries(this.#environment)
       .filter(([name]) => name.startsWith(variablePrefix) && !known.includes(name))
       .filter(([name, value = ""]) => value !== "" && !isServiceLink(name, value))
@@ -104,14 +108,18 @@ function parsed(option: Option, written: string): unknown {
   const name = variableOf(option.long!);
   if (!option.required) {
     const isOn = written === "1" || (written !== "0" && normaliseBoolean(written));
-    if (typeof isOn !== "boolean") throw new OptionsError(`${name} must be true or false, not ${shown(written)}.`);
+    if (typeof isOn !== "boolean")
+      throw new OptionsError(`${name} must be true or false, not ${shown(written)}.`);
     if (option.optional) return String(isOn);
     return isOn ? !option.negate : undefined;
   }
   const text = readable(written, name);
   const values = Array.isArray(option.defaultValue) ? text.split(/\s*\n\s*/) : [text];
   try {
-    return values.reduce<unknown>((before, each) => option.parseArg?.(each, before) ?? each, option.defaultValue);
+    return values.reduce<unknown>(
+      (before, each) => option.parseArg?.(each, before) ?? each,
+      option.defaultValue,
+    );
   } catch (error) {
     throw new OptionsError(`${name} is wrong. ${messageOf(error)}`);
   }

@@ -25,8 +25,14 @@ export function clusterCommand(): Command {
   const command = new Command("cluster")
     .description("Show the members of a running cluster, and decommission or evict one")
     .addArgument(new Argument("<action>", "what to do").choices(actions))
-    .argument("[id]", "for evict: the node that is gone; for decommission and rejoin: the node that --url must lead to")
-    .option("--url <address>", "the node to ask (default: localhost:8081, or the node of the LIGHTCONE_ variables)")
+    .argument(
+      "[id]",
+      "for evict: the node that is gone; for decommission and rejoin: the node that --url must lead to",
+    )
+    .option(
+      "--url <address>",
+      "the node to ask (default: localhost:8081, or the node of the LIGHTCONE_ variables)",
+    )
     .option(
       "--wait <duration>",
       "how long to wait at most: status for a healthy cluster (default: 0), the others for their end (default: no limit)",
@@ -70,10 +76,17 @@ Examples:
 function mistakeIn(action: Action, id: string | undefined, { force }: Flags): string | null {
   if (action === "evict" && id === undefined) return "evict needs the id of a node";
   if (action === "status" && id !== undefined) return "status takes no id: name the node to ask with --url";
-  return force && (action === "status" || action === "rejoin") ? "--force is only for decommission and evict" : null;
+  return force && (action === "status" || action === "rejoin")
+    ? "--force is only for decommission and evict"
+    : null;
 }
 
-async function carryOut(action: Action, id: string | undefined, flags: Flags, progress: Progress): Promise<Report> {
+async function carryOut(
+  action: Action,
+  id: string | undefined,
+  flags: Flags,
+  progress: Progress,
+): Promise<Report> {
   const client = clientOf(flags);
   const isForced = flags.force === true;
   switch (action) {
@@ -88,10 +101,11 @@ async function carryOut(action: Action, id: string | undefined, flags: Flags, pr
   }
 }
 
+const own = (flag: string) => valueOfVariable(flag, process.env);
+
 /** Without --url, the variables that configure the node in the same container say how to call it. */
 function clientOf(flags: Flags): NodeClient {
   if (flags.url !== undefined) return new NodeClient(flags.url, readCredentials(flags));
-  const own = (flag: string) => valueOfVariable(flag, process.env);
   const host = own("--host")?.replace(/^(0\.0\.0\.0|::)$/, "localhost") ?? "localhost";
   const address = formatAddress(host, Number(own("--port") ?? 8081));
   if (own("--tls-cert") === undefined) return new NodeClient(address, readCredentials(flags));

@@ -28,7 +28,11 @@ export async function withPlainCluster(
   const ports = reserved.map(({ port }) => port);
   const guard = new Guard(folder);
   const ended = new AbortController();
-  const env = { ...withoutOwnVariables(process.env), ELECTRON_RUN_AS_NODE: "1", LIGHTCONE_SECRET: newSecret() };
+  const env = {
+    ...withoutOwnVariables(process.env),
+    ELECTRON_RUN_AS_NODE: "1",
+    LIGHTCONE_SECRET: newSecret(),
+  };
   const quorum = Math.floor(copiesIn(count) / 2) + 1;
   const nodes = ports.map((port, index) => {
     const id = `node-${index + 1}`;

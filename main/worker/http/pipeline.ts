@@ -32,7 +32,8 @@ const pipelines = new WeakMap<Socket, Pipeline>();
 const openSockets = new Set<Socket>();
 
 /** The connections with a request whose answer has not left yet. */
-export const answeringSockets = (): Socket[] => [...openSockets].filter((socket) => pipelineOf(socket).isAnswering);
+export const answeringSockets = (): Socket[] =>
+  [...openSockets].filter((socket) => pipelineOf(socket).isAnswering);
 
 export function pipelineOf(socket: Socket): Pipeline {
   let pipeline = pipelines.get(socket);

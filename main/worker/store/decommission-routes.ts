@@ -18,7 +18,10 @@ function view({ subject: { node, replica }, store }: Service): DecommissionView 
 }
 
 /** Why the node may not be decommissioned now; null when it may. */
-function obstacleOf({ subject: { node, options, replica }, drain }: Service, isForced: boolean): string | null {
+function obstacleOf(
+  { subject: { node, options, replica }, drain }: Service,
+  isForced: boolean,
+): string | null {
   if (options.controlFd !== null) return `${node} belongs to a lab: remove it there.`;
   if (drain.hasBegun || replica.leave !== null) return `${node} is stopping: start it again first.`;
   const { length } = replica.topology.nodes.filter((each) => each.node !== node && each.phase === "serving");

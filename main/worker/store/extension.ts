@@ -114,11 +114,14 @@ function stepHooks(
   };
 }
 
-const leaveAdvice = (replica: Replica): Pick<Extension, "adviceOnInterrupt" | "noticesOfLeave" | "whyStillNeeded"> => ({
+const leaveAdvice = (
+  replica: Replica,
+): Pick<Extension, "adviceOnInterrupt" | "noticesOfLeave" | "whyStillNeeded"> => ({
   adviceOnInterrupt: () => replica.leave?.advice ?? null,
   whyStillNeeded() {
     const { outcome, voteWarning } = replica.leave!.end!;
-    if (outcome === "left") return voteWarning === null ? null : "a Raft group has no quorum without its vote";
+    if (outcome === "left")
+      return voteWarning === null ? null : "a Raft group has no quorum without its vote";
     return "the other nodes have not taken over its keys";
   },
   noticesOfLeave() {

@@ -94,16 +94,14 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
     leave: callbacks.leave,
     decommission: callbacks.decommission,
     awake: () => host.awake(),
-    metrics: () =>
-      [
-        ...operations.metrics(),
-        ...replication.metrics(),
-        ...storageMetrics(storage),
-        ...raftMetrics(replica.strong.groups),
-        ...limitMetrics(own.dataLimit, connections),
-        ...parts.guard.metrics(),
-        ...nodeMetrics(subject, parts),
-      ],
+    metrics: () => [
+      ...operations.metrics(),
+      ...replication.metrics(),
+      ...storageMetrics(storage),
+      ...raftMetrics(replica.strong.groups),
+      ...limitMetrics(own.dataLimit, connections),
+      ...nodeMetrics(subject, parts),
+    ],
   };
 }
 

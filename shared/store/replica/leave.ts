@@ -204,8 +204,7 @@ export class Leave {
     const progress = [records.epoch, handover.sent, this.#fewestHints, ...this.#handedOver.values()].join();
     this.#stalledRounds = progress === this.#lastProgress ? this.#stalledRounds + 1 : 0;
     this.#lastProgress = progress;
-    if (this.#stalledRounds === 0 && !this.#isHandedOver)
-      fx.local("leave-progress", internal, this.progress);
+    if (this.#stalledRounds === 0 && !this.#isHandedOver) fx.local("leave-progress", internal, this.progress);
     for (const to of topology.reachable)
       fx.send(
         to,

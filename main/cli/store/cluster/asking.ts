@@ -18,9 +18,16 @@ export class Failure extends Error {}
 class Replaying extends Error {}
 
 /** Rejects with Failure when the node refuses, and with another Error when it cannot be asked. */
-export async function ask<Body>(client: NodeClient, method: string, path: string, sent?: object): Promise<Body> {
+export async function ask<Body>(
+  client: NodeClient,
+  method: string,
+  path: string,
+  sent?: object,
+): Promise<Body> {
   const answer = await client.request({ method, path, body: sent && JSON.stringify(sent) });
-  const body = parseJson(answer.body.toString()) as { error?: { code?: string; message?: string } } | undefined;
+  const body = parseJson(answer.body.toString()) as
+    | { error?: { code?: string; message?: string } }
+    | undefined;
   if (answer.status === 200 && body instanceof Object) return body as Body;
   const { code, message } = body?.error ?? {};
   if (typeof message !== "string")

@@ -7,13 +7,16 @@ import { lossesIn, type Members, type Topology } from "./status.ts";
 
 const done = (result: object, ...lines: string[]): Report => ({ result, lines, isGood: true });
 
-const waiting = (nodes: readonly string[]): string => (nodes.length === 0 ? "" : `, and it waits for ${listed(nodes)}`);
+const waiting = (nodes: readonly string[]): string =>
+  nodes.length === 0 ? "" : `, and it waits for ${listed(nodes)}`;
 
 /** Rejects with Failure when `id` is given and another node answers. */
 async function viewOf(client: NodeClient, id: string | undefined): Promise<DecommissionView> {
   const view = await ask<DecommissionView>(client, "GET", decommissionPath);
   if (id === undefined || view.node_id === id) return view;
-  throw new Failure(`The node at ${client.url} is ${view.node_id}, not ${id}: give the address of ${id} with --url.`);
+  throw new Failure(
+    `The node at ${client.url} is ${view.node_id}, not ${id}: give the address of ${id} with --url.`,
+  );
 }
 
 export async function decommission(
@@ -27,24 +30,39 @@ export async function decommission(
   return progress.follow(async () => {
     const view = await viewOf(client, node);
     if (view.status === "decommissioned")
-      return done(view, `${node} is decommissioned: the others have its keys. You can remove it and delete its data.`);
-    if (view.status === "member") throw new Failure(view.failure ?? `${node} is a member again: somebody has let it rejoin.`);
+      return done(
+        view,
+        `${node} is decommissioned: the others have its keys. You can remove it and delete its data.`,
+      );
+    if (view.status === "member")
+      throw new Failure(view.failure ?? `${node} is a member again: somebody has let it rejoin.`);
     if (view.progress === undefined) return `${node} is not ready any more, and its keys will move soon.`;
     const { keys, keys_to_send: unsent, waiting_for: awaited } = view.progress;
     return `${node} is leaving: ${unsent} of its ${keys} keys are still to be handed over${waiting(awaited)}.`;
   });
 }
 
-export async function rejoin(client: NodeClient, id: string | undefined, progress: Progress): Promise<Report> {
+export async function rejoin(
+  client: NodeClient,
+  id: string | undefined,
+  progress: Progress,
+): Promise<Report> {
   const { node_id: node } = await viewOf(client, id);
   const view = await ask<DecommissionView>(client, "DELETE", decommissionPath);
   return progress.follow(async () => {
     const { status } = await client.request({ path: "/readyz" });
-    return status === 200 ? done(view, `${node} is a member, and is ready.`) : `${node} is joining, and is not ready yet.`;
+    return status === 200
+      ? done(view, `${node} is a member, and is ready.`)
+      : `${node} is joining, and is not ready yet.`;
   });
 }
 
-export async function evict(client: NodeClient, id: string, isForced: boolean, progress: Progress): Promise<Report> {
+export async function evict(
+  client: NodeClient,
+  id: string,
+  isForced: boolean,
+  progress: Progress,
+): Promise<Report> {
   const ringOf = () => ask<Topology>(client, "GET", "/api/v1/topology");
   const { node_id: asked } = await ringOf();
   if (asked === id) throw new Failure(`${id} cannot evict itself: ask another node, or decommission it.`);
@@ -62,7 +80,8 @@ export async function evict(client: NodeClient, id: string, isForced: boolean, p
   await ask(client, "POST", "/gossip/leave", { node_id: id });
   return progress.follow(async () => {
     const ring = await ringOf();
-    if ((await statusOf()) === "alive") throw new Failure(`${id} runs, and has joined again: stop it first, or decommission it.`);
+    if ((await statusOf()) === "alive")
+      throw new Failure(`${id} runs, and has joined again: stop it first, or decommission it.`);
     if ((ring.nodes[id]?.phase ?? "left") !== "left") {
       const move = ring.moves.find(({ about }) => about === id);
       return `The cluster makes new copies of the keys of ${id}${waiting(move?.waiting_for ?? [])}.`;

@@ -49,11 +49,21 @@ async function look(client: NodeClient) {
   const groups = raft.groups.map(({ group, leader, voters }) => ({ group, leader, voters }));
   const problems = [
     ...members.flatMap(problemsOf),
-    ...groups.filter(({ leader }) => leader === null).map(({ group }) => `Raft group ${group} has no leader.`),
+    ...groups
+      .filter(({ leader }) => leader === null)
+      .map(({ group }) => `Raft group ${group} has no leader.`),
   ];
   if (problems.length === 0 && !ring.settled) problems.push("Not all nodes know the newest ring yet.");
   const { node_id, epoch, may_be_lost = [] } = ring;
-  return { node_id, healthy: problems.length === 0, epoch, members, raft_groups: groups, problems, may_be_lost };
+  return {
+    node_id,
+    healthy: problems.length === 0,
+    epoch,
+    members,
+    raft_groups: groups,
+    problems,
+    may_be_lost,
+  };
 }
 
 async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "reasons">> {

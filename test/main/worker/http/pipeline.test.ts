@@ -5,6 +5,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { type DataService, handleData } from "../../../../main/worker/store/data-routes.ts";
 import { addFastPath } from "../../../../main/worker/store/fast-path/fast-path.ts";
+import { Drain } from "../../../../main/worker/http/drain.ts";
 import { Guard } from "../../../../main/worker/http/http.ts";
 import type { Peers } from "../../../../main/worker/peers/peers.ts";
 import { listen, serve } from "../../../../main/worker/http/server.ts";
@@ -183,7 +184,7 @@ describe("the server, with short time limits and a store that only notes its req
       feeds: { "/ws": new LiveFeed() },
     };
     serve(server, api, guard, {} as Peers);
-    closeFastPath = addFastPath(server, service, guard);
+    closeFastPath = addFastPath(server, { ...service, drain: new Drain(server) }, guard);
     const wire = new Wire((server.address() as AddressInfo).port);
     const [accepted] = (await once(server, "connection")) as [Socket];
     return { wire, accepted, taken };

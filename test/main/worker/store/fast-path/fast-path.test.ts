@@ -6,6 +6,7 @@ import { text } from "node:stream/consumers";
 import { afterEach, expect, it } from "vitest";
 import type { DataService } from "../../../../../main/worker/store/data-routes.ts";
 import { addFastPath } from "../../../../../main/worker/store/fast-path/fast-path.ts";
+import { Drain } from "../../../../../main/worker/http/drain.ts";
 import { Guard } from "../../../../../main/worker/http/http.ts";
 import { Tokens } from "../../../../../main/worker/store/tokens.ts";
 import { answerHalfClosed } from "../../../../../main/http/half-closed.ts";
@@ -47,7 +48,7 @@ async function start({ keepAliveTimeout = 60_000, isPaused = false, padding = ""
     },
   };
   const awake = () => (isPaused ? Promise.resolve() : undefined);
-  closeFastPath = addFastPath(server, { data, awake }, new Guard(false, []));
+  closeFastPath = addFastPath(server, { data, awake, drain: new Drain(server) }, new Guard(false, []));
   await once(server.listen(0, "127.0.0.1"), "listening");
   const socket = connect((server.address() as AddressInfo).port, "127.0.0.1");
   const [accepted] = (await once(server, "connection")) as [Socket];

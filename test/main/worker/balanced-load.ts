@@ -1,0 +1,61 @@
+/** Writes as they arrive behind a load balancer: through each node that was ready when it was last asked. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { eventually, type TestNode } from "./cluster.ts";
+
+export class BalancedLoad {
+  /** The paths of the acknowledged writes. Each has its own path as its value. */
+  readonly acknowledged: string[] = [];
+  readonly failures: string[] = [];
+  readonly #writers: Promise<void>[] = [];
+  #isOver = false;
+  #count = 0;
+
+  /** Writes through this node until its process ends. */
+  add(node: TestNode): void {
+    for (const query of ["", "", "?consistency=strong"]) this.#writers.push(this.#write(node, query));
+  }
+
+  async moreWrites(count: number): Promise<void> {
+    const wanted = this.acknowledged.length + count;
+    await eventually(`${count} more writes`, () => this.acknowledged.length >= wanted);
+  }
+
+  async end(): Promise<void> {
+    this.#isOver = true;
+    await Promise.all(this.#writers);
+  }
+
+  /** The acknowledged writes that this node does not find. */
+  async missingAt(node: TestNode): Promise<string[]> {
+    const missing: string[] = [];
+    const paths = this.acknowledged.values();
+    const read = async () => {
+      for (const path of paths)
+        if ((await node.request("GET", path)).body["value"] !== path) missing.push(path);
+    };
+    await Promise.all(Array.from({ length: 16 }, read));
+    return missing;
+  }
+
+  async #write(node: TestNode, query: string): Promise<void> {
+    while (!this.#isOver && node.process.exitCode === null && node.process.signalCode === null) {
+      const probe = await node.request("GET", "/readyz").catch(() => null);
+      if (probe?.status !== 200) {
+        await sleep(20);
+        continue;
+      }
+      const path = `/api/v1/data/key-${(this.#count += 1)}${query}`;
+      const answer = await node.request("PUT", path, { value: path }).catch((error: Error) => error);
+      if (!(answer instanceof Error) && answer.status === 200) this.acknowledged.push(path);
+      else
+        this.failures.push(
+          `${node.id} ${path}: ${answer instanceof Error ? String(answer.cause) : JSON.stringify(answer.body)}`,
+        );
+    }
+  }
+}
+
+export async function metricOf(node: TestNode, name: string): Promise<number> {
+  const text = (await node.request("GET", "/metrics")).body["text"] as string;
+  return Number(new RegExp(`^${name} (.*)$`, "m").exec(text)?.[1]);
+}
